@@ -1,42 +1,20 @@
 package org.tallystick.node;
 
-import io.aeron.Aeron;
-import io.aeron.archive.Archive;
-import io.aeron.archive.client.AeronArchive;
 import io.aeron.cluster.ClusterControl;
-import io.aeron.cluster.ConsensusModule;
-import io.aeron.cluster.ElectionState;
 import io.aeron.cluster.service.Cluster;
-import io.aeron.cluster.service.ClusteredService;
-import io.aeron.cluster.service.ClusteredServiceContainer;
-import io.aeron.driver.MediaDriver;
 import java.net.InetAddress;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
-import java.util.function.IntSupplier;
 import org.agrona.CloseHelper;
 import org.agrona.ErrorHandler;
 import org.agrona.concurrent.Agent;
-import org.agrona.concurrent.AgentInvoker;
-import org.agrona.concurrent.AgentTerminationException;
 import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.status.CountersReader;
 import org.tallystick.codecs.JvmFlags;
-import org.tallystick.codecs.NodePrincipal;
-import org.tallystick.engine.ExchangeEngine;
-import org.tallystick.node.access.ArchiveGuard;
 import org.tallystick.node.access.Gate;
-import org.tallystick.node.access.IngressGuard;
-import org.tallystick.node.consensus.BlockReporter;
-import org.tallystick.node.consensus.LogGuard;
-import org.tallystick.node.consensus.OwnConnection;
-import org.tallystick.node.consensus.RulesStatement;
-import org.tallystick.node.consensus.TermGuard;
 import org.tallystick.node.driver.DatagramWait;
-import org.tallystick.node.driver.DriverRounds;
-import org.tallystick.node.driver.LastDatagrams;
 import org.tallystick.node.driver.SharedMemory;
 import org.tallystick.node.log.NodeLog;
 import org.tallystick.node.memory.MemoryWatch;
@@ -47,7 +25,6 @@ import org.tallystick.node.status.OwnStatus;
 import org.tallystick.node.status.StatusServer;
 import org.tallystick.node.storage.DataFolder;
 import org.tallystick.node.storage.LogEntries;
-import org.tallystick.node.storage.LostLog;
 import org.tallystick.node.storage.StorageConfig;
 
 /**
@@ -55,60 +32,26 @@ import org.tallystick.node.storage.StorageConfig;
  * #onStart}, {@link #doWork} and {@link #onClose} belong to one thread, everything else may be called from any.
  */
 public final class ExchangeNode implements Agent {
-    /** Rounds of the node for one of the media driver, where only shared memory is used and it has little to do. */
-    private static final int DRIVER_EVERY = 8;
-
     /** Of a part within the wait of another: what it waits for comes at once, or not at all. */
     private static final Duration LONGEST_WAIT = Duration.ofSeconds(10);
-
-    private static final String DRIVER = "the media driver";
-    private static final String ARCHIVE = "the archive";
-    private static final String SERVICE = "the service container";
-    /** Of the log, for an order that travels alone. */
-    private static final int BYTES_A_COMMAND = 128;
-
-    private static final int RESEED_EVERY = 1024;
-    private static final int RULES_EVERY = 8;
-    private static final String CONSENSUS = "the consensus module";
-    private static final String OWN_CONNECTION = "the node's own connection";
 
     private final NodeConfig config;
     private final StorageConfig storageConfig;
 
-    /** Null for the exchange. */
-    private final ServiceFactory otherService;
-
     private final String aeronFolder;
     private final NodeLog log;
-
-    /** Whether somebody starts it again after a {@link StartAnewException}. */
-    private final boolean isStartedAnew;
 
     private final MemoryWatch memory;
     private final FailStop failStop;
     private final DutyCycle dutyCycle;
     private final Gate gate;
+    private final NodeParts parts;
     private MetricsServer metrics;
     private InetAddress ownAddress;
     private StatusServer statusServer;
     private DataFolder folder;
     private SharedMemory sharedMemory;
     private NodeStorage storage;
-    private MediaDriver driver;
-
-    /** Null where the driver has threads, or only shared memory, which takes all that has come in one round. */
-    private DriverRounds driverRounds;
-
-    private Archive archive;
-    private ClusteredServiceContainer container;
-    private ConsensusModule consensusModule;
-
-    /** Null for another service. */
-    private ExchangeService exchangeService;
-
-    private OwnConnection ownConnection;
-    private BlockReporter blocks;
-    private RulesStatement rules;
     private SnapshotSchedule schedule;
     private PurgedLogWatch purgedLog;
     private boolean isCopied;
@@ -155,10 +98,8 @@ public final class ExchangeNode implements Agent {
             ServiceFactory otherService,
             NodeLog log,
             boolean isStartedAnew) {
-        this.isStartedAnew = isStartedAnew;
         this.config = Objects.requireNonNull(config);
         this.storageConfig = Objects.requireNonNull(storageConfig);
-        this.otherService = otherService;
         this.log = log;
         this.gate = new Gate(config.access(), config.self(), log::warn);
         this.memory = isStartedAnew ? MemoryWatch.ofOwnProcess(log::warn) : MemoryWatch.ofSharedProcess(log::warn);
@@ -167,6 +108,7 @@ public final class ExchangeNode implements Agent {
         this.aeronFolder = config.aeronFolder() == null
                 ? SharedMemory.newFolder()
                 : config.aeronFolder().toAbsolutePath().toString();
+        this.parts = new NodeParts(this, otherService, dutyCycle, failStop, log, isStartedAnew);
     }
 
     /** The outer part sends the media driver no keep-alive meanwhile, and is given up after the stall timeout. */
@@ -238,11 +180,7 @@ public final class ExchangeNode implements Agent {
     public int doWork() {
         try {
             schedule.poll(System.nanoTime());
-            int work = dutyCycle.run();
-            if (driverRounds != null) {
-                driverRounds.onRound(work);
-            }
-            return work;
+            return parts.run();
         } catch (Throwable e) {
             throw failure(e);
         }
@@ -256,33 +194,24 @@ public final class ExchangeNode implements Agent {
     /** Stops everything and removes the shared memory; the data folder stays. */
     @Override
     public void onClose() {
-        close(null);
+        close(false);
     }
 
     /** Closes a node that was told to stop, and lets the others know: they need not wait for a timeout. */
     void handOver() {
-        close(isStarted && config.members().size() > 1 ? new LastDatagrams(driver) : null);
+        close(isStarted && config.members().size() > 1);
     }
 
-    private void close(LastDatagrams last) {
-        boolean wasLeader = last != null && isLeader();
+    private void close(boolean isHandover) {
+        boolean wasLeader = isHandover && isLeader();
         isStarted = false;
         if (folder == null) {
             return;
         }
         ErrorHandler warn = e -> log.warn("while closing: " + e);
-        dutyCycle.beginClosing(DRIVER, ARCHIVE);
-        CloseHelper.closeAll(warn, statusServer, purgedLog, rules, ownConnection);
-        CloseHelper.close(warn, container);
-        if (wasLeader) {
-            CloseHelper.close(warn, last::sendData);
-        }
-        CloseHelper.close(warn, consensusModule);
-        if (wasLeader) {
-            CloseHelper.close(warn, last::sendEnds);
-        }
-        dutyCycle.end();
-        CloseHelper.closeAll(warn, archive, last == null ? null : last::sendEnds, driver, metrics, sharedMemory);
+        CloseHelper.closeAll(warn, statusServer, purgedLog);
+        parts.close(warn, isHandover, wasLeader);
+        CloseHelper.closeAll(warn, metrics, sharedMemory);
         metrics = null;
         RunningFile.delete(config.folder());
         CloseHelper.closeAll(warn, storage, folder);
@@ -300,7 +229,7 @@ public final class ExchangeNode implements Agent {
 
     /** Whether it takes part in its cluster, as leader or as follower, and no election is under way. */
     public boolean isReady() {
-        if (!isStarted || ElectionState.get(consensusModule.context().electionStateCounter()) != ElectionState.CLOSED) {
+        if (!isStarted || parts.isInElection()) {
             return false;
         }
         if (startTime == null) {
@@ -312,7 +241,7 @@ public final class ExchangeNode implements Agent {
     }
 
     public boolean isLeader() {
-        return isReady() && consensusModule.context().clusterNodeRoleCounter().get() == Cluster.Role.LEADER.code();
+        return isReady() && parts.consensus().clusterNodeRoleCounter().get() == Cluster.Role.LEADER.code();
     }
 
     /** What a node that has started empty waits for; null for nothing. */
@@ -352,30 +281,29 @@ public final class ExchangeNode implements Agent {
         if (!isStarted) {
             return false;
         }
-        if (ownConnection != null && !isLeader()) {
-            return ownConnection.requestSnapshot();
+        if (parts.ownConnection() != null && !isLeader()) {
+            return parts.ownConnection().requestSnapshot();
         }
-        return ClusterControl.ToggleState.SNAPSHOT.toggle(
-                consensusModule.context().controlToggleCounter());
+        return ClusterControl.ToggleState.SNAPSHOT.toggle(parts.consensus().controlToggleCounter());
     }
 
     /** Position up to which the log is committed, as far as this node knows. */
     public long commitPosition() {
-        return isStarted ? consensusModule.context().commitPositionCounter().get() : 0;
+        return isStarted ? parts.consensus().commitPositionCounter().get() : 0;
     }
 
     /** Commands since the start; of another service, an estimate from its log. Where one thread drives all, for that thread. */
     long commands() {
-        return exchangeService == null ? commitPosition() / BYTES_A_COMMAND : exchangeService.commands();
+        return parts.commands();
     }
 
     DatagramWait datagrams() {
-        return new DatagramWait(driver.context());
+        return parts.datagrams();
     }
 
     /** Snapshots since the start; the last may still be on its way to the archive. */
     public long snapshots() {
-        return isStarted ? consensusModule.context().snapshotCounter().get() : 0;
+        return isStarted ? parts.consensus().snapshotCounter().get() : 0;
     }
 
     /** Whether there are more {@link #snapshots} than so many, and the last is written to its end. */
@@ -389,7 +317,7 @@ public final class ExchangeNode implements Agent {
 
     /** The node's counters and Aeron's, while it runs. */
     public CountersReader counters() {
-        return consensusModule.context().aeron().countersReader();
+        return parts.consensus().aeron().countersReader();
     }
 
     /** Rounds made, those while a part waited included. */
@@ -417,97 +345,12 @@ public final class ExchangeNode implements Agent {
         }
     }
 
-    /** Each part is driven from its launch on, because the next one's launch waits for it. */
     private void launch(NodeContexts contexts) {
-        driver = MediaDriver.launch(contexts.driver(failStop.network(DRIVER), ownAddress, log::warn));
+        parts.launchDriver(contexts, ownAddress);
         if (metrics != null) {
             metrics.onDriverStarted(Path.of(aeronFolder));
         }
-        AgentInvoker driverInvoker = driver.sharedAgentInvoker();
-        if (driverInvoker != null && config.isSharedMemoryAlone()) {
-            dutyCycle.addServing(DRIVER, DRIVER_EVERY, step(driverInvoker, driverInvoker::invoke));
-        } else if (driverInvoker != null) {
-            driverRounds = new DriverRounds(driverInvoker);
-            dutyCycle.addServing(DRIVER, 1, step(driverInvoker, driverRounds::run));
-        }
-
-        Aeron archiveAeron = contexts.archiveAeron(driverInvoker, failStop.tolerant(ARCHIVE));
-        archive = ArchiveGuard.launch(
-                contexts.archive(archiveAeron, failStop.tolerant(ARCHIVE)), gate, NodeContexts.ownStreams()::contains);
-        AgentInvoker archiveInvoker = archive.invoker();
-        if (archiveInvoker != null) {
-            dutyCycle.addServing(ARCHIVE, 1, step(archiveInvoker, archiveInvoker::invoke));
-        }
-
-        if (!config.isSharedMemoryAlone() && otherService == null) {
-            ownConnection = connect(contexts, NodePrincipal.of(config.memberId()));
-            blocks = new BlockReporter(
-                    ownConnection, config.memberId(), config.members().size());
-            dutyCycle.add(OWN_CONNECTION, 1, this::pollOwnConnection);
-        }
-
-        rules = new RulesStatement(
-                config.memberId(),
-                Math.max(1, config.members().size()),
-                config.maxConnections(),
-                principal -> connect(contexts, principal));
-        ErrorHandler serviceErrors = failStop.strict(SERVICE);
-        ClusteredService clusteredService = newService(contexts.archiveClient(NodeContexts.EVENTS_ARCHIVE_STREAM_ID));
-        Aeron serviceAeron = contexts.aeron("service", driverInvoker, serviceErrors);
-        ClusteredServiceContainer.Context service =
-                contexts.service(serviceAeron, serviceErrors).clusteredService(clusteredService);
-        if (config.threading().isOneThread()) {
-            ServiceAgentCapture capture =
-                    new ServiceAgentCapture(serviceAeron.countersReader(), NodeContexts.CLUSTER_ID);
-            container = ClusteredServiceContainer.launch(service.threadFactory(capture));
-            dutyCycle.add(
-                    SERVICE,
-                    1,
-                    clusteredService instanceof ExchangeService exchange
-                            ? () -> capture.run() + exchange.betweenCallbacks()
-                            : capture);
-        } else {
-            container = ClusteredServiceContainer.launch(service);
-        }
-
-        ErrorHandler consensusErrors = new LogGuard(
-                failStop.consensus(CONSENSUS),
-                storage::logEnd,
-                this::commitPosition,
-                (end, committed) -> LostLog.note(config.folder(), config.memberId(), end, committed));
-        ConsensusModule.Context consensus = contexts.consensusModule(
-                contexts.aeron("consensus", driverInvoker, consensusErrors), consensusErrors, storage::correctTerms);
-        if (storage.isCatchingUp()) {
-            holdBack(consensus);
-        }
-        if (otherService == null) {
-            new EmptyStart(config, isCopied, failStop, log, this::onWaiting).guard(consensus);
-        }
-        consensusModule = IngressGuard.launch(consensus, gate);
-        failStop.check();
-        AgentInvoker consensusInvoker = consensusModule.conductorAgentInvoker();
-        if (consensusInvoker != null) {
-            if (consensus.dutyCycleTracker() instanceof TermGuard guard) {
-                guard.install(consensusInvoker.agent());
-            }
-            dutyCycle.add(
-                    CONSENSUS,
-                    1,
-                    step(consensusInvoker, () -> mayWaitInVain(clusteredService) ? 0 : consensusInvoker.invoke()));
-            // What the consensus module commits is applied in the same round.
-            dutyCycle.moveToEnd(SERVICE);
-        }
-        dutyCycle.add("the statement of its rules", RULES_EVERY, () -> rules.poll(isReady()));
-    }
-
-    /**
-     * Whether the consensus module must not run now. An election waits for the service, which cannot answer while it drives the
-     * module from the middle of a transaction.
-     */
-    private boolean mayWaitInVain(ClusteredService service) {
-        return service instanceof ExchangeService exchange
-                && exchange.isInFrame()
-                && ElectionState.get(consensusModule.context().electionStateCounter()) != ElectionState.CLOSED;
+        parts.launchOthers(contexts, storage, new EmptyStart(config, isCopied, failStop, log, this::onWaiting));
     }
 
     private void onWaiting(String reason) {
@@ -515,79 +358,6 @@ public final class ExchangeNode implements Agent {
         if (metrics != null) {
             metrics.onWaiting(reason);
         }
-    }
-
-    private OwnConnection connect(NodeContexts contexts, String principal) {
-        return new OwnConnection(
-                contexts.aeron("node", driver.sharedAgentInvoker(), failStop.tolerant(OWN_CONNECTION)),
-                showsKey -> contexts.ownConnection(principal, showsKey),
-                gate.areKeysRequired(),
-                error -> failStop.warn(OWN_CONNECTION, error));
-    }
-
-    /** Its client of the media driver ends unless it is driven, also while a long start reads a snapshot. */
-    private int pollOwnConnection() {
-        return isStarted
-                ? ownConnection.poll(System.nanoTime()) + (isReady() ? blocks.poll() : 0)
-                : ownConnection.keepClient();
-    }
-
-    private void afterTimer(ExchangeEngine engine) {
-        rules.onTimer(engine);
-        if (blocks != null) {
-            blocks.onTimer(engine);
-        }
-    }
-
-    private ClusteredService newService(AeronArchive.Context archiveClient) {
-        if (otherService != null) {
-            return otherService.create(archiveClient, config.memberId());
-        }
-        ExchangeService exchange = new ExchangeService(
-                archiveClient,
-                storage,
-                failStop,
-                gate,
-                this::afterTimer,
-                config.memberId(),
-                !config.threading().isOneThread(),
-                memory);
-        exchangeService = exchange;
-        StallWatch stalls = new StallWatch(
-                this::isReady,
-                exchange::firings,
-                () -> {
-                    exchange.onStall();
-                    log.warn("takes part, but applies nothing: the exchange's timer has not fired for some seconds");
-                },
-                isStartedAnew ? config.stallTimeout() : null,
-                System.nanoTime());
-        dutyCycle.add("the watch over its progress", 1, () -> stalls.poll(System.nanoTime()));
-        return exchange;
-    }
-
-    /** Aeron's own candidates are those for whom no other leader is appointed: it need not be the one that is elected. */
-    private void holdBack(ConsensusModule.Context consensus) {
-        log.warn("the folder was emptied: the node stands for no election until it has the log again");
-        consensus.appointedLeaderId(
-                (config.memberId() + 1) % Math.max(2, config.members().size()));
-        dutyCycle.add("the reseed", RESEED_EVERY, () -> {
-            if (consensus.appointedLeaderId() != Aeron.NULL_VALUE && !storage.isCatchingUp()) {
-                consensus.appointedLeaderId(Aeron.NULL_VALUE);
-                log.info("the node has the log again that it had, and may be elected");
-            }
-            return 0;
-        });
-    }
-
-    private static DutyCycle.Step step(AgentInvoker invoker, IntSupplier rounds) {
-        return () -> {
-            int work = rounds.getAsInt();
-            if (invoker.isClosed()) {
-                throw new AgentTerminationException("it has stopped");
-            }
-            return work;
-        };
     }
 
     private NodeFailedException failure(Throwable thrown) {

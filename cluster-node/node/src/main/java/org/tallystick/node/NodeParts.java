@@ -1,0 +1,320 @@
+package org.tallystick.node;
+
+import io.aeron.Aeron;
+import io.aeron.archive.Archive;
+import io.aeron.archive.client.AeronArchive;
+import io.aeron.cluster.ConsensusModule;
+import io.aeron.cluster.ElectionState;
+import io.aeron.cluster.service.ClusteredService;
+import io.aeron.cluster.service.ClusteredServiceContainer;
+import io.aeron.driver.MediaDriver;
+import java.net.InetAddress;
+import java.util.function.IntSupplier;
+import org.agrona.CloseHelper;
+import org.agrona.ErrorHandler;
+import org.agrona.concurrent.AgentInvoker;
+import org.agrona.concurrent.AgentTerminationException;
+import org.tallystick.codecs.NodePrincipal;
+import org.tallystick.engine.ExchangeEngine;
+import org.tallystick.node.access.ArchiveGuard;
+import org.tallystick.node.access.IngressGuard;
+import org.tallystick.node.consensus.BlockReporter;
+import org.tallystick.node.consensus.LogGuard;
+import org.tallystick.node.consensus.OwnConnection;
+import org.tallystick.node.consensus.RulesStatement;
+import org.tallystick.node.consensus.TermGuard;
+import org.tallystick.node.driver.DatagramWait;
+import org.tallystick.node.driver.DriverRounds;
+import org.tallystick.node.driver.LastDatagrams;
+import org.tallystick.node.log.NodeLog;
+import org.tallystick.node.service.ExchangeService;
+import org.tallystick.node.storage.LostLog;
+
+/**
+ * The parts of one node: media driver, archive, service container, consensus module, and the node's own connections. Each is driven from its
+ * launch on, because the launch of the next waits for it.
+ */
+final class NodeParts {
+    /** Rounds of the node for one of the media driver, where only shared memory is used and it has little to do. */
+    private static final int DRIVER_EVERY = 8;
+
+    private static final String DRIVER = "the media driver";
+    private static final String ARCHIVE = "the archive";
+    private static final String SERVICE = "the service container";
+    /** Of the log, for an order that travels alone. */
+    private static final int BYTES_A_COMMAND = 128;
+
+    private static final int RESEED_EVERY = 1024;
+    private static final int RULES_EVERY = 8;
+    private static final String CONSENSUS = "the consensus module";
+    private static final String OWN_CONNECTION = "the node's own connection";
+
+    private final ExchangeNode node;
+    private final NodeConfig config;
+
+    /** Null for the exchange. */
+    private final ServiceFactory otherService;
+
+    private final DutyCycle dutyCycle;
+    private final FailStop failStop;
+    private final NodeLog log;
+
+    /** Whether somebody starts the node again after a {@link StartAnewException}. */
+    private final boolean isStartedAnew;
+
+    private MediaDriver driver;
+
+    /** Null where the driver has threads, or only shared memory, which takes all that has come in one round. */
+    private DriverRounds driverRounds;
+
+    private Archive archive;
+    private ClusteredServiceContainer container;
+    private ConsensusModule consensusModule;
+
+    /** Null for another service. */
+    private ExchangeService exchangeService;
+
+    private OwnConnection ownConnection;
+    private BlockReporter blocks;
+    private RulesStatement rules;
+
+    NodeParts(
+            ExchangeNode node,
+            ServiceFactory otherService,
+            DutyCycle dutyCycle,
+            FailStop failStop,
+            NodeLog log,
+            boolean isStartedAnew) {
+        this.node = node;
+        this.config = node.config();
+        this.otherService = otherService;
+        this.dutyCycle = dutyCycle;
+        this.failStop = failStop;
+        this.log = log;
+        this.isStartedAnew = isStartedAnew;
+    }
+
+    /** One round of all parts; answers how much was done. */
+    int run() {
+        int work = dutyCycle.run();
+        if (driverRounds != null) {
+            driverRounds.onRound(work);
+        }
+        return work;
+    }
+
+    /** Closes what was launched. In a handover, the other members learn of it at once. */
+    void close(ErrorHandler warn, boolean isHandover, boolean wasLeader) {
+        LastDatagrams last = isHandover ? new LastDatagrams(driver) : null;
+        dutyCycle.beginClosing(DRIVER, ARCHIVE);
+        CloseHelper.closeAll(warn, rules, ownConnection, container);
+        if (isHandover && wasLeader) {
+            CloseHelper.close(warn, last::sendData);
+        }
+        CloseHelper.close(warn, consensusModule);
+        if (isHandover && wasLeader) {
+            CloseHelper.close(warn, last::sendEnds);
+        }
+        dutyCycle.end();
+        CloseHelper.closeAll(warn, archive, isHandover ? last::sendEnds : null, driver);
+    }
+
+    ConsensusModule.Context consensus() {
+        return consensusModule.context();
+    }
+
+    boolean isInElection() {
+        return ElectionState.get(consensus().electionStateCounter()) != ElectionState.CLOSED;
+    }
+
+    /** Null for another service, and where only shared memory is used. */
+    OwnConnection ownConnection() {
+        return ownConnection;
+    }
+
+    long commands() {
+        return exchangeService == null ? node.commitPosition() / BYTES_A_COMMAND : exchangeService.commands();
+    }
+
+    DatagramWait datagrams() {
+        return new DatagramWait(driver.context());
+    }
+
+    void launchDriver(NodeContexts contexts, InetAddress ownAddress) {
+        driver = MediaDriver.launch(contexts.driver(failStop.network(DRIVER), ownAddress, log::warn));
+        AgentInvoker driverInvoker = driver.sharedAgentInvoker();
+        if (driverInvoker != null && config.isSharedMemoryAlone()) {
+            dutyCycle.addServing(DRIVER, DRIVER_EVERY, step(driverInvoker, driverInvoker::invoke));
+        } else if (driverInvoker != null) {
+            driverRounds = new DriverRounds(driverInvoker);
+            dutyCycle.addServing(DRIVER, 1, step(driverInvoker, driverRounds::run));
+        }
+    }
+
+    void launchOthers(NodeContexts contexts, NodeStorage storage, EmptyStart emptyStart) {
+        launchArchive(contexts);
+        launchOwnConnections(contexts);
+        launchService(contexts, storage);
+        launchConsensus(contexts, storage, emptyStart);
+        dutyCycle.add("the statement of its rules", RULES_EVERY, () -> rules.poll(node.isReady()));
+    }
+
+    private void launchArchive(NodeContexts contexts) {
+        Aeron archiveAeron = contexts.archiveAeron(driver.sharedAgentInvoker(), failStop.tolerant(ARCHIVE));
+        archive = ArchiveGuard.launch(
+                contexts.archive(archiveAeron, failStop.tolerant(ARCHIVE)),
+                node.gate(),
+                NodeContexts.ownStreams()::contains);
+        AgentInvoker archiveInvoker = archive.invoker();
+        if (archiveInvoker != null) {
+            dutyCycle.addServing(ARCHIVE, 1, step(archiveInvoker, archiveInvoker::invoke));
+        }
+    }
+
+    private void launchOwnConnections(NodeContexts contexts) {
+        if (!config.isSharedMemoryAlone() && otherService == null) {
+            ownConnection = connect(contexts, NodePrincipal.of(config.memberId()));
+            blocks = new BlockReporter(
+                    ownConnection, config.memberId(), config.members().size());
+            dutyCycle.add(OWN_CONNECTION, 1, this::pollOwnConnection);
+        }
+
+        rules = new RulesStatement(
+                config.memberId(),
+                Math.max(1, config.members().size()),
+                config.maxConnections(),
+                principal -> connect(contexts, principal));
+    }
+
+    private void launchService(NodeContexts contexts, NodeStorage storage) {
+        ErrorHandler serviceErrors = failStop.strict(SERVICE);
+        ClusteredService clusteredService =
+                newService(contexts.archiveClient(NodeContexts.EVENTS_ARCHIVE_STREAM_ID), storage);
+        Aeron serviceAeron = contexts.aeron("service", driver.sharedAgentInvoker(), serviceErrors);
+        ClusteredServiceContainer.Context service =
+                contexts.service(serviceAeron, serviceErrors).clusteredService(clusteredService);
+        if (config.threading().isOneThread()) {
+            ServiceAgentCapture capture =
+                    new ServiceAgentCapture(serviceAeron.countersReader(), NodeContexts.CLUSTER_ID);
+            container = ClusteredServiceContainer.launch(service.threadFactory(capture));
+            dutyCycle.add(
+                    SERVICE,
+                    1,
+                    clusteredService instanceof ExchangeService exchange
+                            ? () -> capture.run() + exchange.betweenCallbacks()
+                            : capture);
+        } else {
+            container = ClusteredServiceContainer.launch(service);
+        }
+    }
+
+    private void launchConsensus(NodeContexts contexts, NodeStorage storage, EmptyStart emptyStart) {
+        ErrorHandler consensusErrors = new LogGuard(
+                failStop.consensus(CONSENSUS),
+                storage::logEnd,
+                node::commitPosition,
+                (end, committed) -> LostLog.note(config.folder(), config.memberId(), end, committed));
+        ConsensusModule.Context consensus = contexts.consensusModule(
+                contexts.aeron("consensus", driver.sharedAgentInvoker(), consensusErrors),
+                consensusErrors,
+                storage::correctTerms);
+        if (storage.isCatchingUp()) {
+            holdBack(consensus, storage);
+        }
+        if (otherService == null) {
+            emptyStart.guard(consensus);
+        }
+        consensusModule = IngressGuard.launch(consensus, node.gate());
+        failStop.check();
+        AgentInvoker consensusInvoker = consensusModule.conductorAgentInvoker();
+        if (consensusInvoker != null) {
+            if (consensus.dutyCycleTracker() instanceof TermGuard guard) {
+                guard.install(consensusInvoker.agent());
+            }
+            dutyCycle.add(CONSENSUS, 1, step(consensusInvoker, () -> mayWaitInVain() ? 0 : consensusInvoker.invoke()));
+            // What the consensus module commits is applied in the same round.
+            dutyCycle.moveToEnd(SERVICE);
+        }
+    }
+
+    /**
+     * Whether the consensus module must not run now. An election waits for the service, which cannot answer while it drives the
+     * module from the middle of a transaction.
+     */
+    private boolean mayWaitInVain() {
+        return exchangeService != null && exchangeService.isInFrame() && isInElection();
+    }
+
+    private OwnConnection connect(NodeContexts contexts, String principal) {
+        return new OwnConnection(
+                contexts.aeron("node", driver.sharedAgentInvoker(), failStop.tolerant(OWN_CONNECTION)),
+                showsKey -> contexts.ownConnection(principal, showsKey),
+                node.gate().areKeysRequired(),
+                error -> failStop.warn(OWN_CONNECTION, error));
+    }
+
+    /** Its client of the media driver ends unless it is driven, also while a long start reads a snapshot. */
+    private int pollOwnConnection() {
+        return node.isStarted()
+                ? ownConnection.poll(System.nanoTime()) + (node.isReady() ? blocks.poll() : 0)
+                : ownConnection.keepClient();
+    }
+
+    private void afterTimer(ExchangeEngine engine) {
+        rules.onTimer(engine);
+        if (blocks != null) {
+            blocks.onTimer(engine);
+        }
+    }
+
+    private ClusteredService newService(AeronArchive.Context archiveClient, NodeStorage storage) {
+        if (otherService != null) {
+            return otherService.create(archiveClient, config.memberId());
+        }
+        ExchangeService exchange = new ExchangeService(
+                archiveClient,
+                storage,
+                failStop,
+                node.gate(),
+                this::afterTimer,
+                config.memberId(),
+                !config.threading().isOneThread(),
+                node.memory());
+        exchangeService = exchange;
+        StallWatch stalls = new StallWatch(
+                node::isReady,
+                exchange::firings,
+                () -> {
+                    exchange.onStall();
+                    log.warn("takes part, but applies nothing: the exchange's timer has not fired for some seconds");
+                },
+                isStartedAnew ? config.stallTimeout() : null,
+                System.nanoTime());
+        dutyCycle.add("the watch over its progress", 1, () -> stalls.poll(System.nanoTime()));
+        return exchange;
+    }
+
+    /** Aeron's own candidates are those for whom no other leader is appointed: it need not be the one that is elected. */
+    private void holdBack(ConsensusModule.Context consensus, NodeStorage storage) {
+        log.warn("the folder was emptied: the node stands for no election until it has the log again");
+        consensus.appointedLeaderId(
+                (config.memberId() + 1) % Math.max(2, config.members().size()));
+        dutyCycle.add("the reseed", RESEED_EVERY, () -> {
+            if (consensus.appointedLeaderId() != Aeron.NULL_VALUE && !storage.isCatchingUp()) {
+                consensus.appointedLeaderId(Aeron.NULL_VALUE);
+                log.info("the node has the log again that it had, and may be elected");
+            }
+            return 0;
+        });
+    }
+
+    private static DutyCycle.Step step(AgentInvoker invoker, IntSupplier rounds) {
+        return () -> {
+            int work = rounds.getAsInt();
+            if (invoker.isClosed()) {
+                throw new AgentTerminationException("it has stopped");
+            }
+            return work;
+        };
+    }
+}
