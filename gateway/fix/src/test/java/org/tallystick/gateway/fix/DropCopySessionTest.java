@@ -5,7 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.tallystick.gateway.fix.RawFixClient.field;
 
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
+import org.agrona.CloseHelper;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -156,6 +158,24 @@ class DropCopySessionTest {
             drop.order("x", 1, "1", "10");
 
             drop.expect("35=8|11=x|150=8|58=NOT_AUTHORIZED*");
+        }
+    }
+
+    @Test
+    void aParticipantHasEightAtAGateway() throws IOException {
+        venue.setUp(market -> market.participant("GINA"));
+        List<RawFixClient> eight = new ArrayList<>();
+        try (RawFixClient ninth = venue.client("GINA.drop9")) {
+            for (int i = 1; i <= 8; i++) {
+                eight.add(venue.client("GINA.drop" + i).logOn(first));
+            }
+
+            ninth.connect(first).sendLogon();
+
+            ninth.expect("35=5|58=a participant has 8 drop copies*");
+            eight.add(venue.client("GINA.drop9").logOn(second));
+        } finally {
+            CloseHelper.closeAll(eight);
         }
     }
 

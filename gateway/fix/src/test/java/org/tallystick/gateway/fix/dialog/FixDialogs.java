@@ -21,8 +21,10 @@ import org.tallystick.codecs.entry.ListedAccountDecoder;
 import org.tallystick.codecs.entry.ListedInstrumentDecoder;
 import org.tallystick.codecs.entry.ListedParticipantDecoder;
 import org.tallystick.codecs.schema.OperatorCommand;
+import org.tallystick.codecs.types.InstrumentKind;
 import org.tallystick.codecs.types.ListKind;
 import org.tallystick.codecs.types.RejectReason;
+import org.tallystick.codecs.types.TradingPhase;
 import org.tallystick.gateway.fix.FixFixture;
 import org.tallystick.gateway.fix.FixGateway;
 import org.tallystick.testing.Polling;
@@ -97,6 +99,20 @@ class FixDialogs {
             client.attach(SessionConfig.of(FixFixture.OPERATOR, "dialogs"), new SessionListener() {});
             return work.apply(client);
         }
+    }
+
+    /** Defines an instrument whose prices may be zero or less, and opens it. */
+    void defineSpread(String name) {
+        assertEquals(RejectReason.NONE, asOperator(client -> {
+            ExchangeSession session = client.session();
+            int id = 1
+                    + client.list(session.listing().begin(ListKind.INSTRUMENTS), ListedInstrumentDecoder::new)
+                            .size();
+            return client.request(
+                            () -> session.defineInstrument(id, name, "", InstrumentKind.SPREAD, 2, 1, 0, 1, 1, 1000))
+                    .reason();
+        }));
+        venue.setUp(market -> market.phase(name, TradingPhase.CONTINUOUS));
     }
 
     void commandForInstrument(OperatorCommand command) {

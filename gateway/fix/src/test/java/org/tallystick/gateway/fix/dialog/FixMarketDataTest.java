@@ -133,6 +133,31 @@ class FixMarketDataTest extends FixDialogs {
     }
 
     @Test
+    void boundsTheLevelsOfASessionEvenWhileItsBooksAreEmpty() throws IOException {
+        for (int i = 0; i < 50; i++) {
+            firm.send("V", REQUEST + "262=d" + i + "|264=1000").expect("35=W");
+        }
+        firm.send("V", REQUEST + "262=more|264=1").expect("35=Y|262=more|281=2");
+        other.send("V", REQUEST + "262=more|264=1").expect("35=W");
+
+        firm.send("V", REQUEST.replace("263=1", "263=2") + "262=d0|264=0");
+        firm.send("V", REQUEST + "262=more|264=1").expect("35=W|262=more");
+    }
+
+    @Test
+    void boundsTheInstrumentsOfASession() throws IOException {
+        for (int i = 0; i < 1000; i++) {
+            firm.send("e", "324=s" + i + "|55=$S|263=1");
+        }
+        assertEquals(
+                1000,
+                firm.rest().stream().filter(each -> each.contains("|35=f|")).count());
+
+        firm.send("e", "324=more|55=$S|263=1").expect("35=j|58=BOUND_REACHED*");
+        firm.send("V", REQUEST + "262=more|264=1").expect("35=Y|281=2");
+    }
+
+    @Test
     void servesManyInstrumentsThatAreNew() throws IOException {
         List<String> symbols =
                 IntStream.range(0, 101).mapToObj(i -> symbol + "N" + i).toList();

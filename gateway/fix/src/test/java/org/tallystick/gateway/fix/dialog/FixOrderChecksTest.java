@@ -28,6 +28,21 @@ class FixOrderChecksTest extends FixDialogs {
     }
 
     @Test
+    void aSpreadTradesAtZeroAndBelow() throws IOException {
+        defineSpread(symbol + "SP");
+
+        firm.order("11=a|55=$SSP|54=1|38=2|40=2|44=-1.25").expect("150=0|44=-1.25");
+        firm.order("11=b|55=$SSP|54=1|38=2|40=2|44=0").expect("150=0|44=0.00");
+        firm.send("V", "262=v|263=0|264=0|267=1|269=0|146=1|55=$SSP").expect("35=W|268=2|270=0.00|270=-1.25");
+        other.order("11=c|55=$SSP|54=2|38=4|40=2|44=-2").expect("150=0");
+
+        firm.expect("150=F|11=b|31=0.00");
+        firm.expect("150=F|11=a|31=-1.25");
+        other.expect("150=F|31=0.00");
+        other.expect("150=F|31=-1.25|39=2");
+    }
+
+    @Test
     void readsNumbersExactly() throws IOException {
         answers("D", "54=1|40=2|", """
                 38=1.000|44=001.2300 -> 150=0|38=1|44=1.23
