@@ -21,6 +21,8 @@ public final class TestPorts {
 
     private static int last;
 
+    private static int nextFree = ThreadLocalRandom.current().nextInt(1 << 16);
+
     private TestPorts() {}
 
     /** The first of 50 ports in a row that nobody has; others with each call, so they may be taken later. */
@@ -47,12 +49,14 @@ public final class TestPorts {
                 .orElseThrow();
     }
 
-    /** {@return a port in the range of this test process} */
-    public static int free() {
+    /** {@return a port in the range of this test process} It is another with each call, so it may be taken later. */
+    public static synchronized int free() {
         String[] range =
                 System.getProperty(PortBlock.RANGE, PortBlock.DEFAULT_RANGE).split("-");
+        int first = Integer.parseInt(range[0]);
         while (true) {
-            int port = ThreadLocalRandom.current().nextInt(Integer.parseInt(range[0]), Integer.parseInt(range[1]));
+            int port = first + nextFree % (Integer.parseInt(range[1]) - first);
+            nextFree++;
             try (ServerSocket socket = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
                 return socket.getLocalPort();
             } catch (BindException e) {
