@@ -99,7 +99,7 @@
                     <arg file="${sbe.schemas}/snapshot.xml"/>
                   </java>
                   <!-- An encoder states the oldest version that has its block, so that older releases read it. Whoever appends tagged terms states version 2. -->
-                  <replace dir="${sbe.output}" token="SCHEMA_VERSION = 2;" value="SCHEMA_VERSION = 1;"/>
+                  <replace dir="${sbe.output}" token="SCHEMA_VERSION = 3;" value="SCHEMA_VERSION = 1;"/>
                   <replace dir="${sbe.output}" token="SCHEMA_VERSION = 1;" value="SCHEMA_VERSION = 0;">
                     <not>
                       <filename regex="[/\\](${sbe.version1.messages})(En|De)coder.java"/>

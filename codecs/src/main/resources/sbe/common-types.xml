@@ -95,6 +95,7 @@
         <choice name="reduceOnly" description="May only reduce a position">1</choice>
         <choice name="shortSale" description="Sell short (FIX 54=5)">2</choice>
         <choice name="quote" description="A side of a mass quote; only the exchange sets it" sinceVersion="2">3</choice>
+        <choice name="onMark" description="The mark triggers this stop, in place of the last trade price" sinceVersion="3">4</choice>
     </set>
     <enum name="TradingPhase" encodingType="uint8" description="Trading phase of an instrument (compare FIX 625)">
         <validValue name="PRE_OPEN">1</validValue>
@@ -185,6 +186,9 @@
         <validValue name="NOT_REDUCING" description="A reduce-only order found no opposite position" sinceVersion="2">19</validValue>
         <validValue name="POSITION_BOUND" description="A bound of positions or balances is reached" sinceVersion="2">20</validValue>
         <validValue name="FINAL_PRICE" description="Its instrument expired" sinceVersion="2">21</validValue>
+        <validValue name="DELEVERAGED" description="The position of its account was deleveraged" sinceVersion="3">22</validValue>
+        <validValue name="STALE_PRICE" description="It would add to a position while the outside price is stale" sinceVersion="3">23</validValue>
+        <validValue name="POSITION_LIMIT" description="It would exceed a position limit" sinceVersion="3">24</validValue>
     </enum>
     <enum name="RejectReason" encodingType="uint8" description="Why something was refused; one list for all messages">
         <validValue name="NONE" description="Not refused">0</validValue>
@@ -299,6 +303,10 @@
         <validValue name="UNKNOWN_SHARD" description="No shard with this number is linked: there is none, or no relay has reached both yet" sinceVersion="2">155</validValue>
         <validValue name="OTHER_CLUSTER" description="The shard with this number is another cluster than the command says" sinceVersion="2">156</validValue>
         <validValue name="TRANSFER_OUT_OF_ORDER" description="It is not the next transfer between these two shards" sinceVersion="2">157</validValue>
+        <validValue name="STALE_PRICE" description="The outside price is stale, so only orders that reduce a position are accepted" sinceVersion="3">160</validValue>
+        <validValue name="REFERENCE_TOO_OLD" description="A payment with this reference was booked, and its details are no longer kept" sinceVersion="3">161</validValue>
+        <validValue name="PRICE_JUMP" description="The price jumps by more than the price guard allows" sinceVersion="3">162</validValue>
+        <validValue name="NO_HELD_PRICE" description="The price guard holds no price to confirm" sinceVersion="3">163</validValue>
     </enum>
 
     <type name="ClOrdText" primitiveType="char" length="36" characterEncoding="US-ASCII" description="Text id of an order: printable ASCII, padded with zero bytes; empty where it has none"/>
@@ -338,6 +346,7 @@
         <validValue name="ENTRY_FILLED" description="A leg of a bracket takes on a fill of its entry">7</validValue>
         <validValue name="DECREMENTED" description="Self-trade prevention took quantity off">8</validValue>
         <validValue name="OTHER_FILLED" description="The order linked with it traded, and took that quantity off" sinceVersion="2">9</validValue>
+        <validValue name="POSITION_REDUCED" description="A reduce-only order shrank to its position" sinceVersion="3">10</validValue>
     </enum>
     <enum name="OrderField" encodingType="uint8" description="A field of an order: the one for which it was refused (compare FIX 371), or the tag of a tagged term">
         <validValue name="INSTRUMENT">1</validValue>
@@ -445,6 +454,7 @@
         <validValue name="OPEN_VALUE" description="Value of all orders of one side">8</validValue>
         <validValue name="DAY_QUANTITY" description="Quantity traded today, plus what is open">9</validValue>
         <validValue name="DAY_VALUE" description="Value traded today, plus what is open">10</validValue>
+        <validValue name="POSITION" description="Position in one derivative, with the counted orders of one side" sinceVersion="3">11</validValue>
     </enum>
     <enum name="Permission" encodingType="uint8" description="The setting of the limits MARKET and SHORT_SALES">
         <validValue name="ALLOWED">1</validValue>
@@ -524,11 +534,12 @@
         <validValue name="FUNDING" description="The same in a run with funding, which it includes">13</validValue>
         <validValue name="COVER" description="A pool adds what the losers of a run did not pay">14</validValue>
         <validValue name="SURPLUS" description="What a run has left">15</validValue>
-        <validValue name="CLOSE_OUT" description="The backing of a position that was closed out">16</validValue>
+        <validValue name="CLOSE_OUT" description="What a liquidated account pays to the pool">16</validValue>
         <validValue name="POOL_MERGE" description="The pool of an expired derivative joins the common pool">17</validValue>
         <validValue name="TO_SHARD" description="Sent to another shard">18</validValue>
         <validValue name="FROM_SHARD" description="Received from another shard">19</validValue>
         <validValue name="SHARD_RETURN" description="The other shard could not book it">20</validValue>
+        <validValue name="BUDGET" description="The common pool gives a derivative's pool what that lacks for a liquidation order" sinceVersion="3">21</validValue>
     </enum>
     <enum name="ShardTransferStatus" encodingType="uint8" description="What became of a transfer to another shard. With all but the first two, the money goes back">
         <validValue name="UNDER_WAY">1</validValue>
@@ -545,12 +556,20 @@
         <validValue name="TIMED" description="The median, after the interval">3</validValue>
         <validValue name="FUNDING" description="At the present mark">4</validValue>
         <validValue name="FINAL" description="The instrument expires">5</validValue>
+        <validValue name="INDEX" description="A new index left the mark outside its band" sinceVersion="3">6</validValue>
+        <validValue name="TERMS" description="New margin terms" sinceVersion="3">7</validValue>
+        <validValue name="UPGRADE" description="The upgrade to version 4 of the rules" sinceVersion="3">8</validValue>
     </enum>
     <enum name="PositionCause" encodingType="uint8" description="Why a position changes">
         <validValue name="TRADE">1</validValue>
         <validValue name="BUST">2</validValue>
         <validValue name="CLOSE_OUT">3</validValue>
         <validValue name="EXPIRY">4</validValue>
+        <validValue name="DELEVERAGING" description="Closed against a liquidated position, without a trade" sinceVersion="3">5</validValue>
+    </enum>
+    <enum name="OutsidePrice" encodingType="uint8" description="A price that is given to the exchange">
+        <validValue name="INDEX">1</validValue>
+        <validValue name="MARK">2</validValue>
     </enum>
     <enum name="PayoutSource" encodingType="uint8" description="Which money of the exchange is taken out">
         <validValue name="FEES">1</validValue>

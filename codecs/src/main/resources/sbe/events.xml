@@ -1,6 +1,6 @@
 <?xml version="1.0" encoding="UTF-8" standalone="yes"?>
 <sbe:messageSchema xmlns:sbe="http://fixprotocol.io/2016/sbe" xmlns:xi="http://www.w3.org/2001/XInclude"
-                   package="org.tallystick.codecs.events" id="711" version="2" semanticVersion="0.3"
+                   package="org.tallystick.codecs.events" id="711" version="3" semanticVersion="0.4"
                    description="The recorded event stream: frames and the events in them" byteOrder="littleEndian">
     <xi:include href="common-types.xml"/>
     <types>
@@ -239,9 +239,15 @@
         <field name="rate" id="5811" type="OptionalRate" description="Of funding, where it was given"/>
         <field name="fundingPerLot" id="5840" type="WideAmount" description="What a long lot owes and a short lot is due; 0 without funding"/>
     </sbe:message>
-    <sbe:message name="IndexSet" id="33" sinceVersion="2" description="A perpetual has an index price">
+    <sbe:message name="IndexSet" id="33" sinceVersion="2" description="A derivative has an index price">
         <field name="instrumentId" id="48" type="Id"/>
         <field name="price" id="44" type="Price"/>
+    </sbe:message>
+    <sbe:message name="PriceHeld" id="130" sinceVersion="3" description="The price guard rejected a price. Outside prices are stale until the next IndexSet or given MarkSet">
+        <field name="instrumentId" id="48" type="Id"/>
+        <field name="price" id="44" type="Price"/>
+        <field name="anchorPrice" id="6004" type="Price" description="The latest index or given mark that was accepted"/>
+        <field name="heldKind" id="6007" type="OutsidePrice"/>
     </sbe:message>
 
     <!-- Topic INSTRUMENTS -->
@@ -318,6 +324,24 @@
             <field name="initialPpm" id="5801" type="Ppm"/>
             <field name="maintenancePpm" id="5802" type="Ppm"/>
         </group>
+    </sbe:message>
+    <sbe:message name="MarginTermsSet" id="140" sinceVersion="3" description="A derivative has new margin tiers, house range and price age">
+        <field name="instrumentId" id="48" type="Id"/>
+        <field name="houseRangePpm" id="6000" type="OptionalPpm" description="As in clearingTerms"/>
+        <field name="maxPriceAgeMs" id="6001" type="OptionalMillis" description="Age above which the latest index or given mark is stale; absent: no check"/>
+        <group name="tiers" id="5799" dimensionType="groupSizeEncoding" description="Margin tiers of a derivative, ascending; the first is from 0">
+            <field name="fromValue" id="5800" type="Amount"/>
+            <field name="initialPpm" id="5801" type="Ppm"/>
+            <field name="maintenancePpm" id="5802" type="Ppm"/>
+        </group>
+    </sbe:message>
+    <sbe:message name="PriceGuardSet" id="141" sinceVersion="3" description="The guard on the outside prices of a derivative was set or removed">
+        <field name="instrumentId" id="48" type="Id"/>
+        <field name="maxJump" id="6002" type="OptionalPercent"/>
+    </sbe:message>
+    <sbe:message name="LiquidationBudgetSet" id="142" sinceVersion="3" description="What the insurance fund may spend on the liquidation orders of a derivative in one UTC day">
+        <field name="instrumentId" id="48" type="Id"/>
+        <field name="amount" id="5807" type="Amount"/>
     </sbe:message>
 
     <!-- Topic ACCOUNTS -->
@@ -566,20 +590,48 @@
         <field name="paid" id="5852" type="Amount" description="To the winners"/>
         <field name="pool" id="5818" type="Amount" description="What the pool has afterwards"/>
     </sbe:message>
-    <sbe:message name="ClosedOut" id="95" sinceVersion="2" description="The backing of a position was below its maintenance margin: it goes to the house at the mark">
+    <sbe:message name="ClosedOut" id="95" sinceVersion="2" description="The backing of a position was below its maintenance margin: it goes to the house at the mark, under version 4 of the rules maybe in part">
         <field name="instrumentId" id="48" type="Id"/>
         <field name="accountId" id="1" type="Id"/>
         <field name="price" id="44" type="Price"/>
         <field name="position" id="5828" type="WideQuantity"/>
         <field name="cash" id="5859" type="Amount" description="After the settlement of the run"/>
-        <field name="backing" id="5860" type="WideAmount" description="The cash, less unsettled losses and the maintenance of other positions. If positive, it goes to the pool"/>
+        <field name="backing" id="5860" type="WideAmount" description="The cash, less unsettled losses and the maintenance of other positions. Under version 3 of the rules it goes to the pool if positive; under version 4 it is at most the spare money"/>
         <field name="maintenance" id="5835" type="WideAmount"/>
+        <field name="closed" id="6011" type="WideQuantity" sinceVersion="3" description="The part of the position that the house takes, with the same sign"/>
+        <field name="charge" id="6003" type="OptionalAmount" sinceVersion="3" description="What the account pays to the pool"/>
+        <field name="sessionId" id="5005" type="OptionalId" sinceVersion="3" description="Gets the LiquidationReport"/>
     </sbe:message>
     <sbe:message name="MarginCalled" id="96" sinceVersion="2" description="The available money of an account is negative after a run: its counted orders that do not reduce are cancelled">
         <field name="instrumentId" id="48" type="Id"/>
         <field name="accountId" id="1" type="Id"/>
         <field name="available" id="5826" type="WideAmount"/>
         <field name="orders" id="5861" type="Count"/>
+    </sbe:message>
+    <sbe:message name="Deleveraged" id="192" sinceVersion="3" description="A position is closed against that of the house, in whole or in part. The two PositionChanged follow">
+        <field name="instrumentId" id="48" type="Id"/>
+        <field name="accountId" id="1" type="Id"/>
+        <field name="price" id="44" type="Price"/>
+        <field name="markPrice" id="5816" type="Price"/>
+        <field name="position" id="5828" type="WideQuantity" description="As it was before"/>
+        <field name="closed" id="6011" type="WideQuantity" description="The part that it gives up, with the same sign"/>
+        <field name="spare" id="6012" type="WideAmount" description="Its spare money; the least for each lot goes first"/>
+        <field name="sessionId" id="5005" type="OptionalId" description="Gets the LiquidationReport"/>
+    </sbe:message>
+    <sbe:message name="LiquidationEnded" id="193" sinceVersion="3" description="The house has closed the position that it had in a run">
+        <field name="instrumentId" id="48" type="Id"/>
+        <field name="price" id="44" type="Price" description="The furthest price that the charges pay for, which is that of deleveraging"/>
+        <field name="position" id="5828" type="WideQuantity" description="What the house had"/>
+        <field name="deleveraged" id="6013" type="WideQuantity" description="The part that its order left, with the same sign"/>
+        <field name="charges" id="6014" type="Amount" description="What the liquidated accounts paid in this run"/>
+        <field name="spent" id="6015" type="Amount" description="Of the budget: what the house lost beyond the charges"/>
+        <field name="spentToday" id="6009" type="Amount" description="With this run"/>
+    </sbe:message>
+    <sbe:message name="ReferencesForgotten" id="194" sinceVersion="3" description="The capacity for payment references is used up: a repeat of one of these would be booked again">
+        <field name="participantId" id="453" type="Id"/>
+        <field name="firstReference" id="6016" type="Sequence"/>
+        <field name="lastReference" id="6017" type="Sequence"/>
+        <field name="lastUsed" id="6018" type="TimeNs" description="When the newest of them was booked"/>
     </sbe:message>
 
     <sbe:message name="ShardTransferSent" id="97" sinceVersion="2" description="Money left for another shard. It follows its TransferBooked">

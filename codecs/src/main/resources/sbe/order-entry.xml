@@ -1,6 +1,6 @@
 <?xml version="1.0" encoding="UTF-8" standalone="yes"?>
 <sbe:messageSchema xmlns:sbe="http://fixprotocol.io/2016/sbe" xmlns:xi="http://www.w3.org/2001/XInclude"
-                   package="org.tallystick.codecs.entry" id="710" version="2" semanticVersion="0.3"
+                   package="org.tallystick.codecs.entry" id="710" version="3" semanticVersion="0.4"
                    description="Order entry: what clients send and what they are answered" byteOrder="littleEndian">
     <xi:include href="common-types.xml"/>
     <types>
@@ -602,7 +602,7 @@
         <field name="instrumentId" id="48" type="Id"/>
         <field name="price" id="44" type="OptionalPrice" description="The mark; computed from the book and the last trade if left out"/>
     </sbe:message>
-    <sbe:message name="IndexRequest" id="123" sinceVersion="2" description="Set the index price of a perpetual">
+    <sbe:message name="IndexRequest" id="123" sinceVersion="2" description="Set the index price of a derivative">
         <field name="header" id="5000" type="commandHeader"/>
         <field name="instrumentId" id="48" type="Id"/>
         <field name="price" id="44" type="Price" description="The index price"/>
@@ -674,6 +674,32 @@
         <field name="otherClusterId" id="5953" type="Hash64" description="The cluster that the other of the two shards is from now on"/>
         <field name="endedNumber" id="5961" type="Count" description="The last transfer that has ended at the sender"/>
         <field name="takenNumber" id="5962" type="Count" description="The last transfer that the receiver has taken so far"/>
+    </sbe:message>
+    <sbe:message name="MarginTermsRequest" id="135" sinceVersion="3" description="Replace the margin tiers, the house range and the price age of a derivative. A run follows if it has a mark">
+        <field name="header" id="5000" type="commandHeader"/>
+        <field name="instrumentId" id="48" type="Id"/>
+        <field name="houseRangePpm" id="6000" type="OptionalPpm" description="As in clearingTerms"/>
+        <field name="maxPriceAgeMs" id="6001" type="OptionalMillis" description="Age above which the latest index or given mark is stale; absent: no check"/>
+        <group name="tiers" id="5799" dimensionType="groupSizeEncoding" description="Margin tiers of a derivative, ascending; the first is from 0">
+            <field name="fromValue" id="5800" type="Amount"/>
+            <field name="initialPpm" id="5801" type="Ppm"/>
+            <field name="maintenancePpm" id="5802" type="Ppm"/>
+        </group>
+    </sbe:message>
+    <sbe:message name="LiquidationBudgetRequest" id="136" sinceVersion="3" description="Set what the insurance fund may spend on the liquidation orders of a derivative">
+        <field name="header" id="5000" type="commandHeader"/>
+        <field name="instrumentId" id="48" type="Id"/>
+        <field name="amount" id="5807" type="Amount" description="The most that the fund spends in one UTC day; 0 for nothing"/>
+    </sbe:message>
+    <sbe:message name="PriceGuardRequest" id="137" sinceVersion="3" description="Set or remove the guard on the outside prices of a derivative">
+        <field name="header" id="5000" type="commandHeader"/>
+        <field name="instrumentId" id="48" type="Id"/>
+        <field name="maxJump" id="6002" type="OptionalPercent" description="Percent by which an index or a given mark may differ from the one before; no guard if left out"/>
+    </sbe:message>
+    <sbe:message name="PriceConfirmationRequest" id="138" sinceVersion="3" description="Apply the index or mark that the price guard has rejected">
+        <field name="header" id="5000" type="commandHeader"/>
+        <field name="instrumentId" id="48" type="Id"/>
+        <field name="price" id="44" type="Price" description="The rejected price, or a newer one within the guard's rate of it"/>
     </sbe:message>
 
     <!-- Reports: sequenced, kept in the session's ring. -->
@@ -962,6 +988,15 @@
         <field name="ownMakerFeePpm" id="5819" type="Ppm" description="What the participant that asks pays"/>
         <field name="ownTakerFeePpm" id="5820" type="Ppm"/>
         <field name="expired" id="5821" type="uint8" description="1 after its final price"/>
+        <field name="anchorPrice" id="6004" type="OptionalPrice" sinceVersion="3" description="The latest index or given mark"/>
+        <field name="anchorTime" id="6005" type="OptionalTimeNs" sinceVersion="3"/>
+        <field name="heldPrice" id="6006" type="OptionalPrice" sinceVersion="3" description="The price that the guard rejected last, until another is accepted"/>
+        <field name="maxJump" id="6002" type="OptionalPercent" sinceVersion="3"/>
+        <field name="maxPriceAgeMs" id="6001" type="OptionalMillis" sinceVersion="3"/>
+        <field name="heldKind" id="6007" type="OutsidePrice" presence="optional" sinceVersion="3"/>
+        <field name="budget" id="6008" type="OptionalAmount" sinceVersion="3" description="For liquidation orders, in one UTC day"/>
+        <field name="spentToday" id="6009" type="OptionalAmount" sinceVersion="3" description="Of that budget"/>
+        <field name="stale" id="6010" type="uint8" sinceVersion="3" description="1 while only orders that reduce a position are accepted"/>
         <group name="tiers" id="5799" dimensionType="groupSizeEncoding" description="Margin tiers of a derivative, ascending; the first is from 0">
             <field name="fromValue" id="5800" type="Amount"/>
             <field name="initialPpm" id="5801" type="Ppm"/>
@@ -1034,6 +1069,17 @@
         <field name="ownerName" id="5958" type="Name"/>
         <field name="accountName" id="5959" type="OptionalName"/>
         <field name="transferStatus" id="5957" type="ShardTransferStatus"/>
+    </sbe:message>
+    <sbe:message name="LiquidationReport" id="95" sinceVersion="3" description="The exchange closed a position or a part of it, without a trade">
+        <field name="header" id="5000" type="reportHeader"/>
+        <field name="instrumentId" id="48" type="Id"/>
+        <field name="accountId" id="1" type="Id"/>
+        <field name="eventSeq" id="5064" type="Sequence" description="Of its ClosedOut or Deleveraged event"/>
+        <field name="price" id="44" type="Price"/>
+        <field name="charge" id="6003" type="Amount" description="What the account paid to the pool; 0 with DELEVERAGING"/>
+        <field name="positionCause" id="5848" type="PositionCause" description="CLOSE_OUT or DELEVERAGING"/>
+        <field name="change" id="5849" type="WideQuantity" description="Negative where a long was reduced"/>
+        <field name="position" id="5828" type="WideQuantity" description="What is left"/>
     </sbe:message>
     <sbe:message name="NoteReport" id="87" sinceVersion="2" description="Answer to SessionNote, with all that the session keeps for its gateway">
         <field name="header" id="5000" type="reportHeader"/>

@@ -1,6 +1,6 @@
 <?xml version="1.0" encoding="UTF-8" standalone="yes"?>
 <sbe:messageSchema xmlns:sbe="http://fixprotocol.io/2016/sbe" xmlns:xi="http://www.w3.org/2001/XInclude"
-                   package="org.tallystick.codecs.snapshot" id="712" version="2" semanticVersion="0.3"
+                   package="org.tallystick.codecs.snapshot" id="712" version="3" semanticVersion="0.4"
                    description="The complete state of the engine, in canonical order" byteOrder="littleEndian">
     <xi:include href="common-types.xml"/>
     <types>
@@ -364,6 +364,24 @@
             <field name="lots" id="5869" type="WideQuantity"/>
             <field name="settledValue" id="5850" type="WideAmount"/>
             <field name="cost" id="5831" type="WideAmount"/>
+        </group>
+    </sbe:message>
+    <sbe:message name="SafeguardsRecord" id="70" sinceVersion="3" description="Under version 4 of the rules, it follows the positions of each derivative">
+        <field name="anchorPrice" id="6004" type="OptionalPrice" description="The latest index or given mark"/>
+        <field name="anchorTime" id="6005" type="OptionalTimeNs"/>
+        <field name="heldPrice" id="6006" type="OptionalPrice" description="The price that the guard rejected last, until another is accepted"/>
+        <field name="maxJump" id="6002" type="OptionalPercent"/>
+        <field name="maxPriceAgeMs" id="6001" type="OptionalMillis"/>
+        <field name="heldKind" id="6007" type="OutsidePrice" presence="optional"/>
+        <field name="budget" id="6008" type="OptionalAmount" description="For liquidation orders, in one UTC day"/>
+        <field name="spent" id="6015" type="Amount" description="On the day below"/>
+        <field name="spentDay" id="6019" type="Count" description="Days since the Unix epoch"/>
+        <field name="bookPremium" id="6020" type="WideAmount" description="Sum of mark less anchor, in ticks, times nanoseconds"/>
+    </sbe:message>
+    <sbe:message name="PositionSessionChunk" id="71" sinceVersion="3" description="Follows it: the session that traded last in each position, by account id">
+        <group name="sessions" id="6100" dimensionType="groupSizeEncoding">
+            <field name="accountId" id="1" type="Id"/>
+            <field name="sessionId" id="5005" type="Id"/>
         </group>
     </sbe:message>
     <sbe:message name="FeeRatesRecord" id="63" sinceVersion="2" description="In order of participant id">

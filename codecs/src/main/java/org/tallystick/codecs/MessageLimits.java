@@ -68,7 +68,7 @@ public final class MessageLimits {
     public static final int MIN_RULES_VERSION = 1;
 
     /** Newest version of the rules that this release knows. */
-    public static final int MAX_RULES_VERSION = 3;
+    public static final int MAX_RULES_VERSION = 4;
 
     /** Greatest shard number; the least is 0. */
     public static final int MAX_SHARD = 4095;
@@ -192,6 +192,9 @@ public final class MessageLimits {
 
     /** Most positions of a derivative whose definition states no bound. */
     public static final int USUAL_MAX_POSITIONS = 131_072;
+
+    /** Most live reduce-only orders of one account in one derivative. */
+    public static final int MAX_REDUCE_ONLY_ORDERS = 128;
 
     /** Most numbers that one {@code SessionNote} takes. */
     public static final int MAX_NOTE_NUMBERS = 1_000_000;

@@ -34,7 +34,11 @@ public record Rules(int version) {
         /** A session keeps the sequence numbers of a gateway. */
         GATEWAY_NUMBERS(3),
         /** The hashes of API tokens, and log-outs, are in the log. */
-        TOKENS(3);
+        TOKENS(3),
+        /** Every account stays covered, liquidation is partial and ends in deleveraging, and reduce-only orders may rest. */
+        SOLVENCY(4),
+        /** The reference of a payment is kept after its answer is forgotten. */
+        LASTING_REFERENCES(4);
 
         private final int since;
 

@@ -103,7 +103,20 @@ public record ClearingTerms(
 
     /** Reads the terms of a message, whose group {@code tiers} begins at an offset of the same buffer. */
     public static ClearingTerms read(ClearingTermsDecoder from, int groupOffset) {
-        DirectBuffer buffer = from.buffer();
+        return new ClearingTerms(
+                from.clearingKind(),
+                from.quoteAssetId(),
+                from.baseAssetId(),
+                BigDecimal.valueOf(from.multiplier(), from.multiplierDecimals()),
+                from.makerFeePpm(),
+                from.takerFeePpm(),
+                readTiers(from.buffer(), groupOffset),
+                from.markIntervalMs(),
+                from.houseRangePpm(),
+                from.maxPositions());
+    }
+
+    static List<Tier> readTiers(DirectBuffer buffer, int groupOffset) {
         List<Tier> tiers = new ArrayList<>();
         int count = Short.toUnsignedInt(buffer.getShort(groupOffset + Short.BYTES, LITTLE_ENDIAN));
         for (int i = 0; i < count; i++) {
@@ -113,17 +126,7 @@ public record ClearingTerms(
                     buffer.getInt(at + Long.BYTES, LITTLE_ENDIAN),
                     buffer.getInt(at + Long.BYTES + Integer.BYTES, LITTLE_ENDIAN)));
         }
-        return new ClearingTerms(
-                from.clearingKind(),
-                from.quoteAssetId(),
-                from.baseAssetId(),
-                BigDecimal.valueOf(from.multiplier(), from.multiplierDecimals()),
-                from.makerFeePpm(),
-                from.takerFeePpm(),
-                tiers,
-                from.markIntervalMs(),
-                from.houseRangePpm(),
-                from.maxPositions());
+        return tiers;
     }
 
     /** Length in bytes of the group {@code tiers}. */
@@ -149,7 +152,10 @@ public record ClearingTerms(
                 .houseRangePpm(houseRangePpm)
                 .maxPositions(maxPositions)
                 .clearingKind(kind);
-        MutableDirectBuffer buffer = to.buffer();
+        return writeTiers(tiers, to.buffer(), groupOffset);
+    }
+
+    static int writeTiers(List<Tier> tiers, MutableDirectBuffer buffer, int groupOffset) {
         buffer.putShort(groupOffset, (short) TIER_LENGTH, LITTLE_ENDIAN);
         buffer.putShort(groupOffset + Short.BYTES, (short) tiers.size(), LITTLE_ENDIAN);
         int at = groupOffset + GROUP_HEADER_LENGTH;

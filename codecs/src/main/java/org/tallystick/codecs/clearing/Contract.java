@@ -31,6 +31,8 @@ public final class Contract {
 
     private final long[] heldPerLot;
     private final int takerFeePpm;
+    private final int stepPpm;
+    private final int rangePpm;
 
     private final Tiers initial;
     private final Tiers maintenance;
@@ -101,6 +103,11 @@ public final class Contract {
         heldPerTick = new long[] {tickValue, 0};
         heldPerLot = new long[] {0, lotAmount};
         takerFeePpm = terms.takerFeePpm();
+        stepPpm = terms.tiers().stream()
+                .mapToInt(ClearingTerms.Tier::maintenancePpm)
+                .min()
+                .orElse(0);
+        rangePpm = terms.houseRangePpm() == ClearingTerms.ABSENT ? stepPpm : Math.min(stepPpm, terms.houseRangePpm());
         initial = new Tiers(terms.tiers(), ClearingTerms.Tier::initialPpm);
         maintenance = new Tiers(terms.tiers(), ClearingTerms.Tier::maintenancePpm);
     }
@@ -192,6 +199,35 @@ public final class Contract {
     /** Turns the lots of an order into what they would lose against the mark if they were filled at their limit. */
     public ExactNumber orderLoss(ExactNumber lots, boolean isBuy, long limitTicks, long markTicks) {
         return value(lots, Math.max(0, isBuy ? limitTicks - markTicks : markTicks - limitTicks));
+    }
+
+    /** The move of the mark that every account must be able to pay, in ticks. */
+    public long step(long markTicks) {
+        return share(markTicks, stepPpm);
+    }
+
+    /** What a liquidated lot is charged, in ticks. */
+    public long range(long markTicks) {
+        return share(markTicks, rangePpm);
+    }
+
+    /** How far a computed mark may be from the latest index or given mark, in ticks. */
+    public long band(long anchorTicks) {
+        return range(anchorTicks) / 3;
+    }
+
+    /** A number of 0 or more times a rate of at most the whole, rounded down. */
+    public static long share(long number, long ratePpm) {
+        return number / MILLION * ratePpm + number % MILLION * ratePpm / MILLION;
+    }
+
+    /**
+     * Turns a signed move of the mark, in ticks, into what an order would lose against the moved mark if it were filled at its
+     * limit. That mark need not fit 63 bits.
+     */
+    public ExactNumber orderLossAfter(ExactNumber move, long lots, boolean isBuy, long limitTicks, long markTicks) {
+        move.add(markTicks - limitTicks);
+        return move.signum() == (isBuy ? -1 : 1) ? value(move, isBuy ? -lots : lots) : move.set(0);
     }
 
     /**

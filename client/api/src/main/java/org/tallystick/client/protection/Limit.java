@@ -69,6 +69,7 @@ public record Limit(
             case ORDER_VALUE -> "value of one order";
             case OPEN_ORDERS -> "number of live orders";
             case OPEN_QUANTITY -> "open quantity of one side";
+            case POSITION -> "position with the orders of one side";
             case OPEN_VALUE -> "open value of one side";
             case DAY_QUANTITY -> "quantity traded today or open";
             case DAY_VALUE -> "value traded today or open";

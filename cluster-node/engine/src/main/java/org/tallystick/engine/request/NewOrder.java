@@ -16,6 +16,7 @@ public final class NewOrder {
     public static final int REDUCE_ONLY = 1 << 1;
     public static final int SHORT_SALE = 1 << 2;
     public static final int QUOTE = 1 << 3;
+    public static final int ON_MARK = 1 << 4;
 
     public int sessionId;
     public int accountId;
