@@ -13,6 +13,7 @@ import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.tallystick.codecs.Rules;
 
 /** The table {@code explanations.txt}: a sentence and rules for each event and reason. */
 public final class Reasons {
@@ -82,8 +83,23 @@ public final class Reasons {
 
     /** Why an event happens, by the name of its message and the reason that it states, or null. */
     public static Reason of(String event, String reason) {
+        return find(event, reason, "");
+    }
+
+    /** The same for an event that happened under these rules. */
+    public static Reason of(String event, String reason, Rules rules) {
+        return find(event, reason, rules.has(Rules.Feature.SOLVENCY) ? "" : "@3");
+    }
+
+    /** The same for an event of an order, with the names of its flags in one text; null for no flags. */
+    public static Reason ofOrder(String event, String reason, String flags) {
+        String onMark = reason + ".ON_MARK";
+        return of(event, flags != null && flags.contains("ON_MARK") && has(event, onMark) ? onMark : reason);
+    }
+
+    private static Reason find(String event, String reason, String version) {
         return Stream.of(event + '.' + reason, String.valueOf(reason), event)
-                .map(REASONS::get)
+                .map(name -> REASONS.getOrDefault(name + version, REASONS.get(name)))
                 .filter(Objects::nonNull)
                 .findFirst()
                 .orElseGet(() -> new Reason(List.of(), event));

@@ -22,14 +22,15 @@ record Why(OrderInfo order, EventRow step, EventRow genesis, boolean isBusted) {
     }
 
     private Reasons.Reason reason() {
+        String flags = order.entry().text("flags");
         return switch (OrderInfo.eventName(step)) {
-            case "ACCEPTED" -> Reasons.of("OrderAccepted", step.text("ord_type"));
+            case "ACCEPTED" -> Reasons.ofOrder("OrderAccepted", step.text("ord_type"), flags);
             case "TRADE" -> Reasons.of("Trade", step.text("aggressor"));
             case "REPLACED" -> Reasons.of("OrderReplaced", null);
             case "REDUCED" -> Reasons.of("OrderReduced", null);
             case "CANCELLED" -> Reasons.of("OrderCancelled", step.text("reason"));
             case "EXPIRED" -> Reasons.of("OrderExpired", order.entry().text("time_in_force"));
-            default -> Reasons.of("OrderRestated", step.text("restate_reason"));
+            default -> Reasons.ofOrder("OrderRestated", step.text("restate_reason"), flags);
         };
     }
 
