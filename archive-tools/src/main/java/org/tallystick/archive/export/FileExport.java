@@ -191,6 +191,9 @@ public final class FileExport {
         CURRENT_POSITIONS("symbol, account_id"),
         TRIAL_BALANCE("asset, ledger"),
         CLOSE_OUT_REPORT("seq"),
+        DELEVERAGING_REPORT("seq"),
+        LIQUIDATION_REPORT("seq"),
+        CURRENT_DERIVATIVES("symbol"),
         LOSS_SHARES("seq");
 
         static final Set<FileView> DEFAULT = Set.of(CANDLES, PARTICIPANT_ACTIVITY);
@@ -208,7 +211,7 @@ public final class FileExport {
         Set<ExportTable> needed() {
             return compareTo(STATEMENTS) < 0
                     ? EnumSet.range(ExportTable.ORDERS, ExportTable.TRADES)
-                    : EnumSet.range(ExportTable.ASSETS, ExportTable.MARGIN_CALLS);
+                    : EnumSet.range(ExportTable.ASSETS, ExportTable.HELD_PRICES);
         }
 
         String viewName() {

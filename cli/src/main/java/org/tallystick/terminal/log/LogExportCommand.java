@@ -72,9 +72,10 @@ public final class LogExportCommand extends TallyCommand {
             paramLabel = "NAME",
             split = ",",
             description = "Only these tables. A store always gets instruments, participants, accounts, sessions,"
-                    + " controls, assets and clearing_terms, too. Files may also be views: trade_tape, order_life, order_status,"
+                    + " controls, assets, clearing_terms and margin_terms, too. Files may also be views: trade_tape, order_life, order_status,"
                     + " market_stats, candles, participant_activity, statements, current_balances,"
-                    + " current_positions, trial_balance, close_out_report, loss_shares.")
+                    + " current_positions, trial_balance, close_out_report, loss_shares,"
+                    + " deleveraging_report, liquidation_report, current_derivatives.")
     private List<String> tables = List.of();
 
     @Option(

@@ -15,6 +15,12 @@ public enum Dialect {
     DUCKDB("//", "epoch_us(%s)"),
     POSTGRES("/", "CAST(extract(epoch FROM %s) * 1000000 AS BIGINT)");
 
+    private static final String POSTGRES_TIERS =
+            "json_to_recordset(CAST(m.tiers AS JSON)) AS t (from_value_units BIGINT, initial_ppm INTEGER, maintenance_ppm INTEGER)";
+    private static final String DUCKDB_TIERS = """
+            (SELECT unnest(from_json(m.tiers,
+                '[{"from_value_units": "BIGINT", "initial_ppm": "INTEGER", "maintenance_ppm": "INTEGER"}]'), recursive := true)) t""";
+
     private final String division;
     private final String micros;
 
@@ -58,6 +64,7 @@ public enum Dialect {
         String shared = resource("views-money.sql")
                 .replace("${try}", isPostgres ? "" : "TRY")
                 .replace("${whole}", isPostgres ? "NUMERIC" : "HUGEINT")
+                .replace("${tiers}", isPostgres ? POSTGRES_TIERS : DUCKDB_TIERS)
                 .replace("${div}", isPostgres ? "div" : "divide");
         String own = resource("views-" + name().toLowerCase(Locale.ROOT) + ".sql");
         return List.of((own + "\n\n" + shared).split("\n\n"));

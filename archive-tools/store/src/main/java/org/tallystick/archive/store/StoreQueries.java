@@ -41,8 +41,12 @@ public final class StoreQueries {
     private static final String TIME = "engine_time_ns";
     private static final List<String> SIDES = List.of("buy_", "sell_");
 
-    private static final List<ExportTable> MARGIN_EVENTS =
-            List.of(ExportTable.CLOSE_OUTS, ExportTable.MARGIN_CALLS, ExportTable.HAIRCUTS, ExportTable.UNPAID_LOSSES);
+    private static final List<ExportTable> MARGIN_EVENTS = List.of(
+            ExportTable.CLOSE_OUTS,
+            ExportTable.DELEVERAGINGS,
+            ExportTable.MARGIN_CALLS,
+            ExportTable.HAIRCUTS,
+            ExportTable.UNPAID_LOSSES);
 
     /** The tables in which a run may have a row for each position. */
     public static final Set<ExportTable> OF_ACCOUNTS = Stream.concat(

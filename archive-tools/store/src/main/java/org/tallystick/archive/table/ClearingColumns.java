@@ -3,6 +3,7 @@ package org.tallystick.archive.table;
 /** The columns of the tables about money. */
 final class ClearingColumns {
     private static final String DERIVATIVE = "derivative (FIX 48)";
+    private static final String REPORTED_TO = "session that got the LiquidationReport";
 
     private ClearingColumns() {}
 
@@ -111,12 +112,76 @@ final class ClearingColumns {
     static Columns closeOuts() {
         return ofAccount("close_outs")
                 .column("price", "mark")
-                .column("position", "position that the house took; negative for a short")
+                .closedPart("position", "position that the house took; negative for a short")
                 .column("cash", "cash after the settlement of the run")
                 .column(
                         "backing",
-                        "cash less unsettled losses and the maintenance of other positions; if positive, it went to the pool")
-                .column("maintenance", "maintenance margin of the position");
+                        "cash less unsettled losses and the maintenance of other positions. With a charge, at most the spare money; without one, it went to the pool if positive")
+                .column("maintenance", "maintenance margin of the whole position")
+                .wholePosition(
+                        "previous_position",
+                        "whole position before; none under version 3 of the rules, where the house takes all")
+                .optional("charge", "what the account paid to the pool; none under version 3 of the rules")
+                .optional("session_id", REPORTED_TO);
+    }
+
+    static Columns deleveragings() {
+        return ofAccount("deleveragings")
+                .column("price", "deleveraging price")
+                .column("mark_price", "mark")
+                .column("position", "position that it gave up; negative for a short", "closed")
+                .column("previous_position", "whole position before", "position")
+                .column("spare", "its spare money; the least for each lot goes first")
+                .optional("session_id", REPORTED_TO);
+    }
+
+    static Columns liquidations() {
+        return Columns.of("liquidations")
+                .column("instrument_id", DERIVATIVE)
+                .column("price", "deleveraging price")
+                .column("position", "what the house had to close; negative for a short")
+                .column("deleveraged", "the part that its order left, with the same sign")
+                .column("charges", "what the liquidated accounts paid")
+                .column("spent", "what the house lost beyond the charges, out of the budget")
+                .column("spent_today", "the sum of that in this UTC day")
+                .searchedByTimeAnd("instrument_id");
+    }
+
+    static Columns marginTerms() {
+        return Columns.of("margin_terms")
+                .column("instrument_id", DERIVATIVE)
+                .optional("house_range_ppm", "how far from the mark the house trades, where the command states it")
+                .optional("max_price_age_ms", "age above which prices are stale; none for no check")
+                .column("tiers", "margin tiers, as a JSON array");
+    }
+
+    static Columns budgets() {
+        return Columns.of("liquidation_budgets")
+                .column("instrument_id", DERIVATIVE)
+                .column("amount", "what the insurance fund may spend on liquidation orders in one UTC day");
+    }
+
+    static Columns priceGuards() {
+        return Columns.of("price_guards")
+                .column("instrument_id", DERIVATIVE)
+                .optional("max_jump", "greatest jump without confirmation, percent; none where the guard was removed");
+    }
+
+    static Columns heldPrices() {
+        return Columns.of("held_prices")
+                .column("instrument_id", DERIVATIVE)
+                .column("kind", "INDEX or MARK", "heldKind")
+                .column("price", "price that was rejected")
+                .column("anchor_price", "latest index or given mark that was accepted")
+                .searchedByTimeAnd("instrument_id");
+    }
+
+    static Columns forgottenReferences() {
+        return Columns.of("forgotten_references")
+                .column("participant_id", "participant that sent the payments")
+                .column("first_reference", "first reference of the range")
+                .column("last_reference", "last reference of the range")
+                .column("last_used_ns", "when the newest of them was booked, ns since the epoch", "lastUsed");
     }
 
     static Columns marginCalls() {

@@ -125,6 +125,24 @@ final class Columns {
         });
     }
 
+    /** The quantity of a liquidation. An event that states no part of the position took all of it. */
+    Columns closedPart(String name, String meaning) {
+        return add(new Column(name, ColumnKind.WIDE_QUANTITY, false, List.of(), meaning), event -> {
+            WireField part = event.field("closed");
+            WireField whole = event.field("position");
+            return (row, of) -> row.text(of.text(of.has(part) ? part : whole));
+        });
+    }
+
+    /** The position before a liquidation that states a part. Older stores lack the column, so other rows leave it empty. */
+    Columns wholePosition(String name, String meaning) {
+        return add(new Column(name, ColumnKind.WIDE_QUANTITY, true, List.of(), meaning), event -> {
+            WireField part = event.field("closed");
+            WireField whole = event.field("position");
+            return (row, of) -> row.text(of.has(part) ? of.text(whole) : null);
+        });
+    }
+
     /** The fields of an event that have no column yet, as {@code name=value}. */
     Columns optionalRest(String name, String meaning, String ofEvent) {
         List<String> taken = columns.stream().map(Column::name).toList();

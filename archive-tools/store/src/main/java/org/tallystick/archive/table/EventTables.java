@@ -46,6 +46,13 @@ final class EventTables {
             Map.entry("haircuts", "HaircutApplied"),
             Map.entry("close_outs", "ClosedOut"),
             Map.entry("margin_calls", "MarginCalled"),
+            Map.entry("deleveragings", "Deleveraged"),
+            Map.entry("liquidations", "LiquidationEnded"),
+            Map.entry("margin_terms", "MarginTermsSet"),
+            Map.entry("liquidation_budgets", "LiquidationBudgetSet"),
+            Map.entry("price_guards", "PriceGuardSet"),
+            Map.entry("held_prices", "PriceHeld"),
+            Map.entry("forgotten_references", "ReferencesForgotten"),
             Map.entry("blocks", "Block(Ended|Disputed)|Node(Diverged|Agreed)"));
 
     private EventTables() {}

@@ -54,7 +54,7 @@ public record ExportOptions(Set<ExportTable> tables, long bookIntervalNs, int bo
                 ? "all"
                 : EnumSet.copyOf(tables).stream()
                         .filter(table -> table != ExportTable.TRADE_BUSTS || !has(ExportTable.TRADES))
-                        .filter(table -> table != ExportTable.ASSETS && table != ExportTable.CLEARING_TERMS)
+                        .filter(table -> table.since() == 1 || !ExportTable.REFERENCE.contains(table))
                         .map(ExportTable::tableName)
                         .collect(Collectors.joining(","));
         return "tables=" + names + (hasBooks() ? " books=" + bookIntervalNs + "ns depth=" + bookDepth : "");

@@ -340,16 +340,25 @@ public enum ExportTable {
                     .optional("hashes", "different hashes that they stated")
                     .optional("member_count", "members of the cluster")),
     ASSETS("every asset; what it says never changes", ClearingColumns.assets()),
-    CLEARING_TERMS("the terms of every cleared instrument; they never change", ClearingColumns.terms()),
+    CLEARING_TERMS(
+            "the terms that every cleared instrument was defined with; later margins are in margin_terms",
+            ClearingColumns.terms()),
     TRANSFERS("every movement of money, with both balances after it", ClearingColumns.transfers()),
     MARKS("every mark, funding and final price; each starts a run", ClearingColumns.marks()),
     INDEX_PRICES("every index price", ClearingColumns.indexPrices()),
     POSITION_CHANGES("every change of a position's quantity", ClearingColumns.positionChanges()),
     RUNS("the sums of every run", ClearingColumns.runs()),
-    UNPAID_LOSSES("losers of a run that had less cash than they owed", ClearingColumns.unpaidLosses()),
+    UNPAID_LOSSES("losers of a run that paid less than they owed", ClearingColumns.unpaidLosses()),
     HAIRCUTS("winners of a run that got less than they were due", ClearingColumns.haircuts()),
-    CLOSE_OUTS("positions that went to the house", ClearingColumns.closeOuts()),
+    CLOSE_OUTS("liquidations: positions, or parts of them, that went to the house", ClearingColumns.closeOuts()),
     MARGIN_CALLS("accounts that lost orders because a run left too little money", ClearingColumns.marginCalls()),
+    DELEVERAGINGS("positions, or parts of them, that were closed against the house", ClearingColumns.deleveragings()),
+    LIQUIDATIONS("the sums of every run in which the house closed a position", ClearingColumns.liquidations()),
+    MARGIN_TERMS("every change of a derivative's tiers, house range and price age", ClearingColumns.marginTerms()),
+    LIQUIDATION_BUDGETS("every change of a derivative's liquidation budget", ClearingColumns.budgets()),
+    PRICE_GUARDS("every change of a derivative's price guard", ClearingColumns.priceGuards()),
+    HELD_PRICES("index prices and marks that the price guard rejected", ClearingColumns.heldPrices()),
+    FORGOTTEN_REFERENCES("payment references that would be booked again", ClearingColumns.forgottenReferences()),
     BOOK_LEVELS(
             "levels of the books at intervals, only of books that changed; seq is the last event before the sample",
             Columns.of("book_levels")
@@ -378,14 +387,14 @@ public enum ExportTable {
      * Version of all tables together; raised with a new table, or with new columns, which are optional and at the end. Each
      * tagged term raises it by one, so that stores are migrated for it.
      */
-    public static final int VERSION = 6
+    public static final int VERSION = 7
             + (int) DataDictionary.taggedFields().stream()
                     .filter(field -> field.export() != null)
                     .count();
 
     /** Tables that say what numbers in other tables stand for; every export has them. */
-    public static final Set<ExportTable> REFERENCE =
-            Set.copyOf(EnumSet.of(INSTRUMENTS, PARTICIPANTS, ACCOUNTS, SESSIONS, CONTROLS, ASSETS, CLEARING_TERMS));
+    public static final Set<ExportTable> REFERENCE = Set.copyOf(
+            EnumSet.of(INSTRUMENTS, PARTICIPANTS, ACCOUNTS, SESSIONS, CONTROLS, ASSETS, CLEARING_TERMS, MARGIN_TERMS));
 
     /** Tables that together have every event once. */
     public static final Set<ExportTable> OF_EVENTS = Set.copyOf(EnumSet.complementOf(EnumSet.of(BOOK_LEVELS)));
@@ -424,6 +433,13 @@ public enum ExportTable {
         return switch (this) {
             case ALERTS -> 3;
             case TRADE_BUSTS, MASS_CANCEL_JOBS, PROTECTIONS, SCHEDULES, LIMITS, TRADER_STATUSES -> 7;
+            case DELEVERAGINGS,
+                    LIQUIDATIONS,
+                    MARGIN_TERMS,
+                    LIQUIDATION_BUDGETS,
+                    PRICE_GUARDS,
+                    HELD_PRICES,
+                    FORGOTTEN_REFERENCES -> 9;
             default -> compareTo(ASSETS) >= 0 && compareTo(MARGIN_CALLS) <= 0 ? 8 : 1;
         };
     }

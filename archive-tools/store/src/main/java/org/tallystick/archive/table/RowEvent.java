@@ -34,9 +34,13 @@ public final class RowEvent {
         blockLength = WireMessage.blockLength(event, offset);
     }
 
+    boolean has(WireField field) {
+        return field.offset() + field.length() <= blockLength;
+    }
+
     /** A number, that of an enumeration's value, or the bits of a set. */
     long number(WireField field) {
-        if (field.offset() + field.length() > blockLength) {
+        if (!has(field)) {
             return ABSENT;
         }
         long value = field.number(buffer, body);
@@ -64,7 +68,7 @@ public final class RowEvent {
         if (field.kind() == FieldKind.GROUP) {
             return entries(field);
         }
-        if (field.offset() + field.length() > blockLength) {
+        if (!has(field)) {
             return null;
         }
         if (field.kind().isWide()) {

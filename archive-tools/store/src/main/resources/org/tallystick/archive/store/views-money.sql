@@ -109,8 +109,9 @@ SELECT c.seq, c.engine_time, r.mark_seq, r.symbol, c.account_id, n.participant, 
     scaled(coalesce(l.due_units, '0'), u.amount_unit) - scaled(coalesce(l.paid_units, 0), u.amount_unit) AS unpaid,
     scaled(c.cash_units, u.amount_unit) AS cash, scaled(c.backing_units, u.amount_unit) AS backing,
     scaled(c.maintenance_units, u.amount_unit) AS maintenance,
-    greatest(scaled(c.backing_units, u.amount_unit), 0) AS to_pool,
-    r.from_pool AS run_from_pool, r.from_common_pool AS run_from_common_pool, r.gains - r.paid AS run_haircuts
+    coalesce(scaled(c.charge_units, u.amount_unit), greatest(scaled(c.backing_units, u.amount_unit), 0)) AS to_pool,
+    r.from_pool AS run_from_pool, r.from_common_pool AS run_from_common_pool, r.gains - r.paid AS run_haircuts,
+    scaled(coalesce(c.previous_position_units, c.position_units), u.qty_unit) AS previous_position
 FROM close_outs c
 JOIN run_report r ON r.instrument_id = c.instrument_id AND r.log_position = c.log_position AND c.seq BETWEEN r.mark_seq AND r.next_mark_seq
 JOIN contract_units u ON u.instrument_id = c.instrument_id
@@ -133,3 +134,65 @@ FROM (
 ) s
 JOIN contract_units u ON u.instrument_id = s.instrument_id
 LEFT JOIN account_names n ON n.account_id = s.account_id
+
+-- Every position, or part of one, that was closed against the house.
+CREATE OR REPLACE VIEW deleveraging_report AS
+SELECT d.seq, d.engine_time, d.log_position, u.symbol, d.account_id, n.participant, n.name AS account,
+    scaled(d.mark_price_units, u.price_unit) AS mark, scaled(d.price_units, u.price_unit) AS price,
+    scaled(d.position_units, u.qty_unit) AS position, scaled(d.previous_position_units, u.qty_unit) AS previous_position,
+    u.asset, scaled(d.spare_units, u.amount_unit) AS spare
+FROM deleveragings d
+JOIN contract_units u ON u.instrument_id = d.instrument_id
+LEFT JOIN account_names n ON n.account_id = d.account_id
+
+-- How the house closed its position in each run, and what that cost.
+CREATE OR REPLACE VIEW liquidation_report AS
+SELECT l.seq, l.engine_time, l.log_position, u.symbol, scaled(l.position_units, u.qty_unit) AS position,
+    scaled(l.position_units, u.qty_unit) - scaled(l.deleveraged_units, u.qty_unit) AS traded,
+    scaled(l.deleveraged_units, u.qty_unit) AS deleveraged, scaled(l.price_units, u.price_unit) AS deleveraging_price, u.asset,
+    scaled(l.charges_units, u.amount_unit) AS charges, scaled(l.spent_units, u.amount_unit) AS spent,
+    scaled(l.spent_today_units, u.amount_unit) AS spent_today
+FROM liquidations l
+JOIN contract_units u ON u.instrument_id = l.instrument_id
+
+-- The margin terms that each derivative has now: the last that were set, or else those of its definition.
+CREATE OR REPLACE VIEW current_margin_terms AS
+SELECT instrument_id, house_range_ppm, max_price_age_ms, tiers, seq AS changed_seq
+FROM margin_terms
+WHERE seq IN (SELECT max(seq) FROM margin_terms GROUP BY instrument_id)
+UNION ALL
+SELECT instrument_id, house_range_ppm, NULL, tiers, seq
+FROM clearing_terms
+WHERE clearing_kind <> 'SPOT' AND instrument_id NOT IN (SELECT instrument_id FROM margin_terms)
+
+-- The margin tiers that each derivative has now.
+CREATE OR REPLACE VIEW margin_tiers AS
+SELECT m.instrument_id, c.symbol, c.asset, scaled(t.from_value_units, c.amount_unit) AS from_value, t.initial_ppm, t.maintenance_ppm
+FROM current_margin_terms m
+JOIN contract_units c ON c.instrument_id = m.instrument_id
+CROSS JOIN LATERAL ${tiers}
+
+-- Prices and safeguards of each derivative now. Each array is the latest row, since it begins with seq.
+CREATE OR REPLACE VIEW current_derivatives AS
+SELECT t.instrument_id, u.symbol, c.clearing_kind, u.asset, coalesce(m.expired, false) AS expired,
+    NOT coalesce(m.expired, false) AND (i.latest IS NULL OR (SELECT max(rules_version) FROM controls) < 4) AS unprotected,
+    scaled(m.latest[2], u.price_unit) AS mark, scaled(i.latest[2], u.price_unit) AS index_price,
+    scaled((greatest(i.latest, m.given))[2], u.price_unit) AS anchor, (greatest(i.latest, m.given))[3] AS anchor_time_ns,
+    t.house_range_ppm, t.max_price_age_ms, g.max_jump,
+    CASE WHEN h.latest > greatest(i.latest, m.given) AND NOT m.expired THEN scaled(h.latest[2], u.price_unit) END AS held_price,
+    scaled(coalesce(b.latest[2], 0), u.amount_unit) AS budget
+FROM current_margin_terms t
+JOIN clearing_terms c ON c.instrument_id = t.instrument_id
+JOIN contract_units u ON u.instrument_id = t.instrument_id
+LEFT JOIN (
+    SELECT instrument_id, bool_or(kind = 'FINAL') AS expired, max(ARRAY[seq, price_units]) AS latest,
+        max(ARRAY[seq, price_units, engine_time_ns]) FILTER (WHERE kind IN ('GIVEN', 'UPGRADE')) AS given
+    FROM marks
+    GROUP BY 1
+) m ON m.instrument_id = t.instrument_id
+LEFT JOIN (SELECT instrument_id, max(ARRAY[seq, price_units, engine_time_ns]) AS latest FROM index_prices GROUP BY 1) i ON i.instrument_id = t.instrument_id
+LEFT JOIN (SELECT instrument_id, max(ARRAY[seq, price_units]) AS latest FROM held_prices GROUP BY 1) h ON h.instrument_id = t.instrument_id
+LEFT JOIN (SELECT instrument_id, max(ARRAY[seq, amount_units]) AS latest FROM liquidation_budgets GROUP BY 1) b ON b.instrument_id = t.instrument_id
+LEFT JOIN (
+    SELECT instrument_id, max_jump FROM price_guards WHERE seq IN (SELECT max(seq) FROM price_guards GROUP BY instrument_id)
+) g ON g.instrument_id = t.instrument_id

@@ -273,12 +273,3 @@ FROM (
 WHERE NOT EXISTS (
     SELECT 1 FROM schedules later
     WHERE later.kind = 'CALENDAR_SET' AND later.calendar = c.calendar AND later.seq > c.seq AND coalesce(later.from_time_ns, 0) <= c.step_time_ns)
-
--- The margin tiers of every derivative.
-CREATE OR REPLACE VIEW margin_tiers AS
-SELECT t.instrument_id, c.symbol, c.asset, scaled(t.from_value_units, c.amount_unit) AS from_value, t.initial_ppm, t.maintenance_ppm
-FROM (
-    SELECT instrument_id, tier.*
-    FROM clearing_terms, json_to_recordset(CAST(tiers AS JSON)) AS tier (from_value_units BIGINT, initial_ppm INTEGER, maintenance_ppm INTEGER)
-) t
-JOIN contract_units c ON c.instrument_id = t.instrument_id
