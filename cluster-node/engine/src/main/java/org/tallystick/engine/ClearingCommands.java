@@ -7,6 +7,7 @@ import org.agrona.DirectBuffer;
 import org.agrona.sbe.MessageDecoderFlyweight;
 import org.tallystick.codecs.Xxh64;
 import org.tallystick.codecs.clearing.ClearingTerms;
+import org.tallystick.codecs.clearing.MarginTerms;
 import org.tallystick.codecs.entry.AssetDefinitionDecoder;
 import org.tallystick.codecs.entry.ClearedInstrumentDefinitionDecoder;
 import org.tallystick.codecs.entry.CommandHeaderDecoder;
@@ -16,8 +17,12 @@ import org.tallystick.codecs.entry.FinalPriceRequestDecoder;
 import org.tallystick.codecs.entry.FundingRequestDecoder;
 import org.tallystick.codecs.entry.IndexRequestDecoder;
 import org.tallystick.codecs.entry.InsuranceRequestDecoder;
+import org.tallystick.codecs.entry.LiquidationBudgetRequestDecoder;
+import org.tallystick.codecs.entry.MarginTermsRequestDecoder;
 import org.tallystick.codecs.entry.MarkRequestDecoder;
 import org.tallystick.codecs.entry.PayoutRequestDecoder;
+import org.tallystick.codecs.entry.PriceConfirmationRequestDecoder;
+import org.tallystick.codecs.entry.PriceGuardRequestDecoder;
 import org.tallystick.codecs.entry.ShardConfirmationDecoder;
 import org.tallystick.codecs.entry.ShardDeliveryDecoder;
 import org.tallystick.codecs.entry.ShardLinkRequestDecoder;
@@ -58,6 +63,8 @@ final class ClearingCommands {
     private final Clearing clearing;
     private final EventSink events;
     private final ShardCommands shards;
+    private final MarkRequestDecoder markRequest = new MarkRequestDecoder();
+    private final IndexRequestDecoder indexRequest = new IndexRequestDecoder();
     private final KeyedRequest keyed = new KeyedRequest();
 
     // The command that is being applied.
@@ -77,7 +84,7 @@ final class ClearingCommands {
     static boolean include(int templateId) {
         return templateId >= AssetDefinitionDecoder.TEMPLATE_ID && templateId <= FeeRatesRequestDecoder.TEMPLATE_ID
                 || templateId >= ShardTransferRequestDecoder.TEMPLATE_ID
-                        && templateId <= ShardResetRequestDecoder.TEMPLATE_ID;
+                        && templateId <= PriceConfirmationRequestDecoder.TEMPLATE_ID;
     }
 
     void dispatch(Session session, int templateId, DirectBuffer from, int offset) {
@@ -277,11 +284,26 @@ final class ClearingCommands {
         Runs runs = clearing.runs();
         return switch (templateId) {
             case MarkRequestDecoder.TEMPLATE_ID ->
-                runs.mark(instrument, wrap(new MarkRequestDecoder()).price());
+                runs.mark(instrument, wrap(markRequest).price());
             case IndexRequestDecoder.TEMPLATE_ID ->
-                runs.index(instrument, wrap(new IndexRequestDecoder()).price());
+                runs.index(instrument, wrap(indexRequest).price());
             case FundingRequestDecoder.TEMPLATE_ID ->
                 runs.fund(instrument, wrap(new FundingRequestDecoder()).rate());
+            case MarginTermsRequestDecoder.TEMPLATE_ID ->
+                runs.replaceTerms(instrument, MarginTerms.read(wrap(new MarginTermsRequestDecoder())));
+            case LiquidationBudgetRequestDecoder.TEMPLATE_ID ->
+                clearing.setBudget(
+                        instrument.cleared(),
+                        wrap(new LiquidationBudgetRequestDecoder()).amount());
+            case PriceGuardRequestDecoder.TEMPLATE_ID -> {
+                clearing.setPriceGuard(
+                        instrument.cleared(),
+                        wrap(new PriceGuardRequestDecoder()).maxJump());
+                yield null;
+            }
+            case PriceConfirmationRequestDecoder.TEMPLATE_ID ->
+                runs.confirm(
+                        instrument, wrap(new PriceConfirmationRequestDecoder()).price());
             default ->
                 runs.expire(instrument, wrap(new FinalPriceRequestDecoder()).price());
         };

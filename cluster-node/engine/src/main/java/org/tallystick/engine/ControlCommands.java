@@ -25,6 +25,7 @@ import org.tallystick.codecs.entry.ScheduleRequestDecoder;
 import org.tallystick.codecs.entry.SharesRequestDecoder;
 import org.tallystick.codecs.entry.StepRequestDecoder;
 import org.tallystick.codecs.entry.TradeBustRequestDecoder;
+import org.tallystick.codecs.types.LimitKind;
 import org.tallystick.codecs.types.OrderIdKind;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.codecs.types.TraderStatus;
@@ -236,6 +237,11 @@ final class ControlCommands {
         LimitRequestDecoder message = wrap(new LimitRequestDecoder());
         if (message.instrumentId() != NO_ID && exchange.instruments().get(message.instrumentId()) == null) {
             return checkInstrument(message.instrumentId());
+        }
+        if (message.limitKind() == LimitKind.POSITION
+                && message.instrumentId() != NO_ID
+                && !exchange.instruments().get(message.instrumentId()).isDerivative()) {
+            return new Problem(RejectReason.UNSUPPORTED, INSTRUMENT);
         }
         LimitSetting limit = new LimitSetting(
                 owner,

@@ -4,12 +4,14 @@ import java.util.List;
 import java.util.Map;
 import org.agrona.sbe.MessageEncoderFlyweight;
 import org.tallystick.codecs.PriceProtection;
+import org.tallystick.codecs.clearing.ExactNumber;
 import org.tallystick.codecs.entry.ListedBlockEncoder;
 import org.tallystick.codecs.entry.ListedLimitEncoder;
 import org.tallystick.codecs.entry.ListedProtectionEncoder;
 import org.tallystick.codecs.entry.ListedStepEncoder;
 import org.tallystick.codecs.types.LimitKind;
 import org.tallystick.engine.event.ReportEncoder;
+import org.tallystick.engine.market.Exchange;
 import org.tallystick.engine.market.Instrument;
 import org.tallystick.engine.market.NextPhase;
 import org.tallystick.engine.market.Schedule;
@@ -19,7 +21,6 @@ import org.tallystick.engine.request.NewOrder;
 import org.tallystick.engine.request.Owner;
 import org.tallystick.engine.request.Step;
 import org.tallystick.engine.risk.LimitSet;
-import org.tallystick.engine.risk.Limits;
 import org.tallystick.engine.risk.TraderBlocks;
 
 /** The entries of the lists of {@code docs/protection.md}, for {@link ListPages}. Each method is false where the page is full. */
@@ -35,7 +36,8 @@ final class ControlLists {
         void place(long place);
     }
 
-    private static final int KINDS = LimitKind.values().length;
+    /** Places of a set of limits. Cursors are part of the state, so a twelfth kind needs a new number under new rules. */
+    private static final int KINDS = 11;
 
     private final ReportEncoder reports;
     private final Page page;
@@ -50,17 +52,17 @@ final class ControlLists {
     }
 
     /** With an instrument, it lists the limits for that one and those for all. */
-    boolean listLimits(Limits limits, int participantId, int accountId, int instrumentId, long nowNs) {
+    boolean listLimits(Exchange exchange, int participantId, int accountId, int instrumentId, long nowNs) {
         long from = page.place();
         for (Map.Entry<Long, LimitSet> entry :
-                limits.allOf(participantId).tailMap(from / KINDS).entrySet()) {
+                exchange.limits().allOf(participantId).tailMap(from / KINDS).entrySet()) {
             LimitSet set = entry.getValue();
             if (!applies(accountId, set.owner().accountId()) || !applies(instrumentId, set.instrumentId())) {
                 continue;
             }
             for (LimitSetting limit : set.settings()) {
                 page.place(Math.max(from, entry.getKey() * KINDS + limit.kind().ordinal()));
-                if (entry.getKey() * KINDS + limit.kind().ordinal() >= from && !list(set, limit, nowNs)) {
+                if (entry.getKey() * KINDS + limit.kind().ordinal() >= from && !list(exchange, set, limit, nowNs)) {
                     return false;
                 }
             }
@@ -73,7 +75,10 @@ final class ControlLists {
         return wantedId == Owner.NO_ID || id == Owner.NO_ID || id == wantedId;
     }
 
-    private boolean list(LimitSet set, LimitSetting limit, long nowNs) {
+    private boolean list(Exchange exchange, LimitSet set, LimitSetting limit, long nowNs) {
+        long used = limit.kind() == LimitKind.POSITION
+                ? exchange.instruments().get(set.instrumentId()).cleared().exposure(set.owner(), new ExactNumber())
+                : set.used(limit.kind(), true, nowNs);
         return page.offer(reports.wrap(listedLimit)
                 .participantId(set.owner().participantId())
                 .accountId(set.owner().accountId())
@@ -83,7 +88,7 @@ final class ControlLists {
                 .limitValue(limit.value())
                 .permission(limit.permission())
                 .dayStartHour(limit.dayStartHour())
-                .used(set.used(limit.kind(), true, nowNs))
+                .used(used)
                 .usedBySells(set.used(limit.kind(), false, nowNs)));
     }
 

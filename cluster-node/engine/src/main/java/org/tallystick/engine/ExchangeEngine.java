@@ -345,9 +345,11 @@ public final class ExchangeEngine {
         if (reason != RejectReason.NONE) {
             return reason;
         }
+        Rules before = venue.genesis().rules();
         venue = venue.upgrade(version);
         followRules();
         events.rulesUpgraded(version);
+        venue.exchange().upgradeFrom(before, engineTimeNs);
         replies.rulesUpgraded(connectionId, version);
         return RejectReason.NONE;
     }

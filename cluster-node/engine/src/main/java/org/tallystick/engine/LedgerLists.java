@@ -11,6 +11,7 @@ import org.tallystick.codecs.clearing.ClearingTerms;
 import org.tallystick.codecs.clearing.ExactNumber;
 import org.tallystick.codecs.entry.ListedAssetEncoder;
 import org.tallystick.codecs.entry.ListedBalanceEncoder;
+import org.tallystick.codecs.entry.ListedClearingDecoder;
 import org.tallystick.codecs.entry.ListedClearingEncoder;
 import org.tallystick.codecs.entry.ListedPositionEncoder;
 import org.tallystick.engine.event.ReportEncoder;
@@ -20,6 +21,8 @@ import org.tallystick.engine.ledger.ByAccount;
 import org.tallystick.engine.ledger.ClearedInstrument;
 import org.tallystick.engine.ledger.FeeRates;
 import org.tallystick.engine.ledger.Position;
+import org.tallystick.engine.ledger.PriceGuard;
+import org.tallystick.engine.request.NewOrder;
 
 /** The entries of the lists of {@code docs/clearing.md}, for {@link ListPages}. Each method is false where the page is full. */
 final class LedgerLists {
@@ -63,7 +66,7 @@ final class LedgerLists {
                 .symbol(asset.symbol()));
     }
 
-    boolean listTerms(ClearedInstrument instrument, FeeRates rates, int participantId) {
+    boolean listTerms(ClearedInstrument instrument, FeeRates rates, int participantId, long nowNs) {
         ClearingTerms terms = instrument.contract().terms();
         ClearedInstrument.Prices prices = instrument.prices();
         ListedClearingEncoder entry = reports.wrap(new ListedClearingEncoder())
@@ -74,6 +77,21 @@ final class LedgerLists {
                 .ownMakerFeePpm(rates.rate(participantId, terms, false))
                 .ownTakerFeePpm(rates.rate(participantId, terms, true))
                 .expired((short) (prices.isExpired ? 1 : 0));
+        if (instrument.keepsCover()) {
+            PriceGuard guard = instrument.guard();
+            entry.anchorPrice(instrument.price(guard.anchor))
+                    .anchorTime(guard.hasAnchor() ? guard.anchorNs : NewOrder.ABSENT)
+                    .heldPrice(instrument.price(guard.held))
+                    .maxJump(guard.maxJump)
+                    .maxPriceAgeMs(guard.maxAgeMs)
+                    .heldKind(guard.heldKind)
+                    .budget(instrument.budget().amount)
+                    .spentToday(instrument.budget().spentToday(nowNs))
+                    .stale((short) (!prices.isExpired && guard.isStaleAt(nowNs) ? 1 : 0));
+            reports.state(ListedClearingDecoder.anchorPriceSinceVersion(), ListedClearingEncoder.BLOCK_LENGTH);
+        } else {
+            entry.limit(reports.state(0, ListedClearingEncoder.anchorPriceEncodingOffset()));
+        }
         entry.limit(terms.write(entry.clearing(), entry.limit()));
         return page.offer(entry);
     }

@@ -141,7 +141,8 @@ final class ListPages implements LedgerLists.Page {
                     case CLEARING ->
                         listAll(
                                 cleared(clearing),
-                                each -> ledgerLists.listTerms(each, clearing.feeRates(), session.participantId()));
+                                each -> ledgerLists.listTerms(
+                                        each, clearing.feeRates(), session.participantId(), engine.engineTimeNs()));
                     case POSITIONS -> listAll(cleared(clearing), ledgerLists::listPositions);
                     case SHARDS -> listAll(clearing.shardLinks().byShard(), link -> shardLists.listLink(venue, link));
                     case SHARD_ASSETS -> listAll(clearing.shardLinks().byShard(), shardLists::listSums);
@@ -243,7 +244,7 @@ final class ListPages implements LedgerLists.Page {
             case LIMITS ->
                 !maySee(id)
                         || controls.listLimits(
-                                venue.exchange().limits(),
+                                venue.exchange(),
                                 id,
                                 request.accountId(),
                                 request.instrumentId(),

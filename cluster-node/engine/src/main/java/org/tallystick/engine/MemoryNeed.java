@@ -50,7 +50,7 @@ public final class MemoryNeed {
     private static final long ID_RING_BYTES = 5 << 20;
 
     // For each of these, with its names and its entries in maps.
-    private static final long INSTRUMENT_BYTES = 5 << 10;
+    private static final long INSTRUMENT_BYTES = 6 << 10;
     /** With the list of its alerts, which does not shrink. */
     private static final long PARTICIPANT_BYTES = 12 << 10;
     /** With a pending mass cancel. */
@@ -74,11 +74,14 @@ public final class MemoryNeed {
     // Money. A number beyond 63 bits takes about 100 bytes more, which only an operator's choice of units can bring
     // about.
     /** With the sums over its positions. */
-    private static final long BALANCE_BYTES = 256;
+    private static final long BALANCE_BYTES = 336;
 
-    private static final long POSITION_BYTES = 432;
-    /** What each order is counted with. */
-    private static final long COUNTED_BYTES = 16;
+    /** With the holding of its participant. */
+    private static final long POSITION_BYTES = 720;
+    /** What each order is counted with, its links if it is reduce-only, and its place while a run sorts it. */
+    private static final long COUNTED_BYTES = 16 + 8 + 8;
+    /** An order that does not count may have a holding and a group of reduce-only orders to itself. */
+    private static final long UNCOUNTED_BYTES = 72 + 104;
     /** Contract, tiers, house and pool of an instrument, or an asset's own balances. */
     private static final long CLEARED_BYTES = 4 << 10;
     /** A page of balances or positions, for 64 account ids. */
@@ -128,7 +131,9 @@ public final class MemoryNeed {
         long pairs = (long) genesis.maxAccounts() * genesis.maxInstruments();
         return ofBalances(Math.min(pairs, MessageLimits.MAX_BALANCES))
                 + ofPositions(Math.min(pairs, MessageLimits.MAX_POSITIONS))
-                + ofCleared(genesis.maxInstruments(), genesis.maxAccounts())
+                + ofCleared(
+                        genesis.maxInstruments(), (long) genesis.maxAccounts() + genesis.maxParticipants() + Long.SIZE)
+                + Math.min(pairs, genesis.maxOpenOrders()) * UNCOUNTED_BYTES
                 + ofShardTransfers((long) MessageLimits.MAX_SHARD_LINKS * MessageLimits.MAX_SHARD_TRANSFERS)
                 + Math.min(
                                 MessageLimits.MAX_SHARD_SUMS,
@@ -185,9 +190,9 @@ public final class MemoryNeed {
         return (entries * DueHeap.MOST_ROOM_FOR_AN_ENTRY + DueHeap.Places.KEPT_ENTRIES) * DUE_ENTRY_BYTES;
     }
 
-    /** An instrument has two books that can have many levels: its orders and its stops. */
+    /** An instrument has three books that can have many levels: its orders, and its two kinds of stops. */
     static long ofInstruments(long count) {
-        long recentLevels = Math.min(2 * count * Levels.MOST_RECENT, Levels.MOST_RECENT_IN_ALL);
+        long recentLevels = Math.min(3 * count * Levels.MOST_RECENT, Levels.MOST_RECENT_IN_ALL);
         return count * INSTRUMENT_BYTES + recentLevels * Integer.BYTES;
     }
 

@@ -79,7 +79,7 @@ public record TradingVenue(
         connections.share(exchange.shares(), participants);
         exchange.orderIds().sessions().slotMask(sessions.slotMask());
         Accounts accounts = new Accounts(genesis.maxAccounts(), participants);
-        exchange.follow(genesis.rulesVersion(), new Owners(accounts));
+        exchange.follow(genesis.rulesVersion(), new Owners(accounts, sessions));
         long stepBudget = genesis.clockMode() == ClockMode.FLOW ? Long.MAX_VALUE : genesis.maxWorkPerStep();
         Alerts alerts = new Alerts(exchange.instruments(), exchange.shares(), stepBudget, events::alert);
         RequestWindow requests = new RequestWindow(
@@ -115,12 +115,18 @@ public record TradingVenue(
 
     /** The same venue under newer rules. */
     TradingVenue upgrade(int rulesVersion) {
-        exchange.follow(rulesVersion, new Owners(accounts));
+        exchange.follow(rulesVersion, new Owners(accounts, sessions));
         return new TradingVenue(
                 genesis.withRules(rulesVersion), participants, accounts, sessions, exchange, alerts, requests);
     }
 
-    private record Owners(Accounts accounts) implements AccountOwners {
+    private record Owners(Accounts accounts, Sessions sessions) implements AccountOwners {
+        @Override
+        public int reportSession(int accountId, int sessionId) {
+            Session session = sessions.ownOrHighest(accounts.ownerOf(accountId), sessionId);
+            return session == null ? Owner.NO_ID : session.id();
+        }
+
         @Override
         public int nextAccount(int participantId, int accountId) {
             return accounts.next(participantId, accountId);

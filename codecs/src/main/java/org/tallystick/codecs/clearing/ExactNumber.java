@@ -107,6 +107,16 @@ public final class ExactNumber {
         return signum() < 0 ? set(0) : this;
     }
 
+    /** Becomes another number if that is less. */
+    public ExactNumber atMost(ExactNumber other) {
+        return other.isBelow(this) ? set(other) : this;
+    }
+
+    /** Becomes another number if that is greater. */
+    public ExactNumber atLeast(ExactNumber other) {
+        return isBelow(other) ? set(other) : this;
+    }
+
     /** -1, 0 or 1. */
     public int signum() {
         return big == null ? Long.signum(small) : big.signum();

@@ -9,6 +9,9 @@ import org.tallystick.codecs.types.Standing;
  * next to be elected first. All others stand in a queue for their standing, which is a level too.
  */
 public final class TriggerBook {
+    /** The bit of an order's flags that lets the mark elect it. */
+    public static final int ON_MARK = 1 << 4;
+
     private static final int HIGHEST_FIRST = 0;
     private static final int LOWEST_FIRST = 1;
 
@@ -16,6 +19,7 @@ public final class TriggerBook {
     private final OrderTerms terms;
     private final Levels levels;
     private final OrderBook stops;
+    private final OrderBook markStops;
     private final OrderBook queues;
 
     public TriggerBook(long tickSize, Orders orders, Levels levels, TrieNodes nodes) {
@@ -23,6 +27,7 @@ public final class TriggerBook {
         this.terms = orders.terms();
         this.levels = levels;
         stops = new OrderBook(tickSize, orders, levels, nodes);
+        markStops = new OrderBook(tickSize, orders, levels, nodes);
         queues = new OrderBook(1, orders, levels, nodes);
     }
 
@@ -30,7 +35,7 @@ public final class TriggerBook {
     public void add(int order) {
         Standing standing = terms.standing(order);
         if (standing == Standing.SLEEPING) {
-            stops.rest(order, stopSide(order), terms.get(order, Term.STOP_PRICE));
+            stopsOf(order).rest(order, stopSide(order), terms.get(order, Term.STOP_PRICE));
         } else {
             queues.rest(order, LOWEST_FIRST, key(standing, orders.isBuy(order)));
         }
@@ -38,10 +43,14 @@ public final class TriggerBook {
 
     public void remove(int order) {
         if (terms.standing(order) == Standing.SLEEPING) {
-            stops.remove(order, stopSide(order));
+            stopsOf(order).remove(order, stopSide(order));
         } else {
             queues.remove(order, LOWEST_FIRST);
         }
+    }
+
+    private OrderBook stopsOf(int order) {
+        return (orders.flags(order) & ON_MARK) == 0 ? stops : markStops;
     }
 
     private int stopSide(int order) {
@@ -62,7 +71,7 @@ public final class TriggerBook {
     }
 
     public int orderCount() {
-        return stops.orderCount() + queues.orderCount();
+        return stops.orderCount() + markStops.orderCount() + queues.orderCount();
     }
 
     /** The elected order that runs next, or {@link Orders#NONE}. */
@@ -71,20 +80,28 @@ public final class TriggerBook {
         return level == Levels.NONE ? Orders.NONE : levels.head(level);
     }
 
-    /** The first stop that this last trade price elects, or {@link Orders#NONE}. */
-    public int firstReachedBy(long lastPrice) {
-        BookSide side = stops.asks().isReachedBy(lastPrice) ? stops.asks() : stops.bids();
-        return side.isReachedBy(lastPrice) ? levels.head(side.best()) : Orders.NONE;
+    /** The first stop that the last trade price elects, or else the mark; or {@link Orders#NONE}. Either price may be absent. */
+    public int firstReachedBy(long lastPrice, long mark) {
+        int order = firstReached(stops, lastPrice);
+        return order == Orders.NONE ? firstReached(markStops, mark) : order;
     }
 
-    /** Stops that await a rise, those that await a fall, queues. */
+    private int firstReached(OrderBook among, long price) {
+        if (price == Orders.NO_PRICE) {
+            return Orders.NONE;
+        }
+        BookSide side = among.asks().isReachedBy(price) ? among.asks() : among.bids();
+        return side.isReachedBy(price) ? levels.head(side.best()) : Orders.NONE;
+    }
+
+    /** Stops that await a rise, those that await a fall, queues, and the same two kinds of stops on the mark. */
     public List<BookSide> sides() {
-        return List.of(stops.asks(), stops.bids(), queues.asks());
+        return List.of(stops.asks(), stops.bids(), queues.asks(), markStops.asks(), markStops.bids());
     }
 
     public BookSide sideOf(int order) {
         return terms.standing(order) == Standing.SLEEPING
-                ? stops.side(stopSide(order) == HIGHEST_FIRST)
+                ? stopsOf(order).side(stopSide(order) == HIGHEST_FIRST)
                 : queues.asks();
     }
 }

@@ -7,16 +7,24 @@ import static org.tallystick.engine.event.OwnBytes.putLong;
 import java.util.function.Consumer;
 import org.tallystick.codecs.clearing.ClearingTerms;
 import org.tallystick.codecs.clearing.ExactNumber;
+import org.tallystick.codecs.clearing.MarginTerms;
+import org.tallystick.codecs.entry.LiquidationReportEncoder;
 import org.tallystick.codecs.events.AssetDefinedEncoder;
 import org.tallystick.codecs.events.ClearingSetEncoder;
 import org.tallystick.codecs.events.ClosedOutEncoder;
+import org.tallystick.codecs.events.DeleveragedEncoder;
 import org.tallystick.codecs.events.FeeRatesSetEncoder;
 import org.tallystick.codecs.events.HaircutAppliedEncoder;
 import org.tallystick.codecs.events.IndexSetEncoder;
+import org.tallystick.codecs.events.LiquidationBudgetSetEncoder;
+import org.tallystick.codecs.events.LiquidationEndedEncoder;
 import org.tallystick.codecs.events.LossUnpaidEncoder;
 import org.tallystick.codecs.events.MarginCalledEncoder;
+import org.tallystick.codecs.events.MarginTermsSetEncoder;
 import org.tallystick.codecs.events.MarkSetEncoder;
 import org.tallystick.codecs.events.PositionChangedEncoder;
+import org.tallystick.codecs.events.PriceGuardSetEncoder;
+import org.tallystick.codecs.events.PriceHeldEncoder;
 import org.tallystick.codecs.events.RunSettledEncoder;
 import org.tallystick.codecs.events.ShardLinkedEncoder;
 import org.tallystick.codecs.events.ShardTransferEndedEncoder;
@@ -40,7 +48,7 @@ import org.tallystick.engine.ledger.Position;
 import org.tallystick.engine.ledger.ShardLink;
 import org.tallystick.engine.ledger.ShardTransfer;
 
-/** The part of {@link FrameEncoder} for the rules of {@code docs/clearing.md}. None of these events has a report. */
+/** The part of {@link FrameEncoder} for the rules of {@code docs/clearing.md}. Only a liquidation and deleveraging have a report. */
 abstract class LedgerEventEncoder extends ControlEventEncoder {
     private final PositionChangedEncoder positionChanged = new PositionChangedEncoder();
     private final MarkSetEncoder markSet = new MarkSetEncoder();
@@ -49,6 +57,9 @@ abstract class LedgerEventEncoder extends ControlEventEncoder {
     private final HaircutAppliedEncoder haircutApplied = new HaircutAppliedEncoder();
     private final RunSettledEncoder runSettled = new RunSettledEncoder();
     private final ClosedOutEncoder closedOut = new ClosedOutEncoder();
+    private final DeleveragedEncoder deleveraged = new DeleveragedEncoder();
+    private final LiquidationEndedEncoder liquidationEnded = new LiquidationEndedEncoder();
+    private final LiquidationReportEncoder liquidationReport = new LiquidationReportEncoder();
     private final MarginCalledEncoder marginCalled = new MarginCalledEncoder();
     private final ExactNumber quantity = new ExactNumber();
 
@@ -79,6 +90,42 @@ abstract class LedgerEventEncoder extends ControlEventEncoder {
                         .instrumentId(instrument.id())
                         .clearing(),
                 body + ClearingSetEncoder.BLOCK_LENGTH);
+    }
+
+    @Override
+    public void marginTermsSet(ClearedInstrument instrument) {
+        ClearingTerms terms = instrument.contract().terms();
+        int body = writer.claim(
+                Topic.INSTRUMENTS,
+                MarginTermsSetEncoder.TEMPLATE_ID,
+                0,
+                MarginTermsSetEncoder.BLOCK_LENGTH,
+                terms.groupLength());
+        MarginTerms.of(terms, instrument.guard().maxAgeMs)
+                .write(new MarginTermsSetEncoder().wrap(buffer, body).instrumentId(instrument.id()));
+    }
+
+    @Override
+    public void priceGuardSet(ClearedInstrument instrument) {
+        begin(Topic.INSTRUMENTS, new PriceGuardSetEncoder())
+                .instrumentId(instrument.id())
+                .maxJump(instrument.guard().maxJump);
+    }
+
+    @Override
+    public void liquidationBudgetSet(ClearedInstrument instrument) {
+        begin(Topic.INSTRUMENTS, new LiquidationBudgetSetEncoder())
+                .instrumentId(instrument.id())
+                .amount(instrument.budget().amount);
+    }
+
+    @Override
+    public void priceHeld(ClearedInstrument instrument) {
+        begin(Topic.BOOKS, new PriceHeldEncoder())
+                .instrumentId(instrument.id())
+                .price(instrument.price(instrument.guard().held))
+                .anchorPrice(instrument.price(instrument.guard().anchor))
+                .heldKind(instrument.guard().heldKind);
     }
 
     @Override
@@ -224,16 +271,74 @@ abstract class LedgerEventEncoder extends ControlEventEncoder {
     }
 
     @Override
-    public void closedOut(ClearedInstrument instrument, Position position, long cash, ExactNumber backing) {
-        int body = begin(Topic.MONEY, closedOut)
+    public void closedOut(ClearedInstrument instrument, Position position, long cash, Closing closing) {
+        boolean isExtended = instrument.keepsCover();
+        int body = writer.claim(
+                Topic.MONEY,
+                ClosedOutEncoder.TEMPLATE_ID,
+                isExtended ? ClosedOutEncoder.closedSinceVersion() : 0,
+                isExtended ? ClosedOutEncoder.BLOCK_LENGTH : ClosedOutEncoder.closedEncodingOffset(),
+                0);
+        closedOut
+                .wrap(buffer, body)
                 .instrumentId(instrument.id())
                 .accountId(position.accountId())
                 .price(markOf(instrument))
-                .cash(cash)
-                .offset();
+                .cash(cash);
         quantityOf(instrument, position.lots()).write(buffer, body + ClosedOutEncoder.positionEncodingOffset());
-        backing.write(buffer, body + ClosedOutEncoder.backingEncodingOffset());
+        closing.money.write(buffer, body + ClosedOutEncoder.backingEncodingOffset());
         position.maintenance().write(buffer, body + ClosedOutEncoder.maintenanceEncodingOffset());
+        if (isExtended) {
+            closedOut.charge(closing.charge).sessionId(closing.sessionId);
+            quantityOf(instrument, closing.lots).write(buffer, body + ClosedOutEncoder.closedEncodingOffset());
+            report(instrument, position, closing, PositionCause.CLOSE_OUT);
+        }
+    }
+
+    @Override
+    public void deleveraged(ClearedInstrument instrument, Position position, Closing closing) {
+        int body = begin(Topic.MONEY, deleveraged)
+                .instrumentId(instrument.id())
+                .accountId(position.accountId())
+                .price(instrument.price(closing.ticks))
+                .markPrice(markOf(instrument))
+                .sessionId(closing.sessionId)
+                .offset();
+        quantityOf(instrument, position.lots()).write(buffer, body + DeleveragedEncoder.positionEncodingOffset());
+        quantityOf(instrument, closing.lots).write(buffer, body + DeleveragedEncoder.closedEncodingOffset());
+        closing.money.write(buffer, body + DeleveragedEncoder.spareEncodingOffset());
+        report(instrument, position, closing, PositionCause.DELEVERAGING);
+    }
+
+    private void report(ClearedInstrument instrument, Position position, Closing closing, PositionCause cause) {
+        int body = reports.wrap(liquidationReport)
+                .instrumentId(instrument.id())
+                .accountId(position.accountId())
+                .eventSeq(writer.eventSeq())
+                .price(instrument.price(closing.ticks))
+                .charge(closing.charge)
+                .positionCause(cause)
+                .offset();
+        quantityOf(instrument, closing.lots)
+                .negate()
+                .write(liquidationReport.buffer(), body + LiquidationReportEncoder.changeEncodingOffset());
+        quantityOf(instrument, quantity.set(position.lots()).subtract(closing.lots))
+                .write(liquidationReport.buffer(), body + LiquidationReportEncoder.positionEncodingOffset());
+        reports.append(closing.sessionId, liquidationReport);
+    }
+
+    @Override
+    public void liquidationEnded(ClearedInstrument instrument, HouseSums sums) {
+        int body = begin(Topic.MONEY, liquidationEnded)
+                .instrumentId(instrument.id())
+                .price(instrument.price(sums.ticks))
+                .charges(sums.charges)
+                .spent(sums.spent)
+                .spentToday(instrument.budget().spent)
+                .offset();
+        quantityOf(instrument, sums.lots).write(buffer, body + LiquidationEndedEncoder.positionEncodingOffset());
+        quantityOf(instrument, sums.deleveraged)
+                .write(buffer, body + LiquidationEndedEncoder.deleveragedEncodingOffset());
     }
 
     @Override

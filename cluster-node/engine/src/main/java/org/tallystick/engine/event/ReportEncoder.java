@@ -103,8 +103,8 @@ public final class ReportEncoder extends ExecutionReports {
     }
 
     /** Lets the header of the report state the oldest version that has its fields, and answers where those end. */
-    private int state(int version, int blockLength) {
-        header.version(version).blockLength(blockLength);
+    public int state(int version, int blockLength) {
+        header.wrap(buffer, 0).version(version).blockLength(blockLength);
         return BLOCK + blockLength;
     }
 

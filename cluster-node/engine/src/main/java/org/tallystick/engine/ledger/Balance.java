@@ -12,15 +12,27 @@ public final class Balance {
         final ExactNumber maintenance = new ExactNumber();
         final ExactNumber orderLosses = new ExactNumber();
         final ExactNumber unsettledLosses = new ExactNumber();
+        final ExactNumber stresses = new ExactNumber();
     }
 
     // Only the ledger changes these.
     long cash;
     long hold;
 
-    private final int assetId;
+    /** The sum of its stresses, saturated. */
+    long stress;
+    /** Its positions, and its transfers in flight to other shards. */
+    int users;
+    /** Of the same account, in any order. */
+    Balance next;
+    /** Whether the end of the transaction will look at it. */
+    boolean isNoted;
+    /** Whether empty balances of its account wait for the end of its hold. */
+    boolean isAwaited;
+
     private final LedgerAccount kind;
-    private final int accountId;
+    private int assetId;
+    private int accountId;
 
     /** The margin, saturated, for the check of a spot order. */
     private long margin;
@@ -28,15 +40,24 @@ public final class Balance {
     /** Null until it has had a position. */
     private Needs needs;
 
-    Balance(int assetId, LedgerAccount kind, int accountId) {
+    Balance(int assetId, LedgerAccount kind) {
         this.assetId = assetId;
         this.kind = kind;
-        this.accountId = accountId;
+        accountId = Owner.NO_ID;
     }
 
-    /** One of the exchange. */
-    Balance(int assetId, LedgerAccount kind) {
-        this(assetId, kind, Owner.NO_ID);
+    /** Lets an empty one become that of an account. */
+    void assign(int asset, int account) {
+        assetId = asset;
+        accountId = account;
+    }
+
+    boolean isEmpty() {
+        return (cash | hold | users) == 0;
+    }
+
+    boolean isCovered() {
+        return needs == null || !needs.stresses.isAbove(cash);
     }
 
     public int assetId() {
@@ -74,7 +95,7 @@ public final class Balance {
     }
 
     /** What can be held or paid out: the available money, or 0 if that is negative. */
-    long spare() {
+    long free() {
         return Math.max(0, cash - margin);
     }
 
@@ -88,5 +109,6 @@ public final class Balance {
     /** To be called after the needs have changed. */
     void update(ExactNumber scratch) {
         margin = margin(scratch).saturated();
+        stress = needs.stresses.saturated();
     }
 }

@@ -87,7 +87,8 @@ public final class ContractRules {
         return field == null ? null : new Problem(RejectReason.FIELD_NOT_ALLOWED, field);
     }
 
-    private static Problem checkDerivative(ClearingTerms terms) {
+    /** The terms that only a derivative has. */
+    public static Problem checkDerivative(ClearingTerms terms) {
         if (terms.multiplier().signum() <= 0) {
             return new Problem(RejectReason.BAD_VALUE, MULTIPLIER);
         }

@@ -1,18 +1,22 @@
 package org.tallystick.engine.ledger;
 
 import java.util.Arrays;
+import java.util.BitSet;
 import org.tallystick.codecs.clearing.Contract;
 import org.tallystick.codecs.clearing.ExactNumber;
 import org.tallystick.codecs.types.OrdType;
 import org.tallystick.codecs.types.Standing;
 import org.tallystick.engine.book.Orders;
 import org.tallystick.engine.book.Term;
+import org.tallystick.engine.request.NewOrder;
 
 /** Keeps the margin in step with the orders of derivatives. It remembers what it has counted of each order. */
 public final class CountedOrders {
     private final Ledger ledger;
     private final Orders orders;
     private final ExactNumber scratch = new ExactNumber();
+    /** The handles of the live orders that do not count. */
+    private final BitSet uncounted = new BitSet();
 
     /** By handle: the lots; 0 where the order does not count. */
     private long[] counted = {};
@@ -25,7 +29,7 @@ public final class CountedOrders {
         this.orders = orders;
     }
 
-    static boolean counts(Standing standing) {
+    public static boolean counts(Standing standing) {
         return standing != Standing.SLEEPING && standing != Standing.ELECTED && standing != Standing.HELD;
     }
 
@@ -56,23 +60,64 @@ public final class CountedOrders {
     /** Answers the position that it has changed, which stays open, or null. */
     Position recountLots(ClearedInstrument instrument, int order) {
         long limit = limitOf(orders, order);
-        boolean isCounted = limit != Orders.NO_PRICE
-                && orders.accountId(order) != Contract.HOUSE
-                && counts(orders.terms().standing(order));
+        boolean isCounted = !(orders.hasTerms(order) && noteUncounted(instrument, order))
+                && limit != Orders.NO_PRICE
+                && orders.accountId(order) != Contract.HOUSE;
         long lots = isCounted ? instrument.lots(orders.leavesQty(order)) : 0;
         if (lots == 0 && of(order) == 0) {
             return null;
         }
-        counted = grown(counted, order);
-        limits = grown(limits, order);
+        if (order >= counted.length) {
+            counted = grown(counted, order);
+            limits = grown(limits, order);
+        }
         Position position = ledger.open(instrument, orders.accountId(order));
-        position.counted(orders.isBuy(order)).add(lots - counted[order]);
-        addLoss(position, lossOf(instrument, order, scratch).negate());
+        long change = lots - counted[order];
+        countOpening(position, order, Long.signum(lots) - Long.signum(counted[order]));
+        addLosses(instrument, position, order, -counted[order]);
         counted[order] = lots;
         limits[order] = lots == 0 ? 0 : instrument.ticks(limit);
-        addLoss(position, lossOf(instrument, order, scratch));
-        instrument.review(position);
+        addLosses(instrument, position, order, lots);
+        if (change == 0) {
+            instrument.reviewLosses(position);
+        } else {
+            position.counted(orders.isBuy(order)).add(change);
+            instrument.reviewExposure(position);
+        }
         return position;
+    }
+
+    /** Answers whether an order is live and does not count. */
+    private boolean noteUncounted(ClearedInstrument instrument, int order) {
+        boolean isUncounted =
+                orders.leavesQty(order) > 0 && !counts(orders.terms().standing(order));
+        if (isUncounted != uncounted.get(order)) {
+            uncounted.flip(order);
+            ledger.countUncounted(instrument, orders.accountId(order), isUncounted ? 1 : -1);
+        }
+        return isUncounted;
+    }
+
+    private void countOpening(Position position, int order, int change) {
+        if ((orders.flags(order) & NewOrder.REDUCE_ONLY) == 0) {
+            position.openingBuys += orders.isBuy(order) ? change : 0;
+            position.openingSells += orders.isBuy(order) ? 0 : change;
+        }
+    }
+
+    /** Adds what lots of an order lose at the limit that it was counted with. Negative lots take that off. */
+    private void addLosses(ClearedInstrument instrument, Position position, int order, long lots) {
+        if (lots == 0) {
+            return;
+        }
+        boolean isBuy = orders.isBuy(order);
+        addLoss(
+                position,
+                instrument.contract().orderLoss(scratch.set(lots), isBuy, limits[order], instrument.prices().mark));
+        if (instrument.keepsCover()) {
+            position.lossOnFall.add(instrument.lossAtStep(-1, lots, isBuy, limits[order], scratch));
+            position.lossOnRise.add(instrument.lossAtStep(1, lots, isBuy, limits[order], scratch));
+        }
     }
 
     /** Sets a number to the loss of an order as it was counted, and answers that number. */
@@ -87,10 +132,10 @@ public final class CountedOrders {
 
     /** Counts the loss of an order against a new mark. The run has cleared all order losses of the instrument. */
     public void countLoss(ClearedInstrument instrument, int order) {
-        if (lossOf(instrument, order, scratch).signum() != 0) {
+        if (of(order) != 0) {
             Position position = instrument.positions().get(orders.accountId(order));
-            addLoss(position, scratch);
-            position.balance.update(scratch);
+            addLosses(instrument, position, order, counted[order]);
+            instrument.reviewLosses(position);
         }
     }
 

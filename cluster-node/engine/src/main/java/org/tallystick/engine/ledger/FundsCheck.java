@@ -7,10 +7,13 @@ import org.tallystick.codecs.clearing.ExactNumber;
 import org.tallystick.codecs.types.CancelReason;
 import org.tallystick.codecs.types.OrdType;
 import org.tallystick.codecs.types.RejectReason;
+import org.tallystick.codecs.types.Scope;
 import org.tallystick.codecs.types.Standing;
 import org.tallystick.engine.book.Orders;
 import org.tallystick.engine.request.LimitBreach;
+import org.tallystick.engine.request.LimitSetting;
 import org.tallystick.engine.request.NewOrder;
+import org.tallystick.engine.risk.Limits;
 import org.tallystick.engine.risk.OrderCandidate;
 import org.tallystick.engine.risk.OrderCheck.Refusal;
 
@@ -23,12 +26,15 @@ public final class FundsCheck {
     private static final Refusal NO_LIMIT = new Refusal(RejectReason.PRICE_MISSING, null);
     private static final Refusal NOT_REDUCING = new Refusal(RejectReason.NOT_REDUCING, CancelReason.NOT_REDUCING);
     private static final Refusal NO_ROOM = new Refusal(RejectReason.BOUND_REACHED, CancelReason.POSITION_BOUND);
+    private static final Refusal STALE = new Refusal(RejectReason.STALE_PRICE, CancelReason.STALE_PRICE);
+    private static final Refusal EXCEEDED = new Refusal(RejectReason.LIMIT_EXCEEDED, CancelReason.POSITION_LIMIT);
     private static final Refusal SHORT = new Refusal(RejectReason.INSUFFICIENT_FUNDS, CancelReason.INSUFFICIENT_FUNDS);
 
     private final Ledger ledger;
     private final Orders orders;
     private final CountedOrders counted;
     private final Holds holds;
+    private final Limits limits;
     private final Position noPosition = new Position();
 
     /** Of the earlier orders of the message, by side: the holds on spot, the lots on a derivative. */
@@ -36,10 +42,18 @@ public final class FundsCheck {
 
     private final ExactNumber earlierLoss = new ExactNumber();
 
+    // The first order of a pair, where it counts. No message has more than one such order before another.
+    private long firstLots;
+    private long firstTicks;
+    private boolean isFirstBuy;
+    private boolean isFirstOpening;
+
     // Of the order that is judged.
     private final ExactNumber available = new ExactNumber();
     private final ExactNumber need = new ExactNumber();
     private final ExactNumber sideLots = new ExactNumber();
+    /** Whether a counted order of its side, itself included, is not reduce-only. */
+    private boolean canSideOpen;
 
     /** What would be available, but for its hold or its order loss. */
     private final ExactNumber slack = new ExactNumber();
@@ -50,7 +64,8 @@ public final class FundsCheck {
     private final ExactNumber scratch = new ExactNumber();
     private final ExactNumber other = new ExactNumber();
 
-    public FundsCheck(Ledger ledger, Orders orders, CountedOrders counted, Holds holds) {
+    public FundsCheck(Ledger ledger, Orders orders, CountedOrders counted, Holds holds, Limits limits) {
+        this.limits = limits;
         this.holds = holds;
         this.ledger = ledger;
         this.orders = orders;
@@ -63,25 +78,28 @@ public final class FundsCheck {
             earlier[0].set(0);
             earlier[1].set(0);
             earlierLoss.set(0);
+            firstLots = 0;
         }
         boolean lacksLimit = order.limit == Orders.NO_PRICE && (order.side == 0 || instrument.isDerivative());
         if (instrument.isDerivative() && !instrument.hasMark()) {
             return NO_MARK;
         }
         if (!beginsToCount(order)) {
-            return null;
+            boolean needsPosition = instrument.keepsCover() && order.way.isRequest() && order.standing != Standing.HELD;
+            return needsPosition && !cutToPosition(order, instrument) ? NOT_REDUCING : null;
         }
         if (lacksLimit && (order.ordType == OrdType.PEGGED || order.standing != Standing.ACTIVE)) {
             return NO_LIMIT;
         }
-        if ((order.flags & NewOrder.REDUCE_ONLY) != 0 && !cutToPosition(order, instrument)) {
-            return NOT_REDUCING;
-        }
-        if (lacksLimit && bestOpposite == Orders.NO_PRICE) {
+        if (instrument.keepsCover() && onlyLowersRisk(order, instrument)) {
             return null;
         }
+        Refusal refusal = instrument.isDerivative() ? checkPosition(order, instrument) : null;
+        if (refusal != null || lacksLimit && bestOpposite == Orders.NO_PRICE) {
+            return refusal;
+        }
         long ticks = instrument.ticks(lacksLimit ? bestOpposite : order.limit);
-        Refusal refusal =
+        refusal =
                 instrument.isDerivative() ? checkMargin(order, instrument, ticks) : checkHold(order, instrument, ticks);
         if (refusal == null && lacksLimit) {
             order.price = instrument.price(
@@ -101,18 +119,74 @@ public final class FundsCheck {
         return position == null ? noPosition : position;
     }
 
-    private boolean cutToPosition(OrderCandidate order, ClearedInstrument instrument) {
-        Position position = positionOf(instrument, order.accountId);
-        if (!position.isOpposedBy(order.side == 0)) {
+    private boolean onlyLowersRisk(OrderCandidate order, ClearedInstrument instrument) {
+        if (order.way != OrderCandidate.Way.REPLACED || instrument.lots(order.quantity) > counted.of(order.order)) {
             return false;
         }
-        order.quantity = Math.min(
-                order.quantity,
-                scratch.set(position.lots)
-                        .abs()
-                        .multiply(instrument.contract().units().lotSize())
-                        .saturated());
+        long rise = instrument.ticks(order.limit) - counted.limitTicks(order.order);
+        return order.side == 0 ? rise <= 0 : rise >= 0;
+    }
+
+    private static boolean isOpening(OrderCandidate order) {
+        return (order.flags & NewOrder.REDUCE_ONLY) == 0;
+    }
+
+    /** False where a reduce-only order has no position, or a replace asks for more than that. */
+    private static boolean cutToPosition(OrderCandidate order, ClearedInstrument instrument) {
+        long most = isOpening(order) ? order.quantity : instrument.reducible(order.accountId, order.side == 0, 0);
+        if (most == 0 || most < order.quantity && order.way == OrderCandidate.Way.REPLACED) {
+            return false;
+        }
+        order.quantity = Math.min(order.quantity, most);
         return true;
+    }
+
+    /** The checks of a derivative's order that need no price. From here on, its lots are among the earlier ones. */
+    private Refusal checkPosition(OrderCandidate order, ClearedInstrument instrument) {
+        if (!cutToPosition(order, instrument)) {
+            return NOT_REDUCING;
+        }
+        Position position = positionOf(instrument, order.accountId);
+        boolean isBuy = order.side == 0;
+        long more = instrument.lots(order.quantity) - counted.of(order.order);
+        earlier[order.side].add(more);
+        findSide(position, isBuy).add(earlier[order.side]);
+        canSideOpen |= isOpening(order) || firstLots > 0 && isFirstOpening && isFirstBuy == isBuy;
+        if (instrument.guard().isStale() && !fitsInto(position, isBuy)) {
+            return STALE;
+        }
+        return more > 0
+                        && !limits.isEmpty()
+                        && (exceeds(Scope.PARTICIPANT, order, instrument) || exceeds(Scope.ACCOUNT, order, instrument))
+                ? EXCEEDED
+                : null;
+    }
+
+    private ExactNumber findSide(Position position, boolean isBuy) {
+        canSideOpen = (isBuy ? position.openingBuys : position.openingSells) > 0;
+        return sideLots.set(position.counted(isBuy));
+    }
+
+    /** With the orders of the message. */
+    private ExactNumber findExposure(Position position) {
+        return scratch.set(position.lots)
+                .add(position.buys)
+                .add(earlier[0])
+                .atLeast(other.set(position.sells).add(earlier[1]).subtract(position.lots));
+    }
+
+    private boolean exceeds(Scope scope, OrderCandidate order, ClearedInstrument instrument) {
+        LimitSetting limit = limits.positionLimit(scope, order);
+        Position position = positionOf(instrument, order.accountId);
+        if (limit == null || findExposure(position).subtract(position.exposure).signum() <= 0) {
+            return false;
+        }
+        LimitBreach breach = order.breach.clear();
+        breach.kind = limit.kind();
+        breach.scope = scope;
+        breach.value = limit.value();
+        breach.asked = instrument.exposure(limit.owner(), scratch);
+        return breach.asked > breach.value;
     }
 
     private void findAvailable(Asset asset, int accountId) {
@@ -133,12 +207,13 @@ public final class FundsCheck {
         instrument.contract().hold(need.set(instrument.lots(order.quantity)), order.side == 0, ticks);
         slack.set(available).subtract(earlier[order.side]).add(holds.of(order.order));
         earlier[order.side].add(need);
-        return isCovered(order) ? null : refuse(order, asset);
+        return isAffordable(order, instrument) ? null : refuse(order, asset);
     }
 
-    private boolean isCovered(OrderCandidate order) {
+    private boolean isAffordable(OrderCandidate order, ClearedInstrument instrument) {
         scratch.set(slack).subtract(need);
-        return scratch.signum() >= 0 || order.way == OrderCandidate.Way.REPLACED && !scratch.isBelow(available);
+        return scratch.signum() >= 0
+                || order.way == OrderCandidate.Way.REPLACED && !instrument.keepsCover() && !scratch.isBelow(available);
     }
 
     private Refusal refuse(OrderCandidate order, Asset asset) {
@@ -161,17 +236,14 @@ public final class FundsCheck {
     private Refusal checkMargin(OrderCandidate order, ClearedInstrument instrument, long ticks) {
         Position position = positionOf(instrument, order.accountId);
         if (position.equals(noPosition)
-                && !(ledger.hasRoom(instrument, 1) && ledger.hasRoom(order.accountId, instrument.quote(), null))) {
+                && !(ledger.hasRoomForPosition(instrument, order.participantId)
+                        && ledger.hasRoom(order.accountId, instrument.quote(), null))) {
             return NO_ROOM;
         }
         boolean isBuy = order.side == 0;
         long lots = instrument.lots(order.quantity);
         findAvailable(instrument.quote(), order.accountId);
-        earlier[order.side].add(lots - counted.of(order.order));
-        sideLots.set(position.counted(isBuy)).add(earlier[order.side]);
-        instrument.initialMargin(
-                scratch.set(position.lots).add(position.buys).add(earlier[0]),
-                other.set(position.lots).subtract(position.sells).subtract(earlier[1]));
+        instrument.initialMargin(findExposure(position));
         counted.lossOf(instrument, order.order, other).subtract(earlierLoss);
         slack.set(available).add(position.initial).subtract(scratch).add(other);
         if (position.isOpposedBy(isBuy)) {
@@ -179,9 +251,45 @@ public final class FundsCheck {
         }
         instrument.contract().orderLoss(need.set(lots), isBuy, ticks, instrument.prices().mark);
         earlierLoss.add(need);
-        return isCovered(order) || reduces(instrument, position, isBuy, ticks)
+        if (order.leg == 0) {
+            firstLots = lots;
+            firstTicks = ticks;
+            isFirstBuy = isBuy;
+            isFirstOpening = isOpening(order);
+        }
+        // Margin is never below stress, so only an order that lacks margin can lack cover.
+        long distance = isBuy ? ticks - instrument.prices().mark : instrument.prices().mark - ticks;
+        return isAffordable(order, instrument)
+                        || reduces(instrument, position, isBuy, ticks)
+                                && distance <= coveredDistance(order, instrument, position)
                 ? null
                 : refuse(order, instrument.quote());
+    }
+
+    /** How many ticks through the mark an order's limit may be, so that its account stays covered. It may be negative. */
+    private long coveredDistance(OrderCandidate order, ClearedInstrument instrument, Position position) {
+        return instrument.keepsCover()
+                ? Math.min(
+                        coveredDistance(order, instrument, position, -1),
+                        coveredDistance(order, instrument, position, 1))
+                : Long.MAX_VALUE;
+    }
+
+    /** The same for one direction of the step. Without the order, the account is covered. */
+    private long coveredDistance(OrderCandidate order, ClearedInstrument instrument, Position position, int direction) {
+        boolean isBuy = order.side == 0;
+        position.spare(scratch).subtract(direction < 0 ? position.lossOnFall : position.lossOnRise);
+        if (counted.of(order.order) > 0) {
+            scratch.add(instrument.lossAtStep(
+                    direction, counted.of(order.order), isBuy, counted.limitTicks(order.order), other));
+        }
+        if (order.leg > 0) {
+            scratch.subtract(instrument.lossAtStep(direction, firstLots, isFirstBuy, firstTicks, other));
+        }
+        return scratch.divide(instrument.lots(order.quantity))
+                .divide(instrument.contract().tickValue())
+                .add((isBuy ? direction : -direction) * instrument.step())
+                .saturated();
     }
 
     /** The correction is what the account's sum of order losses has more than the other orders lose. */
@@ -194,13 +302,14 @@ public final class FundsCheck {
     /** Whether a counted order of a derivative reduces, as it stands. */
     public boolean reduces(ClearedInstrument instrument, int order) {
         Position position = instrument.positions().get(orders.accountId(order));
-        sideLots.set(position.counted(orders.isBuy(order)));
+        findSide(position, orders.isBuy(order));
         findBearable(position, counted.lossOf(instrument, order, need));
         return reduces(instrument, position, orders.isBuy(order), counted.limitTicks(order));
     }
 
     private boolean fitsInto(Position position, boolean isBuy) {
-        return position.isOpposedBy(isBuy) && !scratch.set(position.lots).abs().isBelow(sideLots);
+        return position.isOpposedBy(isBuy)
+                && !(canSideOpen && scratch.set(position.lots).abs().isBelow(sideLots));
     }
 
     private boolean reduces(ClearedInstrument instrument, Position position, boolean isBuy, long ticks) {
@@ -221,14 +330,20 @@ public final class FundsCheck {
         Position position = positionOf(instrument, order.accountId);
         boolean isBuy = order.side == 0;
         long mark = instrument.prices().mark;
-        long distance = scratch.set(slack)
-                .divide(instrument.lots(order.quantity))
-                .divide(contract.tickValue())
-                .saturated();
+        long distance = slack.signum() < 0
+                ? -Long.MAX_VALUE
+                : scratch.set(slack)
+                        .divide(instrument.lots(order.quantity))
+                        .divide(contract.tickValue())
+                        .saturated();
         if (fitsInto(position, isBuy)) {
-            distance = Math.max(distance, reducingDistance(contract, position, mark, isBuy));
+            distance = Math.max(
+                    distance,
+                    Math.min(
+                            reducingDistance(contract, position, mark, isBuy),
+                            coveredDistance(order, instrument, position)));
         }
-        return isBuy ? mark + Math.min(distance, contract.mostTicks() - mark) : mark - Math.min(distance, mark - 1);
+        return instrument.worsen(mark, isBuy, distance);
     }
 
     /**

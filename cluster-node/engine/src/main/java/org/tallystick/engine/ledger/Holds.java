@@ -35,7 +35,7 @@ public final class Holds {
     }
 
     private boolean cover(Balance balance, int order, long hold) {
-        if (balance == null || hold < 0 || hold > balance.spare() + of(order)) {
+        if (balance == null || hold < 0 || hold > balance.free() + of(order)) {
             return false;
         }
         checked = balance;

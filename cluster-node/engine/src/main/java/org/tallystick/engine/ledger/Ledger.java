@@ -1,20 +1,26 @@
 package org.tallystick.engine.ledger;
 
 import java.util.ArrayDeque;
+import java.util.Arrays;
 import java.util.Deque;
 import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.IntUnaryOperator;
 import org.tallystick.codecs.MessageLimits;
+import org.tallystick.codecs.Rules;
 import org.tallystick.codecs.clearing.ClearingTerms;
 import org.tallystick.codecs.clearing.Contract;
 import org.tallystick.codecs.clearing.ExactNumber;
 import org.tallystick.codecs.types.LedgerAccount;
+import org.tallystick.codecs.types.PositionCause;
 import org.tallystick.codecs.types.TransferKind;
 import org.tallystick.engine.index.DueHeap;
 import org.tallystick.engine.request.EngineClock;
 import org.tallystick.engine.request.InstrumentDefinition;
+import org.tallystick.engine.request.NewOrder;
+import org.tallystick.engine.risk.Shares;
 
 /**
  * All assets, balances and positions. Money moves only here, and always between two ledger accounts. An
@@ -29,12 +35,44 @@ public final class Ledger {
     private final DueHeap timedMarks = new DueHeap(new DueHeap.Places());
     private final Deque<Position> freePositions = new ArrayDeque<>();
     private final TrialBalance trialBalance = new TrialBalance();
-    private int balanceCount;
+    private final Deque<Holding> freeHoldings = new ArrayDeque<>();
+    private final Shares shares;
+    private final IntUnaryOperator participants;
+    private final AccountBalances balances;
+    private int[] positionsOfParticipant = {};
+    private boolean keepsCover;
     private int positionCount;
 
-    public Ledger(LedgerEvents events, EngineClock clock) {
+    /** {@code participants} tells the owner of an account. */
+    public Ledger(LedgerEvents events, EngineClock clock, Shares shares, IntUnaryOperator participants) {
         this.events = events;
         this.clock = clock;
+        this.shares = shares;
+        this.participants = participants;
+        balances = new AccountBalances(shares, participants);
+    }
+
+    /** Where this brings cover, the stresses are wrong until each derivative is {@linkplain Settlement#recount recounted}. */
+    public void follow(Rules rules) {
+        if (!keepsCover && rules.has(Rules.Feature.SOLVENCY)) {
+            keepsCover = true;
+            balances.keepCover();
+            instruments.values().forEach(ClearedInstrument::keepCover);
+        }
+    }
+
+    /** Whether the rules have {@link Rules.Feature#SOLVENCY}. */
+    public boolean keepsCover() {
+        return keepsCover;
+    }
+
+    /** Ends the balances that have become empty, and throws if the transaction has left an account uncovered. */
+    public void endTransaction() {
+        balances.endTransaction();
+    }
+
+    AccountBalances balances() {
+        return balances;
     }
 
     /** By id. For reading only. */
@@ -61,7 +99,7 @@ public final class Ledger {
     }
 
     public int balanceCount() {
-        return balanceCount;
+        return balances.count();
     }
 
     public int positionCount() {
@@ -74,6 +112,7 @@ public final class Ledger {
         assets.put(id, asset);
         symbols.add(symbol);
         trialBalance.add(asset);
+        balances.add(asset);
         return asset;
     }
 
@@ -82,7 +121,11 @@ public final class Ledger {
         Asset quote = assets.get(terms.quoteAssetId());
         Asset base = assets.get(terms.baseAssetId());
         Contract contract = new Contract(terms, ContractRules.units(definition, quote, base));
-        ClearedInstrument instrument = new ClearedInstrument(definition.id(), contract, quote, base, timedMarks, clock);
+        ClearedInstrument instrument =
+                new ClearedInstrument(definition.id(), contract, quote, base, timedMarks, clock, balances);
+        if (keepsCover) {
+            instrument.keepCover();
+        }
         instruments.put(definition.id(), instrument);
         if (terms.isDerivative()) {
             quote.addPool(definition.id(), instrument.pool());
@@ -92,32 +135,83 @@ public final class Ledger {
 
     /** Whether an account has, or can get, a balance in an asset and in a second one, which may be null. */
     boolean hasRoom(int accountId, Asset asset, Asset second) {
-        return balanceCount + lacks(accountId, asset) + lacks(accountId, second) <= MessageLimits.MAX_BALANCES;
+        return balances.hasRoom(accountId, lacks(accountId, asset) + lacks(accountId, second));
     }
 
-    private static int lacks(int accountId, Asset asset) {
+    static int lacks(int accountId, Asset asset) {
         return asset != null && !asset.balances().has(accountId) ? 1 : 0;
     }
 
-    /** Whether a derivative can have so many positions more. */
+    /** Whether a derivative can have so many positions more, whoever gets them. */
     boolean hasRoom(ClearedInstrument instrument, int more) {
-        int stated = instrument.contract().terms().maxPositions();
-        return instrument.positions().count() + more
-                        <= (stated == ClearingTerms.ABSENT ? MessageLimits.USUAL_MAX_POSITIONS : stated)
+        return instrument.positions().count() + more <= maxPositions(instrument)
                 && positionCount + more <= MessageLimits.MAX_POSITIONS;
+    }
+
+    private static int maxPositions(ClearedInstrument instrument) {
+        int stated = instrument.contract().terms().maxPositions();
+        return stated == ClearingTerms.ABSENT ? MessageLimits.USUAL_MAX_POSITIONS : stated;
+    }
+
+    /** Whether a participant can have one more position in a derivative. */
+    boolean hasRoomForPosition(ClearedInstrument instrument, int participantId) {
+        if (!keepsCover) {
+            return hasRoom(instrument, 1);
+        }
+        Holding own = instrument.holdings.get(participantId);
+        return shares.allows(
+                        maxPositions(instrument), instrument.positions().count(), own == null ? 0 : own.positions, 1)
+                && shares.allows(
+                        MessageLimits.MAX_POSITIONS,
+                        positionCount,
+                        participantId < positionsOfParticipant.length ? positionsOfParticipant[participantId] : 0,
+                        1);
+    }
+
+    /** Whether an account can have so many more orders that do not count, where a derivative has this bound for them. */
+    public boolean hasRoomForUncounted(ClearedInstrument instrument, int accountId, long bound, int more) {
+        Holding own = instrument.holdings.get(participants.applyAsInt(accountId));
+        return shares.allows(bound, instrument.uncountedOrders, own == null ? 0 : own.uncountedOrders, more);
+    }
+
+    void countUncounted(ClearedInstrument instrument, int accountId, int change) {
+        Holding holding = holdingOf(instrument, accountId);
+        holding.uncountedOrders += change;
+        instrument.uncountedOrders += change;
+        endIfEmpty(instrument, holding);
+    }
+
+    private Holding holdingOf(ClearedInstrument instrument, int accountId) {
+        int participantId = participants.applyAsInt(accountId);
+        Holding holding = instrument.holdings.get(participantId);
+        if (holding == null) {
+            holding = freeHoldings.isEmpty() ? new Holding() : freeHoldings.pop();
+            holding.participantId = participantId;
+            instrument.holdings.add(participantId, holding);
+        }
+        return holding;
+    }
+
+    private void endIfEmpty(ClearedInstrument instrument, Holding holding) {
+        if (holding.positions == 0 && holding.uncountedOrders == 0) {
+            instrument.holdings.remove(holding.participantId);
+            freeHoldings.push(holding);
+        }
+    }
+
+    private void countPosition(Holding holding, int change) {
+        if (holding.participantId >= positionsOfParticipant.length) {
+            positionsOfParticipant = Arrays.copyOf(positionsOfParticipant, 2 * holding.participantId + 1);
+        }
+        positionsOfParticipant[holding.participantId] += change;
+        holding.positions += change;
+        positionCount += change;
     }
 
     /** The balance of an account, which begins if there is none. */
     Balance open(Asset asset, int accountId) {
         Balance balance = asset.balances().get(accountId);
-        return balance == null ? begin(asset, accountId) : balance;
-    }
-
-    private Balance begin(Asset asset, int accountId) {
-        Balance balance = new Balance(asset.id(), LedgerAccount.CASH, accountId);
-        asset.balances().add(accountId, balance);
-        balanceCount++;
-        return balance;
+        return balance == null ? balances.begin(asset, accountId) : balance;
     }
 
     /** The position of an account or of the house, which begins if there is none. */
@@ -125,20 +219,32 @@ public final class Ledger {
         Position position = accountId == Contract.HOUSE
                 ? instrument.house()
                 : instrument.positions().get(accountId);
-        if (position == null) {
-            position = freePositions.isEmpty() ? new Position() : freePositions.pop();
-            position.balance = open(instrument.quote(), accountId);
-            instrument.positions().add(accountId, position);
-            positionCount++;
-        }
+        return position == null ? begin(instrument, accountId) : position;
+    }
+
+    private Position begin(ClearedInstrument instrument, int accountId) {
+        Position position = freePositions.isEmpty() ? new Position() : freePositions.pop();
+        position.balance = open(instrument.quote(), accountId);
+        position.balance.users++;
+        position.holding = holdingOf(instrument, accountId);
+        instrument.positions().add(accountId, position);
+        countPosition(position.holding, 1);
         return position;
+    }
+
+    /** Adds signed lots to a position at a price, without a trade. */
+    void change(ClearedInstrument instrument, Position position, ExactNumber lots, long ticks, PositionCause why) {
+        instrument.trade(position, lots, ticks);
+        events.positionChanged(instrument, position, lots, instrument.price(ticks), why, NewOrder.ABSENT);
     }
 
     /** Ends a position that has nothing left. All its numbers are 0 then. */
     void closeIfEmpty(ClearedInstrument instrument, Position position) {
         if (position.balance != null && position.isFlat() && !position.hasOrders()) {
             instrument.positions().remove(position.accountId());
-            positionCount--;
+            countPosition(position.holding, -1);
+            endIfEmpty(instrument, position.holding);
+            balances.release(position.balance);
             freePositions.push(position);
         }
     }
@@ -147,6 +253,7 @@ public final class Ledger {
     void transfer(Balance from, Balance to, long amount, TransferKind kind, LedgerEvents.Cause cause) {
         if (amount != 0 && !from.equals(to)) {
             move(from, to, amount);
+            balances.changed(from);
             trialBalance.onTransfer(from, to, amount);
             events.transferBooked(from, to, amount, kind, cause);
         }
@@ -172,6 +279,7 @@ public final class Ledger {
     /** Moves cash to the hold, or back if the change is negative. */
     void hold(Balance balance, long change, int instrumentId, long orderId) {
         hold(balance, change);
+        balances.changed(balance);
         events.holdChanged(balance, change, instrumentId, orderId);
     }
 
@@ -184,7 +292,7 @@ public final class Ledger {
         balance.hold += change;
     }
 
-    private static IllegalStateException broken(Balance balance, String what) {
+    static IllegalStateException broken(Balance balance, String what) {
         return new IllegalStateException("the ledger does not balance: " + balance.kind()
                 + (balance.accountId() > 0 ? " of account " + balance.accountId() : "") + " has " + balance.cash
                 + " of asset " + balance.assetId() + ", holds " + balance.hold + ", and " + what);
@@ -202,9 +310,10 @@ public final class Ledger {
         open(asset, accountId).cash = balance;
     }
 
-    /** As a snapshot says: the pool of a derivative. */
+    /** As a snapshot says, after the mark: the pool of a derivative. */
     public static void restore(ClearedInstrument instrument, long pool) {
         instrument.pool().cash = pool;
+        instrument.findStep();
     }
 
     /** As a snapshot says, after the mark: a position. */
@@ -215,7 +324,7 @@ public final class Ledger {
         position.settledValue.set(settledValue);
         position.cost.set(cost);
         if (position.balance != null) {
-            instrument.review(position);
+            instrument.revalue(position);
         }
     }
 }

@@ -31,9 +31,38 @@ public interface LedgerEvents {
         public long paid;
     }
 
+    /** The part of a position that goes to the house; {@code ClosedOut} and {@code Deleveraged} say what each value means. */
+    final class Closing {
+        /** With the sign of the position. */
+        public final ExactNumber lots = new ExactNumber();
+        /** The backing in a liquidation, the spare money in deleveraging. */
+        public final ExactNumber money = new ExactNumber();
+
+        public long ticks;
+        public long charge;
+        public int sessionId;
+    }
+
+    /** What became of the house's position; {@code LiquidationEnded} says what each value means. */
+    final class HouseSums {
+        public final ExactNumber lots = new ExactNumber();
+        public final ExactNumber deleveraged = new ExactNumber();
+        public long ticks;
+        public long charges;
+        public long spent;
+    }
+
     default void assetDefined(Asset asset) {}
 
     default void clearingSet(ClearedInstrument instrument) {}
+
+    default void marginTermsSet(ClearedInstrument instrument) {}
+
+    default void priceGuardSet(ClearedInstrument instrument) {}
+
+    default void liquidationBudgetSet(ClearedInstrument instrument) {}
+
+    default void priceHeld(ClearedInstrument instrument) {}
 
     /** A rate may be absent. */
     default void feeRatesSet(int participantId, int makerFeePpm, int takerFeePpm) {}
@@ -67,7 +96,12 @@ public interface LedgerEvents {
     default void runSettled(ClearedInstrument instrument, RunSums sums) {}
 
     /** The position is still as it was. */
-    default void closedOut(ClearedInstrument instrument, Position position, long cash, ExactNumber backing) {}
+    default void closedOut(ClearedInstrument instrument, Position position, long cash, Closing closing) {}
+
+    /** The position is still as it was. */
+    default void deleveraged(ClearedInstrument instrument, Position position, Closing closing) {}
+
+    default void liquidationEnded(ClearedInstrument instrument, HouseSums sums) {}
 
     default void marginCalled(ClearedInstrument instrument, int accountId, ExactNumber available, int orders) {}
 

@@ -66,7 +66,9 @@ public final class Payments {
 
     /** The instrument is that of the pool, and absent for the fees and the common pool. */
     public Problem payOut(Asset asset, Balance from, int instrumentId, long amount, long reference) {
-        Problem problem = checkOutgoing(from, amount);
+        ClearedInstrument insured = ledger.instruments().get(instrumentId);
+        long owed = insured != null && insured.keepsCover() ? insured.houseLoss() : 0;
+        Problem problem = checkOutgoing(Math.max(0, from.cash - owed), amount);
         if (problem == null) {
             ledger.transfer(from, asset.outside, amount, TransferKind.PAYOUT, cause.set(instrumentId, reference));
         }
@@ -83,7 +85,10 @@ public final class Payments {
 
     /** The balance is null where there is none. */
     static Problem checkOutgoing(Balance from, long amount) {
-        long spare = from == null ? 0 : from.spare();
+        return checkOutgoing(from == null ? 0 : from.free(), amount);
+    }
+
+    private static Problem checkOutgoing(long spare, long amount) {
         if (amount <= 0) {
             return NOT_POSITIVE;
         }

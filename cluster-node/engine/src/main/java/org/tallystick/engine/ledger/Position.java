@@ -9,6 +9,8 @@ public final class Position {
     final ExactNumber lots = new ExactNumber();
     final ExactNumber buys = new ExactNumber();
     final ExactNumber sells = new ExactNumber();
+    /** The larger of the positions that all its buys and all its sells would give it. */
+    final ExactNumber exposure = new ExactNumber();
 
     final ExactNumber settledValue = new ExactNumber();
     final ExactNumber cost = new ExactNumber();
@@ -18,9 +20,36 @@ public final class Position {
     final ExactNumber maintenance = new ExactNumber();
     final ExactNumber orderLoss = new ExactNumber();
     final ExactNumber unsettledLoss = new ExactNumber();
+    final ExactNumber stress = new ExactNumber();
+
+    // What it and its counted orders lose at a step below the mark, and at a step above.
+    final ExactNumber lossOnFall = new ExactNumber();
+    final ExactNumber lossOnRise = new ExactNumber();
 
     /** In the quote asset; null for the house. */
     Balance balance;
+
+    Holding holding;
+
+    // How many of its counted orders are not reduce-only.
+    int openingBuys;
+    int openingSells;
+
+    private int sessionId;
+
+    /** The session that traded last; 0 under rules that do not keep it. Meaningful while it has a quantity. */
+    public int sessionId() {
+        return sessionId;
+    }
+
+    public void sessionId(int id) {
+        sessionId = id;
+    }
+
+    /** Of an account's position. */
+    public boolean isCovered() {
+        return balance.isCovered();
+    }
 
     public int accountId() {
         return balance == null ? Contract.HOUSE : balance.accountId();
@@ -76,5 +105,10 @@ public final class Position {
                 .subtract(balance.needs().unsettledLosses)
                 .subtract(balance.needs().maintenance)
                 .add(maintenance);
+    }
+
+    /** Sets a number to its account's cash less the stresses of the other derivatives, and answers that number. */
+    ExactNumber spare(ExactNumber into) {
+        return into.set(balance.cash).subtract(balance.needs().stresses).add(stress);
     }
 }

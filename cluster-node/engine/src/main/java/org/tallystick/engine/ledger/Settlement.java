@@ -2,14 +2,13 @@ package org.tallystick.engine.ledger;
 
 import static org.tallystick.codecs.clearing.Contract.HOUSE;
 
-import java.util.BitSet;
 import org.tallystick.codecs.clearing.ExactNumber;
 import org.tallystick.codecs.types.MarkKind;
 import org.tallystick.codecs.types.PositionCause;
 import org.tallystick.codecs.types.TransferKind;
 import org.tallystick.engine.request.NewOrder;
 
-/** What a run does to money and positions: it collects, distributes and closes out. The market does the rest. */
+/** What a run does to money and positions: it collects and distributes. {@link Liquidations} and the market do the rest. */
 public final class Settlement {
     private static final long ABSENT = NewOrder.ABSENT;
 
@@ -78,7 +77,7 @@ public final class Settlement {
                 continue;
             }
             sums.losses.add(due.negate());
-            long paid = Math.min(due.saturated(), each.balance.cash);
+            long paid = each.spare(scratch).atLeastZero().atMost(due).saturated();
             ledger.transfer(each.balance, instrument.quote().settlement, paid, kind, cause);
             if (due.isAbove(paid)) {
                 events.lossUnpaid(instrument, each.accountId(), due, paid);
@@ -113,34 +112,17 @@ public final class Settlement {
                 }
             }
             instrument.value(each, each.settledValue);
-            CountedOrders.addLoss(each, scratch.set(each.orderLoss).negate());
-            instrument.review(each);
+            instrument.revalue(each);
             ledger.closeIfEmpty(instrument, each);
         }
     }
 
-    /** Closes out. Notes the accounts that were closed out, and the others with counted orders whose available is negative. */
-    public void closeOut(ClearedInstrument instrument, BitSet closed, BitSet called) {
+    /** Works out what all positions need, without moving money. The losses of their orders must then be counted again. */
+    public static void recount(ClearedInstrument instrument) {
         ByAccount<Position> positions = instrument.positions();
         for (Position each = positions.after(HOUSE); each != null; each = positions.after(each.accountId())) {
-            if (each.lots.signum() != 0 && each.backing(due).isBelow(each.maintenance)) {
-                closed.set(each.accountId());
-                events.closedOut(instrument, each, each.balance.cash, due);
-                change(instrument, each, scratch.set(each.lots).negate(), PositionCause.CLOSE_OUT);
-                change(instrument, instrument.house(), scratch.negate(), PositionCause.CLOSE_OUT);
-                ledger.transfer(
-                        each.balance, instrument.pool(), due.atLeastZero().saturated(), TransferKind.CLOSE_OUT, cause);
-                ledger.closeIfEmpty(instrument, each);
-            } else if (each.hasOrders() && each.balance.available(due).signum() < 0) {
-                called.set(each.accountId());
-            }
+            instrument.revalue(each);
         }
-    }
-
-    private void change(ClearedInstrument instrument, Position position, ExactNumber lots, PositionCause why) {
-        long mark = instrument.prices().mark;
-        instrument.trade(position, lots, mark);
-        events.positionChanged(instrument, position, lots, instrument.price(mark), why, ABSENT);
     }
 
     /** Ends all positions of an instrument that is settled and has no orders, and merges its pool. */
@@ -149,11 +131,17 @@ public final class Settlement {
                 each != null;
                 each = instrument.positions().after(each.accountId())) {
             if (each.lots.signum() != 0) {
-                change(instrument, each, scratch.set(each.lots).negate(), PositionCause.EXPIRY);
+                ledger.change(
+                        instrument,
+                        each,
+                        scratch.set(each.lots).negate(),
+                        instrument.prices().mark,
+                        PositionCause.EXPIRY);
             }
             ledger.closeIfEmpty(instrument, each);
         }
         instrument.positions().release();
+        instrument.holdings.release();
         ledger.transfer(
                 instrument.pool(),
                 instrument.quote().commonPool(),

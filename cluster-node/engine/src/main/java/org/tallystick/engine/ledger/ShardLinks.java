@@ -101,6 +101,7 @@ public final class ShardLinks {
         Asset asset = transfer.asset();
         link.endedNumber++;
         asset.underWay -= transfer.amount();
+        ledger.balances().release(asset.balances().get(transfer.accountId()));
         if (status != ShardTransferStatus.ARRIVED) {
             Balance to = ledger.open(asset, transfer.accountId());
             book(asset.outside, to, transfer.amount(), TransferKind.SHARD_RETURN, transfer.reference());
@@ -153,6 +154,7 @@ public final class ShardLinks {
     private static void enqueue(ShardLink link, ShardTransfer transfer) {
         link.underWay().add(transfer);
         transfer.asset().underWay += transfer.amount();
+        transfer.asset().balances().get(transfer.accountId()).users++;
     }
 
     /** As a snapshot says: a link, without its sums and transfers. */
@@ -180,6 +182,7 @@ public final class ShardLinks {
         Asset asset = transfer.asset();
         if (asset == null
                 || !link.sums().containsKey(asset.id())
+                || !asset.balances().has(transfer.accountId())
                 || link.underWay().size() >= MessageLimits.MAX_SHARD_TRANSFERS
                 || Payments.checkIncoming(asset, transfer.amount()) != null) {
             throw new IllegalStateException("bad transfer to shard " + link.shard());

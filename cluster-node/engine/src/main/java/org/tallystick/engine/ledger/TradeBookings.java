@@ -4,10 +4,12 @@ import static org.tallystick.codecs.clearing.Contract.HOUSE;
 import static org.tallystick.codecs.clearing.Contract.MILLION;
 
 import java.util.function.IntUnaryOperator;
+import org.tallystick.codecs.MessageLimits;
 import org.tallystick.codecs.clearing.ClearingTerms;
 import org.tallystick.codecs.clearing.Contract;
 import org.tallystick.codecs.clearing.ExactNumber;
 import org.tallystick.codecs.types.AggressorSide;
+import org.tallystick.codecs.types.LedgerAccount;
 import org.tallystick.codecs.types.PositionCause;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.codecs.types.TransferKind;
@@ -28,9 +30,11 @@ public final class TradeBookings {
     private final FeeRates rates = new FeeRates();
     private final LedgerEvents.Cause cause = new LedgerEvents.Cause();
     private final Position noPosition = new Position();
+    private final Balance noBalance = new Balance(0, LedgerAccount.CASH);
 
     // Of the trade that is booked.
     private final int[] accountIds = new int[2];
+    private final int[] sessionIds = new int[2];
     private final long[] fees = new long[2];
     private final ExactNumber value = new ExactNumber();
     private long lots;
@@ -88,6 +92,8 @@ public final class TradeBookings {
     private void preparePositions(ClearedInstrument instrument, int buy, int sell) {
         counted.recountLots(instrument, buy);
         counted.recountLots(instrument, sell);
+        sessionIds[0] = orders.sessionId(buy);
+        sessionIds[1] = orders.sessionId(sell);
         changePositions(instrument, lots);
         if (accountIds[0] != HOUSE && accountIds[1] != HOUSE) {
             instrument.prices().lastTrade = ticks;
@@ -129,7 +135,9 @@ public final class TradeBookings {
 
     private void changePositions(ClearedInstrument instrument, long bought) {
         for (int side = 0; side < 2 && !isWithItself(); side++) {
-            instrument.trade(ledger.open(instrument, accountIds[side]), other.set(side == 0 ? bought : -bought), ticks);
+            Position position = ledger.open(instrument, accountIds[side]);
+            position.sessionId(instrument.keepsCover() ? sessionIds[side] : 0);
+            instrument.trade(position, other.set(side == 0 ? bought : -bought), ticks);
         }
     }
 
@@ -152,7 +160,8 @@ public final class TradeBookings {
             return scratch.saturated();
         }
         Balance balance = balanceOf(instrument.quote(), side);
-        other.set(balance.cash - (isWithItself() ? paidBefore : 0)).subtract(balance.needs().unsettledLosses);
+        other.set(balance.cash - (isWithItself() ? paidBefore : 0))
+                .subtract(instrument.keepsCover() ? balance.needs().stresses : balance.needs().unsettledLosses);
         return Math.min(scratch.saturated(), other.atLeastZero().saturated());
     }
 
@@ -221,6 +230,8 @@ public final class TradeBookings {
         describe(instrument, trade.price, trade.quantity, trade.accountIds[0], trade.accountIds[1]);
         fees[0] = trade.fees[0];
         fees[1] = trade.fees[1];
+        sessionIds[0] = trade.sessionIds[0];
+        sessionIds[1] = trade.sessionIds[1];
         if (accountIds[0] == HOUSE || accountIds[1] == HOUSE) {
             return new Problem(RejectReason.UNSUPPORTED, "tradeId");
         }
@@ -228,7 +239,12 @@ public final class TradeBookings {
         for (int side = 0; side < 2 && instrument.isDerivative() && !isWithItself(); side++) {
             lacking += instrument.positions().get(accountIds[side]) == null ? 1 : 0;
         }
-        if (!ledger.hasRoom(instrument, lacking)) {
+        int balances = ledger.balanceCount();
+        for (int side = isWithItself() ? 1 : 0; side < 2; side++) {
+            balances += Ledger.lacks(accountIds[side], instrument.quote())
+                    + Ledger.lacks(accountIds[side], instrument.base());
+        }
+        if (!ledger.hasRoom(instrument, lacking) || balances > MessageLimits.MAX_BALANCES) {
             return Problem.of(RejectReason.BOUND_REACHED);
         }
         boolean isCovered =
@@ -238,8 +254,13 @@ public final class TradeBookings {
         return isCovered ? null : SHORT;
     }
 
+    /** A balance may have ended since the trade. */
+    private Balance balanceOrNone(Asset asset, int side) {
+        return asset.balances().has(accountIds[side]) ? balanceOf(asset, side) : noBalance;
+    }
+
     private boolean bearsBust(ClearedInstrument instrument, int side) {
-        Balance quote = balanceOf(instrument.quote(), side);
+        Balance quote = balanceOrNone(instrument.quote(), side);
         long sold = side == 0 ? lots : -lots;
         long change = isWithItself() ? 0 : sold;
         ExactNumber available =
@@ -258,7 +279,7 @@ public final class TradeBookings {
             available.subtract(scratch.atLeastZero());
         } else {
             available.add(contract.value(scratch.set(change), ticks));
-            if (balanceOf(instrument.base(), side)
+            if (balanceOrNone(instrument.base(), side)
                     .available(scratch)
                     .isBelow(other.set(change).multiply(contract.lotAmount()))) {
                 return false;
@@ -272,7 +293,12 @@ public final class TradeBookings {
         Asset quote = instrument.quote();
         cause.set(instrument.id(), tradeId);
         for (int side = 0; side < 2; side++) {
-            ledger.transfer(balanceOf(quote, side), quote.fees(), Math.max(0, -fees[side]), TransferKind.BUST, cause);
+            ledger.transfer(
+                    ledger.open(quote, accountIds[side]),
+                    quote.fees(),
+                    Math.max(0, -fees[side]),
+                    TransferKind.BUST,
+                    cause);
         }
         for (int side = 0; side < 2; side++) {
             ledger.transfer(quote.fees(), balanceOf(quote, side), Math.max(0, fees[side]), TransferKind.BUST, cause);
@@ -282,8 +308,8 @@ public final class TradeBookings {
             tellPositions(instrument, -lots, PositionCause.BUST);
         } else {
             ledger.transfer(
-                    balanceOf(instrument.base(), 0),
-                    balanceOf(instrument.base(), 1),
+                    ledger.open(instrument.base(), accountIds[0]),
+                    ledger.open(instrument.base(), accountIds[1]),
                     lots * instrument.contract().lotAmount(),
                     TransferKind.BUST,
                     cause);

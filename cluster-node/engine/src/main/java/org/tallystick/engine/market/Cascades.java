@@ -59,6 +59,7 @@ final class Cascades {
     }
 
     private void settle(boolean isTimer) {
+        executions.followPositions();
         workBefore = executions.work();
         electionsLeft = budget;
         for (int id = unsettled.nextSetBit(0); id >= 0; id = unsettled.nextSetBit(id + 1)) {
@@ -94,6 +95,7 @@ final class Cascades {
         SpecialOrders special = instrument.special();
         if (hasBudget()) {
             pegs.follow(instrument);
+            executions.followPositions();
         }
         do {
             elect(instrument);
@@ -104,6 +106,7 @@ final class Cascades {
                     && (order = special.waiting.firstElected()) != Orders.NONE) {
                 live.leave(instrument, order);
                 executions.move(instrument, order, Standing.ACTIVE, RestateReason.ACTIVATED);
+                executions.followPositions();
                 elect(instrument);
             }
         } while (trailingStops.trail(instrument));
@@ -115,12 +118,13 @@ final class Cascades {
     }
 
     private void elect(Instrument instrument) {
-        long price = instrument.lastPrice();
+        long mark = instrument.isDerivative()
+                ? instrument.cleared().price(instrument.cleared().prices().mark)
+                : Instrument.NO_PRICE;
         int order;
         while (electionsLeft > 0
                 && isTrading(instrument)
-                && price != Instrument.NO_PRICE
-                && (order = instrument.special().waiting.firstReachedBy(price)) != Orders.NONE) {
+                && (order = instrument.special().waiting.firstReachedBy(instrument.lastPrice(), mark)) != Orders.NONE) {
             electionsLeft--;
             live.leave(instrument, order);
             live.orders().terms().standing(order, Standing.ELECTED);

@@ -98,6 +98,21 @@ public final class Clearing {
         return problem;
     }
 
+    /** The rate may be absent. A price that is held stays so. */
+    public void setPriceGuard(ClearedInstrument derivative, long maxJump) {
+        derivative.guard().maxJump = maxJump;
+        events.priceGuardSet(derivative);
+    }
+
+    public Problem setBudget(ClearedInstrument derivative, long amount) {
+        if (amount < 0) {
+            return new Problem(RejectReason.BAD_VALUE, "amount", 0);
+        }
+        derivative.budget().amount = amount;
+        events.liquidationBudgetSet(derivative);
+        return null;
+    }
+
     void onTimer() {
         ledger.trialBalance().step(CHECKS_PER_STEP);
         Orders orders = live.orders();
@@ -142,5 +157,6 @@ public final class Clearing {
             instrument.sides().forEach(side -> side.forEachOrder(order -> count.accept(cleared, order)));
         }
         ledger.trialBalance().checkAll();
+        ledger.endTransaction();
     }
 }

@@ -103,7 +103,7 @@ public final class Controls {
         busts++;
         events.tradeBusted(trade);
         if (cleared != null) {
-            effects.bookings().bust(cleared, tradeId);
+            effects.bust(cleared, trade);
         }
         return null;
     }

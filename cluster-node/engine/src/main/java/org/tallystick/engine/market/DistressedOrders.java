@@ -1,7 +1,6 @@
 package org.tallystick.engine.market;
 
 import java.util.BitSet;
-import java.util.Comparator;
 import java.util.function.IntPredicate;
 import org.agrona.collections.IntArrayList;
 import org.tallystick.codecs.clearing.ExactNumber;
@@ -11,12 +10,14 @@ import org.tallystick.codecs.types.Standing;
 import org.tallystick.engine.book.BookSide;
 import org.tallystick.engine.book.Levels;
 import org.tallystick.engine.book.Orders;
+import org.tallystick.engine.index.DueHeap;
 import org.tallystick.engine.ledger.ClearedInstrument;
 import org.tallystick.engine.ledger.FundsCheck;
+import org.tallystick.engine.ledger.Position;
 
 /** What a run does to the orders of a derivative: it counts their losses anew, and cancels those of distressed accounts. */
 final class DistressedOrders {
-    /** The accounts that a run has closed out. */
+    /** The accounts that a run has just liquidated, or deleveraged. */
     final BitSet closed = new BitSet();
 
     /** The other accounts with counted orders whose available is negative. */
@@ -30,6 +31,10 @@ final class DistressedOrders {
     private final IntArrayList found = new IntArrayList();
     private final IntArrayList doomed = new IntArrayList();
     private final ExactNumber available = new ExactNumber();
+    private final DueHeap byAccountAndId = new DueHeap(new DueHeap.Places());
+    private final IntPredicate ofClosed = this::isOfClosed;
+    private final IntPredicate lackingMargin = this::lacksMargin;
+    private final IntPredicate ofCalled = this::isOfCalled;
 
     DistressedOrders(LiveOrders live, Cancellations cancellations, FundsCheck funds, MarketEvents events) {
         this.live = live;
@@ -39,12 +44,18 @@ final class DistressedOrders {
         this.events = events;
     }
 
-    /** Visits only the orders that can be through the mark. A peg counts at its limit, wherever it stands. */
+    /** Visits only the orders that can lose within a step of the mark. A peg counts at its limit, wherever it stands. */
     void countLosses(Instrument instrument) {
         ClearedInstrument cleared = instrument.cleared();
-        long mark = cleared.price(cleared.prices().mark);
-        countLosses(instrument, instrument.book().bids(), mark);
-        countLosses(instrument, instrument.book().asks(), mark);
+        long reach = cleared.keepsCover() ? cleared.step() : 0;
+        countLosses(
+                instrument,
+                instrument.book().bids(),
+                cleared.price(cleared.worsen(cleared.prices().mark, false, reach)));
+        countLosses(
+                instrument,
+                instrument.book().asks(),
+                cleared.price(cleared.worsen(cleared.prices().mark, true, reach)));
         SpecialOrders special = instrument.special();
         if (special == null) {
             return;
@@ -61,9 +72,9 @@ final class DistressedOrders {
         }
     }
 
-    private void countLosses(Instrument instrument, BookSide side, long mark) {
+    private void countLosses(Instrument instrument, BookSide side, long worst) {
         for (int level = side.best();
-                level != Levels.NONE && side.isWithin(mark, side.price(level));
+                level != Levels.NONE && side.isWithin(worst, side.price(level));
                 level = side.worse(level)) {
             for (int order = instrument.book().levels().head(level); order != Orders.NONE; order = orders.next(order)) {
                 if (orders.ordType(order) != OrdType.PEGGED) {
@@ -73,25 +84,46 @@ final class DistressedOrders {
         }
     }
 
-    /** Cancels the orders of the accounts that were closed out, and then calls for margin. */
-    void cancel(Instrument instrument) {
-        if (!closed.isEmpty()) {
-            find(instrument, order -> closed.get(orders.accountId(order)));
-            withdraw(found, CancelReason.CLOSE_OUT);
+    /** Cancels all orders of the {@link #closed} accounts, and answers how many accounts those were. */
+    int cancelClosed(Instrument instrument, CancelReason reason) {
+        int accounts = closed.cardinality();
+        if (accounts > 0) {
+            find(instrument, ofClosed);
+            withdraw(found, reason);
+            closed.clear();
         }
-        if (!called.isEmpty()) {
-            find(
-                    instrument,
-                    order -> called.get(orders.accountId(order))
-                            && live.counted().of(order) > 0
-                            && !funds.reduces(instrument.cleared(), order));
-            callForMargin(instrument.cleared());
+        return accounts;
+    }
+
+    /** Cancels the orders of the {@link #called} accounts that do not reduce, and then all that count where cover is lacking. */
+    void callForMargin(Instrument instrument) {
+        call(instrument, lackingMargin);
+        for (int id = called.nextSetBit(0); id >= 0; id = called.nextSetBit(id + 1)) {
+            Position position = instrument.cleared().positions().get(id);
+            called.set(id, position != null && !position.isCovered());
         }
-        closed.clear();
+        call(instrument, ofCalled);
         called.clear();
     }
 
-    private void callForMargin(ClearedInstrument cleared) {
+    private boolean isOfClosed(int order) {
+        return closed.get(orders.accountId(order));
+    }
+
+    private boolean isOfCalled(int order) {
+        return called.get(orders.accountId(order)) && live.counted().of(order) > 0;
+    }
+
+    private boolean lacksMargin(int order) {
+        return isOfCalled(order) && !funds.reduces(live.instruments().of(order).cleared(), order);
+    }
+
+    private void call(Instrument instrument, IntPredicate isWanted) {
+        if (called.isEmpty()) {
+            return;
+        }
+        find(instrument, isWanted);
+        ClearedInstrument cleared = instrument.cleared();
         int next = 0;
         while (next < found.size()) {
             int accountId = orders.accountId(found.getInt(next));
@@ -116,14 +148,22 @@ final class DistressedOrders {
     /** By account and order id. It walks the instrument's orders, which are bounded, and not the account's, which are not. */
     private void find(Instrument instrument, IntPredicate isWanted) {
         found.clear();
-        for (BookSide side : instrument.sides()) {
-            side.forEachOrder(order -> {
-                if (isWanted.test(order)) {
-                    found.addInt(order);
+        for (int i = instrument.sides().size() - 1; i >= 0; i--) {
+            BookSide side = instrument.sides().get(i);
+            for (int level = side.best(); level != Levels.NONE; level = side.worse(level)) {
+                for (int order = instrument.book().levels().head(level);
+                        order != Orders.NONE;
+                        order = orders.next(order)) {
+                    if (isWanted.test(order)) {
+                        byAccountAndId.add(order, orders.accountId(order), orders.orderId(order));
+                    }
                 }
-            });
+            }
         }
-        found.sort(Comparator.comparingInt(orders::accountId).thenComparingLong(orders::orderId));
+        while (byAccountAndId.isDue(Integer.MAX_VALUE)) {
+            found.addInt(byAccountAndId.first());
+            byAccountAndId.remove(byAccountAndId.first());
+        }
     }
 
     /** The end of one order may end another. */

@@ -13,6 +13,7 @@ import org.tallystick.codecs.types.TradingPhase;
 import org.tallystick.engine.book.Orders;
 import org.tallystick.engine.index.IdCounter;
 import org.tallystick.engine.index.OrderIds;
+import org.tallystick.engine.ledger.Ledger;
 import org.tallystick.engine.request.EngineClock;
 import org.tallystick.engine.request.InstrumentDefinition;
 import org.tallystick.engine.request.MassCancel;
@@ -34,6 +35,7 @@ import org.tallystick.engine.risk.TraderBlocks;
 public final class Exchange {
     private final LiveOrders live;
     private final EngineClock clock;
+    private final Ledger ledger;
     private final ListedInstruments instruments;
     private final Executions executions;
     private final PendingWork work;
@@ -68,6 +70,7 @@ public final class Exchange {
         this.events = events;
         prefetch = new Prefetch(live);
         clock = live.clock();
+        ledger = live.ledger();
         instruments = live.instruments();
         expiries = live.expiries();
         selfTrades = new SelfTrades(orders);
@@ -92,7 +95,7 @@ public final class Exchange {
         calendars = new Calendars(instruments, timetable, steps, events);
         controls = new Controls(live, blocks, jobs, effects, events);
         DistressedOrders distressed = new DistressedOrders(live, cancellations, checks.funds(), events);
-        runs = new Runs(live, distressed, frequent, phases, calendars, cascades, events);
+        runs = new Runs(live, distressed, frequent, phases, calendars, cascades, cancellations.links(), events);
         clearing = new Clearing(live, effects.bookings().rates(), runs, events);
     }
 
@@ -132,6 +135,16 @@ public final class Exchange {
         selfTrades.owners(newOrders.rules.has(Rules.Feature.SELF_TRADE_PREVENTION) ? owners : null);
     }
 
+    /** Makes a market that now {@linkplain #follow follows} newer rules keep them. It takes the place of {@link #advance} and a request. */
+    public void upgradeFrom(Rules before, long nowNs) {
+        if (ledger.keepsCover() && !before.has(Rules.Feature.SOLVENCY)) {
+            instruments.forEach(runs::countStresses);
+            expire(nowNs);
+            executions.followPositions();
+            instruments.forEach(runs::restoreCover);
+        }
+    }
+
     /** Begins a transaction at this engine time: orders that are due expire, and scheduled steps and timed marks are taken. */
     public void advance(long nowNs) {
         advance(nowNs, true);
@@ -166,9 +179,10 @@ public final class Exchange {
         }
     }
 
-    /** Ends a transaction: pegs follow, and stops run. */
+    /** Ends a transaction: pegs follow, stops run, and the ledger checks the accounts. */
     public void settle() {
         cascades.afterCommand();
+        ledger.endTransaction();
     }
 
     /** Where a further check is added. */
@@ -381,6 +395,7 @@ public final class Exchange {
         }
         phases.publishIndicatives(firing);
         clearing.onTimer();
+        ledger.endTransaction();
     }
 
     /** Visits an instrument's live orders as snapshots have them: bids, asks, then those outside the book, each by priority. */

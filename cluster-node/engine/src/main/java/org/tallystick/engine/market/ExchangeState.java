@@ -135,7 +135,7 @@ public final class ExchangeState {
                     "side, type or time in force of order",
                     orderId);
         }
-        require(state.flags >= 0 && state.flags < 2 * NewOrder.QUOTE, "flags of order", orderId);
+        require(state.flags >= 0 && state.flags < 2 * NewOrder.ON_MARK, "flags of order", orderId);
         require(
                 state.side != Side.NULL_VAL
                         && state.ordType != OrdType.NULL_VAL

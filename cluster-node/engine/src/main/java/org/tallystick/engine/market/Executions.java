@@ -54,7 +54,7 @@ final class Executions {
         this.links = cancellations.links();
         this.selfTrades = selfTrades;
         this.events = events;
-        forecast = new FillForecast(orders, selfTrades, links);
+        forecast = new FillForecast(orders, selfTrades, links, live.reduceOnly());
     }
 
     long volatilityAuctions() {
@@ -68,6 +68,11 @@ final class Executions {
     /** Rises with every order that is met or moved; only differences mean anything. */
     long work() {
         return work;
+    }
+
+    /** Lets the reduce-only orders follow their positions, as part of that work. */
+    void followPositions() {
+        work += links.followPositions();
     }
 
     /** The exchange moves an order that has left its place: says why, and places it. A check may cancel it instead. */
@@ -103,7 +108,7 @@ final class Executions {
     void place(Instrument instrument, int order) {
         if (terms.standing(order) != Standing.ACTIVE) {
             live.rest(instrument, order);
-        } else if (!execute(instrument, order)) {
+        } else if (links.followPosition(order) && !execute(instrument, order)) {
             live.retire(order);
         }
     }
@@ -222,7 +227,7 @@ final class Executions {
                 fillOrdinary(instrument, taker, maker, opposite.bestPrice(), buy);
                 continue;
             }
-            if (orders.hasTerms(maker) && links.keepApart(maker, taker)) {
+            if (orders.hasTerms(maker) && (links.keepApart(maker, taker) || !links.followPosition(maker))) {
                 continue;
             }
             boolean isSelfTrade = selfTrades.haveOneOwner(taker, maker);
@@ -306,7 +311,7 @@ final class Executions {
         int sell;
         while ((buy = firstAt(instrument, true, price)) != Orders.NONE
                 && (sell = firstAt(instrument, false, price)) != Orders.NONE) {
-            if (links.keepApart(sell, buy)) {
+            if (links.keepApart(sell, buy) || !links.followPosition(buy) || !links.followPosition(sell)) {
                 continue;
             }
             // Small slices of two large icebergs would make trades without a bound.

@@ -11,6 +11,7 @@ import org.tallystick.engine.book.OrderBook;
 import org.tallystick.engine.book.OrderTerms;
 import org.tallystick.engine.book.Orders;
 import org.tallystick.engine.book.Term;
+import org.tallystick.engine.index.ReduceOnlyOrders;
 
 /** Walks the book as an aggressor would and changes nothing: for fill-or-kill and for a minimum quantity. */
 final class FillForecast {
@@ -18,6 +19,7 @@ final class FillForecast {
     private final OrderTerms terms;
     private final SelfTrades selfTrades;
     private final LinkedOrders links;
+    private final ReduceOnlyOrders reduceOnly;
 
     /** The icebergs of a level whose first slice was used up. */
     private final IntArrayList icebergs = new IntArrayList();
@@ -27,7 +29,8 @@ final class FillForecast {
     private long missing;
     private long fillsLeft;
 
-    FillForecast(Orders orders, SelfTrades selfTrades, LinkedOrders links) {
+    FillForecast(Orders orders, SelfTrades selfTrades, LinkedOrders links, ReduceOnlyOrders reduceOnly) {
+        this.reduceOnly = reduceOnly;
         this.orders = orders;
         this.terms = orders.terms();
         this.selfTrades = selfTrades;
@@ -50,7 +53,7 @@ final class FillForecast {
                     meet(taker, maker);
                 }
             }
-            meetSlices();
+            meetSlices(taker);
         }
         if (fillsLeft < 0) {
             return CancelReason.FILL_LIMIT;
@@ -69,11 +72,14 @@ final class FillForecast {
 
     private void meet(int taker, int maker) {
         fillsLeft--;
+        if (!followsPosition(maker)) {
+            return;
+        }
         SelfTradePrevention mode =
                 selfTrades.haveOneOwner(taker, maker) ? selfTrades.modeOf(taker) : SelfTradePrevention.NONE;
         switch (mode) {
             case NONE -> {
-                if (fill(maker, terms.displayedQty(maker))) {
+                if (fill(taker, maker, terms.displayedQty(maker))) {
                     icebergs.addInt(maker);
                 }
             }
@@ -86,11 +92,26 @@ final class FillForecast {
         }
     }
 
+    /** Shrinks a reduce-only order to what would be left of its position; false where that ends it. */
+    private boolean followsPosition(int maker) {
+        if (!reduceOnly.includes(maker)) {
+            return true;
+        }
+        long most = links.reducible(maker, reduceOnly.foresee(maker, search, 0));
+        takeOff(maker, Math.max(0, left(maker) - most));
+        if (most == 0) {
+            takeOffPartner(maker, Long.MAX_VALUE);
+        }
+        return most > 0;
+    }
+
     /** Answers whether something is left of the resting order. */
-    private boolean fill(int maker, long slice) {
+    private boolean fill(int taker, int maker, long slice) {
         long quantity = Math.min(open, Math.min(slice, left(maker)));
         open -= quantity;
         missing -= quantity;
+        reduceOnly.foresee(maker, search, quantity);
+        reduceOnly.foresee(taker, search, -quantity);
         if (!orders.hasTerms(maker)) {
             return false;
         }
@@ -111,14 +132,14 @@ final class FillForecast {
     }
 
     /** The icebergs take turns, a slice each. */
-    private void meetSlices() {
+    private void meetSlices(int taker) {
         for (int count = icebergs.size(); count > 0 && goesOn(); ) {
             int kept = 0;
             for (int i = 0; i < count && goesOn(); i++) {
                 int maker = icebergs.getInt(i);
                 if (left(maker) > 0) {
                     fillsLeft--;
-                    if (fill(maker, terms.get(maker, Term.DISPLAY_QTY))) {
+                    if (followsPosition(maker) && fill(taker, maker, terms.get(maker, Term.DISPLAY_QTY))) {
                         icebergs.setInt(kept++, maker);
                     }
                 }

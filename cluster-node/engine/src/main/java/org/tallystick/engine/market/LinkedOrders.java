@@ -2,6 +2,7 @@ package org.tallystick.engine.market;
 
 import static org.tallystick.engine.book.SpecialTerms.ABSENT;
 
+import org.agrona.collections.IntArrayList;
 import org.tallystick.codecs.types.CancelReason;
 import org.tallystick.codecs.types.OrdType;
 import org.tallystick.codecs.types.OrderField;
@@ -10,9 +11,13 @@ import org.tallystick.codecs.types.Standing;
 import org.tallystick.engine.book.OrderTerms;
 import org.tallystick.engine.book.Orders;
 import org.tallystick.engine.book.Term;
+import org.tallystick.engine.ledger.ClearedInstrument;
 import org.tallystick.engine.risk.OrderCandidate;
 
-/** Pairs and brackets. A leg knows its partner and its entry, if it has them; an entry knows only its first leg. */
+/**
+ * Orders that depend on something else: pairs and brackets on each other, reduce-only orders on their position. A leg knows
+ * its partner and its entry, if it has them; an entry knows only its first leg.
+ */
 final class LinkedOrders {
     private final LiveOrders live;
     private final Orders orders;
@@ -20,6 +25,7 @@ final class LinkedOrders {
     private final Cancellations cancellations;
     private final PreTradeChecks checks;
     private final MarketEvents events;
+    private final IntArrayList following = new IntArrayList();
 
     /** The order that stays although its partner ends. */
     private int spared = Orders.NONE;
@@ -98,13 +104,13 @@ final class LinkedOrders {
         }
         int entry = orders.leavesQty(leg) == 0 ? unlink(leg) : Orders.NONE;
         if (partner != Orders.NONE) {
-            reduce(partner, quantity);
+            reduce(partner, quantity, RestateReason.OTHER_FILLED);
         }
         cancel(entry);
     }
 
     /** The second order of a new pair, and a peg that moves, have no place. */
-    private void reduce(int leg, long quantity) {
+    private void reduce(int leg, long quantity, RestateReason reason) {
         long before = orders.leavesQty(leg);
         if (orders.isResting(leg)) {
             live.instruments().of(leg).book().reduce(leg, quantity);
@@ -112,8 +118,57 @@ final class LinkedOrders {
             orders.lowerLeaves(leg, quantity);
         }
         live.limits().changed(leg, before);
-        events.orderRestated(leg, before, RestateReason.OTHER_FILLED);
+        events.orderRestated(leg, before, reason);
         live.recount(live.instruments().of(leg), leg);
+    }
+
+    /** The position of an account may have changed. Its orders follow later, so that many fills shrink each only once. */
+    void positionChanged(ClearedInstrument instrument, int accountId) {
+        if (instrument.keepsCover()) {
+            live.reduceOnly().onChange(instrument.id(), accountId);
+        }
+    }
+
+    /** Lets the reduce-only orders follow the positions that have changed, and answers how many orders that changed. */
+    int followPositions() {
+        int changes = 0;
+        while (live.reduceOnly().nextChanged(following)) {
+            for (int i = 0; i < following.size(); i++) {
+                int order = following.getInt(i);
+                if (orders.isLive(order)
+                        && terms.standing(order) != Standing.HELD
+                        && reducible(order, 0) < orders.leavesQty(order)) {
+                    shrinkOrCancel(order);
+                    changes++;
+                }
+            }
+        }
+        return changes;
+    }
+
+    /** The same for any one order that is about to trade; false where that has ended it. */
+    boolean followPosition(int order) {
+        return !live.reduceOnly().includes(order)
+                || reducible(order, 0) >= orders.leavesQty(order)
+                || shrinkOrCancel(order);
+    }
+
+    /** The most that a reduce-only order may have open, once its account has traded so much more on its side. */
+    long reducible(int order, long traded) {
+        return live.instruments().of(order).cleared().reducible(orders.accountId(order), orders.isBuy(order), traded);
+    }
+
+    private boolean shrinkOrCancel(int order) {
+        long most = reducible(order, 0);
+        if (most > 0) {
+            reduce(order, orders.leavesQty(order) - most, RestateReason.POSITION_REDUCED);
+            live.instruments().of(order).touched();
+            return true;
+        }
+        int entry = isLeg(order) ? linked(order, Term.BRACKET_ORDER_ID) : Orders.NONE;
+        cancellations.withdraw(order, CancelReason.NOT_REDUCING);
+        cancel(entry);
+        return false;
     }
 
     void elected(int order) {

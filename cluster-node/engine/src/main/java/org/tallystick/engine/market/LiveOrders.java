@@ -10,6 +10,7 @@ import org.tallystick.engine.index.IdCounter;
 import org.tallystick.engine.index.OrderIds;
 import org.tallystick.engine.index.OrderNames;
 import org.tallystick.engine.index.OwnedOrders;
+import org.tallystick.engine.index.ReduceOnlyOrders;
 import org.tallystick.engine.ledger.ClearedInstrument;
 import org.tallystick.engine.ledger.CountedOrders;
 import org.tallystick.engine.ledger.Holds;
@@ -17,6 +18,7 @@ import org.tallystick.engine.ledger.Ledger;
 import org.tallystick.engine.ledger.LedgerEvents;
 import org.tallystick.engine.request.EngineClock;
 import org.tallystick.engine.request.NewOrder;
+import org.tallystick.engine.request.Owner;
 import org.tallystick.engine.risk.AccountOwners;
 import org.tallystick.engine.risk.Limits;
 
@@ -34,6 +36,7 @@ final class LiveOrders {
     private final Ledger ledger;
     private final CountedOrders counted;
     private final Holds holds;
+    private final ReduceOnlyOrders reduceOnly;
     private final EngineClock clock = new EngineClock();
     private final long indexSeed;
 
@@ -49,14 +52,15 @@ final class LiveOrders {
     LiveOrders(Orders orders, long indexSeed, LedgerEvents events) {
         this.orders = orders;
         terms = orders.terms();
-        ledger = new Ledger(events, clock);
+        shares = new OrderShares(this, orders);
+        ledger = new Ledger(events, clock, shares.shares(), this::participantOfAccount);
         counted = new CountedOrders(ledger, orders);
         holds = new Holds(ledger, orders);
         instruments = new ListedInstruments(orders, ledger);
         names = new OrderNames(orders, indexSeed);
         byId = new OrderIds(orders, indexSeed);
         expiries = new Expiries(orders, instruments);
-        shares = new OrderShares(this, orders);
+        reduceOnly = new ReduceOnlyOrders(orders);
         limits = new Limits(orders, byId, instruments, clock);
         this.indexSeed = indexSeed;
     }
@@ -80,6 +84,7 @@ final class LiveOrders {
         limits.owners(accounts);
         shares.shares().follow(rules);
         shares.update();
+        ledger.follow(rules);
     }
 
     EngineClock clock() {
@@ -92,6 +97,14 @@ final class LiveOrders {
 
     int participantOfAccount(int accountId) {
         return owners == null ? 0 : owners.participantOf(accountId);
+    }
+
+    int reportSession(int accountId, int sessionId) {
+        return owners == null ? Owner.NO_ID : owners.reportSession(accountId, sessionId);
+    }
+
+    ReduceOnlyOrders reduceOnly() {
+        return reduceOnly;
     }
 
     int participantOf(int order) {
@@ -260,12 +273,19 @@ final class LiveOrders {
     void enlist(int order, long orderId, boolean hasTerms) {
         byId.add(order, orderId);
         if (hasTerms) {
-            EntryList list = listOf(order);
-            if (list != null) {
-                list.add(order);
-                shares.countInList(order, list, 1);
-            }
-            expiries.add(order);
+            enlistWithTerms(order);
+        }
+    }
+
+    private void enlistWithTerms(int order) {
+        EntryList list = listOf(order);
+        if (list != null) {
+            list.add(order);
+            shares.countInList(order, list, 1);
+        }
+        expiries.add(order);
+        if (reduceOnly.includes(order)) {
+            reduceOnly.add(order);
         }
     }
 
@@ -332,6 +352,9 @@ final class LiveOrders {
         if (orders.hasTerms(order)) {
             unlist(order);
             expiries.remove(order);
+        }
+        if (reduceOnly.includes(order)) {
+            reduceOnly.remove(order);
         }
         int participantId = participantOf(order);
         int oldIds = oldIds();

@@ -2,6 +2,7 @@ package org.tallystick.engine.market;
 
 import static org.tallystick.codecs.types.RejectReason.NONE;
 
+import org.tallystick.codecs.MessageLimits;
 import org.tallystick.codecs.Rules;
 import org.tallystick.codecs.types.ContingencyType;
 import org.tallystick.codecs.types.OrdType;
@@ -14,6 +15,7 @@ import org.tallystick.engine.book.EntryList;
 import org.tallystick.engine.book.OrderTerms;
 import org.tallystick.engine.book.Orders;
 import org.tallystick.engine.index.OrderNames;
+import org.tallystick.engine.ledger.CountedOrders;
 import org.tallystick.engine.request.NewOrder;
 
 /** What the matching rules ask of a new order in the market as it is, in the order of {@code docs/matching-rules.md}. */
@@ -57,7 +59,7 @@ final class NewOrderRules {
         if (reason == NONE) {
             reason = checkText(request);
         }
-        return reason == NONE ? checkMarket(request, instrument, 1, false) : reason;
+        return reason == NONE ? checkMarket(request, instrument, 1, false, false) : reason;
     }
 
     /** One order of a pair or bracket, after those before it. */
@@ -84,7 +86,9 @@ final class NewOrderRules {
             reason = checkText(request);
         }
         boolean startsAtFill = index > 0 && isBracket(requests) && TermRules.reduces(TermRules.linkOf(requests[0]));
-        return reason == NONE ? checkMarket(request, instrument, requests.length, startsAtFill) : reason;
+        return reason == NONE
+                ? checkMarket(request, instrument, requests.length, index > 0 && isBracket(requests), startsAtFill)
+                : reason;
     }
 
     /** Whether the first of linked orders is an entry, and the others are its legs. */
@@ -111,7 +115,8 @@ final class NewOrderRules {
     }
 
     /** Whether there is room for so many orders, and the prices that this one needs. */
-    private RejectReason checkMarket(NewOrder request, Instrument instrument, int count, boolean startsAtFill) {
+    private RejectReason checkMarket(
+            NewOrder request, Instrument instrument, int count, boolean isHeld, boolean startsAtFill) {
         // An uncross and a run are one transaction each, so the orders that they can reach are bounded.
         if (!live.hasRoom(request.accountId, count)
                 || (instrument.isCall() || instrument.isDerivative())
@@ -120,6 +125,10 @@ final class NewOrderRules {
         }
         OrdType type = request.ordType;
         Standing standing = standingOf(request, instrument);
+        if (instrument.isDerivative()
+                && !hasRoomInDerivative(request, instrument, isHeld ? Standing.HELD : standing, count)) {
+            return RejectReason.BOUND_REACHED;
+        }
         if (standing != Standing.ACTIVE || OrderRules.isForOneAuction(request.timeInForce)) {
             SpecialOrders special = instruments.special(instrument);
             EntryList list = special.listOf(type, request.timeInForce, standing);
@@ -140,6 +149,19 @@ final class NewOrderRules {
         return OrderRules.isPostOnly(request.flags)
                 ? OrderRules.checkPassive(instrument, request.side, request.price)
                 : NONE;
+    }
+
+    /** Orders that need no money must leave room for those that do, and one fill may shrink only so many. */
+    private boolean hasRoomInDerivative(NewOrder request, Instrument instrument, Standing standing, int count) {
+        if (!instrument.cleared().keepsCover()) {
+            return true;
+        }
+        long half = Math.min(maxAuctionOrders, MessageLimits.MAX_OPEN_ORDERS) / 2;
+        return (CountedOrders.counts(standing)
+                        || live.ledger().hasRoomForUncounted(instrument.cleared(), request.accountId, half, count))
+                && (!OrderRules.followsPosition(request, standing)
+                        || live.reduceOnly().count(instrument.id(), request.accountId) + count
+                                <= MessageLimits.MAX_REDUCE_ONLY_ORDERS);
     }
 
     static BookSide opposite(NewOrder request, Instrument instrument) {

@@ -88,6 +88,7 @@ final class OrderEntry {
         if (isLinked
                 || standing != Standing.ACTIVE
                 || !request.terms.areAbsent()
+                || OrderRules.followsPosition(request, standing)
                 || OrderRules.isForOneAuction(request.timeInForce)) {
             terms.open(order, request.terms);
             terms.standing(order, standing);

@@ -6,6 +6,7 @@ import org.tallystick.codecs.Rules;
 import org.tallystick.codecs.types.OrdType;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.codecs.types.Side;
+import org.tallystick.codecs.types.Standing;
 import org.tallystick.codecs.types.TimeInForce;
 import org.tallystick.codecs.types.TradingPhase;
 import org.tallystick.engine.book.Orders;
@@ -63,9 +64,8 @@ final class OrderRules {
         if (isPlain(request)) {
             return checkBasics(request, instrument, rules);
         }
-        boolean mayOnlyReduce = instrument.isDerivative() && Orders.isImmediate(request.ordType, request.timeInForce);
-        int unsupported = mayOnlyReduce ? NewOrder.QUOTE : NewOrder.REDUCE_ONLY | NewOrder.QUOTE;
-        if (!rules.has(Rules.Feature.ORDER_TERMS) || (request.flags & unsupported) != 0) {
+
+        if (!rules.has(Rules.Feature.ORDER_TERMS) || (request.flags & unsupportedFlags(request, instrument)) != 0) {
             return RejectReason.UNSUPPORTED;
         }
         RejectReason reason = TermRules.checkContradictions(request);
@@ -73,6 +73,20 @@ final class OrderRules {
             reason = checkBasics(request, instrument, rules);
         }
         return reason == NONE ? TermRules.checkValues(request, instrument, nowNs) : reason;
+    }
+
+    private static int unsupportedFlags(NewOrder request, Instrument instrument) {
+        boolean keepsCover = instrument.isDerivative() && instrument.cleared().keepsCover();
+        boolean mayOnlyReduce =
+                keepsCover || instrument.isDerivative() && Orders.isImmediate(request.ordType, request.timeInForce);
+        boolean mayWatchMark = keepsCover && (request.ordType == OrdType.STOP || request.ordType == OrdType.STOP_LIMIT);
+        return NewOrder.QUOTE | (mayOnlyReduce ? 0 : NewOrder.REDUCE_ONLY) | (mayWatchMark ? 0 : NewOrder.ON_MARK);
+    }
+
+    /** Whether an order that goes there is reduce-only, and can outlive its command. */
+    static boolean followsPosition(NewOrder request, Standing standing) {
+        return (request.flags & NewOrder.REDUCE_ONLY) != 0
+                && (standing != Standing.ACTIVE || !Orders.isImmediate(request.ordType, request.timeInForce));
     }
 
     private static RejectReason checkBasics(NewOrder request, Instrument instrument, Rules rules) {

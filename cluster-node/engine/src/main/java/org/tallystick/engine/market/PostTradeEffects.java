@@ -7,7 +7,9 @@ import org.tallystick.codecs.types.AggressorSide;
 import org.tallystick.engine.book.Orders;
 import org.tallystick.engine.index.IdCounter;
 import org.tallystick.engine.index.RecentTrades;
+import org.tallystick.engine.ledger.ClearedInstrument;
 import org.tallystick.engine.ledger.TradeBookings;
+import org.tallystick.engine.request.RecentTrade;
 import org.tallystick.engine.risk.Limits;
 import org.tallystick.engine.risk.TradeEffect;
 
@@ -83,8 +85,23 @@ public final class PostTradeEffects {
             bookings.book(instrument.cleared(), tradeId, buy, sell);
         }
         if (instrument.special() != null) {
-            links.traded(buy, quantity);
-            links.traded(sell, quantity);
+            tellLinks(instrument, buy, quantity);
+            tellLinks(instrument, sell, quantity);
         }
+    }
+
+    private void tellLinks(Instrument instrument, int order, long quantity) {
+        if (instrument.cleared() != null) {
+            links.positionChanged(instrument.cleared(), orders.accountId(order));
+        }
+        links.traded(order, quantity);
+    }
+
+    /** Books the opposite of a trade that has passed the check of its bust. */
+    void bust(ClearedInstrument instrument, RecentTrade trade) {
+        bookings.bust(instrument, trade.tradeId);
+        links.positionChanged(instrument, trade.accountIds[0]);
+        links.positionChanged(instrument, trade.accountIds[1]);
+        links.followPositions();
     }
 }

@@ -60,7 +60,7 @@ public final class PreTradeChecks {
         this.pegs = pegs;
         this.blocks = blocks;
         holds = live.holds();
-        funds = new FundsCheck(live.ledger(), orders, live.counted(), holds);
+        funds = new FundsCheck(live.ledger(), orders, live.counted(), holds, limits);
     }
 
     FundsCheck funds() {
@@ -160,6 +160,9 @@ public final class PreTradeChecks {
 
     /** The same for a side of a mass quote, all of whose sides are one message. */
     RejectReason quoteSide(NewOrder request, Instrument instrument) {
+        if ((request.flags & NewOrder.REDUCE_ONLY) != 0 && live.instruments().refusalOf(request.instrumentId) == NONE) {
+            return RejectReason.UNSUPPORTED;
+        }
         RejectReason reason = newOrders.check(request, instrument);
         return reason == NONE && hasChecks(instrument)
                 ? judgeNew(Way.NEW, request, 0, instrument, Standing.ACTIVE)
@@ -185,7 +188,12 @@ public final class PreTradeChecks {
             reason = judgeNew(
                     Way.LINKED, requests[leg], leg, instrument, NewOrderRules.standingOf(requests, leg, instrument));
         }
-        return reason == NONE && hasChecks(instrument) ? adjust(requests[0], reason) : reason;
+        if (reason != NONE || !hasChecks(instrument)) {
+            return reason;
+        }
+        // The second order of a pair may have been cut to the position, too.
+        requests[requests.length - 1].quantity = candidate.quantity;
+        return adjust(requests[0], reason);
     }
 
     int refusedLeg() {

@@ -1,18 +1,22 @@
 package org.tallystick.engine.market;
 
 import java.util.BitSet;
-import org.tallystick.codecs.clearing.ClearingTerms;
 import org.tallystick.codecs.clearing.Contract;
 import org.tallystick.codecs.clearing.ExactNumber;
-import org.tallystick.codecs.types.ClearingKind;
+import org.tallystick.codecs.clearing.MarginTerms;
+import org.tallystick.codecs.types.CancelReason;
 import org.tallystick.codecs.types.MarkKind;
 import org.tallystick.codecs.types.OrdType;
+import org.tallystick.codecs.types.OutsidePrice;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.codecs.types.TimeInForce;
 import org.tallystick.codecs.types.TradingPhase;
 import org.tallystick.engine.book.OrderBook;
 import org.tallystick.engine.index.DueHeap;
 import org.tallystick.engine.ledger.ClearedInstrument;
+import org.tallystick.engine.ledger.ContractRules;
+import org.tallystick.engine.ledger.Liquidations;
+import org.tallystick.engine.ledger.PriceGuard;
 import org.tallystick.engine.ledger.Settlement;
 import org.tallystick.engine.request.NewOrder;
 import org.tallystick.engine.request.Problem;
@@ -27,6 +31,8 @@ public final class Runs {
     private final LiveOrders live;
     private final DueHeap timedMarks;
     private final Settlement settlement;
+    private final Liquidations liquidations;
+    private final LinkedOrders links;
     private final DistressedOrders distressed;
     private final FrequentRequests frequent;
     private final TradingPhases phases;
@@ -38,6 +44,7 @@ public final class Runs {
     private final ExactNumber scratch = new ExactNumber();
     private long count;
     private long closeOuts;
+    private long deleveragings;
 
     Runs(
             LiveOrders live,
@@ -46,7 +53,9 @@ public final class Runs {
             TradingPhases phases,
             Calendars calendars,
             Cascades cascades,
+            LinkedOrders links,
             MarketEvents events) {
+        this.links = links;
         this.live = live;
         this.distressed = distressed;
         this.frequent = frequent;
@@ -56,6 +65,7 @@ public final class Runs {
         this.events = events;
         timedMarks = live.ledger().timedMarks();
         settlement = new Settlement(live.ledger(), events);
+        liquidations = new Liquidations(live.ledger(), events, live.clock(), live::reportSession);
     }
 
     /** Runs since the engine was made. Like {@link #closeOuts}, it is no part of the state. */
@@ -67,17 +77,106 @@ public final class Runs {
         return closeOuts;
     }
 
+    public long deleveragings() {
+        return deleveragings;
+    }
+
     /** Marks a derivative at a price, or at a computed one where that is absent. */
     public Problem mark(Instrument instrument, long price) {
         ClearedInstrument cleared = instrument.cleared();
         if (price == NewOrder.ABSENT) {
             return computeMark(instrument);
         }
-        Problem problem = cleared.hasMark() && instrument.isCall() ? WRONG_PHASE : checkPrice(instrument, price);
-        if (problem == null) {
-            run(instrument, cleared.ticks(price), MarkKind.GIVEN, NewOrder.ABSENT);
+        return cleared.hasMark() && barsRuns(instrument) ? WRONG_PHASE : give(instrument, OutsidePrice.MARK, price);
+    }
+
+    private static boolean barsRuns(Instrument instrument) {
+        return instrument.isCall() && !instrument.cleared().keepsCover();
+    }
+
+    /** The one rejection that changes the state: a price that jumps may be true, so the last one is no longer trusted. */
+    private Problem give(Instrument instrument, OutsidePrice kind, long price) {
+        ClearedInstrument cleared = instrument.cleared();
+        Problem problem = accept(instrument, kind, price, cleared.guard().anchor);
+        if (problem != null && problem.reason() == RejectReason.PRICE_JUMP) {
+            cleared.guard().hold(kind, cleared.ticks(price));
+            events.priceHeld(cleared);
         }
         return problem;
+    }
+
+    /** Applies a price near the one that the guard holds. */
+    public Problem confirm(Instrument instrument, long price) {
+        PriceGuard guard = instrument.cleared().guard();
+        return guard.isHolding()
+                ? accept(instrument, guard.heldKind, price, guard.held)
+                : Problem.of(RejectReason.NO_HELD_PRICE);
+    }
+
+    private Problem accept(Instrument instrument, OutsidePrice kind, long price, long nearTicks) {
+        Problem problem = checkPrice(instrument, price);
+        if (problem != null) {
+            return problem;
+        }
+        ClearedInstrument cleared = instrument.cleared();
+        long ticks = cleared.guard().furthest(nearTicks, cleared.ticks(price));
+        if (ticks != cleared.ticks(price)) {
+            return new Problem(RejectReason.PRICE_JUMP, PRICE, cleared.price(ticks));
+        }
+        if (kind == OutsidePrice.MARK) {
+            cleared.anchor(ticks);
+            run(instrument, ticks, MarkKind.GIVEN, NewOrder.ABSENT);
+            return null;
+        }
+        cleared.index(ticks);
+        events.indexSet(cleared);
+        long mark = cleared.withinBand(cleared.prices().mark);
+        if (mark != cleared.prices().mark) {
+            run(instrument, mark, MarkKind.INDEX, NewOrder.ABSENT);
+        }
+        return null;
+    }
+
+    public Problem replaceTerms(Instrument instrument, MarginTerms terms) {
+        ClearedInstrument cleared = instrument.cleared();
+        Problem problem =
+                ContractRules.checkDerivative(terms.applyTo(cleared.contract().terms()));
+        if (problem != null) {
+            return problem;
+        }
+        cleared.replaceTerms(terms);
+        events.marginTermsSet(cleared);
+        if (cleared.hasMark()) {
+            run(instrument, cleared.withinBand(cleared.prices().mark), MarkKind.TERMS, NewOrder.ABSENT);
+        }
+        return null;
+    }
+
+    /** The first step of the upgrade that brings cover. All derivatives take it before any order or balance changes. */
+    void countStresses(Instrument instrument) {
+        if (isMarked(instrument)) {
+            Settlement.recount(instrument.cleared());
+            distressed.countLosses(instrument);
+            instrument
+                    .sides()
+                    .forEach(side -> side.forEachOrder(order -> links.positionChanged(
+                            instrument.cleared(), live.orders().accountId(order))));
+        }
+    }
+
+    /** The last step of that upgrade. */
+    void restoreCover(Instrument instrument) {
+        if (isMarked(instrument)) {
+            long mark = instrument.cleared().prices().mark;
+            instrument.cleared().anchor(mark);
+            run(instrument, mark, MarkKind.UPGRADE, NewOrder.ABSENT);
+        }
+    }
+
+    private static boolean isMarked(Instrument instrument) {
+        return instrument.isDerivative()
+                && instrument.cleared().hasMark()
+                && !instrument.cleared().prices().isExpired;
     }
 
     private Problem computeMark(Instrument instrument) {
@@ -111,7 +210,7 @@ public final class Runs {
         long ask =
                 book.asks().isEmpty() ? prices.mark : cleared.ticks(book.asks().bestPrice());
         long last = prices.lastTrade == ClearedInstrument.NO_TICKS ? prices.mark : prices.lastTrade;
-        return Math.max(Math.min(bid, ask), Math.min(Math.max(bid, ask), last));
+        return cleared.withinBand(Math.max(Math.min(bid, ask), Math.min(Math.max(bid, ask), last)));
     }
 
     void takeTimedMarks(long nowNs) {
@@ -136,28 +235,19 @@ public final class Runs {
 
     public Problem index(Instrument instrument, long price) {
         ClearedInstrument cleared = instrument.cleared();
-        if (!isPerpetual(cleared)) {
+        if (!cleared.isPerpetual() && !cleared.keepsCover()) {
             return NO_PERPETUAL;
         }
-        Problem problem = cleared.hasMark() ? checkPrice(instrument, price) : NO_PRICE;
-        if (problem == null) {
-            cleared.index(cleared.ticks(price));
-            events.indexSet(cleared);
-        }
-        return problem;
-    }
-
-    private static boolean isPerpetual(ClearedInstrument cleared) {
-        return cleared.contract().terms().kind() == ClearingKind.PERPETUAL;
+        return cleared.hasMark() ? give(instrument, OutsidePrice.INDEX, price) : NO_PRICE;
     }
 
     /** Funding at a rate, or by mark and index where that is absent. */
     public Problem fund(Instrument instrument, long rate) {
         ClearedInstrument cleared = instrument.cleared();
-        if (!isPerpetual(cleared)) {
+        if (!cleared.isPerpetual()) {
             return NO_PERPETUAL;
         }
-        if (instrument.isCall()) {
+        if (barsRuns(instrument)) {
             return WRONG_PHASE;
         }
         if (!cleared.hasMark() || rate == NewOrder.ABSENT && cleared.prices().index == ClearedInstrument.NO_TICKS) {
@@ -172,35 +262,42 @@ public final class Runs {
         settlement.begin(cleared, ticks, kind, rate);
         settlement.settle(cleared);
         distressed.countLosses(instrument);
-        settlement.closeOut(cleared, distressed.closed, distressed.called);
+        liquidations.closeOut(cleared, distressed.closed, distressed.called);
         count++;
-        closeOuts += distressed.closed.cardinality();
-        distressed.cancel(instrument);
-        if (cleared.house().lots().signum() != 0
-                && instrument.phase() == TradingPhase.CONTINUOUS
-                && !instrument.hasDueOrders()) {
-            tradeForHouse(instrument);
+        closeOuts += distressed.cancelClosed(instrument, CancelReason.CLOSE_OUT);
+        distressed.callForMargin(instrument);
+        if (cleared.house().lots().signum() != 0) {
+            closeHouse(instrument);
+        }
+        if (cleared.keepsCover()) {
+            links.followPositions();
+            instrument.touched();
         }
     }
 
-    private void tradeForHouse(Instrument instrument) {
+    private void closeHouse(Instrument instrument) {
         ClearedInstrument cleared = instrument.cleared();
-        Contract contract = cleared.contract();
-        ClearingTerms terms = contract.terms();
+        long limitTicks = liquidations.houseLimit(cleared);
+        if (instrument.phase() == TradingPhase.CONTINUOUS && !instrument.hasDueOrders()) {
+            tradeForHouse(instrument, limitTicks);
+        }
+        if (cleared.keepsCover()) {
+            liquidations.deleverage(cleared, distressed.closed);
+            deleveragings += distressed.cancelClosed(instrument, CancelReason.DELEVERAGED);
+            liquidations.end(cleared);
+        }
+    }
+
+    private void tradeForHouse(Instrument instrument, long limitTicks) {
+        ClearedInstrument cleared = instrument.cleared();
         boolean isBuy = cleared.house().lots().signum() < 0;
-        long mark = cleared.prices().mark;
-        long lotSize = contract.units().lotSize();
-        int rangePpm = terms.houseRangePpm() == ClearingTerms.ABSENT
-                ? terms.tiers().get(0).maintenancePpm()
-                : terms.houseRangePpm();
-        long range =
-                scratch.set(mark).multiply(rangePpm).divide(Contract.MILLION).saturated();
+        long lotSize = cleared.contract().units().lotSize();
         NewOrder order = houseOrders[isBuy ? 0 : 1];
         order.accountId = Contract.HOUSE;
         order.instrumentId = instrument.id();
         order.clOrdId = live.ids().next();
         order.kind(OrdType.LIMIT, TimeInForce.IOC);
-        order.price = cleared.price(isBuy ? mark + Math.min(range, contract.mostTicks() - mark) : mark - range);
+        order.price = cleared.price(limitTicks);
         order.quantity =
                 Math.min(scratch.set(cleared.house().lots()).abs().saturated(), Long.MAX_VALUE / lotSize) * lotSize;
         frequent.enter(order, instrument);

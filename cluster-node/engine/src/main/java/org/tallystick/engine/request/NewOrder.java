@@ -6,6 +6,7 @@ import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.codecs.types.Side;
 import org.tallystick.codecs.types.TimeInForce;
 import org.tallystick.engine.book.SpecialTerms;
+import org.tallystick.engine.book.TriggerBook;
 
 /** A new order as asked for, before any check; filled anew for each command. Absent optional values are {@link #ABSENT}. */
 public final class NewOrder {
@@ -16,7 +17,7 @@ public final class NewOrder {
     public static final int REDUCE_ONLY = 1 << 1;
     public static final int SHORT_SALE = 1 << 2;
     public static final int QUOTE = 1 << 3;
-    public static final int ON_MARK = 1 << 4;
+    public static final int ON_MARK = TriggerBook.ON_MARK;
 
     public int sessionId;
     public int accountId;

@@ -32,7 +32,7 @@ public final class Amounts {
         return high == 0 && low >= 0 ? value.of(low) : value.ofWide(high, low);
     }
 
-    private static long powerOfTen(int digits) {
+    public static long powerOfTen(int digits) {
         long power = 1;
         for (int i = 0; i < digits; i++) {
             power *= 10;

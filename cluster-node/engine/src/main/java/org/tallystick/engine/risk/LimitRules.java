@@ -28,6 +28,12 @@ final class LimitRules {
         if (kind == LimitKind.NULL_VAL) {
             return new Problem(RejectReason.MISSING_FIELD, "limitKind");
         }
+        if (kind == LimitKind.POSITION && limit.instrumentId() == Owner.NO_ID) {
+            return new Problem(RejectReason.MISSING_FIELD, "instrumentId");
+        }
+        if (kind == LimitKind.POSITION && limit.owner().sessionId() != Owner.NO_ID) {
+            return new Problem(RejectReason.FIELD_NOT_ALLOWED, "targetSessionId");
+        }
         int hour = limit.dayStartHour();
         if (hour != Owner.NO_ID && (!isDaily(kind) || limit.removes() || hour < 0 || hour > LAST_HOUR)) {
             return new Problem(RejectReason.FIELD_NOT_ALLOWED, "dayStartHour");

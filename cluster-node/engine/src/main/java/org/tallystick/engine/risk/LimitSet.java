@@ -169,7 +169,7 @@ public final class LimitSet {
             return breach(order, kind, 0, quantity);
         }
         long added = switch (kind) {
-            case MARKET -> 0;
+            case MARKET, POSITION -> 0;
             case SHORT_SALES -> isBuy || isShort || order.standing == Standing.HELD ? 0 : more.longSales;
             case MESSAGE_RATE -> hasToken(message, nowNs) ? 0 : DECIMAL_ONE;
             case ORDER_QUANTITY -> quantity;

@@ -151,6 +151,14 @@ public final class Limits implements OrderCheck {
         return rate == null ? 0 : Math.max(1, rate.value() / MessageLimits.DECIMAL_ONE);
     }
 
+    /** The position limit of an order's account or participant, or null. The check of money applies it. */
+    public LimitSetting positionLimit(Scope scope, OrderCandidate order) {
+        LimitTable.Sets sets =
+                scope == Scope.ACCOUNT ? table.account(order.accountId) : table.participant(order.participantId);
+        LimitSet set = sets == null ? null : sets.of(order.instrumentId);
+        return set == null ? null : set.get(LimitKind.POSITION);
+    }
+
     /** Rises whenever a limit changes. It is no part of the state. */
     public long changes() {
         return changes;

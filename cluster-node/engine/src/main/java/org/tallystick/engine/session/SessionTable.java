@@ -5,6 +5,7 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import org.agrona.collections.Int2IntCounterMap;
+import org.agrona.collections.Int2IntHashMap;
 import org.agrona.collections.Object2IntHashMap;
 import org.tallystick.engine.risk.Shares;
 
@@ -25,6 +26,7 @@ final class SessionTable {
     private final Shares shares;
     private final Object2IntHashMap<String> idByName = new Object2IntHashMap<>(0);
     private final Int2IntCounterMap countByParticipant = new Int2IntCounterMap(0);
+    private final Int2IntHashMap highestByParticipant = new Int2IntHashMap(0);
     private final List<Session> inOrder = new ArrayList<>();
     private Session[] bySlot = new Session[16];
     private int lastId;
@@ -100,6 +102,7 @@ final class SessionTable {
         inOrder.add(placeOf(id), session);
         idByName.put(Accounts.key(participantId, name), id);
         countByParticipant.incrementAndGet(participantId);
+        highestByParticipant.put(participantId, Math.max(id, highestByParticipant.get(participantId)));
         return session;
     }
 
@@ -109,6 +112,24 @@ final class SessionTable {
         idByName.removeKey(Accounts.key(session.participantId(), session.name()));
         countByParticipant.decrementAndGet(session.participantId());
         session.reports.release();
+        if (highestByParticipant.get(session.participantId()) == session.id()) {
+            findHighest(session.participantId(), placeOf(session.id()));
+        }
+    }
+
+    private void findHighest(int participantId, int belowPlace) {
+        highestByParticipant.remove(participantId);
+        for (int place = belowPlace - 1; place >= 0; place--) {
+            if (at(place).participantId() == participantId) {
+                highestByParticipant.put(participantId, at(place).id());
+                return;
+            }
+        }
+    }
+
+    /** The participant's session with the highest id, or null. */
+    Session highestOf(int participantId) {
+        return get(highestByParticipant.get(participantId));
     }
 
     /** The place of the first session whose id is this one or greater; {@link #count} where there is none. */

@@ -322,6 +322,12 @@ public final class Sessions {
         return budget;
     }
 
+    /** This session if the participant has it, or else its session with the highest id; null where it has none. */
+    public Session ownOrHighest(int participantId, int sessionId) {
+        Session session = table.get(sessionId);
+        return session != null && session.participantId() == participantId ? session : table.highestOf(participantId);
+    }
+
     SessionTable table() {
         return table;
     }

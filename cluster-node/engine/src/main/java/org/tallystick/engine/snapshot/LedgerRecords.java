@@ -3,6 +3,7 @@ package org.tallystick.engine.snapshot;
 import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
 import org.agrona.MutableDirectBuffer;
+import org.tallystick.codecs.MessageLimits;
 import org.tallystick.codecs.clearing.ClearingTerms;
 import org.tallystick.codecs.clearing.Contract;
 import org.tallystick.codecs.clearing.ExactNumber;
@@ -18,6 +19,11 @@ import org.tallystick.codecs.snapshot.MessageHeaderDecoder;
 import org.tallystick.codecs.snapshot.MessageHeaderEncoder;
 import org.tallystick.codecs.snapshot.PositionChunkDecoder;
 import org.tallystick.codecs.snapshot.PositionChunkEncoder;
+import org.tallystick.codecs.snapshot.PositionSessionChunkDecoder;
+import org.tallystick.codecs.snapshot.PositionSessionChunkEncoder;
+import org.tallystick.codecs.snapshot.SafeguardsRecordDecoder;
+import org.tallystick.codecs.snapshot.SafeguardsRecordEncoder;
+import org.tallystick.codecs.types.OutsidePrice;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.engine.SnapshotSink;
 import org.tallystick.engine.TradingVenue;
@@ -28,8 +34,11 @@ import org.tallystick.engine.ledger.ByAccount;
 import org.tallystick.engine.ledger.ClearedInstrument;
 import org.tallystick.engine.ledger.FeeRates;
 import org.tallystick.engine.ledger.Ledger;
+import org.tallystick.engine.ledger.LiquidationBudget;
 import org.tallystick.engine.ledger.Position;
+import org.tallystick.engine.ledger.PriceGuard;
 import org.tallystick.engine.market.Clearing;
+import org.tallystick.engine.request.NewOrder;
 
 /** Assets with their balances, cleared instruments with their positions, and own fee rates. Holds and margin follow from the orders. */
 final class LedgerRecords implements SnapshotPart {
@@ -75,6 +84,10 @@ final class LedgerRecords implements SnapshotPart {
         for (ClearedInstrument each : ledger.instruments().values()) {
             writeTerms(each, sink);
             writePositions(each, sink);
+            if (each.keepsCover()) {
+                writeSafeguards(each, sink);
+                writeSessions(each.positions(), sink);
+            }
         }
         for (int id = 1; id <= venue.participants().lastId(); id++) {
             FeeRates.Own own = clearing.feeRates().of(id);
@@ -142,6 +155,46 @@ final class LedgerRecords implements SnapshotPart {
         }
     }
 
+    private void writeSafeguards(ClearedInstrument of, SnapshotSink sink) {
+        PriceGuard guard = of.guard();
+        SafeguardsRecordEncoder record = new SafeguardsRecordEncoder()
+                .wrapAndApplyHeader(buffer, 0, header)
+                .anchorPrice(of.price(guard.anchor))
+                .anchorTime(guard.anchorNs)
+                .heldPrice(of.price(guard.held))
+                .maxJump(guard.maxJump)
+                .maxPriceAgeMs(guard.maxAgeMs)
+                .heldKind(guard.heldKind)
+                .budget(of.budget().amount)
+                .spent(of.budget().spent)
+                .spentDay(of.budget().day);
+        of.prices().bookPremium.write(buffer, record.offset() + SafeguardsRecordEncoder.bookPremiumEncodingOffset());
+        SnapshotParts.emit(record, sink);
+    }
+
+    private void writeSessions(ByAccount<Position> positions, SnapshotSink sink) {
+        PositionSessionChunkEncoder chunk = new PositionSessionChunkEncoder();
+        Position next = nextWithQuantity(positions, Contract.HOUSE);
+        while (next != null) {
+            PositionSessionChunkEncoder.SessionsEncoder group =
+                    chunk.wrapAndApplyHeader(buffer, 0, header).sessionsCount(ENTRIES_PER_CHUNK);
+            for (int i = 0; i < ENTRIES_PER_CHUNK && next != null; i++) {
+                group.next().accountId(next.accountId()).sessionId(next.sessionId());
+                next = nextWithQuantity(positions, next.accountId());
+            }
+            group.resetCountToIndex();
+            SnapshotParts.emit(chunk, sink);
+        }
+    }
+
+    private static Position nextWithQuantity(ByAccount<Position> positions, int accountId) {
+        Position position = positions.after(accountId);
+        while (position != null && position.lots().signum() == 0) {
+            position = positions.after(position.accountId());
+        }
+        return position;
+    }
+
     private static Position skipFlat(ClearedInstrument of, Position from) {
         Position position = from;
         while (position != null && position.isFlat()) {
@@ -173,6 +226,10 @@ final class LedgerRecords implements SnapshotPart {
                 readTerms(new ClearingRecordDecoder().wrapAndApplyHeader(from, offset, readHeader));
             case PositionChunkDecoder.TEMPLATE_ID ->
                 readPositions(new PositionChunkDecoder().wrapAndApplyHeader(from, offset, readHeader));
+            case SafeguardsRecordDecoder.TEMPLATE_ID ->
+                readSafeguards(new SafeguardsRecordDecoder().wrapAndApplyHeader(from, offset, readHeader));
+            case PositionSessionChunkDecoder.TEMPLATE_ID ->
+                readSessions(new PositionSessionChunkDecoder().wrapAndApplyHeader(from, offset, readHeader));
             case FeeRatesRecordDecoder.TEMPLATE_ID -> {
                 FeeRatesRecordDecoder record = new FeeRatesRecordDecoder().wrapAndApplyHeader(from, offset, readHeader);
                 int id = record.participantId();
@@ -207,6 +264,42 @@ final class LedgerRecords implements SnapshotPart {
                 "pool or mark of instrument",
                 instrument.id());
         Ledger.restore(instrument, record.pool());
+    }
+
+    private void readSafeguards(SafeguardsRecordDecoder record) {
+        require(instrument != null && instrument.keepsCover(), "place of record", record.sbeTemplateId());
+        PriceGuard guard = instrument.guard();
+        guard.anchor = ticksOf(record.anchorPrice());
+        guard.anchorNs = record.anchorTime();
+        guard.hold(record.heldKind(), ticksOf(record.heldPrice()));
+        guard.maxJump = record.maxJump();
+        guard.maxAgeMs = record.maxPriceAgeMs();
+        LiquidationBudget budget = instrument.budget();
+        budget.amount = record.budget();
+        budget.spent = record.spent();
+        budget.day = record.spentDay();
+        instrument
+                .prices()
+                .bookPremium
+                .read(record.buffer(), record.offset() + SafeguardsRecordDecoder.bookPremiumEncodingOffset());
+        require(
+                (guard.hasAnchor() == instrument.hasMark() || instrument.prices().isExpired)
+                        && guard.isHolding() == (guard.heldKind != OutsidePrice.NULL_VAL)
+                        && (guard.maxJump == NewOrder.ABSENT
+                                || guard.maxJump > 0 && guard.maxJump <= MessageLimits.HUNDRED_PERCENT)
+                        && (budget.amount | budget.spent) >= 0
+                        && instrument.house().lots().signum() == 0,
+                "safeguards of instrument",
+                instrument.id());
+    }
+
+    private void readSessions(PositionSessionChunkDecoder chunk) {
+        for (PositionSessionChunkDecoder.SessionsDecoder each : chunk.sessions()) {
+            Position position =
+                    instrument == null ? null : instrument.positions().get(each.accountId());
+            require(position != null, "session of the position of account", each.accountId());
+            position.sessionId(each.sessionId());
+        }
     }
 
     private long ticksOf(long price) {
