@@ -7,6 +7,7 @@ import java.util.Set;
 import org.tallystick.client.protection.ScheduledStep;
 import org.tallystick.codecs.MessageLimits;
 import org.tallystick.codecs.clearing.ClearingTerms;
+import org.tallystick.codecs.clearing.MarginTerms;
 import org.tallystick.codecs.entry.AccountDefinitionEncoder;
 import org.tallystick.codecs.entry.AssetDefinitionEncoder;
 import org.tallystick.codecs.entry.AuctionIndicativeRequestEncoder;
@@ -18,6 +19,7 @@ import org.tallystick.codecs.entry.KeyListRequestEncoder;
 import org.tallystick.codecs.entry.KeyRegistrationEncoder;
 import org.tallystick.codecs.entry.KeyRevocationEncoder;
 import org.tallystick.codecs.entry.LogOutEncoder;
+import org.tallystick.codecs.entry.MarginTermsRequestEncoder;
 import org.tallystick.codecs.entry.ParticipantDefinitionEncoder;
 import org.tallystick.codecs.entry.SelfTradeDefaultRequestEncoder;
 import org.tallystick.codecs.entry.TokenListRequestEncoder;
@@ -178,7 +180,8 @@ public abstract class AdminRequests extends CommandWriter {
             long minQty,
             long maxQty,
             ClearingTerms terms) {
-        requireEncodable(terms);
+        requireEncodable(terms.tiers());
+        requireEncodable(terms.multiplier());
         ClearedInstrumentDefinitionEncoder message = new ClearedInstrumentDefinitionEncoder();
         return send(message, () -> {
             message.instrumentId(instrumentId)
@@ -194,12 +197,29 @@ public abstract class AdminRequests extends CommandWriter {
         });
     }
 
+    /**
+     * Replaces the margin tiers, house range and price age of a derivative; role money. It needs version 4 of the rules. A
+     * settlement cycle follows, so higher margins can liquidate at once. An {@code AdminReport} answers it.
+     *
+     * @param instrumentId of the derivative
+     * @param terms        what they leave out takes its default, and does not stay as it was
+     * @return clientSeq or a negative result
+     * @throws IllegalArgumentException where the message cannot hold the tiers; nothing was sent
+     */
+    public long marginTerms(int instrumentId, MarginTerms terms) {
+        requireEncodable(terms.tiers());
+        MarginTermsRequestEncoder message = new MarginTermsRequestEncoder();
+        return send(message, () -> terms.write(message.instrumentId(instrumentId)));
+    }
+
     /** A few tiers too many still reach the exchange, whose refusal is then on record. */
-    private static void requireEncodable(ClearingTerms terms) {
-        if (terms.tiers().size() > 2 * MessageLimits.MAX_TIERS) {
+    private static void requireEncodable(List<ClearingTerms.Tier> tiers) {
+        if (tiers.size() > 2 * MessageLimits.MAX_TIERS) {
             throw new IllegalArgumentException("a derivative has at most " + MessageLimits.MAX_TIERS + " margin tiers");
         }
-        BigDecimal multiplier = terms.multiplier();
+    }
+
+    private static void requireEncodable(BigDecimal multiplier) {
         if (multiplier.setScale(Math.max(0, multiplier.scale())).unscaledValue().bitLength() >= Long.SIZE) {
             throw new IllegalArgumentException("the multiplier " + multiplier + " has too many digits");
         }

@@ -34,6 +34,9 @@ public abstract class ExchangeCommands extends AdminRequests {
     /** Order flag: sell short (FIX 54=5). */
     public static final int SHORT_SALE = 1 << 2;
 
+    /** Order flag: the mark of a derivative triggers this stop. It needs version 4 of the rules. */
+    public static final int ON_MARK = 1 << 4;
+
     private final NewOrderSingleEncoder newOrder = new NewOrderSingleEncoder();
     private final OrderCancelRequestEncoder cancel = new OrderCancelRequestEncoder();
     private final OrderCancelReplaceRequestEncoder replace = new OrderCancelReplaceRequestEncoder();
@@ -183,7 +186,7 @@ public abstract class ExchangeCommands extends AdminRequests {
      * @param timeInForce  time in force
      * @param price        limit, {@link #ABSENT} on market orders
      * @param orderQty     total quantity
-     * @param flags        {@link #POST_ONLY}, {@link #REDUCE_ONLY}, {@link #SHORT_SALE}, or 0
+     * @param flags        {@link #POST_ONLY}, {@link #REDUCE_ONLY}, {@link #SHORT_SALE}, {@link #ON_MARK}, or 0
      * @param stopPx       stop price or {@link #ABSENT}
      * @param displayQty   displayed quantity or {@link #ABSENT}
      * @param expireTimeNs end of a good-till-date order or {@link #ABSENT}

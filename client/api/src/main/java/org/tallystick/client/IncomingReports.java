@@ -8,6 +8,7 @@ import org.tallystick.codecs.entry.BusinessMessageRejectDecoder;
 import org.tallystick.codecs.entry.ExecutionReportDecoder;
 import org.tallystick.codecs.entry.HashReportDecoder;
 import org.tallystick.codecs.entry.KeyReportDecoder;
+import org.tallystick.codecs.entry.LiquidationReportDecoder;
 import org.tallystick.codecs.entry.ListEndDecoder;
 import org.tallystick.codecs.entry.ListedAccountDecoder;
 import org.tallystick.codecs.entry.ListedAssetDecoder;
@@ -172,6 +173,8 @@ final class IncomingReports {
                 listener.onMassCancelReport(cancelReport.wrapAndApplyHeader(buffer, offset, header));
             case TradeBustReportDecoder.TEMPLATE_ID ->
                 listener.onTradeBustReport(new TradeBustReportDecoder().wrapAndApplyHeader(buffer, offset, header));
+            case LiquidationReportDecoder.TEMPLATE_ID ->
+                listener.onLiquidationReport(new LiquidationReportDecoder().wrapAndApplyHeader(buffer, offset, header));
             case ListedLimitDecoder.TEMPLATE_ID ->
                 listener.onListedLimit(new ListedLimitDecoder().wrapAndApplyHeader(buffer, offset, header));
             case ListedBlockDecoder.TEMPLATE_ID ->

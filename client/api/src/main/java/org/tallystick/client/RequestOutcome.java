@@ -13,6 +13,7 @@ import org.tallystick.codecs.entry.AuctionIndicativeDecoder;
 import org.tallystick.codecs.entry.BusinessMessageRejectDecoder;
 import org.tallystick.codecs.entry.ExecutionReportDecoder;
 import org.tallystick.codecs.entry.HashReportDecoder;
+import org.tallystick.codecs.entry.LiquidationReportDecoder;
 import org.tallystick.codecs.entry.ListEndDecoder;
 import org.tallystick.codecs.entry.MassCancelReportDecoder;
 import org.tallystick.codecs.entry.MassQuoteReportDecoder;
@@ -130,7 +131,8 @@ public final class RequestOutcome {
             case ExecutionReportDecoder.TEMPLATE_ID -> isAnswer(decode(report, new ExecutionReportDecoder()));
             case AlertReportDecoder.TEMPLATE_ID ->
                 decode(report, new AlertReportDecoder()).status() != AlertStatus.TRIGGERED;
-            default -> templateId != TradeBustReportDecoder.TEMPLATE_ID;
+            case TradeBustReportDecoder.TEMPLATE_ID, LiquidationReportDecoder.TEMPLATE_ID -> false;
+            default -> true;
         };
     }
 

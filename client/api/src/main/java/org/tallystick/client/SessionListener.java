@@ -11,6 +11,7 @@ import org.tallystick.codecs.entry.BusinessMessageRejectDecoder;
 import org.tallystick.codecs.entry.ExecutionReportDecoder;
 import org.tallystick.codecs.entry.HashReportDecoder;
 import org.tallystick.codecs.entry.KeyReportDecoder;
+import org.tallystick.codecs.entry.LiquidationReportDecoder;
 import org.tallystick.codecs.entry.ListEndDecoder;
 import org.tallystick.codecs.entry.ListedAccountDecoder;
 import org.tallystick.codecs.entry.ListedAssetDecoder;
@@ -226,6 +227,13 @@ public interface SessionListener {
      * @param report the trade and the order
      */
     default void onTradeBustReport(TradeBustReportDecoder report) {}
+
+    /**
+     * The exchange has liquidated or deleveraged a position in which this session traded last. No order has traded.
+     *
+     * @param report the change, its price, and what is left
+     */
+    default void onLiquidationReport(LiquidationReportDecoder report) {}
 
     /**
      * An entry of the list of limits.

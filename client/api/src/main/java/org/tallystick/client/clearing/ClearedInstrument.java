@@ -4,6 +4,7 @@ import java.math.BigDecimal;
 import org.tallystick.codecs.clearing.ClearingTerms;
 import org.tallystick.codecs.clearing.Contract;
 import org.tallystick.codecs.clearing.ExactNumber;
+import org.tallystick.codecs.clearing.MarginTerms;
 
 /**
  * An instrument whose trades move money, as it stands at one moment.
@@ -14,11 +15,12 @@ import org.tallystick.codecs.clearing.ExactNumber;
  * @param quote       the asset of values, fees and margin
  * @param base        the asset that a spot trade delivers; null for a derivative
  * @param mark        null for spot, and before the first
- * @param index       of a perpetual; null before the first
+ * @param index       of a derivative; null before the first
  * @param pool        the insurance of a derivative, in the quote asset
  * @param makerFeePpm what the participant pays for which it was asked; else the rate of the terms
  * @param takerFeePpm likewise
  * @param isExpired   whether it has had its final price
+ * @param safeguards  anchor, price guard and budget; never null
  */
 public record ClearedInstrument(
         int id,
@@ -31,7 +33,60 @@ public record ClearedInstrument(
         BigDecimal pool,
         int makerFeePpm,
         int takerFeePpm,
-        boolean isExpired) {
+        boolean isExpired,
+        Safeguards safeguards) {
+    /**
+     * An instrument without safeguards.
+     *
+     * @param id          of the instrument
+     * @param symbol      of the instrument
+     * @param contract    its terms, units and arithmetic
+     * @param quote       the asset of values, fees and margin
+     * @param base        the asset that a spot trade delivers; null for a derivative
+     * @param mark        null for spot, and before the first
+     * @param index       of a derivative; null before the first
+     * @param pool        the insurance of a derivative, in the quote asset
+     * @param makerFeePpm what the participant pays for which it was asked; else the rate of the terms
+     * @param takerFeePpm likewise
+     * @param isExpired   whether it has had its final price
+     */
+    public ClearedInstrument(
+            int id,
+            String symbol,
+            Contract contract,
+            Asset quote,
+            Asset base,
+            BigDecimal mark,
+            BigDecimal index,
+            BigDecimal pool,
+            int makerFeePpm,
+            int takerFeePpm,
+            boolean isExpired) {
+        this(
+                id,
+                symbol,
+                contract,
+                quote,
+                base,
+                mark,
+                index,
+                pool,
+                makerFeePpm,
+                takerFeePpm,
+                isExpired,
+                Safeguards.NONE);
+    }
+
+    /** {@return whether it is a live derivative whose computed mark moves freely: without an index, or under version 3} */
+    public boolean isUnprotected() {
+        return isDerivative() && !isExpired && (index == null || !safeguards.isInForce());
+    }
+
+    /** {@return the terms of a derivative that an operator can replace} */
+    public MarginTerms marginTerms() {
+        return MarginTerms.of(terms(), safeguards.maxPriceAgeMs());
+    }
+
     /** {@return what the operator has stated} */
     public ClearingTerms terms() {
         return contract.terms();

@@ -1,15 +1,24 @@
 package org.tallystick.client.clearing;
 
+import java.util.function.Consumer;
 import org.agrona.DirectBuffer;
 import org.agrona.collections.Int2ObjectHashMap;
+import org.tallystick.codecs.Rules;
 import org.tallystick.codecs.clearing.ClearingTerms;
 import org.tallystick.codecs.clearing.Contract;
+import org.tallystick.codecs.clearing.MarginTerms;
 import org.tallystick.codecs.events.AccountDefinedDecoder;
 import org.tallystick.codecs.events.AssetDefinedDecoder;
 import org.tallystick.codecs.events.ClearingSetDecoder;
+import org.tallystick.codecs.events.ClosedOutDecoder;
+import org.tallystick.codecs.events.DeleveragedDecoder;
 import org.tallystick.codecs.events.FeeRatesSetDecoder;
+import org.tallystick.codecs.events.GenesisAppliedDecoder;
 import org.tallystick.codecs.events.IndexSetDecoder;
 import org.tallystick.codecs.events.InstrumentDefinedDecoder;
+import org.tallystick.codecs.events.LiquidationBudgetSetDecoder;
+import org.tallystick.codecs.events.LiquidationEndedDecoder;
+import org.tallystick.codecs.events.MarginTermsSetDecoder;
 import org.tallystick.codecs.events.MarkSetDecoder;
 import org.tallystick.codecs.events.MessageHeaderDecoder;
 import org.tallystick.codecs.events.OrderAcceptedDecoder;
@@ -20,6 +29,9 @@ import org.tallystick.codecs.events.OrderReplacedDecoder;
 import org.tallystick.codecs.events.OrderRestatedDecoder;
 import org.tallystick.codecs.events.OrderStateDecoder;
 import org.tallystick.codecs.events.PositionChangedDecoder;
+import org.tallystick.codecs.events.PriceGuardSetDecoder;
+import org.tallystick.codecs.events.PriceHeldDecoder;
+import org.tallystick.codecs.events.RulesUpgradedDecoder;
 import org.tallystick.codecs.events.TradeDecoder;
 import org.tallystick.codecs.events.TransferBookedDecoder;
 import org.tallystick.codecs.schema.OrderView;
@@ -80,6 +92,7 @@ final class LedgerEvents {
                         changed(index.wrapAndApplyHeader(buffer, offset, header).instrumentId());
                 if (instrument != null) {
                     instrument.index = index.price();
+                    anchor(instrument, index.price());
                 }
             }
             default -> define(templateId, buffer, offset);
@@ -116,9 +129,73 @@ final class LedgerEvents {
                 state.makerFeesPpm.put(event.participantId(), event.makerFeePpm());
                 state.takerFeesPpm.put(event.participantId(), event.takerFeePpm());
             }
+            case GenesisAppliedDecoder.TEMPLATE_ID ->
+                onRules(new GenesisAppliedDecoder()
+                        .wrapAndApplyHeader(buffer, offset, header)
+                        .rulesVersion());
+            case RulesUpgradedDecoder.TEMPLATE_ID ->
+                onRules(new RulesUpgradedDecoder()
+                        .wrapAndApplyHeader(buffer, offset, header)
+                        .rulesVersion());
+            default -> safeguard(templateId, buffer, offset);
+        }
+    }
+
+    private void safeguard(int templateId, DirectBuffer buffer, int offset) {
+        switch (templateId) {
+            case MarginTermsSetDecoder.TEMPLATE_ID -> {
+                MarginTermsSetDecoder event = new MarginTermsSetDecoder().wrapAndApplyHeader(buffer, offset, header);
+                update(event.instrumentId(), each -> each.replace(MarginTerms.read(event)));
+            }
+            case PriceGuardSetDecoder.TEMPLATE_ID -> {
+                PriceGuardSetDecoder event = new PriceGuardSetDecoder().wrapAndApplyHeader(buffer, offset, header);
+                update(event.instrumentId(), each -> each.safeguards.maxJump = event.maxJump());
+            }
+            case LiquidationBudgetSetDecoder.TEMPLATE_ID -> {
+                LiquidationBudgetSetDecoder event =
+                        new LiquidationBudgetSetDecoder().wrapAndApplyHeader(buffer, offset, header);
+                update(event.instrumentId(), each -> each.safeguards.budget = event.amount());
+            }
+            case PriceHeldDecoder.TEMPLATE_ID -> {
+                PriceHeldDecoder event = new PriceHeldDecoder().wrapAndApplyHeader(buffer, offset, header);
+                update(event.instrumentId(), each -> each.safeguards.onHeld(event.price(), event.heldKind()));
+            }
+            case LiquidationEndedDecoder.TEMPLATE_ID -> {
+                LiquidationEndedDecoder event =
+                        new LiquidationEndedDecoder().wrapAndApplyHeader(buffer, offset, header);
+                update(event.instrumentId(), each -> each.safeguards.onSpent(event.spentToday(), state.timeNs));
+            }
+            case ClosedOutDecoder.TEMPLATE_ID -> {
+                ClosedOutDecoder event = new ClosedOutDecoder().wrapAndApplyHeader(buffer, offset, header);
+                update(event.instrumentId(), each -> state.liquidations.add(Liquidation.of(event, each.symbol)));
+            }
+            case DeleveragedDecoder.TEMPLATE_ID -> {
+                DeleveragedDecoder event = new DeleveragedDecoder().wrapAndApplyHeader(buffer, offset, header);
+                update(event.instrumentId(), each -> state.liquidations.add(Liquidation.of(event, each.symbol)));
+            }
             default -> {
                 // Not about money.
             }
+        }
+    }
+
+    private void onRules(int version) {
+        if (new Rules(version).has(Rules.Feature.SOLVENCY)) {
+            state.hasSafeguards = true;
+            state.changedInstruments.addAll(state.instruments.keySet());
+        }
+    }
+
+    private void anchor(ReplicaInstrument instrument, long price) {
+        if (state.hasSafeguards) {
+            instrument.safeguards.onAnchor(price, state.timeNs);
+        }
+    }
+
+    private void update(int instrumentId, Consumer<ReplicaInstrument> action) {
+        ReplicaInstrument instrument = changed(instrumentId);
+        if (instrument != null) {
+            action.accept(instrument);
         }
     }
 
@@ -157,6 +234,7 @@ final class LedgerEvents {
                     state.position(order.accountId(), instrument),
                     order.orderId(),
                     order.side() == Side.BUY,
+                    order.flags().reduceOnly(),
                     limit / instrument.tickSize(),
                     order.leavesQty() / instrument.lotSize());
         }
@@ -209,6 +287,9 @@ final class LedgerEvents {
         ReplicaInstrument instrument = changed(event.instrumentId());
         if (instrument != null) {
             instrument.mark = event.price();
+            if (event.markKind() == MarkKind.GIVEN || event.markKind() == MarkKind.UPGRADE) {
+                anchor(instrument, event.price());
+            }
             instrument.isExpired = event.markKind() == MarkKind.FINAL;
             state.run(instrument);
         }

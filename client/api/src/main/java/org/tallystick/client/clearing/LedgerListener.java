@@ -11,7 +11,7 @@ public interface LedgerListener {
     void onAccount(int accountId);
 
     /**
-     * A cleared instrument is new, or has a new mark, index or pool.
+     * A cleared instrument is new, or has a new mark, index, pool, terms or safeguards. An anchor that ages is no change.
      *
      * @param instrumentId of the instrument
      */
@@ -23,4 +23,11 @@ public interface LedgerListener {
      * @param assetId of the asset
      */
     default void onAsset(int assetId) {}
+
+    /**
+     * A position was liquidated or deleveraged, in whole or in part. These calls come first, in the order of their events.
+     *
+     * @param liquidation whose, how much, and what was left
+     */
+    default void onLiquidation(Liquidation liquidation) {}
 }

@@ -23,7 +23,7 @@ import org.tallystick.codecs.types.LedgerAccount;
  * time that grows with the account's positions. One thread at a time.
  */
 public final class LedgerReplica implements LedgerView, EventHandler {
-    private final LedgerState state = new LedgerState();
+    final LedgerState state = new LedgerState();
     private final LedgerEvents events;
     private LedgerListener[] listeners = {};
 
@@ -46,6 +46,20 @@ public final class LedgerReplica implements LedgerView, EventHandler {
     @Override
     public void onEvent(long seq, int topic, int templateId, DirectBuffer buffer, int offset, int length) {
         events.apply(templateId, buffer, offset);
+    }
+
+    /**
+     * States the engine time of the events that follow. Without it, no anchor ages and no day of a budget ends.
+     *
+     * @param timeNs nanoseconds since the epoch
+     */
+    public void onTime(long timeNs) {
+        state.timeNs = timeNs;
+    }
+
+    @Override
+    public void onBegin(FrameHeaderDecoder header) {
+        onTime(header.engineTime());
     }
 
     /** A transaction has ended: the listeners hear what it has changed. */
@@ -85,6 +99,11 @@ public final class LedgerReplica implements LedgerView, EventHandler {
      */
     public boolean isComplete() {
         return state.isComplete;
+    }
+
+    /** {@return whether the exchange has version 4 of the rules or later, so that its derivatives have {@link Safeguards}} */
+    public boolean hasSafeguards() {
+        return state.hasSafeguards;
     }
 
     /** {@return whether no event has been about money} */
@@ -167,8 +186,11 @@ public final class LedgerReplica implements LedgerView, EventHandler {
         ReplicaInstrument instrument = state.instruments.get(instrumentId);
         return instrument == null
                 ? null
-                : instrument.figures((int) Math.max(ClearingTerms.ABSENT, state.makerFeesPpm.get(participantId)), (int)
-                        Math.max(ClearingTerms.ABSENT, state.takerFeesPpm.get(participantId)));
+                : instrument.figures(
+                        (int) Math.max(ClearingTerms.ABSENT, state.makerFeesPpm.get(participantId)),
+                        (int) Math.max(ClearingTerms.ABSENT, state.takerFeesPpm.get(participantId)),
+                        state.hasSafeguards,
+                        state.timeNs);
     }
 
     @Override
@@ -207,14 +229,15 @@ public final class LedgerReplica implements LedgerView, EventHandler {
     @Override
     public List<Position> positions(int accountId) {
         ReplicaAccount account = state.accounts.get(accountId);
-        return account == null ? List.of() : account.positions(each -> true);
+        return account == null ? List.of() : account.positions(each -> true, state.hasSafeguards);
     }
 
     @Override
     public Position position(int accountId, int instrumentId) {
         ReplicaAccount account = state.accounts.get(accountId);
-        List<Position> found =
-                account == null ? List.of() : account.positions(each -> each.instrument.id == instrumentId);
+        List<Position> found = account == null
+                ? List.of()
+                : account.positions(each -> each.instrument.id == instrumentId, state.hasSafeguards);
         return found.isEmpty() ? null : found.get(0);
     }
 

@@ -29,9 +29,13 @@ final class LedgerState {
     final IntHashSet changedAssets = new IntHashSet();
     final IntHashSet changedInstruments = new IntHashSet();
 
-    boolean isComplete = true;
+    final List<Liquidation> liquidations = new ArrayList<>();
 
-    private final Long2ObjectHashMap<ReplicaPosition.CountedOrder> orders = new Long2ObjectHashMap<>();
+    boolean isComplete = true;
+    boolean hasSafeguards;
+    long timeNs;
+
+    final Long2ObjectHashMap<ReplicaPosition.CountedOrder> orders = new Long2ObjectHashMap<>();
     private final Deque<ReplicaPosition.CountedOrder> unusedOrders = new ArrayDeque<>();
     private final Deque<ReplicaPosition> unusedPositions = new ArrayDeque<>();
     private final List<ReplicaAccount> changedAccounts = new ArrayList<>();
@@ -75,11 +79,13 @@ final class LedgerState {
         }
     }
 
-    void count(ReplicaPosition position, long orderId, boolean isBuy, long limitTicks, long lots) {
+    void count(
+            ReplicaPosition position, long orderId, boolean isBuy, boolean isReduceOnly, long limitTicks, long lots) {
         ReplicaPosition.CountedOrder order =
                 unusedOrders.isEmpty() ? new ReplicaPosition.CountedOrder() : unusedOrders.pop();
         order.orderId = orderId;
         order.isBuy = isBuy;
+        order.isReduceOnly = isReduceOnly;
         order.limitTicks = limitTicks;
         order.lots = lots;
         orders.put(orderId, order);
@@ -139,6 +145,9 @@ final class LedgerState {
             return;
         }
         for (LedgerListener listener : listeners) {
+            if (!liquidations.isEmpty()) {
+                liquidations.forEach(listener::onLiquidation);
+            }
             for (IntHashSet.IntIterator ids = changedAssets.iterator(); ids.hasNext(); ) {
                 listener.onAsset(ids.nextValue());
             }
@@ -152,6 +161,7 @@ final class LedgerState {
         for (ReplicaAccount account : changedAccounts) {
             account.isChanged = false;
         }
+        liquidations.clear();
         changedAccounts.clear();
         changedAssets.clear();
         changedInstruments.clear();

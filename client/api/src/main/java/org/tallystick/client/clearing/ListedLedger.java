@@ -80,7 +80,8 @@ public final class ListedLedger implements LedgerView {
                 quote.amount(listed.pool()),
                 listed.ownMakerFeePpm(),
                 listed.ownTakerFeePpm(),
-                listed.expired() != 0);
+                listed.expired() != 0,
+                Safeguards.of(listed, contract, quote));
     }
 
     /**

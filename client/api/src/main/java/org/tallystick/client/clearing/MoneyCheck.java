@@ -9,6 +9,7 @@ import org.tallystick.codecs.types.RejectReason;
 
 /** The check of one new order, as section 5 of {@code docs/clearing.md} has it, on the figures that a trader sees. */
 final class MoneyCheck {
+    private final LedgerView ledger;
     private final ClearedInstrument instrument;
     private final Contract contract;
     private final boolean isBuy;
@@ -21,6 +22,7 @@ final class MoneyCheck {
     private final Position own;
 
     MoneyCheck(LedgerView ledger, int accountId, ClearedInstrument instrument, boolean isBuy, long limitTicks) {
+        this.ledger = ledger;
         this.instrument = instrument;
         this.contract = instrument.contract();
         this.isBuy = isBuy;
@@ -47,10 +49,10 @@ final class MoneyCheck {
         if (isReduceOnly && opposite.signum() <= 0) {
             return refused(lots, RejectReason.NOT_REDUCING);
         }
-        return derivative(isReduceOnly ? Math.min(lots, opposite.saturated()) : lots, opposite);
+        return derivative(isReduceOnly ? Math.min(lots, opposite.saturated()) : lots, opposite, isReduceOnly);
     }
 
-    private OrderCost derivative(long lots, ExactNumber opposite) {
+    private OrderCost derivative(long lots, ExactNumber opposite, boolean isReduceOnly) {
         long markTicks = instrument.ticks(instrument.mark());
         ExactNumber buys = lotsOf(Position::openBuys).add(isBuy ? lots : 0);
         ExactNumber sells = lotsOf(Position::openSells).add(isBuy ? 0 : lots);
@@ -58,9 +60,51 @@ final class MoneyCheck {
         BigDecimal margin =
                 asset.amount(ReplicaPosition.initial(contract, markTicks, lotsOf(Position::quantity), buys, sells)
                         .add(loss));
-        boolean reduces =
-                !opposite.isBelow(isBuy ? buys : sells) && (loss.signum() == 0 || bearsClosing(opposite, markTicks));
+        boolean hasSafeguards = instrument.safeguards().isInForce();
+        boolean fits = !opposite.isBelow(isBuy ? buys : sells) || hasSafeguards && isReduceOnly && hasOnlyReduceOnly();
+        if (!fits && instrument.safeguards().isStale()) {
+            return refused(lots, RejectReason.STALE_PRICE);
+        }
+        boolean reduces = fits
+                && (loss.signum() == 0 || bearsClosing(opposite, markTicks))
+                && (!hasSafeguards || staysCovered(lots));
         return judged(lots, own == null ? margin : margin.subtract(own.initial()), reduces);
+    }
+
+    /** Null where the figures come from the lists, which have only the sums of the orders. */
+    private ReplicaPosition withOrders(Position position) {
+        return ledger instanceof LedgerReplica replica
+                ? replica.state.accounts.get(position.accountId()).positions.get(position.instrumentId())
+                : null;
+    }
+
+    private boolean hasOnlyReduceOnly() {
+        ReplicaPosition known = withOrders(own);
+        return known == null || known.hasOnlyReduceOnly(isBuy);
+    }
+
+    private boolean staysCovered(long lots) {
+        ExactNumber sum = stress(own).withOrder(lots, isBuy, limitTicks).amount();
+        for (Position each : positions) {
+            if (each.asset().equals(asset) && !each.equals(own)) {
+                sum.add(stress(each).amount());
+            }
+        }
+        return asset.amount(sum).compareTo(balance.cash()) <= 0;
+    }
+
+    private Stress stress(Position position) {
+        ReplicaPosition known = withOrders(position);
+        if (known != null) {
+            return known.stress();
+        }
+        ClearedInstrument derivative = ledger.instrument(position.instrumentId());
+        Contract.Units units = derivative.contract().units();
+        return new Stress(
+                derivative.contract(),
+                derivative.ticks(position.mark()),
+                Steps.wide(position.quantity(), units.qtyDecimals(), units.lotSize()),
+                Steps.wide(position.unsettled(), asset.decimals(), 1));
     }
 
     private boolean bearsClosing(ExactNumber whole, long markTicks) {

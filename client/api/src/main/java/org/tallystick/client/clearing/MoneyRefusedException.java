@@ -43,6 +43,12 @@ public final class MoneyRefusedException extends RuntimeException {
         if (outcome.reason() == RejectReason.UNSUPPORTED_RULES) {
             return ": its rules are too old for it; run 'tally cluster upgrade'";
         }
+        if (outcome.reason() == RejectReason.REFERENCE_TOO_OLD) {
+            return ": a payment with this reference was booked before; the statement shows whether it was this one";
+        }
+        if (outcome.reason() == RejectReason.PRICE_JUMP) {
+            return ": the price guard holds a price; confirm that one if it is right";
+        }
         return outcome.badField() == null ? "" : ": check " + outcome.badField();
     }
 

@@ -5,7 +5,9 @@ import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.codecs.types.Side;
 
 /**
- * What a new order would need, by the exchange's own check of money. Blocks, limits and bounds are not judged.
+ * What a new order would need, by the exchange's own check of money. Blocks, limits and bounds are not judged. A
+ * {@link ListedLedger} has only the sums of an account's orders. Where their limits or flags decide whether an order may reduce
+ * a position, it lets the order pass; a {@link LedgerReplica} is exact.
  *
  * @param quantity  of the order; that of a reduce-only order is cut to the position
  * @param quote     the asset of value and fees
@@ -16,7 +18,7 @@ import org.tallystick.codecs.types.Side;
  * @param needed    what goes on hold, or what the margin rises by
  * @param available the account's available money with the order resting; it may be negative
  * @param reason    {@code NONE} if it would pass; else {@code INSUFFICIENT_FUNDS}, {@code NOT_REDUCING}, {@code
- *                  NO_REFERENCE_PRICE}, {@code EXPIRED} or {@code UNSUPPORTED}
+ *                  NO_REFERENCE_PRICE}, {@code STALE_PRICE}, {@code EXPIRED} or {@code UNSUPPORTED}
  */
 public record OrderCost(
         BigDecimal quantity,

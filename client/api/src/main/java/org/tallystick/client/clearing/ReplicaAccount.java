@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.function.Predicate;
 import org.agrona.collections.Int2ObjectHashMap;
@@ -69,22 +70,32 @@ final class ReplicaAccount {
                 asset.amount(new ExactNumber().set(free).subtract(margin)));
     }
 
-    List<Position> positions(Predicate<ReplicaPosition> isWanted) {
-        Map<Integer, ExactNumber> spare = new HashMap<>();
-        for (ReplicaPosition each : positions.values()) {
-            spare.computeIfAbsent(
-                            each.instrument.quote.id(),
-                            assetId -> new ExactNumber().set(amounts.get(assetId.longValue())))
-                    .subtract(each.unsettledLoss())
-                    .subtract(each.maintenance());
-        }
+    List<Position> positions(Predicate<ReplicaPosition> isWanted, boolean hasSafeguards) {
+        Function<ReplicaPosition, ExactNumber> backing =
+                cashLessOthers(each -> each.unsettledLoss().add(each.maintenance()));
+        Function<ReplicaPosition, ExactNumber> spare =
+                hasSafeguards ? cashLessOthers(each -> each.stress().amount()) : backing;
         List<Position> figures = new ArrayList<>();
         for (ReplicaPosition each : positions.values()) {
             if (!each.isEmpty() && isWanted.test(each)) {
-                figures.add(each.figures(spare.get(each.instrument.quote.id())));
+                ExactNumber ownBacking = backing.apply(each);
+                ExactNumber ownSpare = spare.apply(each);
+                figures.add(each.figures(ownSpare.isBelow(ownBacking) ? ownSpare : ownBacking));
             }
         }
         figures.sort(Position.ORDER);
         return figures;
+    }
+
+    /** For each position, the cash less what the other positions in its asset need. */
+    private Function<ReplicaPosition, ExactNumber> cashLessOthers(Function<ReplicaPosition, ExactNumber> need) {
+        Map<Integer, ExactNumber> left = new HashMap<>();
+        for (ReplicaPosition each : positions.values()) {
+            left.computeIfAbsent(
+                            each.instrument.quote.id(),
+                            assetId -> new ExactNumber().set(amounts.get(assetId.longValue())))
+                    .subtract(need.apply(each));
+        }
+        return each -> need.apply(each).add(left.get(each.instrument.quote.id()));
     }
 }

@@ -5,6 +5,7 @@ import org.agrona.collections.Int2ObjectHashMap;
 import org.tallystick.codecs.clearing.ClearingTerms;
 import org.tallystick.codecs.clearing.Contract;
 import org.tallystick.codecs.clearing.ExactNumber;
+import org.tallystick.codecs.clearing.MarginTerms;
 
 /** A cleared instrument as the events tell it, with its positions. */
 final class ReplicaInstrument {
@@ -12,9 +13,11 @@ final class ReplicaInstrument {
 
     final int id;
     final String symbol;
-    final Contract contract;
+    final ReplicaSafeguards safeguards = new ReplicaSafeguards();
     final Asset quote;
     final Int2ObjectHashMap<ReplicaPosition> positions = new Int2ObjectHashMap<>();
+
+    Contract contract;
 
     // As messages have them.
     long mark = ABSENT;
@@ -30,6 +33,11 @@ final class ReplicaInstrument {
         this.contract = contract;
         this.quote = quote;
         this.base = base;
+    }
+
+    void replace(MarginTerms terms) {
+        contract = new Contract(terms.applyTo(contract.terms()), contract.units());
+        safeguards.maxPriceAgeMs = terms.maxPriceAgeMs();
     }
 
     long tickSize() {
@@ -51,7 +59,7 @@ final class ReplicaInstrument {
     }
 
     /** A rate that is {@link ClearingTerms#ABSENT} is the instrument's. */
-    ClearedInstrument figures(int ownMakerFeePpm, int ownTakerFeePpm) {
+    ClearedInstrument figures(int ownMakerFeePpm, int ownTakerFeePpm, boolean hasSafeguards, long timeNs) {
         return new ClearedInstrument(
                 id,
                 symbol,
@@ -63,7 +71,10 @@ final class ReplicaInstrument {
                 quote.amount(pool),
                 lower(ownMakerFeePpm, contract.terms().makerFeePpm()),
                 lower(ownTakerFeePpm, contract.terms().takerFeePpm()),
-                isExpired);
+                isExpired,
+                hasSafeguards && contract.terms().isDerivative()
+                        ? safeguards.figures(contract, quote, timeNs)
+                        : Safeguards.NONE);
     }
 
     private static int lower(int ownPpm, int usualPpm) {

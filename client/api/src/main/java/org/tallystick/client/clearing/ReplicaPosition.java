@@ -19,7 +19,12 @@ final class ReplicaPosition {
     /** Of all orders at {@link #lossTicks}. An account with many orders is read more often than the mark changes. */
     private final ExactNumber orderLoss = new ExactNumber();
 
+    // The same a step below and above.
+    private final ExactNumber orderLossBelow = new ExactNumber();
+    private final ExactNumber orderLossAbove = new ExactNumber();
+
     private long lossTicks;
+    private long lossStep;
 
     /** An order that counts. */
     static final class CountedOrder {
@@ -27,6 +32,7 @@ final class ReplicaPosition {
         long lots;
         long limitTicks;
         boolean isBuy;
+        boolean isReduceOnly;
         ReplicaPosition position;
         CountedOrder previous;
         CountedOrder next;
@@ -57,7 +63,16 @@ final class ReplicaPosition {
 
     void count(CountedOrder order, long change, ExactNumber scratch) {
         (order.isBuy ? buys : sells).add(change);
-        orderLoss.add(instrument.contract.orderLoss(scratch.set(change), order.isBuy, order.limitTicks, lossTicks));
+        addLosses(order, change, scratch);
+    }
+
+    private void addLosses(CountedOrder order, long change, ExactNumber scratch) {
+        Contract contract = instrument.contract;
+        orderLoss.add(contract.orderLoss(scratch.set(change), order.isBuy, order.limitTicks, lossTicks));
+        orderLossBelow.add(
+                contract.orderLossAfter(scratch.set(-lossStep), change, order.isBuy, order.limitTicks, lossTicks));
+        orderLossAbove.add(
+                contract.orderLossAfter(scratch.set(lossStep), change, order.isBuy, order.limitTicks, lossTicks));
     }
 
     /** What a run does to it. */
@@ -97,25 +112,42 @@ final class ReplicaPosition {
 
     /** For reading only. */
     ExactNumber orderLoss() {
-        if (lossTicks != instrument.markTicks()) {
-            lossTicks = instrument.markTicks();
-            orderLoss.set(0);
-            ExactNumber each = new ExactNumber();
-            for (CountedOrder order = firstOrder; order != null; order = order.next) {
-                orderLoss.add(
-                        instrument.contract.orderLoss(each.set(order.lots), order.isBuy, order.limitTicks, lossTicks));
-            }
-        }
+        updateLosses();
         return orderLoss;
     }
 
-    /** @param spare the account's cash, less the unsettled losses and maintenance margins of all its positions in the asset */
-    Position figures(ExactNumber spare) {
-        ExactNumber backing = new ExactNumber()
-                .set(spare)
-                .add(unsettledLoss())
-                .add(maintenance())
-                .subtract(settledValue);
+    private void updateLosses() {
+        long step = instrument.contract.step(instrument.markTicks());
+        if (lossTicks != instrument.markTicks() || lossStep != step) {
+            lossTicks = instrument.markTicks();
+            lossStep = step;
+            orderLoss.set(0);
+            orderLossBelow.set(0);
+            orderLossAbove.set(0);
+            ExactNumber scratch = new ExactNumber();
+            for (CountedOrder order = firstOrder; order != null; order = order.next) {
+                addLosses(order, order.lots, scratch);
+            }
+        }
+    }
+
+    Stress stress() {
+        updateLosses();
+        return new Stress(instrument.contract, lossTicks, lots, unsettled()).withLosses(orderLossBelow, orderLossAbove);
+    }
+
+    boolean hasOnlyReduceOnly(boolean isBuy) {
+        for (CountedOrder order = firstOrder; order != null; order = order.next) {
+            if (order.isBuy == isBuy && !order.isReduceOnly) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /** @param collateral the account's cash, less what its other positions in the asset need */
+    Position figures(ExactNumber collateral) {
+        ExactNumber backing = new ExactNumber().set(collateral).subtract(settledValue);
         long ticks = isHouse() ? 0 : instrument.contract.liquidationTicks(lots, backing);
         Asset asset = instrument.quote;
         return new Position(

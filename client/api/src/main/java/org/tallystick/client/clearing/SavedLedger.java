@@ -9,11 +9,14 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.LongStream;
 import org.agrona.collections.Long2LongHashMap;
 import org.tallystick.codecs.clearing.ExactNumber;
 
 /** The bytes of a {@link LedgerState}, without what the definitions say. Equal states give equal bytes. */
 final class SavedLedger {
+    private static final int NOBODY = -1;
+
     private SavedLedger() {}
 
     /** Of one participant it leaves out the others, and the exchange's own money. Participant 0 stands for all. */
@@ -22,7 +25,8 @@ final class SavedLedger {
         Predicate<Integer> isOwn = accountId -> isWhole || state.owners.get(accountId.intValue()) == participantId;
         out.writeBoolean(state.isComplete);
         writeMaps(out, key -> isWhole, state.fees, state.commonPools);
-        writeMaps(out, key -> isWhole || key == participantId, state.makerFeesPpm, state.takerFeesPpm);
+        writeMaps(out, key -> isWhole || key == participantId, state.makerFeesPpm);
+        writeTakerFees(out, state, participantId, SavedSafeguards.write(state, isWhole, isOwn));
         List<Integer> accounts =
                 state.accounts.keySet().stream().filter(isOwn).sorted().toList();
         out.writeInt(accounts.size());
@@ -53,7 +57,8 @@ final class SavedLedger {
     static void read(LedgerState state, ByteBuffer in) {
         state.clear();
         state.isComplete = in.get() != 0;
-        readMaps(in, state.fees, state.commonPools, state.makerFeesPpm, state.takerFeesPpm);
+        readMaps(in, state.fees, state.commonPools, state.makerFeesPpm);
+        LongStream safeguards = readTakerFees(in, state);
         for (int left = in.getInt(); left > 0; left--) {
             ReplicaAccount account = state.account(in.getInt());
             readMaps(in, account.amounts);
@@ -71,6 +76,41 @@ final class SavedLedger {
                 readPosition(in, state, state.position(in.getInt(), instrument));
             }
         }
+        SavedSafeguards.read(state, safeguards);
+    }
+
+    /**
+     * A feed process sends these bytes to released readers, which fail on any new section. So further numbers follow the taker rates
+     * as those of a participant that cannot exist.
+     */
+    private static void writeTakerFees(DataOutput out, LedgerState state, int participantId, long... further)
+            throws IOException {
+        List<Long> keys = state.takerFeesPpm.keySet().stream()
+                .filter(key -> participantId == 0 || key == participantId)
+                .sorted()
+                .toList();
+        out.writeInt(keys.size() + further.length);
+        for (long key : keys) {
+            out.writeInt((int) key);
+            out.writeLong(state.takerFeesPpm.get(key));
+        }
+        for (long number : further) {
+            out.writeInt(NOBODY);
+            out.writeLong(number);
+        }
+    }
+
+    private static LongStream readTakerFees(ByteBuffer in, LedgerState state) {
+        LongStream.Builder further = LongStream.builder();
+        for (int left = in.getInt(); left > 0; left--) {
+            int key = in.getInt();
+            if (key == NOBODY) {
+                further.add(in.getLong());
+            } else {
+                state.takerFeesPpm.put(key, in.getLong());
+            }
+        }
+        return further.build();
     }
 
     private static void writePosition(DataOutput out, ReplicaPosition position) throws IOException {
@@ -100,7 +140,7 @@ final class SavedLedger {
             number.set(new BigInteger(bytes));
         }
         for (int left = in.getInt(); left > 0; left--) {
-            state.count(position, in.getLong(), in.get() != 0, in.getLong(), in.getLong());
+            state.count(position, in.getLong(), in.get() != 0, false, in.getLong(), in.getLong());
         }
     }
 

@@ -4,6 +4,7 @@ import java.math.BigDecimal;
 import org.tallystick.client.BlockingClient;
 import org.tallystick.client.RequestOutcome;
 import org.tallystick.codecs.clearing.ClearingTerms;
+import org.tallystick.codecs.clearing.MarginTerms;
 import org.tallystick.codecs.schema.FieldKind;
 import org.tallystick.codecs.schema.OperatorCommand;
 import org.tallystick.codecs.types.PayoutSource;
@@ -165,14 +166,76 @@ public final class Treasury<E extends Exception> {
     }
 
     /**
-     * Sets an index price.
+     * Sets an index price. A future takes one under version 4 of the rules.
      *
-     * @param perpetual its symbol
-     * @param price     on the tick
+     * @param derivative its symbol
+     * @param price      on the tick
      * @throws E where the outcome is not known
      */
-    public void index(String perpetual, BigDecimal price) throws E {
-        price("index", "IndexRequest", perpetual, price);
+    public void index(String derivative, BigDecimal price) throws E {
+        price("index", "IndexRequest", derivative, price);
+    }
+
+    /**
+     * Replaces margin tiers, house range and price age. A settlement cycle follows, so higher margins can liquidate at once. This
+     * command and the next three need version 4 of the rules.
+     *
+     * @param derivative its symbol
+     * @param terms      what they leave out takes its default; {@link ClearedInstrument#marginTerms} has the present ones
+     * @throws E where the outcome is not known
+     */
+    public void marginTerms(String derivative, MarginTerms terms) throws E {
+        int instrumentId = instrument(derivative).id();
+        isApplied(
+                "the margin terms of " + derivative,
+                client.request(() -> client.session().marginTerms(instrumentId, terms)),
+                null);
+    }
+
+    /**
+     * Sets what the insurance fund may spend on liquidation orders in one UTC day.
+     *
+     * @param derivative its symbol
+     * @param amount     0 or more, in its quote asset
+     * @throws E where the outcome is not known
+     */
+    public void budget(String derivative, BigDecimal amount) throws E {
+        ClearedInstrument instrument = instrument(derivative);
+        ask(
+                "the budget of " + derivative,
+                OperatorCommand.of("LiquidationBudgetRequest")
+                        .set(INSTRUMENT, instrument.id())
+                        .set("amount", instrument.quote().units(amount)),
+                null);
+    }
+
+    /**
+     * Sets how far an index or a given mark may jump. A greater jump is rejected ({@code PRICE_JUMP}) and held.
+     *
+     * @param derivative its symbol
+     * @param percent    of the price before, 0.0001 to 100; null removes the guard
+     * @throws E where the outcome is not known
+     */
+    public void priceGuard(String derivative, BigDecimal percent) throws E {
+        long digits =
+                percent == null ? OperatorCommand.ABSENT : Steps.of("a percentage", percent, FieldKind.DECIMALS, 1);
+        ask(
+                "the price guard of " + derivative,
+                OperatorCommand.of("PriceGuardRequest")
+                        .set(INSTRUMENT, instrument(derivative).id())
+                        .set("maxJump", digits),
+                null);
+    }
+
+    /**
+     * Applies the index or mark that the price guard holds.
+     *
+     * @param derivative its symbol
+     * @param price      the held price, or one within the guard's rate of it
+     * @throws E where the outcome is not known
+     */
+    public void confirmPrice(String derivative, BigDecimal price) throws E {
+        price("price confirmation", "PriceConfirmationRequest", derivative, price);
     }
 
     /**
@@ -254,7 +317,10 @@ public final class Treasury<E extends Exception> {
     }
 
     private boolean ask(String what, OperatorCommand command, Asset asset) throws E {
-        RequestOutcome outcome = client.request(() -> client.session().command(command));
+        return isApplied(what, client.request(() -> client.session().command(command)), asset);
+    }
+
+    private boolean isApplied(String what, RequestOutcome outcome, Asset asset) throws E {
         if (outcome.reason() == RejectReason.DUPLICATE_REQUEST) {
             return false;
         }
@@ -285,7 +351,7 @@ public final class Treasury<E extends Exception> {
         return found;
     }
 
-    /** Definitions never change, so they are read again only for a new symbol. */
+    /** Ids and units never change, so they are read again only for a new symbol. */
     private ListedLedger definitionsWith(String symbol) throws E {
         if (definitions == null || definitions.asset(symbol) == null && definitions.instrument(symbol) == null) {
             definitions = LedgerListing.ofDefinitions(client.session()).read(client);

@@ -238,6 +238,7 @@ final class FeedState implements EventHandler {
     void publish() {
         market.settle();
         changes.publish(subscribers);
+        market.onTime(timeNs);
         market.ledger().onCommit();
     }
 
@@ -281,6 +282,7 @@ final class FeedState implements EventHandler {
     int apply(DirectBuffer buffer, int offset, int length) {
         int templateId = header.wrap(buffer, offset).templateId();
         market.seq = seq;
+        market.onTime(timeNs);
         if (templateId == TradeDecoder.TEMPLATE_ID) {
             applyTrade(buffer, offset);
             return templateId;
@@ -366,9 +368,9 @@ final class FeedState implements EventHandler {
         }
     }
 
-    /** A close-out or an expiry moves a position without a trade. That position may be wider than any fill. */
+    /** A close-out, deleveraging or an expiry moves a position without a trade. That position may be wider than any fill. */
     private void applyHandover(PositionChangedDecoder event) {
-        if (event.positionCause() == PositionCause.CLOSE_OUT || event.positionCause() == PositionCause.EXPIRY) {
+        if (event.positionCause() != PositionCause.TRADE && event.positionCause() != PositionCause.BUST) {
             rest.read(event.buffer(), event.offset() + PositionChangedDecoder.changeEncodingOffset());
             while (rest.signum() != 0) {
                 long part = rest.saturated();

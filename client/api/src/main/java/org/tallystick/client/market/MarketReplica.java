@@ -160,6 +160,15 @@ public final class MarketReplica {
         }
     }
 
+    /**
+     * States the engine time of the events that follow, for {@link LedgerReplica#onTime}.
+     *
+     * @param timeNs nanoseconds since the epoch
+     */
+    public void onTime(long timeNs) {
+        ledger.onTime(timeNs);
+    }
+
     /** A transaction has ended: what was on its way rests, and the ledger's listeners hear of it. */
     public void onCommit() {
         settle();
@@ -259,7 +268,9 @@ public final class MarketReplica {
     private void onRestated(OrderRestatedDecoder event) {
         OrderStateDecoder state = event.order();
         ReplicaOrder order = live(state.orderId());
-        if (event.reason() == RestateReason.DECREMENTED || event.reason() == RestateReason.OTHER_FILLED) {
+        if (event.reason() == RestateReason.DECREMENTED
+                || event.reason() == RestateReason.OTHER_FILLED
+                || event.reason() == RestateReason.POSITION_REDUCED) {
             order.terms(event.terms());
             lowerTo(state);
             return;

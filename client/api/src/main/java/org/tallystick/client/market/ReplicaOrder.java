@@ -208,6 +208,16 @@ public final class ReplicaOrder {
         return OrderFlagsDecoder.quote((byte) flags);
     }
 
+    /** {@return whether it shrinks and ends with its account's position} */
+    public boolean isReduceOnly() {
+        return OrderFlagsDecoder.reduceOnly((byte) flags);
+    }
+
+    /** {@return whether it is a stop that the mark triggers} */
+    public boolean isOnMark() {
+        return OrderFlagsDecoder.onMark((byte) flags);
+    }
+
     /** {@return the book of its instrument} */
     public ReplicaBook book() {
         return book;

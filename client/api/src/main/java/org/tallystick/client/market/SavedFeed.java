@@ -96,7 +96,7 @@ final class SavedFeed {
                     writeProtection(out, book);
                 }
             }
-            if (!state.market.ledger().isEmpty()) {
+            if (!state.market.ledger().isEmpty() || state.market.ledger().hasSafeguards()) {
                 out.writeLong(LEDGER);
                 state.market.ledger().save(out, viewer);
             }

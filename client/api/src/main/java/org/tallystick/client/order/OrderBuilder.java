@@ -156,9 +156,18 @@ public final class OrderBuilder {
         return type(type == OrdType.NULL_VAL ? OrdType.LIMIT : type == OrdType.STOP ? OrdType.STOP_LIMIT : type);
     }
 
-    /** Only reduces a position in a derivative, and is cut to it. For an order that cannot rest; of several, for the one said last. */
+    /**
+     * Only reduces a position in a derivative, and shrinks and ends with it. Of several orders, it is for the one said last. An
+     * order that can rest needs version 4 of the rules.
+     */
     public OrderBuilder reduceOnly() {
         order.flags().reduceOnly(true);
+        return this;
+    }
+
+    /** The mark of a derivative triggers this stop, in place of the last trade price. It needs version 4 of the rules. */
+    public OrderBuilder onMark() {
+        order.flags().onMark(true);
         return this;
     }
 

@@ -1,5 +1,7 @@
 package org.tallystick.client.trading;
 
+import org.tallystick.client.clearing.Liquidation;
+
 /**
  * Hears a {@link Trader}: all its orders, and its venues. The name of a venue is empty, except at a {@link Router}. A
  * listener may send, change and cancel orders. It must not poll or wait. What it throws, {@link Trader#poll} throws
@@ -47,6 +49,11 @@ public interface TraderListener extends DialogListener {
     /** An operator has busted a trade of one of the session's orders, which may have ended. By default, this is logged. */
     default void onBust(Bust bust) {
         Callbacks.warn("a trade was busted: " + bust);
+    }
+
+    /** The exchange has liquidated or deleveraged a position in which this session traded last. By default, this is logged. */
+    default void onLiquidation(Liquidation liquidation) {
+        Callbacks.warn("the exchange reduced a position: " + liquidation);
     }
 
     /**

@@ -13,11 +13,13 @@ import org.tallystick.client.SessionListener;
 import org.tallystick.client.access.AccessRefusedException;
 import org.tallystick.client.access.ExchangeEndpoint;
 import org.tallystick.client.clearing.Asset;
+import org.tallystick.client.clearing.Liquidation;
 import org.tallystick.client.order.Listing;
 import org.tallystick.codecs.Rules;
 import org.tallystick.codecs.entry.AlertReportDecoder;
 import org.tallystick.codecs.entry.BusinessMessageRejectDecoder;
 import org.tallystick.codecs.entry.ExecutionReportDecoder;
+import org.tallystick.codecs.entry.LiquidationReportDecoder;
 import org.tallystick.codecs.entry.ListEndDecoder;
 import org.tallystick.codecs.entry.ListRequestDecoder;
 import org.tallystick.codecs.entry.ListedAccountDecoder;
@@ -359,6 +361,12 @@ final class VenueSession implements SessionListener, ConnectionListener {
                 report.orderId(),
                 dialogs.idOf(report.orderId()));
         callbacks.tell(listener -> listener.onBust(bust));
+    }
+
+    @Override
+    public void onLiquidationReport(LiquidationReportDecoder report) {
+        callbacks.tell(
+                listener -> listener.onLiquidation(Liquidation.of(report, catalogue.symbol(report.instrumentId()))));
     }
 
     @Override

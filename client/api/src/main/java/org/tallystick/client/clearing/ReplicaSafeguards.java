@@ -1,0 +1,69 @@
+package org.tallystick.client.clearing;
+
+import java.util.PrimitiveIterator;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.LongStream;
+import org.tallystick.codecs.clearing.ClearingTerms;
+import org.tallystick.codecs.clearing.Contract;
+import org.tallystick.codecs.types.OutsidePrice;
+
+/** The {@link Safeguards} of a derivative, as messages have them. */
+final class ReplicaSafeguards {
+    private static final long ABSENT = Long.MIN_VALUE;
+
+    int maxPriceAgeMs = ClearingTerms.ABSENT;
+    long maxJump = ABSENT;
+    long budget;
+
+    private long anchor = ABSENT;
+    private long anchorTimeNs = ABSENT;
+    private long heldPrice = ABSENT;
+    private OutsidePrice heldKind = OutsidePrice.NULL_VAL;
+    private long spent;
+    private long spentDay;
+
+    void onAnchor(long price, long timeNs) {
+        anchor = price;
+        anchorTimeNs = timeNs;
+        onHeld(ABSENT, OutsidePrice.NULL_VAL);
+    }
+
+    void onHeld(long price, OutsidePrice kind) {
+        heldPrice = price;
+        heldKind = kind;
+    }
+
+    void onSpent(long spentToday, long timeNs) {
+        spent = spentToday;
+        spentDay = TimeUnit.NANOSECONDS.toDays(timeNs);
+    }
+
+    Safeguards figures(Contract contract, Asset quote, long timeNs) {
+        return new Safeguards(
+                ClearedInstrument.price(contract, anchor),
+                anchorTimeNs,
+                maxPriceAgeMs,
+                Safeguards.percent(maxJump),
+                ClearedInstrument.price(contract, heldPrice),
+                heldPrice == ABSENT ? null : heldKind,
+                quote.amount(budget),
+                quote.amount(spentDay == TimeUnit.NANOSECONDS.toDays(timeNs) ? spent : 0),
+                heldPrice != ABSENT || Safeguards.isTooOld(anchorTimeNs, maxPriceAgeMs, timeNs));
+    }
+
+    /** The price age is saved with the other margin terms. */
+    void write(LongStream.Builder out, boolean withSpending) {
+        out.add(maxJump).add(budget).add(anchor).add(anchorTimeNs);
+        out.add(heldPrice).add(heldKind.value());
+        out.add(withSpending ? spent : 0).add(withSpending ? spentDay : 0);
+    }
+
+    void read(PrimitiveIterator.OfLong in) {
+        maxJump = in.nextLong();
+        budget = in.nextLong();
+        onAnchor(in.nextLong(), in.nextLong());
+        onHeld(in.nextLong(), OutsidePrice.get((short) in.nextLong()));
+        spent = in.nextLong();
+        spentDay = in.nextLong();
+    }
+}
