@@ -105,6 +105,14 @@
                       <filename regex="[/\\](${sbe.version1.messages})(En|De)coder.java"/>
                     </not>
                   </replace>
+                  <!-- Each enum gains decode, a copy of get that accepts unknown values, and all decoders but those of snapshots use it.
+                       SBE's own option would add a constant to every enum, which breaks exhaustive switches and loops over values(). -->
+                  <replaceregexp flags="s" match="(    public static \w+ )get(\(final \w+ value\).*?)throw [^;]*;(\s*\})" replace="\0${line.separator}${line.separator}    /** As get, but a value of a later release is NULL_VAL. */${line.separator}\1decode\2return NULL_VAL;\3">
+                    <fileset dir="${sbe.output}" excludes="**/*coder.java"/>
+                  </replaceregexp>
+                  <replaceregexp flags="g" match="(return [\w.]*[A-Z]\w+)\.get\(" replace="\1.decode(">
+                    <fileset dir="${sbe.output}" includes="**/*Decoder.java" excludes="**/snapshot/*"/>
+                  </replaceregexp>
                   <touch file="${sbe.output}.done"/>
                 </sequential>
               </target>

@@ -1081,6 +1081,9 @@
         <field name="change" id="5849" type="WideQuantity" description="Negative where a long was reduced"/>
         <field name="position" id="5828" type="WideQuantity" description="What is left"/>
     </sbe:message>
+    <sbe:message name="SkippedReport" id="96" sinceVersion="3" description="Holds the number of a report that the client's schema version cannot express. Only the leader's egress makes it">
+        <field name="header" id="5000" type="reportHeader"/>
+    </sbe:message>
     <sbe:message name="NoteReport" id="87" sinceVersion="2" description="Answer to SessionNote, with all that the session keeps for its gateway">
         <field name="header" id="5000" type="reportHeader"/>
         <field name="requestNumber" id="45" type="Count" description="Of the last RequestNumber; 0 before the first"/>

@@ -125,7 +125,7 @@ final class ClientMessagesTest {
 
     /** A change of the schema or the dictionary must not change how the logs of a released version replay. */
     @ParameterizedTest
-    @ValueSource(ints = {1, 2})
+    @ValueSource(ints = {1, 2, 3})
     void shouldAcceptUnderReleasedRulesWhatTheyAlwaysAccepted(int version) throws IOException {
         List<String> lines = new ArrayList<>();
         for (MessageLayout layout : ClientMessages.of(new Rules(version))) {

@@ -152,7 +152,7 @@ final class CommandValidatorTest {
         byte[] bytes = Arrays.copyOf(SampleMessages.bytes("NewOrderSingle"), 100);
         put(bytes, HEADER + fieldOf("NewOrderSingle", "clientSeq").offset(), 8, Long.MIN_VALUE);
         put(bytes, 0, 2, 87);
-        put(bytes, VERSION_OFFSET, 2, 3);
+        put(bytes, VERSION_OFFSET, 2, Rules.NEWEST.schemaVersion() + 1);
         put(bytes, TEMPLATE_OFFSET, 2, 60);
         put(bytes, SCHEMA_OFFSET, 2, 711);
 

@@ -24,6 +24,7 @@ import org.tallystick.codecs.entry.KeyRegistrationEncoder;
 import org.tallystick.codecs.entry.KeyRevocationEncoder;
 import org.tallystick.codecs.entry.ListRequestEncoder;
 import org.tallystick.codecs.entry.LogOutEncoder;
+import org.tallystick.codecs.entry.MarginTermsRequestEncoder;
 import org.tallystick.codecs.entry.MassCancelRequestEncoder;
 import org.tallystick.codecs.entry.MassQuoteEncoder;
 import org.tallystick.codecs.entry.MessageHeaderEncoder;
@@ -93,7 +94,7 @@ final class SampleMessages {
 
     private static final MessageHeaderEncoder HEADER = new MessageHeaderEncoder();
 
-    private static final List<Sample> ALL = Stream.of(plain(), ofProtection(), ofClearing())
+    private static final List<Sample> ALL = Stream.of(plain(), ofProtection(), ofClearing(), ofSolvency())
             .flatMap(List::stream)
             .sorted(Comparator.comparing(Sample::name))
             .toList();
@@ -124,6 +125,18 @@ final class SampleMessages {
         int length = command.encode(buffer, 0);
         header(new CommandHeaderEncoder().wrap(buffer, MessageHeaderEncoder.ENCODED_LENGTH));
         return new Sample(name, Arrays.copyOf(buffer.byteArray(), length));
+    }
+
+    private static List<Sample> ofSolvency() {
+        return List.of(
+                command("LiquidationBudgetRequest", "instrumentId=3 amount=500"),
+                command("PriceGuardRequest", "instrumentId=3 maxJump=12.5"),
+                command("PriceConfirmationRequest", "instrumentId=3 price=64"),
+                sample("MarginTermsRequest", new MarginTermsRequestEncoder(), (m, b) -> {
+                    header(m.wrapAndApplyHeader(b, 0, HEADER).header());
+                    m.instrumentId(3).houseRangePpm(20_000).maxPriceAgeMs(5000);
+                    m.tiersCount(1).next().fromValue(0).initialPpm(100_000).maintenancePpm(50_000);
+                }));
     }
 
     private static List<Sample> ofProtection() {

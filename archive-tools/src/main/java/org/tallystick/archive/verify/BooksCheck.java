@@ -14,6 +14,7 @@ import org.tallystick.archive.source.Text;
 import org.tallystick.codecs.events.FrameHeaderDecoder;
 import org.tallystick.codecs.events.RunSettledDecoder;
 import org.tallystick.codecs.events.TransferBookedDecoder;
+import org.tallystick.codecs.schema.MessageVersions;
 import org.tallystick.codecs.schema.Names;
 import org.tallystick.codecs.schema.WireMessage;
 import org.tallystick.codecs.schema.WireSchema;
@@ -127,6 +128,11 @@ final class BooksCheck {
         }
         if (!message.fits(event.buffer(), event.offset(), event.length())) {
             throw new Imbalance("it is too short", "all its fields");
+        }
+        if (MessageVersions.events().ofValues(event.buffer(), event.offset(), event.length())
+                == MessageVersions.UNKNOWN) {
+            throw new Imbalance(
+                    "it has a value that cannot be: one that no enumeration has", "values that an engine gives");
         }
         try {
             books.onEvent(message, event.buffer(), event.offset());

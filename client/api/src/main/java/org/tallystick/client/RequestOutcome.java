@@ -117,7 +117,7 @@ public final class RequestOutcome {
     public static boolean isAnswer(ExecutionReportDecoder report) {
         return switch (report.execType()) {
             case NEW, REJECTED, REPLACED, ORDER_STATUS -> true;
-            case RESTATED -> report.restateReason() == RestateReason.NULL_VAL;
+            case RESTATED -> report.restateReasonRaw() == RestateReason.NULL_VAL.value();
             case CANCELED ->
                 report.cancelReason() == CancelReason.REQUESTED
                         || report.cancelReason() == CancelReason.REDUCED_TO_ZERO

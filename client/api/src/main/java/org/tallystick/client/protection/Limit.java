@@ -73,7 +73,7 @@ public record Limit(
             case OPEN_VALUE -> "open value of one side";
             case DAY_QUANTITY -> "quantity traded today or open";
             case DAY_VALUE -> "value traded today or open";
-            case NULL_VAL -> "none";
+            case NULL_VAL -> "unknown to this release";
         };
     }
 }

@@ -49,7 +49,7 @@ public record Refusal(
             return null;
         }
         return new Refusal(
-                wire.limitKind() == LimitKind.NULL_VAL ? null : wire.limitKind(),
+                wire.limitKindRaw() == LimitKind.NULL_VAL.value() ? null : wire.limitKind(),
                 wire.limitScope() == Scope.NULL_VAL ? null : wire.limitScope(),
                 wire.limitValue(),
                 wire.limitAsked(),
