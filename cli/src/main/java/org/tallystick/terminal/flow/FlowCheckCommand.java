@@ -38,6 +38,9 @@ public final class FlowCheckCommand extends TallyCommand {
     private Path instruments;
 
     @Mixin
+    private FlowRulesOption rules;
+
+    @Mixin
     private FlowProtectionOptions options;
 
     @Override
@@ -48,6 +51,7 @@ public final class FlowCheckCommand extends TallyCommand {
                     file,
                     instruments,
                     options.protection(),
+                    rules.stated(),
                     (stage, done, total) -> progress.onProgress(stage, "bytes", done, total));
         }
         say("%s: %s", file, finding.kind());

@@ -1,6 +1,7 @@
 package org.tallystick.terminal.flow;
 
 import java.io.IOException;
+import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.EnumMap;
@@ -10,6 +11,7 @@ import org.tallystick.flow.FlowAction;
 import org.tallystick.flow.InstrumentSpec;
 import org.tallystick.flow.InstrumentsFile;
 import org.tallystick.flow.JsonFile;
+import org.tallystick.flow.generate.CrashOptions;
 import org.tallystick.flow.generate.FlowGenerator;
 import org.tallystick.flow.generate.FlowProfile;
 import org.tallystick.terminal.console.ExitCodes;
@@ -17,6 +19,7 @@ import org.tallystick.terminal.console.Figures;
 import org.tallystick.terminal.console.Progress;
 import org.tallystick.terminal.console.TallyCommand;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code tally flow generate}: writes a seeded flow and its instruments. */
@@ -52,6 +55,15 @@ public final class FlowGenerateCommand extends TallyCommand {
     private Integer accounts;
 
     @Option(
+            names = "--budget",
+            paramLabel = "USD",
+            description = "Profile liquidation: what the insurance fund may spend on liquidation orders; default: 0.")
+    private BigDecimal budget;
+
+    @Mixin
+    private FlowRulesOption rules;
+
+    @Option(
             names = "--out",
             paramLabel = "FILE",
             required = true,
@@ -64,11 +76,8 @@ public final class FlowGenerateCommand extends TallyCommand {
     @Override
     public Integer call() throws IOException {
         check(accounts == null || profile == FlowProfile.LIQUIDATION, "--accounts is for --profile liquidation");
-        FlowGenerator generator = checked(
-                "",
-                () -> accounts == null
-                        ? new FlowGenerator(profile, count, seed)
-                        : FlowGenerator.ofLiquidation(accounts, count, seed));
+        check(budget == null || profile == FlowProfile.LIQUIDATION, "--budget is for --profile liquidation");
+        FlowGenerator generator = checked("", this::generator);
         Path instruments = checked("", () -> InstrumentsFile.beside(out));
         Files.createDirectories(out.toAbsolutePath().getParent());
         Map<FlowAction, Long> actions = new EnumMap<>(FlowAction.class);
@@ -108,5 +117,16 @@ public final class FlowGenerateCommand extends TallyCommand {
             JsonFile.write(json, figures);
         }
         return ExitCodes.DONE;
+    }
+
+    private FlowGenerator generator() {
+        if (profile != FlowProfile.LIQUIDATION) {
+            return new FlowGenerator(profile, count, seed);
+        }
+        CrashOptions options = new CrashOptions(
+                accounts == null ? CrashOptions.usualAccounts(count) : accounts,
+                rules.orNewest(),
+                budget == null ? BigDecimal.ZERO : budget);
+        return FlowGenerator.ofLiquidation(options, count, seed);
     }
 }

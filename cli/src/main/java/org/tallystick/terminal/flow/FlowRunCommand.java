@@ -25,6 +25,7 @@ import org.tallystick.flow.InstrumentsFile;
 import org.tallystick.flow.JsonFile;
 import org.tallystick.flow.imports.FileCheck;
 import org.tallystick.flow.report.ClearingReport;
+import org.tallystick.flow.report.Liquidations;
 import org.tallystick.flow.run.ClusterAccess;
 import org.tallystick.flow.run.EmbeddedAccess;
 import org.tallystick.flow.run.EngineRunner;
@@ -74,6 +75,9 @@ public final class FlowRunCommand extends TallyCommand {
 
     @Mixin
     private FlowInstruments instruments;
+
+    @Mixin
+    private FlowRulesOption rules;
 
     @Mixin
     private FlowProtectionOptions options;
@@ -136,7 +140,7 @@ public final class FlowRunCommand extends TallyCommand {
     }
 
     private int runFlow() throws IOException {
-        FlowRun run = new FlowRun(flow, instruments.of(flow), out, depth, options.protection());
+        FlowRun run = new FlowRun(flow, instruments.of(flow), out, depth, options.protection(), rules.stated());
         Instruments defined = InstrumentsFile.read(run.instruments());
         warnOfPriceBands(run, defined);
         if (!defined.ignoredColumns().isEmpty()) {
@@ -245,6 +249,7 @@ public final class FlowRunCommand extends TallyCommand {
         if (summary.bustedTrades() > 0) {
             say("busted: %,d of these trades", summary.bustedTrades());
         }
+        summary.liquidations().forEach(this::report);
         if (summary.log() != null && summary.log().earlier() != null) {
             report(summary.log().earlier());
         }
@@ -269,6 +274,19 @@ public final class FlowRunCommand extends TallyCommand {
         if (Files.exists(page)) {
             say("marks, close-outs, pools and who paid: %s", page);
         }
+    }
+
+    private void report(String symbol, Liquidations sums) {
+        say(
+                "%s: %s lots liquidated, %s traded by the house, %s deleveraged; haircuts %s %s, budget spent %s %s",
+                symbol,
+                sums.liquidatedLots(),
+                sums.tradedLots(),
+                sums.deleveragedLots(),
+                sums.haircuts(),
+                sums.asset(),
+                sums.budgetSpent(),
+                sums.asset());
     }
 
     private void report(RunSummary.Earlier found) {

@@ -71,6 +71,9 @@ public final class PaperCommand extends TallyCommand {
     private FlowInstruments instruments;
 
     @Mixin
+    private FlowRulesOption rules;
+
+    @Mixin
     private FlowProtectionOptions options;
 
     @Mixin
@@ -137,7 +140,7 @@ public final class PaperCommand extends TallyCommand {
             throw new NoSuchFileException(file.toString());
         }
         try (PaperFlow flow = PaperFlow.of(file, instruments.of(file))) {
-            flow.protect(options.protection());
+            flow.rules(rules.orNewest()).protect(options.protection());
             checked("", () -> money.fund(flow));
             if (flow.instruments().hasAssets() && !money.hasCash()) {
                 warn("the flow has assets, but the paper accounts have no money: give them some with --cash");

@@ -28,6 +28,7 @@ import org.tallystick.codecs.types.Side;
 import org.tallystick.flow.paper.FlowPlayer;
 import org.tallystick.flow.paper.PaperStatement;
 import org.tallystick.flow.paper.PaperStatement.CloseOut;
+import org.tallystick.flow.paper.PaperStatement.Deleveraging;
 import org.tallystick.flow.paper.PaperStatement.Funds;
 import org.tallystick.flow.paper.PaperStatements;
 import org.tallystick.terminal.console.TextTable;
@@ -44,7 +45,7 @@ final class PaperScreen implements DropCopyListener, MarketListener {
         this.feed = feed;
         this.json = json;
         this.out = out;
-        statements = PaperStatements.of(feed, this::onCloseOut);
+        statements = PaperStatements.of(feed, this::onCloseOut).onDeleveraging(this::onDeleveraging);
         feed.subscribe(this).dropCopy().subscribeAll(this);
     }
 
@@ -133,6 +134,24 @@ final class PaperScreen implements DropCopyListener, MarketListener {
                 .put("asset", closeOut.asset());
     }
 
+    private void onDeleveraging(Deleveraging closed, int accountId) {
+        show(describe(closed, accountId, event("deleveraging")), List.of(line(closed, accountId)));
+    }
+
+    private String line(Deleveraging closed, int accountId) {
+        return EngineTime.text(closed.timeNs()) + "  " + feed.names().accountName(accountId) + " was deleveraged by "
+                + closed.quantity().toPlainString() + " " + closed.symbol() + " at "
+                + closed.price().toPlainString();
+    }
+
+    private ObjectNode describe(Deleveraging closed, int accountId, ObjectNode to) {
+        return to.put("time", EngineTime.text(closed.timeNs()))
+                .put("account", feed.names().accountName(accountId))
+                .put("symbol", closed.symbol())
+                .put("qty", closed.quantity().toPlainString())
+                .put("price", closed.price().toPlainString());
+    }
+
     /** One line for a position, however many fills the transaction had. */
     @Override
     public void onCommit(long seq, long timeNs) {
@@ -178,6 +197,7 @@ final class PaperScreen implements DropCopyListener, MarketListener {
         ArrayNode balances = event.putArray("balances");
         ArrayNode margins = event.putArray("margins");
         ArrayNode closeOuts = event.putArray("close_outs");
+        ArrayNode deleveragings = event.putArray("deleveragings");
         TextTable money = new TextTable(
                 "account", "asset", "deposited", "balance", "change", "fees", "hold", "margin", "available");
         TextTable risks =
@@ -197,6 +217,10 @@ final class PaperScreen implements DropCopyListener, MarketListener {
             for (CloseOut closeOut : statement.closeOuts()) {
                 describe(closeOut, id, closeOuts.addObject());
                 closed.add(line(closeOut, id));
+            }
+            for (Deleveraging deleveraging : statement.deleveragings()) {
+                describe(deleveraging, id, deleveragings.addObject());
+                closed.add(line(deleveraging, id));
             }
         }
         lines.addAll(risks.isEmpty() ? List.of() : risks.lines("account", "symbol"));

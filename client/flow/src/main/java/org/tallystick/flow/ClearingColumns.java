@@ -2,6 +2,9 @@ package org.tallystick.flow;
 
 import static org.tallystick.codecs.clearing.ClearingTerms.ABSENT;
 import static org.tallystick.codecs.clearing.Contract.MILLION;
+import static org.tallystick.flow.TermsColumns.PRICE_AGE;
+import static org.tallystick.flow.TermsColumns.TIER_FORM;
+import static org.tallystick.flow.TermsColumns.text;
 
 import java.math.BigDecimal;
 import java.util.ArrayList;
@@ -12,7 +15,7 @@ import java.util.Set;
 import java.util.function.IntFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.tallystick.codecs.DecimalText;
 import org.tallystick.codecs.MessageLimits;
 import org.tallystick.codecs.clearing.ClearingTerms;
@@ -38,8 +41,11 @@ public final class ClearingColumns {
             "house_range_ppm",
             "max_positions");
 
+    /** With the price age, which is set by a command after the definition. */
+    static final List<String> ALL_HEADERS =
+            Stream.concat(HEADERS.stream(), Stream.of(PRICE_AGE)).toList();
+
     private static final Pattern TIER = Pattern.compile("([^/]+)/(\\d{1,7})/(\\d{1,7})");
-    private static final String TIER_FORM = "tiers like 50000/20000/10000 250000/50000/25000";
 
     private final int quoteAsset = column("quote_asset");
     private final int baseAsset = column("base_asset");
@@ -66,9 +72,11 @@ public final class ClearingColumns {
         boolean isDerivative = "FUTURE".equals(kind) || "PERPETUAL".equals(kind);
         if (isDerivative || before.hasAssets()) {
             checkEarlierRows();
-            return spec.cleared(isDerivative ? derivative(spec, ClearingKind.valueOf(kind)) : spot(spec));
+            return spec.cleared(
+                    isDerivative ? derivative(spec, ClearingKind.valueOf(kind)) : spot(spec),
+                    whole(PRICE_AGE, 0, Integer.MAX_VALUE, ABSENT));
         }
-        for (String header : HEADERS) {
+        for (String header : ALL_HEADERS) {
             if (!rows.isMissing(column(header))) {
                 passedOver.add(header);
             }
@@ -91,7 +99,7 @@ public final class ClearingColumns {
     }
 
     private void checkEarlierRows() throws FlowFormatException {
-        for (String header : HEADERS) {
+        for (String header : ALL_HEADERS) {
             rows.checkSpelling(column(header));
         }
         if (firstFault != null) {
@@ -303,20 +311,9 @@ public final class ClearingColumns {
                         : terms.multiplier().stripTrailingZeros().toPlainString(),
                 text(first.initialPpm(), ABSENT),
                 text(first.maintenancePpm(), ABSENT),
-                terms.tiers().stream()
-                        .skip(1)
-                        .map(tier -> DecimalText.toShortString(tier.fromValue(), quote.qtyDecimals())
-                                + '/'
-                                + tier.initialPpm()
-                                + '/'
-                                + tier.maintenancePpm())
-                        .collect(Collectors.joining(" ")),
+                TermsColumns.furtherTiers(terms.tiers(), quote.qtyDecimals()),
                 text(terms.markIntervalMs(), ABSENT),
                 text(terms.houseRangePpm(), ABSENT),
                 text(terms.maxPositions(), ABSENT));
-    }
-
-    private static String text(int number, int usual) {
-        return number == usual ? "" : Integer.toString(number);
     }
 }

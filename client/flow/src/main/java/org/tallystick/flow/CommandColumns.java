@@ -24,13 +24,13 @@ public final class CommandColumns {
             .toList();
 
     private static final Set<String> OF_MONEY =
-            Set.of("rate", "reference", "source", "to_account", "maker_fee_ppm", "taker_fee_ppm");
+            Set.of("rate", "reference", "source", "to_account", "maker_fee_ppm", "taker_fee_ppm", "max_jump");
 
     private CommandColumns() {}
 
     /** Whether only commands of clearing have a column. A flow without assets may have one of that name for its own ends. */
     static boolean isOfMoney(String header) {
-        return OF_MONEY.contains(header);
+        return OF_MONEY.contains(header) || TermsColumns.HEADERS.contains(header);
     }
 
     /** The words of the commands in the column {@code action}. */

@@ -3,6 +3,7 @@ package org.tallystick.flow;
 import java.util.LinkedHashSet;
 import java.util.Locale;
 import java.util.Set;
+import org.tallystick.codecs.DecimalText;
 import org.tallystick.codecs.schema.CommandDefinition;
 import org.tallystick.codecs.schema.CommandParameter;
 import org.tallystick.codecs.schema.FieldKind;
@@ -101,6 +102,14 @@ final class CommandReader {
                 default -> command.set(parameter, number(parameter, column));
             }
         } catch (IllegalArgumentException e) {
+            if (FlowRules.neededBy(command) >= FlowRules.SOLVENT
+                    && parameter.kind() == FieldKind.DECIMAL
+                    && rows.percentage(column, FieldKind.DECIMALS) != DecimalText.NOT_A_NUMBER) {
+                fields.refuse(new RowRefusal(
+                        RejectReason.BAD_VALUE,
+                        RowRefusal.field(parameter.flow(), rows.text(column)) + " is not " + parameter.expected()));
+                return;
+            }
             FlowFormatException fault = rows.unexpected(column, parameter.expected());
             fault.addSuppressed(e);
             throw fault;
@@ -108,7 +117,7 @@ final class CommandReader {
     }
 
     /** Numbers are read as all others of the file, with its decimal mark. */
-    private long number(CommandParameter parameter, int column) throws FlowFormatException {
+    private long number(CommandParameter parameter, int column) {
         if (parameter.wire().typeName().endsWith("Ppm")) {
             return rows.decimal(column, 0);
         }
@@ -121,7 +130,7 @@ final class CommandReader {
             number = rows.decimal(column, FieldKind.DECIMALS);
         }
         if (number < 0) {
-            throw rows.unexpected(column, parameter.expected());
+            throw new IllegalArgumentException("not a number of 0 or more");
         }
         return number;
     }

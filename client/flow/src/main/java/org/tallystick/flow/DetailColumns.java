@@ -29,9 +29,12 @@ final class DetailColumns {
             List.of("symbol", "account", "cl_ord_id", "flags", BID_PRICE, BID_QTY, ASK_PRICE, ASK_QTY);
     static final List<String> OF_CONDITIONS = List.of("symbol", "account", "side", IDS, PARTICIPANT, SESSION);
     static final List<String> OF_STEP = List.of(CALENDAR, FROM_NS, STEP_NS, "type", RANDOM_END_SECONDS);
+    static final List<String> OF_TERMS =
+            Stream.concat(Stream.of("symbol"), TermsColumns.HEADERS.stream()).toList();
 
-    static final List<String> HEADERS =
-            Stream.of(OF_QUOTE, OF_CONDITIONS, OF_STEP).flatMap(List::stream).toList();
+    static final List<String> HEADERS = Stream.of(OF_QUOTE, OF_CONDITIONS, OF_STEP, OF_TERMS)
+            .flatMap(List::stream)
+            .toList();
 
     private final Map<String, String> fields = new HashMap<>();
 
@@ -48,6 +51,9 @@ final class DetailColumns {
             texts.put(row, conditions, instruments, accounts);
         } else if (row.detail instanceof RowDetail.Step step) {
             texts.put(step);
+        } else if (row.detail instanceof RowDetail.Terms terms) {
+            texts.fields.put("symbol", instruments.get(row.instrument).symbol());
+            texts.fields.putAll(TermsColumns.fields(terms.terms(), instruments.amountDecimals(row.instrument)));
         }
         texts.fields.forEach((column, text) -> {
             if (!text.isEmpty() && !headers.contains(column)) {

@@ -6,7 +6,7 @@ import org.tallystick.codecs.DecimalText;
 import org.tallystick.codecs.MessageLimits;
 import org.tallystick.codecs.types.TradingPhase;
 
-/** Reads quotes, mass cancels by conditions and steps of calendars, and tells which of their rows form one message. */
+/** Reads quotes, mass cancels by conditions, margin terms and steps of calendars, and tells which of their rows form one message. */
 final class DetailReader {
     private static final int TIME_NS = FlowColumn.TIME_NS.ordinal();
     private static final int ACTION = FlowColumn.ACTION.ordinal();
@@ -41,6 +41,7 @@ final class DetailReader {
             case QUOTE -> readQuote(row);
             case CANCEL_ALL -> readConditions(row);
             case CALENDAR -> readStep(row);
+            case TERMS -> readTerms(row);
             default -> fields.takeOnly(row.action.name(), List.of());
         }
     }
@@ -64,7 +65,7 @@ final class DetailReader {
         row.account = fields.tradingAccount(ACCOUNT);
         row.clOrdId = fields.whole(CL_ORD_ID, 1, Long.MAX_VALUE);
         row.flags = rows.isMissing(FLAGS) ? 0 : fields.flags();
-        if ((row.flags & FlowRow.REDUCE_ONLY) != 0) {
+        if ((row.flags & (FlowRow.REDUCE_ONLY | FlowRow.ON_MARK)) != 0) {
             throw rows.unexpected(FLAGS, "POST_ONLY, SHORT or both");
         }
         FlowRow before = row.linked;
@@ -131,6 +132,13 @@ final class DetailReader {
             throw rows.unexpected(IDS, "1 to " + MessageLimits.MAX_GROUP_ENTRIES + " ids of orders with + between");
         }
         return ids;
+    }
+
+    private void readTerms(FlowRow row) throws FlowFormatException {
+        fields.takeOnly(row.action.name(), DetailColumns.OF_TERMS);
+        row.instrument = fields.instrument(SYMBOL);
+        row.detail =
+                new RowDetail.Terms(new TermsColumns(fields).read(fields.instruments.amountDecimals(row.instrument)));
     }
 
     private void readStep(FlowRow row) throws FlowFormatException {

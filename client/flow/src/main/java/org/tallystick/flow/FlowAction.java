@@ -25,7 +25,9 @@ public enum FlowAction {
     /** A step of a calendar. Consecutive rows form one request. */
     CALENDAR,
     /** Let time pass, so that the exchange does what is due. */
-    WAIT;
+    WAIT,
+    /** Replace the margin tiers, the house range and the price age of a derivative. */
+    TERMS;
 
     /** The actions that all flows share, and that a summary always counts. Their rows have no {@link RowDetail}. */
     public static final List<FlowAction> NAMED = List.copyOf(EnumSet.range(NEW, UNCROSS));

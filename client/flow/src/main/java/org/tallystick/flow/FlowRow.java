@@ -33,6 +33,7 @@ public final class FlowRow implements Cloneable {
 
     public static final int REDUCE_ONLY = 1 << 1;
     public static final int SHORT = 1 << 2;
+    public static final int ON_MARK = 1 << 4;
 
     /** Number of the data row in its file, from 1. */
     public long number;
@@ -66,7 +67,7 @@ public final class FlowRow implements Cloneable {
      */
     public OperatorCommand command;
 
-    /** Of a quote, a mass cancel by conditions or a step of a calendar, else null. */
+    /** Of a quote, a mass cancel by conditions, a step of a calendar or new margin terms, else null. */
     public RowDetail detail;
 
     /** In a flow with assets: what is wrong with its first number that is {@link #TOO_MANY_DECIMALS}, or too large. Else null. */

@@ -160,6 +160,9 @@ public final class FlowWriter implements AutoCloseable {
         if (row.hasTooManyDecimals()) {
             throw new IllegalArgumentException("a number of too many decimals cannot be written");
         }
+        if (row.refusal != null) {
+            throw new IllegalArgumentException("the row cannot be written: " + row.refusal.detail());
+        }
         if (row.action != FlowAction.NEW && row.type != OrdType.LIMIT) {
             throw new IllegalArgumentException("an order type belongs to a new order only");
         }

@@ -21,6 +21,7 @@ import org.tallystick.codecs.types.InstrumentKind;
  * @param priceBandPct in hundredths of a per cent, or {@link FlowRow#ABSENT}
  * @param clearing null unless its trades move money. The ids of its assets are their indexes in {@link Instruments} plus 1
  * @param isAsset whether it is an asset, of which only the symbol and {@code qtyDecimals} count
+ * @param maxPriceAgeMs of a derivative: the age above which its prices are stale, or {@link ClearingTerms#ABSENT}
  */
 public record InstrumentSpec(
         String symbol,
@@ -34,7 +35,8 @@ public record InstrumentSpec(
         long maxQty,
         long priceBandPct,
         ClearingTerms clearing,
-        boolean isAsset) {
+        boolean isAsset,
+        int maxPriceAgeMs) {
 
     public static final int BAND_DECIMALS = 2;
 
@@ -49,6 +51,41 @@ public record InstrumentSpec(
         check(minQty > 0, "minQty", minQty);
         check(maxQty >= minQty, "maxQty", maxQty);
         check(priceBandPct == FlowRow.ABSENT || priceBandPct > 0, "priceBandPct", priceBandPct);
+        check(
+                maxPriceAgeMs == ClearingTerms.ABSENT
+                        || maxPriceAgeMs >= 0 && clearing != null && clearing.isDerivative(),
+                "maxPriceAgeMs",
+                maxPriceAgeMs);
+    }
+
+    /** One without a price age. */
+    public InstrumentSpec(
+            String symbol,
+            String name,
+            InstrumentKind kind,
+            int priceDecimals,
+            long tickSize,
+            int qtyDecimals,
+            long lotSize,
+            long minQty,
+            long maxQty,
+            long priceBandPct,
+            ClearingTerms clearing,
+            boolean isAsset) {
+        this(
+                symbol,
+                name,
+                kind,
+                priceDecimals,
+                tickSize,
+                qtyDecimals,
+                lotSize,
+                minQty,
+                maxQty,
+                priceBandPct,
+                clearing,
+                isAsset,
+                ClearingTerms.ABSENT);
     }
 
     /** An instrument that knows no money. */
@@ -101,6 +138,11 @@ public record InstrumentSpec(
 
     /** The same instrument with these terms of clearing, or with none for null. */
     public InstrumentSpec cleared(ClearingTerms terms) {
+        return cleared(terms, ClearingTerms.ABSENT);
+    }
+
+    /** The same with a price age, which only a derivative can have. */
+    public InstrumentSpec cleared(ClearingTerms terms, int priceAgeMs) {
         return new InstrumentSpec(
                 symbol,
                 name,
@@ -113,7 +155,13 @@ public record InstrumentSpec(
                 maxQty,
                 priceBandPct,
                 terms,
-                isAsset);
+                isAsset,
+                priceAgeMs);
+    }
+
+    /** Whether its prices become stale with age. */
+    public boolean hasPriceAge() {
+        return maxPriceAgeMs != ClearingTerms.ABSENT;
     }
 
     /** Whether it is a future or a perpetual. */
@@ -146,7 +194,8 @@ public record InstrumentSpec(
                 maxQty / lotSize * lotSize,
                 priceBandPct,
                 clearing,
-                isAsset);
+                isAsset,
+                maxPriceAgeMs);
     }
 
     /** The greatest quantity there is. */

@@ -15,6 +15,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.tallystick.codecs.DecimalText;
+import org.tallystick.codecs.clearing.ClearingTerms;
 import org.tallystick.codecs.schema.CsvText;
 import org.tallystick.codecs.types.InstrumentKind;
 
@@ -25,7 +26,7 @@ public final class InstrumentsFile {
             List.of("symbol", "price_decimals", "tick_size", "qty_decimals", "lot_size");
 
     private static final List<String> OPTIONAL = List.of("name", "kind", "min_qty", "max_qty", "price_band_pct");
-    static final List<String> COLUMNS = Stream.of(REQUIRED, OPTIONAL, ClearingColumns.HEADERS)
+    static final List<String> COLUMNS = Stream.of(REQUIRED, OPTIONAL, ClearingColumns.ALL_HEADERS)
             .flatMap(List::stream)
             .toList();
     private static final List<String> KINDS = List.of("SPOT", "SPREAD", "FUTURE", "PERPETUAL", "ASSET");
@@ -200,6 +201,7 @@ public final class InstrumentsFile {
     private static List<String> fields(InstrumentSpec spec, Instruments instruments) {
         List<String> fields = new ArrayList<>(ownFields(spec));
         fields.addAll(ClearingColumns.fields(spec.clearing(), id -> instruments.get(id - 1)));
+        fields.add(TermsColumns.text(spec.maxPriceAgeMs(), ClearingTerms.ABSENT));
         if (spec.isAsset()) {
             List.of(PRICE_DECIMALS, TICK_SIZE, LOT_SIZE).forEach(column -> fields.set(column, ""));
         }

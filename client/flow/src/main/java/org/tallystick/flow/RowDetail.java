@@ -1,6 +1,7 @@
 package org.tallystick.flow;
 
 import java.util.List;
+import org.tallystick.codecs.clearing.MarginTerms;
 import org.tallystick.codecs.types.TradingPhase;
 
 /** What a row states that the fields of an order cannot hold. Numbers may be {@link FlowRow#ABSENT}. */
@@ -32,6 +33,9 @@ public sealed interface RowDetail {
             clOrdIds = List.copyOf(clOrdIds);
         }
     }
+
+    /** Of {@link FlowAction#TERMS}. The row has the symbol. */
+    record Terms(MarginTerms terms) implements RowDetail {}
 
     /**
      * Of {@link FlowAction#CALENDAR}.

@@ -21,8 +21,9 @@ public record RowRefusal(RejectReason reason, String detail) {
         List<String> kinds = switch (action) {
             case "DEPOSIT", "WITHDRAW", "TRANSFER" -> List.of("ASSET");
             case "INSURE", "PAYOUT" -> List.of("ASSET", "FUTURE", "PERPETUAL");
-            case "MARK", "FINAL" -> List.of("FUTURE", "PERPETUAL");
-            case "INDEX", "FUNDING" -> List.of("PERPETUAL");
+            case "MARK", "INDEX", "FINAL", "TERMS", "BUDGET", "PRICE_GUARD", "CONFIRM_PRICE" ->
+                List.of("FUTURE", "PERPETUAL");
+            case "FUNDING" -> List.of("PERPETUAL");
             default -> INSTRUMENTS;
         };
         return kinds.contains(symbol.kindWord())
@@ -33,9 +34,13 @@ public record RowRefusal(RejectReason reason, String detail) {
                                 + (INSTRUMENTS.equals(kinds) ? "an instrument" : String.join(" or ", kinds)));
     }
 
+    static String field(String column, String text) {
+        return column + " " + FlowFormatException.shown(text).replace("\"", "");
+    }
+
     /** Of a field for which {@link DecimalText#parse} has answered that it is too large or has too many decimals. */
     static RowRefusal ofNumber(String action, FieldKind kind, String column, String text, int decimals, long answer) {
-        String field = column + " " + FlowFormatException.shown(text).replace("\"", "");
+        String field = field(column, text);
         if (answer == DecimalText.TOO_MANY_DECIMALS) {
             RejectReason reason = switch (kind) {
                 case PRICE -> RejectReason.PRICE_OFF_TICK;

@@ -44,7 +44,7 @@ final class CrashMarket {
             List.of(new ClearingTerms.Tier(0, 40_000, 20_000), new ClearingTerms.Tier(100_000_000, 100_000, 50_000));
 
     final Instruments instruments = new Instruments(List.of(
-            InstrumentSpec.asset("USD", 2),
+            InstrumentSpec.asset("USD", CrashOptions.USD_DECIMALS),
             new InstrumentSpec("OAK-PERP", 2, TICK, 1, 1)
                     .cleared(ClearingTerms.derivative(
                             ClearingKind.PERPETUAL, ASSET_ID, MAKER_FEE_PPM, TAKER_FEE_PPM, TIERS))));
@@ -65,13 +65,14 @@ final class CrashMarket {
     private long closedOutLots;
     private long lastClOrdId;
 
-    CrashMarket(NameTable accounts) {
+    CrashMarket(NameTable accounts, int rulesVersion) {
         cash = new long[accounts.count() + 1];
         positions = new long[cash.length];
         lastOrderIds = new long[cash.length];
         engine = new FlowMarket(
                 instruments,
                 accounts,
+                rulesVersion,
                 (seq, topic, templateId, buffer, offset, length) -> onEvent(templateId, buffer, offset));
     }
 
@@ -86,12 +87,12 @@ final class CrashMarket {
             }
         } else if (templateId == PositionChangedDecoder.TEMPLATE_ID) {
             int accountId = change.wrapAndApplyHeader(buffer, offset, header).accountId();
-            if (change.positionCause() == PositionCause.CLOSE_OUT && accountId != Contract.HOUSE) {
-                closedOutLots += positions[accountId];
-            }
-            positions[accountId] = number.read(
-                            buffer, change.offset() + PositionChangedDecoder.positionEncodingOffset())
+            long position = number.read(buffer, change.offset() + PositionChangedDecoder.positionEncodingOffset())
                     .saturated();
+            if (change.positionCause() == PositionCause.CLOSE_OUT && accountId != Contract.HOUSE) {
+                closedOutLots += positions[accountId] - position;
+            }
+            positions[accountId] = position;
         } else if (templateId == OrderAcceptedDecoder.TEMPLATE_ID) {
             var order = accepted.wrapAndApplyHeader(buffer, offset, header).order();
             if (order.ordType() == OrdType.LIMIT) {

@@ -18,8 +18,6 @@ import org.tallystick.flow.NameTable;
 final class CrashScript {
     static final int MOST_TRADERS = 100_000;
 
-    private static final int USUAL_MOST_TRADERS = 10_000;
-    private static final int USUAL_ROWS_A_TRADER = 20;
     private static final int ROWS_TO_OPEN = 3;
 
     /** Shares are in parts of this. */
@@ -83,7 +81,8 @@ final class CrashScript {
     /** How far close-outs have pushed the fair price below the index. */
     private long discount;
 
-    CrashScript(long count, int traders, long startNs, SplitMix64 random) {
+    CrashScript(long count, CrashOptions options, long startNs, SplitMix64 random) {
+        traders = options.accounts();
         if (traders < 2 || traders > MOST_TRADERS) {
             throw new IllegalArgumentException("accounts must be 2 to " + MOST_TRADERS + " but were " + traders);
         }
@@ -93,7 +92,6 @@ final class CrashScript {
                     + (count - spare + LEAST_MINUTES * ROWS_A_MINUTE) + " rows, not " + count);
         }
         this.count = count;
-        this.traders = traders;
         this.startNs = startNs;
         this.random = random;
         minutes = (int) Math.max(LEAST_MINUTES, Math.min(MOST_MINUTES, spare / (2 * ROWS_A_MINUTE)));
@@ -101,16 +99,20 @@ final class CrashScript {
                         IntStream.rangeClosed(1, MAKERS).mapToObj(i -> "MAKER-" + i),
                         IntStream.rangeClosed(1, traders).mapToObj(i -> "TRADER-" + i))
                 .toArray(String[]::new));
-        market = new CrashMarket(accounts);
+        market = new CrashMarket(accounts, options.rulesVersion());
         deposits = new long[traders];
         wanted = new long[traders];
         drawTraders();
         planStart();
-    }
-
-    /** As many traders as leave each some rows to trade. */
-    static int usualTraders(long count) {
-        return (int) Math.min(USUAL_MOST_TRADERS, count / USUAL_ROWS_A_TRADER);
+        // The first minute has no funding, which leaves room for this row.
+        if (options.budget().signum() > 0) {
+            market.command("LiquidationBudgetRequest")
+                    .set(
+                            "amount",
+                            options.budget()
+                                    .movePointRight(CrashOptions.USD_DECIMALS)
+                                    .longValueExact());
+        }
     }
 
     /** Most have little money and a leverage below 8, and three in four are long. */

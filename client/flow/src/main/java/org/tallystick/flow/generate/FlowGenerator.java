@@ -57,10 +57,10 @@ public final class FlowGenerator {
     private long timeNs = OPEN_NS;
 
     public FlowGenerator(FlowProfile profile, long count, long seed) {
-        this(profile, profile.shapes, count, seed, CrashScript.usualTraders(count));
+        this(profile, profile.shapes, count, seed, new CrashOptions(CrashOptions.usualAccounts(count)));
     }
 
-    private FlowGenerator(FlowProfile profile, MarketShape[] shapes, long count, long seed, int accounts) {
+    private FlowGenerator(FlowProfile profile, MarketShape[] shapes, long count, long seed, CrashOptions options) {
         if (count < profile.minCount()) {
             throw new IllegalArgumentException(
                     "profile " + profile.label() + " needs at least " + profile.minCount() + " rows, not " + count);
@@ -68,7 +68,7 @@ public final class FlowGenerator {
         this.count = count;
         this.random = new SplitMix64(seed);
         SimulatedTrader.IdSource ids = new SimulatedTrader.IdSource(random, profile == FlowProfile.RANDOM_IDS);
-        this.crash = profile == FlowProfile.LIQUIDATION ? new CrashScript(count, accounts, OPEN_NS, random) : null;
+        this.crash = profile == FlowProfile.LIQUIDATION ? new CrashScript(count, options, OPEN_NS, random) : null;
         this.instruments = crash != null
                 ? crash.market.instruments
                 : new Instruments(
@@ -95,12 +95,17 @@ public final class FlowGenerator {
         MarketShape[] shapes = IntStream.range(0, markets)
                 .mapToObj(i -> MarketShape.equity("MARKET" + i, restingInEach))
                 .toArray(MarketShape[]::new);
-        return new FlowGenerator(FlowProfile.EQUITY, shapes, Long.MAX_VALUE, seed, 0);
+        return new FlowGenerator(FlowProfile.EQUITY, shapes, Long.MAX_VALUE, seed, null);
     }
 
     /** Makes a flow of {@link FlowProfile#LIQUIDATION} with so many margined accounts beside those of the market makers. */
     public static FlowGenerator ofLiquidation(int accounts, long count, long seed) {
-        return new FlowGenerator(FlowProfile.LIQUIDATION, FlowProfile.LIQUIDATION.shapes, count, seed, accounts);
+        return ofLiquidation(new CrashOptions(accounts), count, seed);
+    }
+
+    /** The same for a version of the rules, or with a budget. */
+    public static FlowGenerator ofLiquidation(CrashOptions options, long count, long seed) {
+        return new FlowGenerator(FlowProfile.LIQUIDATION, FlowProfile.LIQUIDATION.shapes, count, seed, options);
     }
 
     public Instruments instruments() {

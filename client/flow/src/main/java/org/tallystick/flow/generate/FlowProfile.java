@@ -36,8 +36,8 @@ public enum FlowProfile {
             shape(new InstrumentSpec("ELM", 2, 1, 0, 1), 5000, 400, 5, 64),
             shape(new InstrumentSpec("FIR", 3, 5, 2, 10), 8000, 200, 4, 32)),
 
-    /** A crash in a perpetual with margined accounts: close-outs, pools that run dry, haircuts, and a recovery. */
-    LIQUIDATION("a crash in a perpetual: close-outs, pools that run dry, haircuts, and a recovery");
+    /** A crash in a perpetual with margined accounts: liquidations, deleveraging, and a recovery. */
+    LIQUIDATION("a crash in a perpetual: liquidations, deleveraging, and a recovery");
 
     final MarketShape[] shapes;
     private final String description;

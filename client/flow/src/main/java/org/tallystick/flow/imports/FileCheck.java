@@ -52,6 +52,7 @@ public final class FileCheck {
     private final FlowRun.Listener progress;
     private final Path scratch;
     private final FlowProtection protection;
+    private final int rulesVersion;
     private final List<Problem> problems = new ArrayList<>();
     private long problemCount;
 
@@ -95,7 +96,8 @@ public final class FileCheck {
     /** What is wrong, and in which row; 0 in front of all rows. */
     private record Problem(long row, String text) {}
 
-    private FileCheck(Path file, FlowProtection protection, FlowRun.Listener progress, Path scratch) {
+    private FileCheck(Path file, FlowProtection protection, int rulesVersion, FlowRun.Listener progress, Path scratch) {
+        this.rulesVersion = rulesVersion;
         this.protection = protection;
         this.file = file;
         this.progress = progress;
@@ -110,9 +112,16 @@ public final class FileCheck {
     /** Reads a whole file, and runs a flow with this protection. */
     public static Finding of(Path file, Path instruments, FlowProtection protection, FlowRun.Listener progress)
             throws IOException {
+        return of(file, instruments, protection, FlowRun.ANY_RULES, progress);
+    }
+
+    /** The same under a version of the rules. */
+    public static Finding of(
+            Path file, Path instruments, FlowProtection protection, int rulesVersion, FlowRun.Listener progress)
+            throws IOException {
         Path scratch = Files.createTempDirectory("tally-check");
         try {
-            return new FileCheck(file, protection, progress, scratch).check(instruments);
+            return new FileCheck(file, protection, rulesVersion, progress, scratch).check(instruments);
         } finally {
             IoUtil.delete(scratch.toFile(), true);
         }
@@ -339,7 +348,7 @@ public final class FileCheck {
             }
         };
         try {
-            FlowRun run = new FlowRun(flow, instruments, scratch.resolve("run"), 0, protection);
+            FlowRun run = new FlowRun(flow, instruments, scratch.resolve("run"), 0, protection, rulesVersion);
             long rejected = new EngineRunner(run, listener).runReadableRows().rejected();
             first.forEach(refusal -> problem(refusal.row(), file + " " + refusal.text()));
             problemCount += Math.max(0, rejected - first.size());

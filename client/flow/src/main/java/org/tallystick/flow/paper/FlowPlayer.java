@@ -24,6 +24,7 @@ import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.engine.session.Participant;
 import org.tallystick.flow.FlowAction;
 import org.tallystick.flow.FlowRow;
+import org.tallystick.flow.FlowRules;
 import org.tallystick.flow.InstrumentSpec;
 import org.tallystick.flow.run.FlowGenesis;
 import org.tallystick.flow.run.FlowProtection;
@@ -81,17 +82,17 @@ public final class FlowPlayer implements AutoCloseable {
     }
 
     private void begin() throws IOException {
+        FlowRules.check(flow.instruments, flow.rulesVersion);
         implied = flow.implied == null ? new ImpliedRows(flow.instruments, FlowProtection.NONE) : flow.implied;
         if (clock == ClockMode.LOG) {
             implied.keepReserve();
         }
         hasNext = flow.rows.read(next);
         long startNs = hasNext ? next.timeNs : 0;
-        client.begin(
-                clock == ClockMode.FLOW
-                        ? FlowGenesis.parameters(startNs)
-                        : GenesisParameters.of(
-                                new SecureRandom().nextLong(1, Long.MAX_VALUE), clock, FlowGenesis.OPERATOR));
+        GenesisParameters genesis = clock == ClockMode.FLOW
+                ? FlowGenesis.parameters(startNs)
+                : GenesisParameters.of(new SecureRandom().nextLong(1, Long.MAX_VALUE), clock, FlowGenesis.OPERATOR);
+        client.begin(genesis.rulesVersion(flow.rulesVersion));
         session = client.attach(SessionConfig.of(FlowGenesis.OPERATOR, "flow"), new SessionListener() {});
         session.transactTimeNs(startNs);
         rowTimeNs = startNs;
@@ -113,6 +114,12 @@ public final class FlowPlayer implements AutoCloseable {
             int id = i + 1;
             InstrumentSpec spec = flow.clearing == null ? flow.instruments.get(i) : flow.clearing.instrument(i);
             require("instrument " + spec.symbol(), ask(() -> sender.define(spec, id)));
+            if (spec.hasPriceAge()) {
+                require("price age of " + spec.symbol(), ask(() -> sender.definePriceAge(spec, id)));
+            }
+            if (flow.clearing != null && flow.rulesVersion >= FlowRules.SOLVENT) {
+                book("budget of " + spec.symbol(), flow.clearing.budget(i));
+            }
         }
     }
 
@@ -226,7 +233,7 @@ public final class FlowPlayer implements AutoCloseable {
             prepareClearing();
         }
         if (RowSender.isSent(next)) {
-
+            FlowRules.check(next, flow.rulesVersion);
             if (next.action != FlowAction.PHASE) {
                 client.send(() -> sender.sendTimed(next));
             } else if (ask(() -> sender.sendTimed(next)) == RejectReason.BOOK_CROSSED) {

@@ -166,6 +166,15 @@ final class PaperClearing {
                         .withMarkInterval(MARK_INTERVAL_MS));
     }
 
+    /** Lets the house trade at any price, since deleveraging a recorded account would cancel its orders. */
+    List<OperatorCommand> budget(int index) {
+        return isCleared(index)
+                ? List.of(OperatorCommand.of("LiquidationBudgetRequest")
+                        .set("instrumentId", index + 1L)
+                        .set("amount", OF_POOL))
+                : List.of();
+    }
+
     private boolean isCleared(int index) {
         return added != null && index >= 0 && instruments.get(index).kind() == InstrumentKind.SPOT;
     }

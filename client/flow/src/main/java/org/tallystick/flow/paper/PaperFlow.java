@@ -6,8 +6,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.agrona.CloseHelper;
 import org.agrona.IoUtil;
+import org.tallystick.codecs.MessageLimits;
 import org.tallystick.flow.FlowReader;
 import org.tallystick.flow.FlowRow;
+import org.tallystick.flow.FlowRules;
 import org.tallystick.flow.Instruments;
 import org.tallystick.flow.InstrumentsFile;
 import org.tallystick.flow.NameTable;
@@ -29,6 +31,8 @@ public final class PaperFlow implements Closeable {
     private final Closeable source;
     ImpliedRows implied;
     PaperClearing clearing;
+
+    int rulesVersion = MessageLimits.MAX_RULES_VERSION;
 
     private PaperFlow(Instruments instruments, NameTable accounts, Rows rows, Closeable source) {
         this.instruments = instruments;
@@ -89,6 +93,16 @@ public final class PaperFlow implements Closeable {
     /** The instruments; the exchange numbers them from 1, in this order. */
     public Instruments instruments() {
         return instruments;
+    }
+
+    /** Plays the flow under a version of the rules, from 3, in place of the newest. */
+    public PaperFlow rules(int version) {
+        if (version < FlowRules.PROTECTED || version > MessageLimits.MAX_RULES_VERSION) {
+            throw new IllegalArgumentException("the version of the rules must be " + FlowRules.PROTECTED + " to "
+                    + MessageLimits.MAX_RULES_VERSION + ", not " + version);
+        }
+        rulesVersion = version;
+        return this;
     }
 
     @Override

@@ -11,8 +11,15 @@ import org.tallystick.client.clearing.Position;
  * @param funds by the asset's symbol
  * @param positions in derivatives, with their margins and liquidation prices
  * @param closeOuts the earliest first
+ * @param deleveragings the earliest first
  */
-public record PaperStatement(List<Funds> funds, List<Position> positions, List<CloseOut> closeOuts) {
+public record PaperStatement(
+        List<Funds> funds, List<Position> positions, List<CloseOut> closeOuts, List<Deleveraging> deleveragings) {
+    /** That of an account that was never deleveraged. */
+    public PaperStatement(List<Funds> funds, List<Position> positions, List<CloseOut> closeOuts) {
+        this(funds, positions, closeOuts, List.of());
+    }
+
     /**
      * The money in one asset.
      *
@@ -28,12 +35,19 @@ public record PaperStatement(List<Funds> funds, List<Position> positions, List<C
     }
 
     /**
-     * A position that went to the house.
+     * A position, or the part of it, that went to the house.
      *
      * @param quantity negative for a short
      * @param price the mark
-     * @param forfeited the backing, which went to the pool
+     * @param forfeited what went to the pool: the charge, or under version 3 of the rules the backing
      */
     public record CloseOut(
             long timeNs, String symbol, BigDecimal quantity, BigDecimal price, BigDecimal forfeited, String asset) {}
+
+    /**
+     * A position, or the part of it, that was closed against a liquidated one.
+     *
+     * @param quantity negative for a short
+     */
+    public record Deleveraging(long timeNs, String symbol, BigDecimal quantity, BigDecimal price) {}
 }

@@ -16,10 +16,12 @@ import org.tallystick.client.market.MarketFeed;
 import org.tallystick.codecs.clearing.Contract;
 import org.tallystick.codecs.clearing.ExactNumber;
 import org.tallystick.codecs.events.ClosedOutDecoder;
+import org.tallystick.codecs.events.DeleveragedDecoder;
 import org.tallystick.codecs.events.MessageHeaderDecoder;
 import org.tallystick.codecs.events.TransferBookedDecoder;
 import org.tallystick.codecs.types.LedgerAccount;
 import org.tallystick.flow.paper.PaperStatement.CloseOut;
+import org.tallystick.flow.paper.PaperStatement.Deleveraging;
 import org.tallystick.flow.paper.PaperStatement.Funds;
 import org.tallystick.flow.run.FlowGenesis;
 
@@ -30,11 +32,13 @@ public final class PaperStatements implements EventHandler {
     private final Map<Integer, Sums> byAccount = new TreeMap<>();
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final TransferBookedDecoder transfer = new TransferBookedDecoder();
+    private ObjIntConsumer<Deleveraging> deleveragingListener = (deleveraging, accountId) -> {};
 
     private static final class Sums {
         final Map<Asset, BigDecimal> deposited = new TreeMap<>(Comparator.comparing(Asset::symbol));
         final Map<Asset, BigDecimal> fees = new HashMap<>();
         final List<CloseOut> closeOuts = new ArrayList<>();
+        final List<Deleveraging> deleveragings = new ArrayList<>();
     }
 
     private PaperStatements(MarketFeed feed, ObjIntConsumer<CloseOut> listener) {
@@ -47,6 +51,12 @@ public final class PaperStatements implements EventHandler {
         PaperStatements statements = new PaperStatements(feed, listener);
         feed.tap(statements);
         return statements;
+    }
+
+    /** Sets who receives each deleveraging, with the number of its account. */
+    public PaperStatements onDeleveraging(ObjIntConsumer<Deleveraging> receiver) {
+        deleveragingListener = receiver;
+        return this;
     }
 
     /** Whether an account is neither the flow's nor the house. */
@@ -69,7 +79,11 @@ public final class PaperStatements implements EventHandler {
                 feed.ledger().balance(accountId, asset.id()),
                 deposited,
                 sums.fees.getOrDefault(asset, asset.amount(0)))));
-        return new PaperStatement(funds, feed.ledger().positions(accountId), List.copyOf(sums.closeOuts));
+        return new PaperStatement(
+                funds,
+                feed.ledger().positions(accountId),
+                List.copyOf(sums.closeOuts),
+                List.copyOf(sums.deleveragings));
     }
 
     @Override
@@ -84,6 +98,8 @@ public final class PaperStatements implements EventHandler {
             }
         } else if (templateId == ClosedOutDecoder.TEMPLATE_ID) {
             onClosedOut(new ClosedOutDecoder().wrapAndApplyHeader(buffer, offset, header));
+        } else if (templateId == DeleveragedDecoder.TEMPLATE_ID) {
+            onDeleveraged(new DeleveragedDecoder().wrapAndApplyHeader(buffer, offset, header));
         }
     }
 
@@ -96,22 +112,44 @@ public final class PaperStatements implements EventHandler {
         }
     }
 
+    private void onDeleveraged(DeleveragedDecoder event) {
+        if (!isPaper(event.accountId())) {
+            return;
+        }
+        ClearedInstrument instrument = feed.ledger().instrument(event.instrumentId());
+        Contract.Units units = instrument.contract().units();
+        ExactNumber closed =
+                new ExactNumber().read(event.buffer(), event.offset() + DeleveragedDecoder.closedEncodingOffset());
+        Deleveraging deleveraging = new Deleveraging(
+                feed.timeNs(),
+                instrument.symbol(),
+                new BigDecimal(closed.toBigInteger(), units.qtyDecimals()),
+                BigDecimal.valueOf(event.price(), units.priceDecimals()));
+        byAccount
+                .computeIfAbsent(event.accountId(), id -> new Sums())
+                .deleveragings
+                .add(deleveraging);
+        deleveragingListener.accept(deleveraging, event.accountId());
+    }
+
     private void onClosedOut(ClosedOutDecoder event) {
         if (!isPaper(event.accountId())) {
             return;
         }
         ClearedInstrument instrument = feed.ledger().instrument(event.instrumentId());
         Contract.Units units = instrument.contract().units();
-        ExactNumber position =
-                new ExactNumber().read(event.buffer(), event.offset() + ClosedOutDecoder.positionEncodingOffset());
+        boolean hasCharge = event.charge() != ClosedOutDecoder.chargeNullValue();
+        int closedOffset =
+                hasCharge ? ClosedOutDecoder.closedEncodingOffset() : ClosedOutDecoder.positionEncodingOffset();
+        ExactNumber closed = new ExactNumber().read(event.buffer(), event.offset() + closedOffset);
         ExactNumber backing =
                 new ExactNumber().read(event.buffer(), event.offset() + ClosedOutDecoder.backingEncodingOffset());
         CloseOut closeOut = new CloseOut(
                 feed.timeNs(),
                 instrument.symbol(),
-                new BigDecimal(position.toBigInteger(), units.qtyDecimals()),
+                new BigDecimal(closed.toBigInteger(), units.qtyDecimals()),
                 BigDecimal.valueOf(event.price(), units.priceDecimals()),
-                instrument.quote().amount(backing.atLeastZero()),
+                instrument.quote().amount(hasCharge ? new ExactNumber().set(event.charge()) : backing.atLeastZero()),
                 instrument.quote().symbol());
         byAccount.computeIfAbsent(event.accountId(), id -> new Sums()).closeOuts.add(closeOut);
         listener.accept(closeOut, event.accountId());

@@ -99,8 +99,21 @@ final class ClearingPage {
                         exact(history.openInterest(-1), quantities)))));
         String asset = names.symbol(history.books.assetId);
         int amounts = decimals(history.books);
+        add(new Block.Table(List.of(
+                List.of("liquidated lots", "traded by the house", "deleveraged lots", "haircuts", "budget spent"),
+                List.of(
+                        exact(history.liquidatedLots.sum.toBigInteger(), 0),
+                        exact(history.tradedLots.sum.toBigInteger(), 0),
+                        exact(history.deleveragedLots.sum.toBigInteger(), 0),
+                        exact(history.haircuts.sum.toBigInteger(), amounts),
+                        exact(history.spent.sum.toBigInteger(), amounts)))));
+        plots(history, instrument, asset, amounts);
+        whoPaid(history, asset, amounts);
+    }
+
+    private void plots(DerivativeHistory history, Name instrument, String asset, int amounts) {
         long fromNs = history.firstRunNs;
-        new Plot("Mark", prices, fromNs)
+        new Plot("Mark", instrument.priceDecimals(), fromNs)
                 .steps("mark", history.mark)
                 .steps("index", history.index)
                 .withoutZero()
@@ -108,7 +121,12 @@ final class ClearingPage {
         new Plot("Close-outs of each run", 0, fromNs)
                 .spikes("positions closed out", history.closeOutsOfRun)
                 .draw();
-        new Plot("Position of the house", quantities, fromNs)
+        new Plot("Lots so far", 0, fromNs)
+                .steps("liquidated", history.liquidatedLots.series)
+                .steps("traded by the house", history.tradedLots.series)
+                .steps("deleveraged", history.deleveragedLots.series)
+                .draw();
+        new Plot("Position of the house", instrument.qtyDecimals(), fromNs)
                 .steps("house", history.house)
                 .draw();
         new Plot("Pools, in " + asset, amounts, fromNs)
@@ -121,7 +139,6 @@ final class ClearingPage {
                 .steps("by haircuts of winners", history.haircuts.series)
                 .steps("backing forfeited to the pool", history.forfeited.series)
                 .draw();
-        whoPaid(history, asset, amounts);
     }
 
     private void whoPaid(DerivativeHistory history, String asset, int decimals) {

@@ -5,6 +5,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import org.agrona.DirectBuffer;
 import org.agrona.collections.Int2ObjectHashMap;
 import org.tallystick.client.EventHandler;
@@ -13,6 +15,8 @@ import org.tallystick.codecs.events.ClosedOutDecoder;
 import org.tallystick.codecs.events.FrameHeaderDecoder;
 import org.tallystick.codecs.events.HaircutAppliedDecoder;
 import org.tallystick.codecs.events.IndexSetDecoder;
+import org.tallystick.codecs.events.InstrumentDefinedDecoder;
+import org.tallystick.codecs.events.LiquidationEndedDecoder;
 import org.tallystick.codecs.events.MarkSetDecoder;
 import org.tallystick.codecs.events.MessageHeaderDecoder;
 import org.tallystick.codecs.events.PositionChangedDecoder;
@@ -42,6 +46,11 @@ public final class ClearingReport implements EventHandler {
     private final RunSettledDecoder settled = new RunSettledDecoder();
     private final MarkSetDecoder mark = new MarkSetDecoder();
     private final IndexSetDecoder index = new IndexSetDecoder();
+    private final LiquidationEndedDecoder ended = new LiquidationEndedDecoder();
+
+    /** Of the instrument that was defined last, whose terms of clearing follow at once. */
+    private long lotSize;
+
     private long timeNs;
     private long lastMarkSeq;
 
@@ -80,6 +89,18 @@ public final class ClearingReport implements EventHandler {
             case MarkSetDecoder.TEMPLATE_ID -> onMark(mark.wrapAndApplyHeader(buffer, offset, header), seq);
             case ClearingSetDecoder.TEMPLATE_ID ->
                 onTerms(new ClearingSetDecoder().wrapAndApplyHeader(buffer, offset, header));
+            case LiquidationEndedDecoder.TEMPLATE_ID ->
+                derivatives
+                        .get(ended.wrapAndApplyHeader(buffer, offset, header).instrumentId())
+                        .spent
+                        .sum
+                        .add(ended.spent());
+            case InstrumentDefinedDecoder.TEMPLATE_ID -> {
+                lotSize = new InstrumentDefinedDecoder()
+                        .wrapAndApplyHeader(buffer, offset, header)
+                        .lotSize();
+                names.follow(templateId, buffer, offset);
+            }
             default -> names.follow(templateId, buffer, offset);
         }
     }
@@ -89,7 +110,9 @@ public final class ClearingReport implements EventHandler {
             derivatives.put(
                     terms.instrumentId(),
                     new DerivativeHistory(
-                            terms.instrumentId(), books(terms.clearing().quoteAssetId())));
+                            terms.instrumentId(),
+                            lotSize,
+                            books(terms.clearing().quoteAssetId())));
         }
     }
 
@@ -118,6 +141,23 @@ public final class ClearingReport implements EventHandler {
             running.forEach(derivative -> derivative.afterRun(timeNs));
             running.clear();
         }
+    }
+
+    /** Leaves the events so far out of {@link #liquidations}. */
+    public void beginFlow() {
+        derivatives.values().forEach(DerivativeHistory::beginFlow);
+    }
+
+    /** The figures of each derivative that had a liquidation or a haircut, by symbol. */
+    public Map<String, Liquidations> liquidations() {
+        Map<String, Liquidations> bySymbol = new TreeMap<>();
+        for (DerivativeHistory each : derivatives.values()) {
+            Liquidations figures = each.liquidations(names.instrument(each.books.assetId));
+            if (figures != null) {
+                bySymbol.put(names.symbol(each.instrumentId), figures);
+            }
+        }
+        return bySymbol;
     }
 
     /** Whether a derivative has had a run since this event. */

@@ -1,8 +1,10 @@
 package org.tallystick.flow.report;
 
+import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.agrona.collections.Int2ObjectHashMap;
 import org.tallystick.codecs.clearing.Contract;
 import org.tallystick.codecs.clearing.ExactNumber;
@@ -10,6 +12,7 @@ import org.tallystick.codecs.events.HaircutAppliedDecoder;
 import org.tallystick.codecs.events.PositionChangedDecoder;
 import org.tallystick.codecs.events.RunSettledDecoder;
 import org.tallystick.codecs.events.TransferBookedDecoder;
+import org.tallystick.codecs.schema.Name;
 import org.tallystick.codecs.types.LedgerAccount;
 import org.tallystick.codecs.types.PositionCause;
 import org.tallystick.codecs.types.TransferKind;
@@ -29,6 +32,10 @@ final class DerivativeHistory {
     final Total fromPool = new Total();
     final Total fromCommonPool = new Total();
     final Total haircuts = new Total();
+    final Total spent = new Total();
+    final Total liquidatedLots = new Total();
+    final Total tradedLots = new Total();
+    final Total deleveragedLots = new Total();
     final ExactNumber due = new ExactNumber();
     final ExactNumber collected = new ExactNumber();
     final ExactNumber surplus = new ExactNumber();
@@ -47,15 +54,24 @@ final class DerivativeHistory {
     private final Map<Integer, BigInteger> positions = new Int2ObjectHashMap<>();
 
     private final ExactNumber number = new ExactNumber();
+    private final List<Total> totals =
+            List.of(forfeited, fromPool, fromCommonPool, haircuts, spent, liquidatedLots, tradedLots, deleveragedLots);
+    private final long lotSize;
     private long closeOutsBefore;
 
     /** A sum, and how it grew. */
     static final class Total {
         final ExactNumber sum = new ExactNumber();
         final Series series = new Series();
+        private BigInteger beforeFlow = BigInteger.ZERO;
+
+        BigInteger ofFlow() {
+            return sum.toBigInteger().subtract(beforeFlow);
+        }
     }
 
-    DerivativeHistory(int instrumentId, AssetBooks books) {
+    DerivativeHistory(int instrumentId, long lotSize, AssetBooks books) {
+        this.lotSize = lotSize;
         this.instrumentId = instrumentId;
         this.books = books;
     }
@@ -115,14 +131,47 @@ final class DerivativeHistory {
         if (change.accountId() == Contract.HOUSE) {
             house.add(timeNs, housePosition.set(number).toBigInteger().doubleValue());
             houseTrades += change.positionCause() == PositionCause.TRADE ? 1 : 0;
+            countLots(change);
         }
+    }
+
+    private void countLots(PositionChangedDecoder ofHouse) {
+        Total lots = switch (ofHouse.positionCause()) {
+            case CLOSE_OUT -> liquidatedLots;
+            case TRADE -> tradedLots;
+            case DELEVERAGING -> deleveragedLots;
+            default -> null;
+        };
+        if (lots != null) {
+            number.read(ofHouse.buffer(), ofHouse.offset() + PositionChangedDecoder.changeEncodingOffset());
+            lots.sum.add(number.abs().divide(lotSize));
+        }
+    }
+
+    void beginFlow() {
+        totals.forEach(total -> total.beforeFlow = total.sum.toBigInteger());
+    }
+
+    /** Since the flow began; null if it had neither a liquidation nor a haircut. */
+    Liquidations liquidations(Name asset) {
+        if (Stream.of(liquidatedLots, tradedLots, haircuts)
+                .allMatch(total -> total.ofFlow().signum() == 0)) {
+            return null;
+        }
+        return new Liquidations(
+                liquidatedLots.ofFlow().toString(),
+                tradedLots.ofFlow().toString(),
+                deleveragedLots.ofFlow().toString(),
+                new BigDecimal(haircuts.ofFlow(), asset.qtyDecimals()).toPlainString(),
+                new BigDecimal(spent.ofFlow(), asset.qtyDecimals()).toPlainString(),
+                asset.text());
     }
 
     /** The transaction of a run has ended. */
     void afterRun(long timeNs) {
         closeOutsOfRun.add(timeNs, closeOuts - closeOutsBefore);
         closeOutsBefore = closeOuts;
-        for (Total total : List.of(forfeited, fromPool, fromCommonPool, haircuts)) {
+        for (Total total : totals) {
             total.series.add(timeNs, total.sum.toBigInteger().doubleValue());
         }
     }

@@ -3,7 +3,9 @@ package org.tallystick.flow.run;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
+import java.util.StringJoiner;
 import org.tallystick.codecs.DecimalText;
+import org.tallystick.codecs.clearing.MarginTerms;
 import org.tallystick.codecs.events.CommandRejectedDecoder;
 import org.tallystick.codecs.schema.CommandParameter;
 import org.tallystick.codecs.schema.FieldKind;
@@ -13,9 +15,12 @@ import org.tallystick.flow.CommandColumns;
 import org.tallystick.flow.FlowAction;
 import org.tallystick.flow.FlowColumn;
 import org.tallystick.flow.FlowRow;
+import org.tallystick.flow.FlowRules;
 import org.tallystick.flow.InstrumentSpec;
 import org.tallystick.flow.Instruments;
+import org.tallystick.flow.RowDetail;
 import org.tallystick.flow.RowRefusal;
+import org.tallystick.flow.TermsColumns;
 
 /**
  * What the refusal of a row needs to say, but its event does not tell.
@@ -24,9 +29,17 @@ import org.tallystick.flow.RowRefusal;
  * @param column of its price, amount or rate; null if it has none
  * @param decimals of that number
  * @param refusal null unless the row was refused before it was sent
+ * @param terms of a {@code TERMS} row, else null
  */
 record AskedRow(
-        long row, String action, InstrumentSpec symbol, String column, long number, int decimals, RowRefusal refusal) {
+        long row,
+        String action,
+        InstrumentSpec symbol,
+        String column,
+        long number,
+        int decimals,
+        RowRefusal refusal,
+        MarginTerms terms) {
     private static final String DEFINITION = "definition of ";
     private static final Set<FlowAction> TOLD_BY_EVENTS = EnumSet.of(
             FlowAction.NEW,
@@ -36,12 +49,34 @@ record AskedRow(
             FlowAction.QUOTE,
             FlowAction.WAIT);
 
+    private AskedRow(
+            long row,
+            String action,
+            InstrumentSpec symbol,
+            String column,
+            long number,
+            int decimals,
+            RowRefusal refusal) {
+        this(row, action, symbol, column, number, decimals, refusal, null);
+    }
+
     /** Of a row that is sent; null if its events say enough. */
     static AskedRow of(FlowRow row, Instruments instruments) {
         if (TOLD_BY_EVENTS.contains(row.action)) {
             return null;
         }
         InstrumentSpec symbol = row.symbol() < 0 ? null : instruments.get(row.symbol());
+        if (row.detail instanceof RowDetail.Terms stated) {
+            return new AskedRow(
+                    row.number,
+                    row.actionWord(),
+                    symbol,
+                    null,
+                    0,
+                    instruments.amountDecimals(row.instrument),
+                    null,
+                    stated.terms());
+        }
         List<CommandParameter> parameters =
                 row.command == null ? List.of() : row.command.definition().parameters();
         for (CommandParameter each : parameters) {
@@ -103,20 +138,48 @@ record AskedRow(
         if (ofKind != null && event.reason() == RejectReason.UNSUPPORTED) {
             return subject() + ": " + ofKind.detail();
         }
+        if ("INDEX".equals(action) && event.reason() == RejectReason.UNSUPPORTED) {
+            return subject() + ": the index of a FUTURE needs version " + FlowRules.SOLVENT + " of the rules";
+        }
+        if (terms != null) {
+            return textOfTerms(event);
+        }
         if (column == null) {
             return subject();
         }
         String field = subject() + ": " + column + " " + DecimalText.toString(number, decimals);
+        if ("BUDGET".equals(action) && event.reason() == RejectReason.BAD_VALUE) {
+            return field + " is negative";
+        }
         if (event.badFieldBound() != FlowRow.ABSENT) {
             String bound = DecimalText.toString(event.badFieldBound(), decimals);
             return field
-                    + (event.reason() == RejectReason.PRICE_OFF_TICK
-                            ? " is off the tick " + bound
-                            : " is above " + bound + ", the most that would pass");
+                    + switch (event.reason()) {
+                        case PRICE_OFF_TICK -> " is off the tick " + bound;
+                        case PRICE_JUMP -> " is beyond " + bound + ", the furthest that would pass";
+                        default -> " is above " + bound + ", the most that would pass";
+                    };
         }
         boolean isOfSign =
                 event.reason() == RejectReason.BAD_VALUE || event.reason() == RejectReason.PRICE_NOT_POSITIVE;
         return isOfSign && number <= 0 ? field + " is not positive" : field;
+    }
+
+    private String textOfTerms(CommandRejectedDecoder event) {
+        StringJoiner stated = new StringJoiner(", ", subject() + ": ", "");
+        TermsColumns.fields(terms, decimals).forEach((header, text) -> stated.add(header + " " + text));
+        long bound = event.badFieldBound();
+        return stated
+                + switch (event.badField()) {
+                    case "fromValue" ->
+                        ": the tier after that from " + DecimalText.toShortString(bound, decimals)
+                                + " must begin above it";
+                    case "initialPpm" -> ": an initial rate must be 1 to " + bound;
+                    case "maintenancePpm" ->
+                        ": a maintenance rate must be above 0 and below its initial rate " + (bound + 1);
+                    case "houseRangePpm" -> ": the house range must be 0 to " + bound;
+                    default -> "";
+                };
     }
 
     private String subject() {

@@ -14,12 +14,14 @@ import org.tallystick.client.EventHandler;
 import org.tallystick.client.market.MarketReplica;
 import org.tallystick.codecs.DecimalText;
 import org.tallystick.codecs.clearing.ClearingTerms;
+import org.tallystick.codecs.clearing.MarginTerms;
 import org.tallystick.codecs.events.AccountDefinedDecoder;
 import org.tallystick.codecs.events.AssetDefinedDecoder;
 import org.tallystick.codecs.events.ClearingSetDecoder;
 import org.tallystick.codecs.events.FrameHeaderDecoder;
 import org.tallystick.codecs.events.GenesisAppliedDecoder;
 import org.tallystick.codecs.events.InstrumentDefinedDecoder;
+import org.tallystick.codecs.events.MarginTermsSetDecoder;
 import org.tallystick.codecs.events.MessageHeaderDecoder;
 import org.tallystick.codecs.events.ParticipantDefinedDecoder;
 import org.tallystick.codecs.events.RulesUpgradedDecoder;
@@ -101,10 +103,19 @@ final class EarlierFlows implements EventHandler {
                 onAsset(new AssetDefinedDecoder().wrapAndApplyHeader(buffer, offset, header));
             case ClearingSetDecoder.TEMPLATE_ID ->
                 onClearing(new ClearingSetDecoder().wrapAndApplyHeader(buffer, offset, header));
+            case MarginTermsSetDecoder.TEMPLATE_ID ->
+                onMarginTerms(new MarginTermsSetDecoder().wrapAndApplyHeader(buffer, offset, header));
             default -> {
                 // Told by the replica, or of no interest.
             }
         }
+    }
+
+    private void onMarginTerms(MarginTermsSetDecoder event) {
+        MarginTerms terms = MarginTerms.read(event);
+        specById.computeIfPresent(
+                event.instrumentId(),
+                (id, spec) -> spec.cleared(terms.applyTo(spec.clearing()), terms.maxPriceAgeMs()));
     }
 
     private void onAsset(AssetDefinedDecoder event) {
@@ -195,6 +206,7 @@ final class EarlierFlows implements EventHandler {
         for (int i = 0; i < fields.size(); i++) {
             terms.put(ClearingColumns.HEADERS.get(i), fields.get(i).isEmpty() ? "none" : fields.get(i));
         }
+        terms.put("max_price_age_ms", spec.hasPriceAge() ? Integer.toString(spec.maxPriceAgeMs()) : "none");
         return terms;
     }
 

@@ -12,7 +12,6 @@ import org.agrona.concurrent.ringbuffer.OneToOneRingBuffer;
 import org.agrona.concurrent.ringbuffer.RingBufferDescriptor;
 import org.tallystick.client.EventHandler;
 import org.tallystick.client.FrameReader;
-import org.tallystick.codecs.MessageLimits;
 import org.tallystick.engine.FrameSink;
 import org.tallystick.flow.FlowReader;
 import org.tallystick.flow.Instruments;
@@ -52,14 +51,9 @@ public final class EngineRunner {
                 FrameRelay relay = new FrameRelay(files)) {
             EngineSession session = new EngineSession(relay);
             RowFeed feed = new RowFeed(
-                    session,
-                    FlowNumbers.FIRST,
-                    ledger,
-                    implied,
-                    MessageLimits.MAX_RULES_VERSION,
-                    LongSupplier::getAsLong);
+                    session, FlowNumbers.FIRST, ledger, implied, run.rulesOfNewExchange(), LongSupplier::getAsLong);
             RowBatches.Batch batch = batches.next();
-            session.open(FlowGenesis.parameters(batch.startNs()));
+            session.open(FlowGenesis.parameters(batch.startNs()).rulesVersion(run.rulesOfNewExchange()));
             session.transactTimeNs(batch.startNs());
             feed.define(instruments);
             for (; batch != null; batch = batches.next()) {

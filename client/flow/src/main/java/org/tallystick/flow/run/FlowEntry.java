@@ -7,10 +7,10 @@ import org.tallystick.client.ExchangeSession;
 import org.tallystick.client.RequestOutcome;
 import org.tallystick.client.SessionConfig;
 import org.tallystick.client.SessionListener;
-import org.tallystick.codecs.MessageLimits;
 import org.tallystick.codecs.entry.HashReportDecoder;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.engine.session.Participant;
+import org.tallystick.flow.FlowRules;
 import org.tallystick.flow.Instruments;
 
 /**
@@ -24,31 +24,35 @@ final class FlowEntry implements AutoCloseable {
     private static final String OPERATOR_SESSION = "operator";
 
     private final ExchangeAccess exchange;
+    private final FlowRun run;
     private final FlowRun.Listener listener;
     private MarketClient client;
     private ExchangeSession session;
     private String participant = FlowGenesis.OPERATOR;
     private FlowNumbers numbers = FlowNumbers.FIRST;
-    private int rulesVersion = MessageLimits.MAX_RULES_VERSION;
+    private int rulesVersion;
 
     /** Null for the first flow. */
     private EarlierFlows earlier;
 
-    private FlowEntry(ExchangeAccess exchange, FlowRun.Listener listener) {
+    private FlowEntry(ExchangeAccess exchange, FlowRun run, FlowRun.Listener listener) {
         this.exchange = exchange;
+        this.run = run;
+        this.rulesVersion = run.rulesOfNewExchange();
         this.listener = listener;
     }
 
     /** Opens the session of a flow that begins at {@code startNs}, with so many messages under way at most. */
     static FlowEntry open(
             ExchangeAccess exchange,
+            FlowRun run,
             Instruments instruments,
             long startNs,
             int maxUnanswered,
             SessionListener answers,
             FlowRun.Listener listener)
             throws IOException {
-        FlowEntry entry = new FlowEntry(exchange, listener);
+        FlowEntry entry = new FlowEntry(exchange, run, listener);
         try {
             entry.connect(instruments, startNs);
             entry.session = entry.client.attach(
@@ -63,7 +67,7 @@ final class FlowEntry implements AutoCloseable {
 
     private void connect(Instruments instruments, long startNs) throws IOException {
         client = new MarketClient(exchange, FlowGenesis.OPERATOR);
-        RejectReason answer = client.sendGenesis(FlowGenesis.parameters(startNs));
+        RejectReason answer = client.sendGenesis(FlowGenesis.parameters(startNs).rulesVersion(rulesVersion));
         if (answer == RejectReason.GENESIS_EXISTS) {
             connectAfterOthers(instruments, startNs);
         } else if (answer != RejectReason.NONE) {
@@ -84,8 +88,9 @@ final class FlowEntry implements AutoCloseable {
                 throw new IOException("the exchange did not tell its last event");
             }
             readTo(hashes.eventSeq() + 1, events);
-            numbers = earlier.numbersFor(instruments, startNs);
             rulesVersion = earlier.rulesVersion;
+            checkRules(instruments);
+            numbers = earlier.numbersFor(instruments, startNs);
             if (numbers.participantId() == FlowNumbers.FIRST.participantId()) {
                 earlier = null;
             } else {
@@ -99,6 +104,16 @@ final class FlowEntry implements AutoCloseable {
         }
         client.close();
         client = new MarketClient(exchange, participant);
+    }
+
+    private void checkRules(Instruments instruments) throws IOException {
+        if (run.rulesVersion() != FlowRun.ANY_RULES && run.rulesVersion() != rulesVersion) {
+            throw new IOException(
+                    "the exchange follows version " + rulesVersion + " of the rules, not " + run.rulesVersion() + ": "
+                            + (rulesVersion < run.rulesVersion() ? "run tally cluster upgrade, " : "")
+                            + "leave out --rules, or run the flow on a new cluster or folder");
+        }
+        FlowRules.check(instruments, rulesVersion);
     }
 
     private void defineParticipant(ExchangeSession operator) throws IOException {

@@ -4,6 +4,7 @@ import org.agrona.DirectBuffer;
 import org.tallystick.client.EventHandler;
 import org.tallystick.client.FrameReader;
 import org.tallystick.client.market.MarketReplica;
+import org.tallystick.codecs.MessageLimits;
 import org.tallystick.codecs.events.FrameHeaderDecoder;
 import org.tallystick.flow.FlowRow;
 import org.tallystick.flow.Instruments;
@@ -20,6 +21,11 @@ public final class FlowMarket {
 
     /** Defines the instruments, with ids from 1; accounts follow as the table grows. The listener gets each event. */
     public FlowMarket(Instruments instruments, NameTable accounts, EventHandler listener) {
+        this(instruments, accounts, MessageLimits.MAX_RULES_VERSION, listener);
+    }
+
+    /** The same under a version of the rules. */
+    public FlowMarket(Instruments instruments, NameTable accounts, int rulesVersion, EventHandler listener) {
         this.instruments = instruments;
         this.accounts = accounts;
         FrameReader frames = new FrameReader(new EventHandler() {
@@ -36,10 +42,13 @@ public final class FlowMarket {
         });
         session = new EngineSession(frames::onFrame);
         sender = new RowSender(session);
-        session.open(FlowGenesis.parameters(0));
+        session.open(FlowGenesis.parameters(0).rulesVersion(rulesVersion));
         session.transactTimeNs(0);
         for (int i = 0; i < instruments.count(); i++) {
             sender.define(instruments, i);
+            if (instruments.get(i).hasPriceAge()) {
+                sender.definePriceAge(instruments.get(i), i + 1);
+            }
         }
     }
 

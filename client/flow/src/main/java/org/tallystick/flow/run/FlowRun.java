@@ -2,10 +2,24 @@ package org.tallystick.flow.run;
 
 import java.nio.file.Path;
 import java.util.List;
+import org.tallystick.codecs.MessageLimits;
 import org.tallystick.codecs.types.RejectReason;
 
-/** What to run, and the folder of its files; without depth levels there is no {@code depth.csv}. */
-public record FlowRun(Path flow, Path instruments, Path out, int depthLevels, FlowProtection protection) {
+/**
+ * What to run, and the folder of its files; without depth levels there is no {@code depth.csv}.
+ *
+ * @param rulesVersion that the exchange must follow, or {@link #ANY_RULES}
+ */
+public record FlowRun(
+        Path flow, Path instruments, Path out, int depthLevels, FlowProtection protection, int rulesVersion) {
+    /** A new exchange gets the newest rules, and an existing one keeps its own. */
+    public static final int ANY_RULES = 0;
+
+    /** A run under {@link #ANY_RULES}. */
+    public FlowRun(Path flow, Path instruments, Path out, int depthLevels, FlowProtection protection) {
+        this(flow, instruments, out, depthLevels, protection, ANY_RULES);
+    }
+
     /** A run of the flow's own rows alone. */
     public FlowRun(Path flow, Path instruments, Path out, int depthLevels) {
         this(flow, instruments, out, depthLevels, FlowProtection.NONE);
@@ -13,7 +27,11 @@ public record FlowRun(Path flow, Path instruments, Path out, int depthLevels, Fl
 
     /** The same flow with a folder inside this one's, without depth. */
     public FlowRun into(String folder) {
-        return new FlowRun(flow, instruments, out.resolve(folder), 0, protection);
+        return new FlowRun(flow, instruments, out.resolve(folder), 0, protection, rulesVersion);
+    }
+
+    int rulesOfNewExchange() {
+        return rulesVersion == ANY_RULES ? MessageLimits.MAX_RULES_VERSION : rulesVersion;
     }
 
     /**

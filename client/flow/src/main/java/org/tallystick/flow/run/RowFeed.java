@@ -11,6 +11,8 @@ import org.tallystick.client.order.Listing;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.flow.FlowAction;
 import org.tallystick.flow.FlowRow;
+import org.tallystick.flow.FlowRules;
+import org.tallystick.flow.InstrumentSpec;
 import org.tallystick.flow.Instruments;
 
 /** Sends what a flow says through one session, counts its rows, and notes which row each message is made from. */
@@ -20,9 +22,6 @@ final class RowFeed extends RowSender {
     interface Outlet {
         long send(LongSupplier message) throws IOException;
     }
-
-    /** The version of the rules that brought quotes, calendars, links and most commands. */
-    private static final int PROTECTED_RULES = 3;
 
     private final RowLedger ledger;
     private final ImpliedRows implied;
@@ -45,7 +44,7 @@ final class RowFeed extends RowSender {
         this.ledger = ledger;
         this.implied = implied;
         this.rulesVersion = rulesVersion;
-        if (rulesVersion < PROTECTED_RULES) {
+        if (rulesVersion < FlowRules.PROTECTED) {
             implied.keepReserve();
         }
         this.outlet = outlet;
@@ -53,17 +52,15 @@ final class RowFeed extends RowSender {
 
     void define(Instruments instruments) throws IOException {
         this.instruments = instruments;
-        if (instruments.hasAssets() && rulesVersion < PROTECTED_RULES) {
-            throw tooOld("an asset");
-        }
+        FlowRules.check(instruments, rulesVersion);
         for (int i = 0; i < instruments.count(); i++) {
             if (numbers.isNew(i)) {
-                int index = i;
-                ledger.sent(session.nextClientSeq(), RowLedger.NONE);
-                ledger.note(
-                        session.nextClientSeq(),
-                        AskedRow.definition("instrument", instruments.get(i).symbol()));
-                outlet.send(() -> define(instruments, index));
+                InstrumentSpec spec = instruments.get(i);
+                int id = numbers.instrumentId(i);
+                sendDefinition("instrument", spec.symbol(), () -> define(spec, id));
+                if (spec.hasPriceAge()) {
+                    sendDefinition("the price age of", spec.symbol(), () -> definePriceAge(spec, id));
+                }
             }
         }
     }
@@ -72,10 +69,14 @@ final class RowFeed extends RowSender {
         for (String name : names) {
             accounts.add(name);
             int id = accounts.size();
-            ledger.sent(session.nextClientSeq(), RowLedger.NONE);
-            ledger.note(session.nextClientSeq(), AskedRow.definition("account", name));
-            outlet.send(() -> defineAccount(id, name));
+            sendDefinition("account", name, () -> defineAccount(id, name));
         }
+    }
+
+    private void sendDefinition(String kind, String name, LongSupplier message) throws IOException {
+        ledger.sent(session.nextClientSeq(), RowLedger.NONE);
+        ledger.note(session.nextClientSeq(), AskedRow.definition(kind, name));
+        outlet.send(message);
     }
 
     /** The name of an account of the flow by its number in the exchange; null for that of another flow. */
@@ -131,9 +132,7 @@ final class RowFeed extends RowSender {
     }
 
     void send(FlowRow row) throws IOException {
-        if (rulesVersion < PROTECTED_RULES && needsProtectedRules(row)) {
-            throw tooOld(row.number == RowLedger.NONE ? "a calendar or a price band" : "row " + row.number);
-        }
+        FlowRules.check(row, rulesVersion);
         ledger.sent(session.nextClientSeq(), row.number);
         ledger.note(session.nextClientSeq(), AskedRow.of(row, instruments));
         if (row.detail != null) {
@@ -142,18 +141,6 @@ final class RowFeed extends RowSender {
         if (trySend(row) < 0) {
             outlet.send(() -> trySend(row));
         }
-    }
-
-    private IOException tooOld(String what) {
-        return new IOException(
-                what + " needs version " + PROTECTED_RULES + " of the rules, but the exchange follows version "
-                        + rulesVersion + ": run tally cluster upgrade, or run the flow on a new cluster or folder");
-    }
-
-    private static boolean needsProtectedRules(FlowRow row) {
-        return row.detail != null
-                || row.command != null && row.command.definition().rules() >= PROTECTED_RULES
-                || row.contingency != null && row.contingency.link != null;
     }
 
     long rows() {

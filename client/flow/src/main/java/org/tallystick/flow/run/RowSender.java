@@ -7,6 +7,7 @@ import org.tallystick.client.order.ChangeBuilder;
 import org.tallystick.client.order.OrderBuilder;
 import org.tallystick.codecs.MessageLimits;
 import org.tallystick.codecs.clearing.ClearingTerms;
+import org.tallystick.codecs.clearing.MarginTerms;
 import org.tallystick.codecs.schema.FieldKind;
 import org.tallystick.codecs.types.QuantityMeaning;
 import org.tallystick.codecs.types.RejectReason;
@@ -61,6 +62,9 @@ public class RowSender {
 
     /** Why a row cannot be a message: a field that its action uses has more decimals than the instrument. */
     public static RejectReason whyNotSent(FlowRow row) {
+        if (row.refusal != null && (row.command != null || row.action == FlowAction.TERMS)) {
+            return row.refusal.reason();
+        }
         RejectReason reason = ofDecimals(row);
         return reason == RejectReason.NONE || row.refusal == null ? reason : row.refusal.reason();
     }
@@ -80,7 +84,7 @@ public class RowSender {
             case UNCROSS -> whyNotSent(row.price, FlowRow.ABSENT);
             case COMMAND -> RowCommands.whyNotSent(row.command);
             case QUOTE -> whyNotSent((RowDetail.Quote) row.detail);
-            case CANCEL, MASS_CANCEL, PHASE, CANCEL_ALL, CALENDAR, WAIT -> RejectReason.NONE;
+            case CANCEL, MASS_CANCEL, PHASE, CANCEL_ALL, CALENDAR, WAIT, TERMS -> RejectReason.NONE;
         };
     }
 
@@ -140,6 +144,11 @@ public class RowSender {
                 spec.lotSize(),
                 spec.minQty(),
                 spec.maxQty());
+    }
+
+    /** Completes the definition of a derivative that {@linkplain InstrumentSpec#hasPriceAge has a price age}. */
+    public final long definePriceAge(InstrumentSpec spec, int id) {
+        return session.marginTerms(id, MarginTerms.of(spec.clearing(), spec.maxPriceAgeMs()));
     }
 
     /** The terms with the exchange's numbers for their assets. Like all bounds of a flow, that of positions is the greatest. */
@@ -228,6 +237,7 @@ public class RowSender {
             case QUOTE -> RowCommands.quote(row, this);
             case CANCEL_ALL -> RowCommands.cancelAll(row, this);
             case CALENDAR -> RowCommands.calendar(row, this);
+            case TERMS -> session.marginTerms(instrument, ((RowDetail.Terms) row.detail).terms());
             // A question changes nothing, but its transaction does what is due.
             case WAIT -> session.indicative(instrument);
         };

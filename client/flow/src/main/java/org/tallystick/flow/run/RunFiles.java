@@ -148,6 +148,7 @@ final class RunFiles implements EventHandler, AutoCloseable {
     @Override
     public void onEvent(long seq, int topic, int templateId, DirectBuffer buffer, int offset, int length) {
         if (seq == lastSeqBefore + 1) {
+            report.beginFlow();
             market.books()
                     .forEach(book -> tradedBefore.put(
                             book.symbol(), new Traded(book.trades(), book.tradedQty(), book.tradedNotional())));
@@ -339,6 +340,7 @@ final class RunFiles implements EventHandler, AutoCloseable {
                 tradeCount,
                 bustCount,
                 symbols(),
+                report.liquidations(),
                 market.openOrders(),
                 hex(marketHash),
                 hex(stateHash),

@@ -10,6 +10,7 @@ import java.util.Map;
 import org.HdrHistogram.Histogram;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.flow.FlowAction;
+import org.tallystick.flow.report.Liquidations;
 
 /** The figures of a run; {@code summary.json} has them under these names, without a log if the engine ran alone. */
 public record RunSummary(
@@ -22,6 +23,7 @@ public record RunSummary(
         long trades,
         @JsonInclude(JsonInclude.Include.NON_DEFAULT) long bustedTrades,
         Map<String, Traded> symbols,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, Liquidations> liquidations,
         long openOrders,
         String marketHash,
         String stateHash,
@@ -29,6 +31,44 @@ public record RunSummary(
         long commandsPerSecond,
         @JsonIgnore long endNs,
         @JsonUnwrapped Log log) {
+
+    /** The figures of a run without a liquidation. */
+    public RunSummary(
+            String mode,
+            long rows,
+            Map<FlowAction, Long> commands,
+            long accepted,
+            long rejected,
+            Map<RejectReason, Long> rejectedByReason,
+            long trades,
+            long bustedTrades,
+            Map<String, Traded> symbols,
+            long openOrders,
+            String marketHash,
+            String stateHash,
+            long wallNs,
+            long commandsPerSecond,
+            long endNs,
+            Log log) {
+        this(
+                mode,
+                rows,
+                commands,
+                accepted,
+                rejected,
+                rejectedByReason,
+                trades,
+                bustedTrades,
+                symbols,
+                Map.of(),
+                openOrders,
+                marketHash,
+                stateHash,
+                wallNs,
+                commandsPerSecond,
+                endNs,
+                log);
+    }
 
     /** The figures of a run without a bust. */
     public RunSummary(

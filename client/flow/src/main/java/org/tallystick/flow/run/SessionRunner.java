@@ -73,7 +73,7 @@ public final class SessionRunner {
             RowBatches.Batch batch = batches.next();
             long beganNs = System.nanoTime();
             try (FlowEntry opened =
-                    FlowEntry.open(exchange, instruments, batch.startNs(), MAX_UNANSWERED, roundTrips, listener)) {
+                    FlowEntry.open(exchange, run, instruments, batch.startNs(), MAX_UNANSWERED, roundTrips, listener)) {
                 entry = opened;
                 implied.after(entry.participant(), entry.earlierOpenOrders());
                 feed = new RowFeed(

@@ -1,0 +1,60 @@
+package org.tallystick.flow;
+
+import java.io.IOException;
+import org.tallystick.codecs.entry.LimitRequestEncoder;
+import org.tallystick.codecs.schema.OperatorCommand;
+import org.tallystick.codecs.types.LimitKind;
+
+/** The version of the rules that each part of a flow needs. An older exchange could only call such a message malformed. */
+public final class FlowRules {
+    /** The version that brought money, quotes, calendars, links and most commands. */
+    public static final int PROTECTED = 3;
+
+    /** The version that brought price ages, new terms, position limits and stops on the mark. */
+    public static final int SOLVENT = 4;
+
+    private FlowRules() {}
+
+    /** Fails with the remedy if the instruments need newer rules than these. */
+    public static void check(Instruments instruments, int version) throws IOException {
+        if (instruments.hasAssets() && version < PROTECTED) {
+            throw tooOld("an asset", PROTECTED, version);
+        }
+        for (InstrumentSpec spec : instruments.all()) {
+            if (spec.hasPriceAge() && version < SOLVENT) {
+                throw tooOld("max_price_age_ms of " + spec.symbol(), SOLVENT, version);
+            }
+        }
+    }
+
+    /** Does the same for the message that ends with this row. */
+    public static void check(FlowRow last, int version) throws IOException {
+        for (FlowRow row = last; row != null; row = row.linked) {
+            int needed = neededBy(row);
+            if (needed > version && needed >= PROTECTED) {
+                throw tooOld(row.number == 0 ? "a calendar or a price band" : "row " + row.number, needed, version);
+            }
+        }
+    }
+
+    private static int neededBy(FlowRow row) {
+        if (row.command != null) {
+            return neededBy(row.command);
+        }
+        if (row.action == FlowAction.TERMS || (row.flags & FlowRow.ON_MARK) != 0) {
+            return SOLVENT;
+        }
+        return row.detail != null || row.contingency != null && row.contingency.link != null ? PROTECTED : 1;
+    }
+
+    static int neededBy(OperatorCommand command) {
+        boolean isPositionLimit = command.definition().message().templateId() == LimitRequestEncoder.TEMPLATE_ID
+                && command.number(command.definition().parameter("limitKind")) == LimitKind.POSITION.value();
+        return isPositionLimit ? SOLVENT : command.definition().rules();
+    }
+
+    private static IOException tooOld(String what, int needed, int version) {
+        return new IOException(what + " needs version " + needed + " of the rules, but the exchange follows version "
+                + version + ": run tally cluster upgrade, or run the flow on a new cluster or folder, without --rules");
+    }
+}
