@@ -216,6 +216,14 @@
         <field name="refTemplateId" id="8" type="Id"/>
         <field name="reason" id="9" type="RejectReason"/>
     </sbe:message>
+    <sbe:message name="ReferenceChunk" id="72" sinceVersion="3" description="Ranges of booked payment references; by participant id, the least recently used first">
+        <field name="participantId" id="453" type="Id"/>
+        <group name="ranges" id="6101" dimensionType="groupSizeEncoding">
+            <field name="firstReference" id="6016" type="Sequence"/>
+            <field name="lastReference" id="6017" type="Sequence"/>
+            <field name="lastUsed" id="6018" type="TimeNs"/>
+        </group>
+    </sbe:message>
     <sbe:message name="BlockHashesRecord" id="12" description="Hashes of a block that members stated; in order of block">
         <field name="block" id="1" type="Sequence"/>
         <field name="memberCount" id="2" type="int32"/>

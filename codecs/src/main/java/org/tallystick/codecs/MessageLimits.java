@@ -64,6 +64,9 @@ public final class MessageLimits {
     /** Engine time for which a request key is remembered, in nanoseconds: 24 hours. */
     public static final long REQUEST_KEY_WINDOW_NS = TimeUnit.HOURS.toNanos(24);
 
+    /** Most ranges of payment references of all operators; all other participants together have as many. */
+    public static final int MAX_REFERENCE_RANGES = 1 << 20;
+
     /** Oldest version of the rules that this release knows. */
     public static final int MIN_RULES_VERSION = 1;
 

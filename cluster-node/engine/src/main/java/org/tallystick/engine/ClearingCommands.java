@@ -5,6 +5,7 @@ import static org.tallystick.engine.request.Owner.NO_ID;
 import java.nio.ByteOrder;
 import org.agrona.DirectBuffer;
 import org.agrona.sbe.MessageDecoderFlyweight;
+import org.tallystick.codecs.Rules;
 import org.tallystick.codecs.Xxh64;
 import org.tallystick.codecs.clearing.ClearingTerms;
 import org.tallystick.codecs.clearing.MarginTerms;
@@ -54,6 +55,7 @@ final class ClearingCommands {
     static final long REFERENCE_KEY = 0x7265_6665_7265_6E63L;
 
     private static final String INSTRUMENT = "instrumentId";
+    private static final String REFERENCE = "reference";
     private static final String TO_ACCOUNT = "toAccountId";
     private static final Problem NOT_AUTHORIZED = Problem.of(RejectReason.NOT_AUTHORIZED);
     private static final Problem UNSUPPORTED = new Problem(RejectReason.UNSUPPORTED, INSTRUMENT);
@@ -180,13 +182,16 @@ final class ClearingCommands {
         keyed.keyHigh = REFERENCE_KEY;
         keyed.keyLow = reference;
         venue.requests().expire(clearing.nowNs(), venue.genesis().maxWorkPerStep());
-        if (venue.requests().find(keyed)) {
-            return new Problem(
-                    keyed.bodyHash == bodyHash ? RejectReason.DUPLICATE_REQUEST : RejectReason.REQUEST_KEY_REUSED,
-                    "reference");
+        boolean hasKey = venue.requests().find(keyed);
+        boolean isLasting = venue.references().isInForce();
+        // A client can send any request key, so a key alone does not prove that a payment was booked.
+        if (isLasting ? venue.references().contains(keyed.participantId, reference) : hasKey) {
+            RejectReason compared =
+                    keyed.bodyHash == bodyHash ? RejectReason.DUPLICATE_REQUEST : RejectReason.REQUEST_KEY_REUSED;
+            return new Problem(hasKey ? compared : RejectReason.REFERENCE_TOO_OLD, REFERENCE);
         }
-        Problem problem = pay(templateId, reference);
-        if (problem == null) {
+        Problem problem = isLasting ? payAndKeepReference(templateId, reference) : pay(templateId, reference);
+        if (problem == null && !hasKey) {
             keyed.bodyHash = bodyHash;
             keyed.timeNs = clearing.nowNs();
             keyed.templateId = templateId;
@@ -196,6 +201,30 @@ final class ClearingCommands {
             venue.requests().add(keyed);
         }
         return problem;
+    }
+
+    private Problem payAndKeepReference(int templateId, long reference) {
+        if (!venue.references().hasRoom(sender.participantId(), reference, clearing.nowNs())) {
+            return new Problem(RejectReason.BOUND_REACHED, REFERENCE);
+        }
+        Problem problem = pay(templateId, reference);
+        if (problem == null) {
+            venue.references().add(sender.participantId(), reference, clearing.nowNs());
+        }
+        return problem;
+    }
+
+    /** An upgrade to rules that keep references takes over those that are still among the request keys. */
+    static void upgradeReferences(TradingVenue venue, Rules next) {
+        boolean wasInForce = venue.references().isInForce();
+        venue.references().follow(next);
+        if (!wasInForce && venue.references().isInForce()) {
+            venue.requests().forEach(key -> {
+                if (key.keyHigh == REFERENCE_KEY && key.reason == RejectReason.NONE && include(key.templateId)) {
+                    venue.references().takeOver(key.participantId, key.keyLow, key.timeNs);
+                }
+            });
+        }
     }
 
     private Problem pay(int templateId, long reference) {

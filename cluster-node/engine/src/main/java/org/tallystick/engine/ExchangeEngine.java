@@ -346,6 +346,7 @@ public final class ExchangeEngine {
             return reason;
         }
         Rules before = venue.genesis().rules();
+        ClearingCommands.upgradeReferences(venue, new Rules(version));
         venue = venue.upgrade(version);
         followRules();
         events.rulesUpgraded(version);

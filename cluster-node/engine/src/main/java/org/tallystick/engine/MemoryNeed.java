@@ -5,6 +5,7 @@ import org.tallystick.engine.book.Levels;
 import org.tallystick.engine.book.OrderTerms;
 import org.tallystick.engine.index.DueHeap;
 import org.tallystick.engine.index.RecentTrades;
+import org.tallystick.engine.ledger.PaymentReferences;
 import org.tallystick.engine.session.RingBudget;
 import org.tallystick.engine.session.Sessions;
 
@@ -63,6 +64,10 @@ public final class MemoryNeed {
     private static final long TOKEN_BYTES = 384;
     private static final long ALERT_BYTES = 256;
     private static final long REQUEST_KEY_BYTES = 80 + INDEX_BYTES;
+    /** With its part of a chunk's header. */
+    private static final long REFERENCE_RANGE_BYTES = PaymentReferences.ROW_LENGTH + 1;
+    /** The references of one participant, with its cursor in a snapshot. */
+    private static final long REFERENCE_SET_BYTES = 320;
 
     /** With all its limits. */
     private static final long LIMIT_SET_BYTES = 2_560;
@@ -106,6 +111,7 @@ public final class MemoryNeed {
                 + ofConnections(genesis.maxConnections(), genesis.maxSessions())
                 + ofControls(genesis)
                 + ofClearing(genesis)
+                + ofReferences(2L * MessageLimits.MAX_REFERENCE_RANGES, genesis.maxParticipants())
                 + ofKeys(MessageLimits.MAX_KEYS)
                 + ofTokens(MessageLimits.MAX_TOKENS)
                 + ofAlerts(Math.min(
@@ -226,6 +232,10 @@ public final class MemoryNeed {
 
     static long ofRequestKeys(long count) {
         return count * REQUEST_KEY_BYTES + powerOfTwo(count) * Long.BYTES;
+    }
+
+    static long ofReferences(long ranges, long participants) {
+        return ranges * REFERENCE_RANGE_BYTES + participants * REFERENCE_SET_BYTES;
     }
 
     private static long powerOfTwo(long atLeast) {

@@ -17,6 +17,7 @@ import org.tallystick.engine.book.Orders;
 import org.tallystick.engine.event.EventSink;
 import org.tallystick.engine.event.TermsCodec;
 import org.tallystick.engine.index.RequestWindow;
+import org.tallystick.engine.ledger.PaymentReferences;
 import org.tallystick.engine.market.Exchange;
 import org.tallystick.engine.market.Instrument;
 import org.tallystick.engine.request.Owner;
@@ -24,6 +25,7 @@ import org.tallystick.engine.request.Problem;
 import org.tallystick.engine.risk.AccountOwners;
 import org.tallystick.engine.session.Accounts;
 import org.tallystick.engine.session.Connections;
+import org.tallystick.engine.session.Participant;
 import org.tallystick.engine.session.Participants;
 import org.tallystick.engine.session.PatienceClock;
 import org.tallystick.engine.session.RingBudget;
@@ -40,7 +42,8 @@ public record TradingVenue(
         Sessions sessions,
         Exchange exchange,
         Alerts alerts,
-        RequestWindow requests) {
+        RequestWindow requests,
+        PaymentReferences references) {
     static TradingVenue of(
             Genesis genesis,
             Connections connections,
@@ -87,7 +90,13 @@ public record TradingVenue(
                 MessageLimits.MAX_REQUEST_KEYS,
                 MessageLimits.REQUEST_KEY_WINDOW_NS,
                 indexSeed);
-        return new TradingVenue(genesis, participants, accounts, sessions, exchange, alerts, requests);
+        PaymentReferences references = new PaymentReferences(
+                MessageLimits.MAX_REFERENCE_RANGES,
+                exchange.shares(),
+                id -> participants.hasRole(id, Participant.OPERATOR),
+                events::referencesForgotten);
+        references.follow(genesis.rules());
+        return new TradingVenue(genesis, participants, accounts, sessions, exchange, alerts, requests, references);
     }
 
     /** Ends a transaction that is not the timer's. */
@@ -117,7 +126,14 @@ public record TradingVenue(
     TradingVenue upgrade(int rulesVersion) {
         exchange.follow(rulesVersion, new Owners(accounts, sessions));
         return new TradingVenue(
-                genesis.withRules(rulesVersion), participants, accounts, sessions, exchange, alerts, requests);
+                genesis.withRules(rulesVersion),
+                participants,
+                accounts,
+                sessions,
+                exchange,
+                alerts,
+                requests,
+                references);
     }
 
     private record Owners(Accounts accounts, Sessions sessions) implements AccountOwners {

@@ -268,6 +268,13 @@ class MemoryNeedTest {
     }
 
     @Test
+    void shouldCoverPaymentReferences() {
+        long bytes = growth(ORDERS, i -> engine.venue().references().add(1, 2L * i, 0));
+        assertEquals(ORDERS, engine.venue().references().operatorRanges());
+        assertEstimate("references", bytes, ORDERS, count -> MemoryNeed.ofReferences(count, 0));
+    }
+
+    @Test
     void shouldCoverRequestKeys() {
         RequestWindow window = new RequestWindow(ORDERS, ORDERS, Long.MAX_VALUE, 1);
         KeyedRequest request = new KeyedRequest();

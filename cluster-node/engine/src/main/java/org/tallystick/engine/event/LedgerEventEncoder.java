@@ -25,6 +25,7 @@ import org.tallystick.codecs.events.MarkSetEncoder;
 import org.tallystick.codecs.events.PositionChangedEncoder;
 import org.tallystick.codecs.events.PriceGuardSetEncoder;
 import org.tallystick.codecs.events.PriceHeldEncoder;
+import org.tallystick.codecs.events.ReferencesForgottenEncoder;
 import org.tallystick.codecs.events.RunSettledEncoder;
 import org.tallystick.codecs.events.ShardLinkedEncoder;
 import org.tallystick.codecs.events.ShardTransferEndedEncoder;
@@ -134,6 +135,15 @@ abstract class LedgerEventEncoder extends ControlEventEncoder {
                 .participantId(participantId)
                 .makerFeePpm(makerFeePpm)
                 .takerFeePpm(takerFeePpm);
+    }
+
+    @Override
+    public void referencesForgotten(int participantId, long first, long last, long lastUsedNs) {
+        begin(Topic.MONEY, new ReferencesForgottenEncoder())
+                .participantId(participantId)
+                .firstReference(first)
+                .lastReference(last)
+                .lastUsed(lastUsedNs);
     }
 
     @Override

@@ -67,6 +67,9 @@ public interface LedgerEvents {
     /** A rate may be absent. */
     default void feeRatesSet(int participantId, int makerFeePpm, int takerFeePpm) {}
 
+    /** A range of payment references was evicted, both ends included. */
+    default void referencesForgotten(int participantId, long first, long last, long lastUsedNs) {}
+
     default void transferBooked(Balance from, Balance to, long amount, TransferKind kind, Cause cause) {}
 
     /** An order holds so much more of its account's cash, or less if that is negative. */

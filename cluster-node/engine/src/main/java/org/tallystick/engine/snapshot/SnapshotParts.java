@@ -32,7 +32,8 @@ final class SnapshotParts {
                 new LedgerRecords(venue),
                 new GatewayNumbersRecords(venue),
                 new TokenRecords(venue.participants(), connections.tokens()),
-                new ShardLinkRecords(venue));
+                new ShardLinkRecords(venue),
+                new PaymentReferenceRecords(venue));
     }
 
     /** Hands over a record whose header was written in front of it. */

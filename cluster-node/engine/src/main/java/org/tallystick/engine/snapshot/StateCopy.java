@@ -85,6 +85,7 @@ public final class StateCopy implements OrderSource, AutoCloseable {
                 + (long) orders.terms().texts().oldCount() * (ITEM_HEADER + TEXT_LENGTH)
                 + (long) orders.terms().taggedCount() * (ITEM_HEADER + TaggedTerms.MAX_LENGTH)
                 + venue.requests().copyLength()
+                + venue.references().copyLength()
                 + (long) venue.exchange().clearing().ledger().balanceCount()
                         * BalanceChunkEncoder.BalancesEncoder.sbeBlockLength()
                 + (long) venue.exchange().clearing().ledger().positionCount()
