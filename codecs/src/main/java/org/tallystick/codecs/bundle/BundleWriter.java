@@ -92,12 +92,17 @@ public final class BundleWriter extends BundledMessages {
 
     /** {@return what to send for one message or more: the message itself, or the bundle; valid until the next change} */
     public DirectBuffer message() {
-        if (count == 1) {
-            transport.wrap(buffer(), offsets[0], lengths[0]);
-        } else {
-            packed[MessageHeaderEncoder.ENCODED_LENGTH + BundleEncoder.countEncodingOffset()] = (byte) count;
-            transport.wrap(bundle, 0, limit);
+        if (count != 1) {
+            return asBundle();
         }
+        transport.wrap(buffer(), offsets[0], lengths[0]);
+        return transport;
+    }
+
+    /** {@return the bundle, even of a single message; valid until the next change} */
+    public DirectBuffer asBundle() {
+        packed[MessageHeaderEncoder.ENCODED_LENGTH + BundleEncoder.countEncodingOffset()] = (byte) count;
+        transport.wrap(bundle, 0, limit);
         return transport;
     }
 

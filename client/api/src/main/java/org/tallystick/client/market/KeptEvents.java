@@ -8,6 +8,7 @@ import java.util.Map;
 import org.agrona.DirectBuffer;
 import org.tallystick.client.EventHandler;
 import org.tallystick.client.access.LogOuts;
+import org.tallystick.client.clearing.LedgerReplica;
 import org.tallystick.codecs.CallPhases;
 import org.tallystick.codecs.events.AlertCancelledDecoder;
 import org.tallystick.codecs.events.AlertSetDecoder;
@@ -19,11 +20,15 @@ import org.tallystick.codecs.events.FrameHeaderDecoder;
 import org.tallystick.codecs.events.IndexSetDecoder;
 import org.tallystick.codecs.events.KeyRegisteredDecoder;
 import org.tallystick.codecs.events.KeyRevokedDecoder;
+import org.tallystick.codecs.events.LiquidationBudgetSetDecoder;
 import org.tallystick.codecs.events.LoggedOutDecoder;
+import org.tallystick.codecs.events.MarginTermsSetDecoder;
 import org.tallystick.codecs.events.MarkSetDecoder;
 import org.tallystick.codecs.events.MessageHeaderDecoder;
 import org.tallystick.codecs.events.NextPhaseSetDecoder;
 import org.tallystick.codecs.events.PhaseChangedDecoder;
+import org.tallystick.codecs.events.PriceGuardSetDecoder;
+import org.tallystick.codecs.events.PriceHeldDecoder;
 import org.tallystick.codecs.events.ProtectionSetDecoder;
 import org.tallystick.codecs.events.RulesUpgradedDecoder;
 import org.tallystick.codecs.events.ScheduleSetDecoder;
@@ -45,6 +50,7 @@ import org.tallystick.codecs.types.TraderStatus;
 public final class KeptEvents {
     // Set apart the ids of one template's keys.
     private static final long OF_FUNDING = 1L << Integer.SIZE;
+    private static final long OF_ANCHOR = 2L << Integer.SIZE;
     private static final long OF_ACCOUNT = 1L << Integer.SIZE;
     private static final long OF_SESSION = 2L << Integer.SIZE;
 
@@ -56,9 +62,11 @@ public final class KeptEvents {
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final AlertStateDecoder alert = new AlertStateDecoder();
     private final LogOuts logOuts = new LogOuts(seq -> byKey.remove(new Key(LoggedOutDecoder.TEMPLATE_ID, seq)));
+    private final LedgerReplica ledger;
     private KeptOrders orders;
 
     KeptEvents(FeedState state) {
+        ledger = state.market.ledger();
         orders = new KeptOrders(state);
     }
 
@@ -103,13 +111,17 @@ public final class KeptEvents {
                     ProtectionSetDecoder.TEMPLATE_ID,
                     NextPhaseSetDecoder.TEMPLATE_ID,
                     ScheduleSetDecoder.TEMPLATE_ID,
+                    PriceHeldDecoder.TEMPLATE_ID,
+                    MarginTermsSetDecoder.TEMPLATE_ID,
+                    PriceGuardSetDecoder.TEMPLATE_ID,
+                    LiquidationBudgetSetDecoder.TEMPLATE_ID,
                     IndexSetDecoder.TEMPLATE_ID ->
                 new Key(templateId, idOf("instrumentId", templateId, buffer, offset));
             case PhaseChangedDecoder.TEMPLATE_ID ->
                 onPhase(new PhaseChangedDecoder().wrapAndApplyHeader(buffer, offset, header));
             case MarkSetDecoder.TEMPLATE_ID -> {
                 MarkSetDecoder mark = new MarkSetDecoder().wrapAndApplyHeader(buffer, offset, header);
-                yield new Key(templateId, mark.instrumentId() + (mark.markKind() == MarkKind.FUNDING ? OF_FUNDING : 0));
+                yield new Key(templateId, mark.instrumentId() + slotOf(mark.markKind()));
             }
             case SessionCreatedDecoder.TEMPLATE_ID, SessionRemovedDecoder.TEMPLATE_ID ->
                 keepIf(
@@ -126,6 +138,15 @@ public final class KeptEvents {
                     LoggedOutDecoder.TEMPLATE_ID,
                     RulesUpgradedDecoder.TEMPLATE_ID -> new Key(templateId, seq);
             default -> Names.isDefinition(templateId) ? new Key(templateId, seq) : null;
+        };
+    }
+
+    /** The last funding and the last anchor outlive later marks. */
+    private long slotOf(MarkKind kind) {
+        return switch (kind) {
+            case FUNDING -> OF_FUNDING;
+            case GIVEN, UPGRADE -> ledger.hasSafeguards() ? OF_ANCHOR : 0;
+            default -> 0;
         };
     }
 

@@ -8,17 +8,21 @@ import org.agrona.ExpandableArrayBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.sbe.MessageEncoderFlyweight;
 import org.tallystick.codecs.EventStreamFormat;
+import org.tallystick.codecs.events.RulesUpgradedEncoder;
 import org.tallystick.codecs.events.TradeBustedDecoder;
 import org.tallystick.codecs.events.TradeDecoder;
 import org.tallystick.codecs.feed.BandsEncoder;
 import org.tallystick.codecs.feed.BookChecksumEncoder;
 import org.tallystick.codecs.feed.BookStateEncoder;
 import org.tallystick.codecs.feed.EntryChangedEncoder;
+import org.tallystick.codecs.feed.EventTimeEncoder;
 import org.tallystick.codecs.feed.FeedPacketEncoder;
 import org.tallystick.codecs.feed.MessageHeaderEncoder;
+import org.tallystick.codecs.feed.NewerEventEncoder;
 import org.tallystick.codecs.feed.PublicBustEncoder;
 import org.tallystick.codecs.feed.PublicTradeEncoder;
 import org.tallystick.codecs.feed.RecentTradeEncoder;
+import org.tallystick.codecs.schema.MessageVersions;
 import org.tallystick.codecs.types.Side;
 
 /** The items of one transaction or one snapshot of the public feed, and the packets that they fill. */
@@ -37,6 +41,8 @@ final class PublicItems {
     private final PublicTradeEncoder trade = new PublicTradeEncoder();
     private final BandsEncoder bands = new BandsEncoder();
     private final BookChecksumEncoder checksum = new BookChecksumEncoder();
+    private final NewerEventEncoder newer = new NewerEventEncoder();
+    private final MessageVersions versions = MessageVersions.events();
     private final Checksum checksums = new Checksum();
     private int end;
     private int packed;
@@ -98,10 +104,33 @@ final class PublicItems {
         return item;
     }
 
+    /** All readers share the packets, so an event with a value on which released ones would fail comes in two forms. */
     void event(DirectBuffer buffer, int offset, int length) {
+        int since = versions.ofValues(buffer, offset, length);
+        if (since > MessageVersions.LAST_UNSTATED) {
+            newerEvent(since, buffer, offset, length);
+        }
         items.putShort(end, (short) length, ByteOrder.LITTLE_ENDIAN);
         items.putBytes(end + Short.BYTES, buffer, offset, length);
+        versions.downgrade(items, end + Short.BYTES, length, MessageVersions.LAST_UNSTATED);
         end += Short.BYTES + length;
+    }
+
+    /** An event for the readers from a schema version on. They skip the next item, which must be its substitute. */
+    void newerEvent(int since, DirectBuffer buffer, int offset, int length) {
+        int begin = end;
+        add(newer).sinceVersion(Math.min(since, NewerEventEncoder.sinceVersionMaxValue()));
+        items.putBytes(end, buffer, offset, length);
+        end += length;
+        items.putShort(begin, (short) (end - begin - Short.BYTES), ByteOrder.LITTLE_ENDIAN);
+    }
+
+    void rules(int version, int previous) {
+        add(new RulesUpgradedEncoder()).rulesVersion(version).previousRulesVersion(previous);
+    }
+
+    void time(long timeNs) {
+        add(new EventTimeEncoder()).engineTime(timeNs);
     }
 
     void entry(ReplicaBook book, long entryId, Side side, long price, long quantity) {

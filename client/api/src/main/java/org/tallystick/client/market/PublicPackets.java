@@ -1,23 +1,32 @@
 package org.tallystick.client.market;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.function.Consumer;
 import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
 import org.tallystick.client.EventHandler;
+import org.tallystick.codecs.Rules;
 import org.tallystick.codecs.events.AssetDefinedDecoder;
 import org.tallystick.codecs.events.AuctionIndicativeChangedDecoder;
 import org.tallystick.codecs.events.AuctionUncrossedDecoder;
 import org.tallystick.codecs.events.ClearingSetDecoder;
 import org.tallystick.codecs.events.FrameHeaderDecoder;
+import org.tallystick.codecs.events.GenesisAppliedDecoder;
 import org.tallystick.codecs.events.IndexSetDecoder;
 import org.tallystick.codecs.events.InstrumentDefinedDecoder;
+import org.tallystick.codecs.events.LiquidationBudgetSetDecoder;
+import org.tallystick.codecs.events.MarginTermsSetDecoder;
 import org.tallystick.codecs.events.MarkSetDecoder;
 import org.tallystick.codecs.events.MessageHeaderDecoder;
 import org.tallystick.codecs.events.NextPhaseSetDecoder;
 import org.tallystick.codecs.events.PhaseChangedDecoder;
+import org.tallystick.codecs.events.PriceGuardSetDecoder;
+import org.tallystick.codecs.events.PriceHeldDecoder;
 import org.tallystick.codecs.events.ProtectionSetDecoder;
 import org.tallystick.codecs.events.ReferencePriceSetDecoder;
+import org.tallystick.codecs.events.RulesUpgradedDecoder;
 import org.tallystick.codecs.events.TradeBustedDecoder;
 import org.tallystick.codecs.events.TradeDecoder;
 import org.tallystick.codecs.types.Side;
@@ -52,6 +61,7 @@ final class PublicPackets implements EventHandler, BookChanges.EntryListener {
     static boolean isPublic(int templateId) {
         return switch (templateId) {
             case PhaseChangedDecoder.TEMPLATE_ID,
+                    RulesUpgradedDecoder.TEMPLATE_ID,
                     AuctionIndicativeChangedDecoder.TEMPLATE_ID,
                     AuctionUncrossedDecoder.TEMPLATE_ID,
                     ReferencePriceSetDecoder.TEMPLATE_ID -> true;
@@ -68,6 +78,10 @@ final class PublicPackets implements EventHandler, BookChanges.EntryListener {
                     ProtectionSetDecoder.TEMPLATE_ID,
                     NextPhaseSetDecoder.TEMPLATE_ID,
                     MarkSetDecoder.TEMPLATE_ID,
+                    PriceHeldDecoder.TEMPLATE_ID,
+                    MarginTermsSetDecoder.TEMPLATE_ID,
+                    PriceGuardSetDecoder.TEMPLATE_ID,
+                    LiquidationBudgetSetDecoder.TEMPLATE_ID,
                     IndexSetDecoder.TEMPLATE_ID -> true;
             default -> false;
         };
@@ -91,11 +105,26 @@ final class PublicPackets implements EventHandler, BookChanges.EntryListener {
             }
         } else if (templateId == TradeBustedDecoder.TEMPLATE_ID) {
             items.bust(new TradeBustedDecoder().wrapAndApplyHeader(buffer, offset, header));
+        } else if (setsRules(templateId)) {
+            addRules(items, templateId, buffer, offset);
         } else if (isPublic(templateId)) {
             items.event(buffer, offset, length);
             if (templateId == ProtectionSetDecoder.TEMPLATE_ID || templateId == ReferencePriceSetDecoder.TEMPLATE_ID) {
                 noteBands(state.market.book(KeptEvents.idOf("instrumentId", templateId, buffer, offset)));
             }
+        }
+    }
+
+    private static boolean setsRules(int templateId) {
+        return templateId == GenesisAppliedDecoder.TEMPLATE_ID || templateId == RulesUpgradedDecoder.TEMPLATE_ID;
+    }
+
+    /** Older versions have no item: their packets must keep the numbers that released publishers give them. */
+    private static void addRules(PublicItems to, int templateId, DirectBuffer buffer, int offset) {
+        int version = KeptEvents.idOf("rulesVersion", templateId, buffer, offset);
+        if (new Rules(version).has(Rules.Feature.SOLVENCY)) {
+            boolean isFirst = templateId == GenesisAppliedDecoder.TEMPLATE_ID;
+            to.rules(version, isFirst ? 0 : KeptEvents.idOf("previousRulesVersion", templateId, buffer, offset));
         }
     }
 
@@ -142,12 +171,49 @@ final class PublicPackets implements EventHandler, BookChanges.EntryListener {
     /** Takes time in proportion to the entries. */
     PublicItems snapshot(KeptEvents kept) {
         PublicItems snapshot = new PublicItems();
-        kept.replay((seq, topic, templateId, buffer, offset, length) -> {
-            if (isInSnapshots(templateId)) {
-                snapshot.event(buffer, offset, length);
-            }
-        });
+        kept.replay(new SnapshotEvents(snapshot));
         state.market.books().forEach(snapshot::book);
         return snapshot;
+    }
+
+    /** Adds the public ones of the kept events to a snapshot. */
+    private final class SnapshotEvents implements EventHandler {
+        private final PublicItems snapshot;
+        private long eventTimeNs;
+
+        SnapshotEvents(PublicItems snapshot) {
+            this.snapshot = snapshot;
+        }
+
+        @Override
+        public void onBegin(FrameHeaderDecoder frame) {
+            eventTimeNs = frame.engineTime();
+        }
+
+        @Override
+        public void onEvent(long seq, int topic, int templateId, DirectBuffer buffer, int offset, int length) {
+            if (setsRules(templateId)) {
+                addRules(snapshot, templateId, buffer, offset);
+            } else if (isInSnapshots(templateId)) {
+                byte[] event = new byte[length];
+                buffer.getBytes(offset, event);
+                add(event, templateId == MarkSetDecoder.TEMPLATE_ID || templateId == IndexSetDecoder.TEMPLATE_ID);
+            }
+        }
+
+        private void add(byte[] event, boolean isPrice) {
+            boolean isTimed = isPrice && state.market.ledger().hasSafeguards();
+            if (isTimed) {
+                snapshot.time(eventTimeNs);
+            }
+            byte[] forOlder = OlderTerms.update(event, state.market.ledger());
+            if (!Arrays.equals(event, forOlder)) {
+                snapshot.newerEvent(OlderTerms.REPLACEABLE_SINCE, new UnsafeBuffer(event), 0, event.length);
+            }
+            snapshot.event(new UnsafeBuffer(forOlder), 0, forOlder.length);
+            if (isTimed) {
+                snapshot.time(timeNs);
+            }
+        }
     }
 }

@@ -19,6 +19,7 @@ import org.agrona.DirectBuffer;
 import org.tallystick.client.EventStreamConfig;
 import org.tallystick.client.transport.FeedQuestion;
 import org.tallystick.client.transport.ReaderLink;
+import org.tallystick.codecs.Rules;
 import org.tallystick.codecs.feed.ReaderRequestKind;
 
 /**
@@ -194,8 +195,18 @@ public final class ReaderState {
      * @return bytes for {@link MarketFeed#restore}
      */
     public byte[] saveViewOf(int participantId) {
+        return saveViewOf(participantId, Rules.NEWEST.schemaVersion());
+    }
+
+    /**
+     * {@return the same for a reader that may be of an older release}
+     *
+     * @param participantId whose view it is
+     * @param schemaVersion that the reader knows, 2 or more
+     */
+    public byte[] saveViewOf(int participantId, int schemaVersion) {
         state.checkBetweenTransactions();
-        return SavedFeed.write(state, participantId);
+        return SavedFeed.write(state, participantId, schemaVersion);
     }
 
     /** {@return bytes for {@link #restore}} It takes time in proportion to the live state. */

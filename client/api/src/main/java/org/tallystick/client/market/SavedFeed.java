@@ -20,6 +20,7 @@ import org.tallystick.client.ContradictingNodesException;
 import org.tallystick.client.EventStreamConfig.Checkpoint;
 import org.tallystick.client.protection.NextPhase;
 import org.tallystick.codecs.PriceProtection;
+import org.tallystick.codecs.Rules;
 import org.tallystick.codecs.TaggedTerms;
 import org.tallystick.codecs.events.MessageHeaderDecoder;
 import org.tallystick.codecs.schema.WireField;
@@ -54,6 +55,11 @@ final class SavedFeed {
 
     /** Writes the whole state, or what a participant may see of it. */
     static byte[] write(FeedState state, int viewer) {
+        return write(state, viewer, Rules.NEWEST.schemaVersion());
+    }
+
+    /** The same for a reader of a schema version. */
+    static byte[] write(FeedState state, int viewer, int version) {
         boolean isWhole = viewer == FeedState.WHOLE_MARKET;
         IntPredicate isOwn =
                 accountId -> isWhole || state.names.account(accountId).participantId() == viewer;
@@ -64,6 +70,9 @@ final class SavedFeed {
             put(out, isWhole ? state.position : 0, viewer);
             List<byte[]> definitions = state.definitions.stream()
                     .filter(event -> isWhole || isFor(viewer, event))
+                    .map(event -> version < OlderTerms.REPLACEABLE_SINCE
+                            ? OlderTerms.update(event, state.market.ledger())
+                            : event)
                     .toList();
             out.writeInt(definitions.size());
             for (byte[] event : definitions) {

@@ -5,12 +5,15 @@ import org.agrona.DirectBuffer;
 import org.agrona.collections.Long2LongHashMap;
 import org.tallystick.client.ContradictingNodesException;
 import org.tallystick.client.EventStreamException;
+import org.tallystick.codecs.Rules;
 import org.tallystick.codecs.events.FrameHeaderDecoder;
 import org.tallystick.codecs.events.FrameHeaderEncoder;
 import org.tallystick.codecs.events.MessageHeaderDecoder;
 import org.tallystick.codecs.feed.BookChecksumDecoder;
 import org.tallystick.codecs.feed.BookStateDecoder;
 import org.tallystick.codecs.feed.EntryChangedDecoder;
+import org.tallystick.codecs.feed.EventTimeDecoder;
+import org.tallystick.codecs.feed.NewerEventDecoder;
 import org.tallystick.codecs.feed.OwnRecordDecoder;
 import org.tallystick.codecs.feed.OwnTransactionDecoder;
 import org.tallystick.codecs.feed.PublicBustDecoder;
@@ -31,6 +34,7 @@ final class ViewUpdates {
     private final EntryChangedDecoder entry = new EntryChangedDecoder();
     private final PublicTradeDecoder trade = new PublicTradeDecoder();
     private final BookChecksumDecoder checksum = new BookChecksumDecoder();
+    private final NewerEventDecoder newer = new NewerEventDecoder();
     private final PublicItems.Checksum checksums = new PublicItems.Checksum();
 
     // Of the state that was loaded last. The feed reaches them when it has told the past.
@@ -157,6 +161,7 @@ final class ViewUpdates {
 
     private boolean applyItems(DirectBuffer items, int offset, int end) {
         boolean isRight = true;
+        boolean isSubstitute = false;
         int at = offset;
         while (at < end) {
             int length = items.getChar(at, ByteOrder.LITTLE_ENDIAN);
@@ -164,14 +169,28 @@ final class ViewUpdates {
             if (length < HEADER || at + length > end) {
                 throw new EventStreamException("the feed has sent an item of " + length + " bytes");
             }
-            if (header.wrap(items, at).schemaId() == FrameHeaderDecoder.SCHEMA_ID) {
+            if (isSubstitute) {
+                isSubstitute = false;
+            } else if (header.wrap(items, at).schemaId() == FrameHeaderDecoder.SCHEMA_ID) {
                 state.apply(items, at, length);
+            } else if (header.templateId() == NewerEventDecoder.TEMPLATE_ID) {
+                isSubstitute = applyNewer(items, at + HEADER, at + length);
             } else {
                 isRight &= applyItem(items, at + HEADER);
             }
             at += length;
         }
         return isRight;
+    }
+
+    /** Returns false if the event is too new for this release, which then takes its substitute. */
+    private boolean applyNewer(DirectBuffer items, int body, int end) {
+        newer.wrap(items, body, header.blockLength(), 0);
+        boolean isKnown = newer.sinceVersion() <= Rules.NEWEST.schemaVersion();
+        if (isKnown) {
+            state.apply(items, newer.limit(), end - newer.limit());
+        }
+        return isKnown;
     }
 
     private boolean applyItem(DirectBuffer items, int body) {
@@ -182,6 +201,10 @@ final class ViewUpdates {
             case PublicBustDecoder.TEMPLATE_ID -> onBust(new PublicBustDecoder().wrap(items, body, length, 0));
             case BookStateDecoder.TEMPLATE_ID -> onBook(new BookStateDecoder().wrap(items, body, length, 0));
             case RecentTradeDecoder.TEMPLATE_ID -> onRecent(new RecentTradeDecoder().wrap(items, body, length, 0));
+            case EventTimeDecoder.TEMPLATE_ID -> {
+                state.timeNs =
+                        new EventTimeDecoder().wrap(items, body, length, 0).engineTime();
+            }
             case BookChecksumDecoder.TEMPLATE_ID -> {
                 checksum.wrap(items, body, length, 0);
                 return checksums.of(state.market.book(checksum.instrumentId())) == checksum.checksum();

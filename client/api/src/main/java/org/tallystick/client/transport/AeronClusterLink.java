@@ -1,5 +1,6 @@
 package org.tallystick.client.transport;
 
+import org.tallystick.codecs.StatedSchema;
 import io.aeron.Aeron;
 import io.aeron.Publication;
 import io.aeron.cluster.client.AeronCluster;
@@ -153,7 +154,7 @@ public final class AeronClusterLink implements ClusterLink {
             }
             credentials = new ClientCredentials(
                     isKeyWithheld ? null : config.key(), config.principal(), false, config.shard());
-            connect = AeronCluster.asyncConnect(clusterContext().egressChannel(answers));
+            connect = AeronCluster.asyncConnect(clusterContext().egressChannel(StatedSchema.addTo(answers)));
             state = State.CONNECTING;
         } catch (RuntimeException e) {
             client.onError(e);

@@ -1,5 +1,6 @@
 package org.tallystick.client.transport;
 
+import org.tallystick.codecs.Rules;
 import io.aeron.exceptions.AeronException;
 import java.io.EOFException;
 import java.io.IOException;
@@ -54,10 +55,12 @@ public final class ReaderLink implements AutoCloseable {
 
     /** A request for the newest state, without any past. */
     public static ReaderRequestEncoder request(ReaderRequestKind kind) {
+        // Released feeds take no longer request, so the version travels in a field that they ignore for a view.
+        boolean isOfView = kind == ReaderRequestKind.FOLLOW || kind == ReaderRequestKind.ORDER;
         return new ReaderRequestEncoder()
                 .wrap(new UnsafeBuffer(new byte[ReaderRequestEncoder.BLOCK_LENGTH]), 0)
                 .kind(kind)
-                .greatestSeq(Long.MAX_VALUE)
+                .greatestSeq(isOfView ? Rules.NEWEST.schemaVersion() : Long.MAX_VALUE)
                 .fromSeq(Long.MAX_VALUE)
                 .orderId(ReaderRequestEncoder.orderIdNullValue())
                 .clOrdId(ReaderRequestEncoder.clOrdIdNullValue());

@@ -1,5 +1,6 @@
 package org.tallystick.node.service;
 
+import org.agrona.collections.Long2ObjectHashMap;
 import io.aeron.cluster.service.ClientSession;
 import io.aeron.cluster.service.Cluster;
 import io.aeron.logbuffer.BufferClaim;
@@ -21,6 +22,7 @@ import org.tallystick.node.access.Gate;
  * session that cannot take more is passed over and tried again later, so it holds up nobody.
  *
  * <p>A connection that has sent a bundle gets the reports that are ready together in bundles. No report waits for another.
+ * A client of an older release gets {@link OlderMessages}.
  */
 final class Egress implements EgressSink {
     /** Reports sent for a command, at most: the callback of a message must stay short. */
@@ -48,6 +50,9 @@ final class Egress implements EgressSink {
     private final UnsafeBuffer report = new UnsafeBuffer(0, 0);
     private final LongHashSet readersOfBundles = new LongHashSet();
     private final BundleWriter bundle = new BundleWriter();
+    private final Long2ObjectHashMap<OlderClient> olderClients = new Long2ObjectHashMap<>();
+    private final OlderMessages olderMessages = new OlderMessages();
+    private final UnsafeBuffer reply = new UnsafeBuffer(0, 0);
     /** Whose each report of the bundle is, to take it back if the connection does not take the bundle. */
     private final Cursor[] bundled = new Cursor[MessageLimits.MAX_BUNDLE_COUNT];
 
@@ -96,7 +101,37 @@ final class Egress implements EgressSink {
         readersOfBundles.add(connectionId);
     }
 
+    void onOpened(ClientSession connection) {
+        OlderClient client = OlderClient.of(connection.responseChannel(), connection.encodedPrincipal());
+        if (client != null) {
+            olderClients.put(connection.id(), client);
+        }
+    }
+
+    /** Called before the engine gets a message. */
+    void onMessage(long connectionId, DirectBuffer message) {
+        OlderClient client = olderClients.isEmpty() ? null : olderClients.get(connectionId);
+        if (client != null) {
+            client.onSent(message);
+        }
+    }
+
+    /** Takes up the connections and attachments of a snapshot. */
+    void resume() {
+        cluster.forEachClientSession(this::onOpened);
+        engine.resumeEgress();
+        for (Cursor cursor : cursors.values()) {
+            OlderClient client = cursor.olderClient;
+            long seq = engine.oldestReportSeq(cursor.sessionId);
+            while (client != null && client.least() == 0 && engine.pollReport(cursor.sessionId, seq, report)) {
+                client.onKeptReport(report);
+                seq++;
+            }
+        }
+    }
+
     void onClosed(long connectionId) {
+        olderClients.remove(connectionId);
         readersOfBundles.remove(connectionId);
     }
 
@@ -115,9 +150,21 @@ final class Egress implements EgressSink {
             drain();
         }
         ClientSession connection = cluster.getClientSession(connectionId);
-        if (connection != null) {
-            send(connection, buffer, offset, length);
+        reply.wrap(buffer, offset, length);
+        DirectBuffer message = connection == null ? null : prepare(olderClients.get(connectionId), connection, reply);
+        if (message != null) {
+            send(connection, message, 0, message.capacity());
         }
+    }
+
+    /** The message as a client can read it. Sends what must precede it, and returns null if the connection does not take that. */
+    private DirectBuffer prepare(OlderClient client, ClientSession connection, DirectBuffer message) {
+        if (client == null) {
+            return message;
+        }
+        DirectBuffer ahead = olderMessages.bundleAhead(client, message);
+        boolean mayFollow = ahead == null || flush() && send(connection, ahead, 0, ahead.capacity());
+        return mayFollow ? olderMessages.translate(client, message) : null;
     }
 
     @Override
@@ -142,6 +189,7 @@ final class Egress implements EgressSink {
         }
         gate.throttle().onAttached(engine, sessionId, connectionId);
         cursor.connectionId = connectionId;
+        cursor.olderClient = olderClients.get(connectionId);
         cursor.nextReportSeq = fromReportSeq;
         onReportsReady(sessionId);
     }
@@ -223,8 +271,9 @@ final class Egress implements EgressSink {
                 ready.addLast(cursor);
                 return 0;
             }
+            DirectBuffer message = prepare(cursor.olderClient, connection, report);
             // Packing for a connection that is still full would be in vain.
-            if (!(readsBundles && !cursor.isBlocked ? pack(cursor) : sendAlone())) {
+            if (message == null || !(readsBundles && !cursor.isBlocked ? pack(cursor, message) : sendAlone(message))) {
                 block(cursor);
                 return left;
             }
@@ -246,21 +295,21 @@ final class Egress implements EgressSink {
     }
 
     /** False where the connection takes no more. */
-    private boolean pack(Cursor cursor) {
-        if (!bundle.add(report, 0, report.capacity())) {
+    private boolean pack(Cursor cursor, DirectBuffer message) {
+        if (!bundle.add(message, 0, message.capacity())) {
             if (!flush()) {
                 return false;
             }
-            if (!bundle.add(report, 0, report.capacity())) {
-                return sendAlone();
+            if (!bundle.add(message, 0, message.capacity())) {
+                return sendAlone(message);
             }
         }
         bundled[bundle.count() - 1] = cursor;
         return true;
     }
 
-    private boolean sendAlone() {
-        return flush() && send(bundleConnection, report, 0, report.capacity());
+    private boolean sendAlone(DirectBuffer message) {
+        return flush() && send(bundleConnection, message, 0, message.capacity());
     }
 
     /** Sends the bundle. Where that fails, its sessions are blocked, and go on with its reports later. */
@@ -312,6 +361,9 @@ final class Egress implements EgressSink {
         private final int sessionId;
         private long connectionId;
         private long nextReportSeq;
+
+        /** Null for a client of this release. */
+        private OlderClient olderClient;
         /** Until its ring is so full that the reports of a bundle leave before its end. */
         private int reportsThatMayWait;
 

@@ -1,5 +1,6 @@
 package org.tallystick.node.service;
 
+import org.tallystick.codecs.schema.MessageVersions;
 import io.aeron.ExclusivePublication;
 import io.aeron.Image;
 import io.aeron.archive.client.AeronArchive;
@@ -108,6 +109,7 @@ public final class ExchangeService implements ClusteredService {
     public static void readSchemas() {
         CommandValidator.ofRules(Rules.NEWEST.version());
         WireSchema.snapshot();
+        MessageVersions.orderEntry();
     }
 
     @Override
@@ -120,6 +122,7 @@ public final class ExchangeService implements ClusteredService {
         guarded(() -> {
             byte[] name = session.encodedPrincipal();
             principal.wrap(name);
+            egress.onOpened(session);
             engine.onConnectionOpen(session.id(), timestamp, cluster.logPosition(), principal, 0, name.length);
             gate.throttle().onConnection(engine, session.id());
             gate.sweepSoon();
@@ -149,6 +152,7 @@ public final class ExchangeService implements ClusteredService {
             long began = watch.beginMessage();
             long commandsBefore = engine.counts().commands();
             message.wrap(buffer, offset, length);
+            egress.onMessage(session.id(), message);
             engine.onCommand(session.id(), timestamp, cluster.logPosition(), message, 0, length);
             egress.drain();
             gate.throttle().onApplied(cluster.logPosition());
@@ -327,7 +331,7 @@ public final class ExchangeService implements ClusteredService {
         if (snapshotImage != null) {
             marks.onSnapshotLoaded(cluster.logPosition());
             cluster.forEachClientSession(session -> gate.throttle().onConnection(engine, session.id()));
-            engine.resumeEgress();
+            egress.resume();
         }
     }
 

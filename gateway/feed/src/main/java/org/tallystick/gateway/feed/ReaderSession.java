@@ -17,10 +17,12 @@ import java.util.function.BooleanSupplier;
 import org.agrona.CloseHelper;
 import org.tallystick.client.access.KeyTable;
 import org.tallystick.client.transport.ReaderLink;
+import org.tallystick.codecs.Rules;
 import org.tallystick.codecs.feed.ReaderFrame;
 import org.tallystick.codecs.feed.ReaderRequestDecoder;
 import org.tallystick.codecs.feed.ReaderRequestKind;
 import org.tallystick.codecs.keys.VerifyingKey;
+import org.tallystick.codecs.schema.MessageVersions;
 
 /** One admitted connection, on a thread of its own. It answers the one request. */
 final class ReaderSession implements Runnable {
@@ -44,6 +46,10 @@ final class ReaderSession implements Runnable {
     private final ServedMarket market;
     private final ReaderRequestDecoder request;
     private final Reader reader;
+
+    /** Null for a reader of this release. */
+    private final OlderFrames older;
+
     private volatile long stateBytes;
 
     /** When its present write must be over; 0 at other times. */
@@ -74,6 +80,16 @@ final class ReaderSession implements Runnable {
         this.market = market;
         this.request = request;
         this.reader = reader;
+        int version = schemaVersion();
+        older = version < Rules.NEWEST.schemaVersion() ? new OlderFrames(version) : null;
+    }
+
+    /** Only a request for a participant's view states it. */
+    int schemaVersion() {
+        long stated = isForWholeState(request) ? Rules.NEWEST.schemaVersion() : request.greatestSeq();
+        return stated > MessageVersions.LAST_UNSTATED && stated <= Character.MAX_VALUE
+                ? (int) stated
+                : MessageVersions.LAST_UNSTATED;
     }
 
     static boolean isForWholeState(ReaderRequestDecoder request) {
@@ -280,6 +296,9 @@ final class ReaderSession implements Runnable {
     }
 
     private void write(ByteBuffer bytes) throws IOException {
+        if (older != null) {
+            older.downgrade(bytes);
+        }
         deadlineNs = System.nanoTime() + WRITE_NS;
         // Java copies through a direct buffer as large as what it is given.
         for (int end = bytes.limit(); bytes.position() < end; ) {

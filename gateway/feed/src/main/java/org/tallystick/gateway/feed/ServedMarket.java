@@ -189,7 +189,7 @@ final class ServedMarket implements AutoCloseable {
             return;
         }
         byte[] saved = switch (request.kind) {
-            case FOLLOW -> state.saveViewOf(session.participantId());
+            case FOLLOW -> state.saveViewOf(session.participantId(), session.schemaVersion());
             case READER_STATE -> state.save();
             default -> feed.save();
         };

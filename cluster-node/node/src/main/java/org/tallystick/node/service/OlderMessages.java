@@ -1,0 +1,88 @@
+package org.tallystick.node.service;
+
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.tallystick.codecs.bundle.BundleWriter;
+import org.tallystick.codecs.entry.EstablishmentRejectDecoder;
+import org.tallystick.codecs.entry.ExecutionReportDecoder;
+import org.tallystick.codecs.entry.ListedLimitDecoder;
+import org.tallystick.codecs.entry.MessageHeaderDecoder;
+import org.tallystick.codecs.entry.MessageHeaderEncoder;
+import org.tallystick.codecs.entry.NegotiationRejectDecoder;
+import org.tallystick.codecs.entry.ReportHeaderEncoder;
+import org.tallystick.codecs.entry.SkippedReportEncoder;
+import org.tallystick.codecs.schema.MessageVersions;
+import org.tallystick.engine.session.RingBudget;
+
+/**
+ * Translates reports and replies for an {@link OlderClient}. It changes only copies, since the rings are replicated state.
+ * Each message fills its buffer, and each result is valid until the next call. Allocates nothing.
+ */
+final class OlderMessages {
+    /** Every report fits into the smallest ring. */
+    private final byte[] bytes = new byte[RingBudget.MIN_CAPACITY];
+
+    private final UnsafeBuffer copy = new UnsafeBuffer(0, 0);
+    private final MessageVersions versions = MessageVersions.orderEntry();
+    private final MessageHeaderDecoder header = new MessageHeaderDecoder();
+    private final MessageHeaderEncoder copyHeader = new MessageHeaderEncoder();
+    private final SkippedReportEncoder skipped = new SkippedReportEncoder();
+    private final BundleWriter bundle = new BundleWriter();
+
+    /** The message as every version that the client may have can read it. */
+    DirectBuffer translate(OlderClient client, DirectBuffer message) {
+        int length = message.capacity();
+        int templateId = header.wrap(message, 0).templateId();
+        int ofValues = versions.ofValues(message, 0, length);
+        // With a substitute, a listed limit would claim to be another limit.
+        if (isReport(templateId) && versions.ofTemplate(message, 0, length) > client.greatest()
+                || templateId == ListedLimitDecoder.TEMPLATE_ID && ofValues > client.greatest()) {
+            return skip(message);
+        }
+        return ofValues <= client.least() ? message : downgrade(message, client.least());
+    }
+
+    /**
+     * What to send before the {@linkplain #translate translation} while the client's version is uncertain; mostly null. It is
+     * a bundle with the values of version 2. Older clients ignore bundles, and that version ignores the repetition.
+     */
+    DirectBuffer bundleAhead(OlderClient client, DirectBuffer message) {
+        if (client.least() == client.greatest()
+                || !isRepeatable(header.wrap(message, 0).templateId())
+                || versions.ofValues(message, 0, message.capacity()) <= client.least()) {
+            return null;
+        }
+        DirectBuffer richer = downgrade(message, client.greatest());
+        bundle.clear();
+        boolean differs = versions.ofValues(richer, 0, richer.capacity()) > client.least();
+        return differs && bundle.add(richer, 0, richer.capacity()) ? bundle.asBundle() : null;
+    }
+
+    private static boolean isReport(int templateId) {
+        return templateId >= ExecutionReportDecoder.TEMPLATE_ID;
+    }
+
+    private static boolean isRepeatable(int templateId) {
+        return isReport(templateId)
+                || templateId == NegotiationRejectDecoder.TEMPLATE_ID
+                || templateId == EstablishmentRejectDecoder.TEMPLATE_ID;
+    }
+
+    private DirectBuffer downgrade(DirectBuffer message, int version) {
+        copyOf(message, message.capacity());
+        versions.downgrade(copy, 0, copy.capacity(), version);
+        return copy;
+    }
+
+    /** It names no cause: released clients would take an unknown report for the answer to that request. */
+    private DirectBuffer skip(DirectBuffer report) {
+        copyOf(report, MessageHeaderEncoder.ENCODED_LENGTH + SkippedReportEncoder.BLOCK_LENGTH);
+        skipped.wrapAndApplyHeader(copy, 0, copyHeader).header().clientSeq(ReportHeaderEncoder.clientSeqNullValue());
+        return copy;
+    }
+
+    private void copyOf(DirectBuffer message, int length) {
+        message.getBytes(0, bytes, 0, length);
+        copy.wrap(bytes, 0, length);
+    }
+}
