@@ -65,6 +65,7 @@ final class ClearingCommands {
     private final Clearing clearing;
     private final EventSink events;
     private final ShardCommands shards;
+    private final DepositRequestDecoder depositRequest = new DepositRequestDecoder();
     private final MarkRequestDecoder markRequest = new MarkRequestDecoder();
     private final IndexRequestDecoder indexRequest = new IndexRequestDecoder();
     private final KeyedRequest keyed = new KeyedRequest();
@@ -238,7 +239,7 @@ final class ClearingCommands {
                     "assetId");
         }
         // A withdrawal has the fields of a deposit, and a transfer begins as they do.
-        DepositRequestDecoder message = wrap(new DepositRequestDecoder());
+        DepositRequestDecoder message = wrap(depositRequest);
         int ownerId = venue.accounts().ownerOf(message.accountId());
         if (ownerId == 0 || ownerId != sender.participantId() && !isOperator()) {
             return new Problem(ownerId == 0 ? RejectReason.UNKNOWN_ACCOUNT : RejectReason.NOT_OWNER, "accountId");

@@ -101,6 +101,13 @@ class EngineAllocationTest {
                 .order(3, 4, 2, Side.BUY, ABSENT, 10, TimeInForce.IOC)
                 .order(2, 4, 3, Side.BUY, 1001, 10, TimeInForce.GTC)
                 .order(3, 4, 3, Side.SELL, 1001, 10, TimeInForce.IOC)
+                .deposit(10, 4, 1_100)
+                .order(4, 5, 1, Side.BUY, 1000, 10, TimeInForce.GTC)
+                .order(3, 5, 4, Side.SELL, 1000, 10, TimeInForce.IOC)
+                .order(3, 5, 5, Side.SELL, 2000, 1, TimeInForce.GTC)
+                .mark(5, 800)
+                .mark(5, 1000)
+                .cancel(3, 5, 5)
                 .sequence(5);
         return new ArrayList<>(log.messages.subList(first, log.messages.size()).stream()
                 .map(UnsafeBuffer::new)
@@ -108,11 +115,11 @@ class EngineAllocationTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"LOG, false", "FLOW, false", "LOG, true"})
-    void shouldAllocateNothingInTheSteadyState(ClockMode clockMode, boolean inBundles) {
+    @CsvSource({"LOG, false, 3", "FLOW, false, 4", "LOG, true, 4"})
+    void shouldAllocateNothingInTheSteadyState(ClockMode clockMode, boolean inBundles, int rulesVersion) {
         isBundling = inBundles;
         EngineFixture log = new EngineFixture(clockMode);
-        log.rulesVersion = 3;
+        log.rulesVersion = rulesVersion;
         log.open();
         log.instrument(2, "XYZ").phase(2, TradingPhase.OPENING_AUCTION);
         log.command("LimitRequest", "participantId", 1, "limitKind", "order-quantity", "limitValue", 99);
@@ -129,6 +136,7 @@ class EngineAllocationTest {
         log.command("ProtectionRequest", "instrumentId", 1, "collar", 50, "dynamicBand", 50);
         log.asset(10, "USD").asset(11, "BTC").cleared(3, "BTC-USD", ClearingTerms.spot(11, 10, 100, 200));
         log.cleared(4, "PERP", ClearingTest.PERPETUAL.withMarkInterval(1)).mark(4, 1000);
+        log.account(4, "weak").cleared(5, "GAP", ClearingTest.PERPETUAL).mark(5, 1000);
         for (int account = 2; account <= 3; account++) {
             log.account(account, "a" + account).deposit(10, account, 1L << 40).deposit(11, account, 1L << 40);
         }
