@@ -11,6 +11,8 @@ import java.util.Map;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.HdrHistogram.Histogram;
+import org.tallystick.codecs.MessageLimits;
+import org.tallystick.codecs.types.ClearingKind;
 import org.tallystick.flow.InstrumentSpec;
 import org.tallystick.flow.Instruments;
 import org.tallystick.perf.report.Units;
@@ -46,12 +48,18 @@ final class BookComparison {
         ENGINE("engine", "the whole engine"),
         PEER("exchange-core", "exchange-core's book"),
         CLEARED_MARKET("cleared-market", "our market with cleared spot"),
-        CLEARED_ENGINE("cleared-engine", "the whole engine with cleared spot");
+        CLEARED_ENGINE("cleared-engine", "the whole engine with cleared spot"),
+        MARKET_3("market-rules-3", "our market under version 3"),
+        ENGINE_3("engine-rules-3", "the whole engine under version 3"),
+        PERPETUAL_MARKET("market", "our market"),
+        PERPETUAL_ENGINE("engine", "the whole engine");
 
         static final List<Contender> ALL = List.of(MARKET, ENGINE, PEER);
 
         /** Those that tell what clearing costs. */
         static final List<Contender> CLEARING = List.of(MARKET, CLEARED_MARKET, ENGINE, CLEARED_ENGINE);
+        /** Those that tell what cover costs. */
+        static final List<Contender> PERPETUAL = List.of(MARKET_3, PERPETUAL_MARKET, ENGINE_3, PERPETUAL_ENGINE);
         /** Those that tell what the depth of a book costs. */
         static final List<Contender> BOOKS = List.of(MARKET, PEER);
 
@@ -65,7 +73,13 @@ final class BookComparison {
 
         /** The one that its ratio is to. */
         private Contender base() {
-            return this == CLEARED_MARKET ? MARKET : this == CLEARED_ENGINE ? ENGINE : PEER;
+            return switch (this) {
+                case CLEARED_MARKET -> MARKET;
+                case CLEARED_ENGINE -> ENGINE;
+                case PERPETUAL_MARKET -> MARKET_3;
+                case PERPETUAL_ENGINE -> ENGINE_3;
+                default -> PEER;
+            };
         }
     }
 
@@ -78,7 +92,9 @@ final class BookComparison {
         /** A step of a series that only shows how times grow. */
         STEP,
         /** Shows what clearing costs. */
-        CLEARING
+        CLEARING,
+        /** Compares the newest rules with version 3 on a perpetual. */
+        PERPETUAL
     }
 
     /** How the operations reach the contenders. Only the whole engine has limits; exchange-core has no bundles. */
@@ -125,8 +141,8 @@ final class BookComparison {
 
     private Supplier<BenchedBook> factory(Contender contender) {
         return switch (contender) {
-            case MARKET, CLEARED_MARKET -> () -> market(contender);
-            case ENGINE, CLEARED_ENGINE -> {
+            case MARKET, CLEARED_MARKET, MARKET_3, PERPETUAL_MARKET -> () -> market(contender);
+            case ENGINE, CLEARED_ENGINE, ENGINE_3, PERPETUAL_ENGINE -> {
                 WholeEngine.CommandTape tape = new WholeEngine.CommandTape(
                         instruments, operations, terms.isProtected(), funding(contender), terms.bundleSize());
                 yield () -> new WholeEngine(tape);
@@ -136,6 +152,14 @@ final class BookComparison {
     }
 
     private BenchFunding funding(Contender contender) {
+        if (Contender.PERPETUAL.contains(contender)) {
+            int lastBid = operations.buildCount() - 1;
+            while (operations.kind(lastBid) != BookOperations.BUY) {
+                lastBid--;
+            }
+            int version = contender.base() == Contender.PEER ? 3 : MessageLimits.MAX_RULES_VERSION;
+            return new BenchFunding(terms.accounts(), ClearingKind.PERPETUAL, version, operations.price(lastBid));
+        }
         return new BenchFunding(terms.accounts(), contender.base() != Contender.PEER);
     }
 
@@ -149,7 +173,9 @@ final class BookComparison {
     ObjectNode run(BenchNotes notes) {
         List<Subject> order = new ArrayList<>(subjects);
         // Series come behind a profile, which has warmed the code up.
-        int warmUpRounds = isOnProfile() || terms.purpose() == Purpose.CLEARING ? Math.min(WARM_UP_ROUNDS, rounds) : 1;
+        int warmUpRounds = isOnProfile() || terms.purpose() == Purpose.CLEARING || terms.purpose() == Purpose.PERPETUAL
+                ? Math.min(WARM_UP_ROUNDS, rounds)
+                : 1;
         for (int i = -warmUpRounds; i < rounds; i++) {
             measure(order, i);
             Collections.reverse(order);
@@ -209,7 +235,8 @@ final class BookComparison {
             }
         }
         if (subject.contender.base() != Contender.PEER) {
-            ratios.forEach(notes.figure(title + " to the same without, " + name, "ratio")::add);
+            String base = terms.purpose() == Purpose.PERPETUAL ? " to version 3, " : " to the same without, ";
+            ratios.forEach(notes.figure(title + base + name, "ratio")::add);
         }
         cost.cpuNs.forEach(notes.figure("an operation of " + title + ", " + name, "ns")::add);
         subject.details

@@ -19,7 +19,7 @@ import org.tallystick.perf.rig.Benchmark;
  * Our market and the whole engine beside exchange-core's book, with so many operations in each round: on each
  * profile, then with ever more orders in one book, then with ever more instruments of a thousand orders each. With
  * cleared accounts, a power of two, market and engine are also compared with and without cleared spot, and the cleared engine
- * with exchange-core's whole pipeline.
+ * with exchange-core's whole pipeline. With a perpetual, they are compared with themselves under version 3 of the rules.
  */
 public record EngineBenchmark(
         List<FlowProfile> profiles,
@@ -31,10 +31,13 @@ public record EngineBenchmark(
         boolean isProtected,
         int clearedAccounts,
         int accounts,
-        int bundleSize)
+        int bundleSize,
+        boolean hasPerpetual)
         implements Benchmark {
     /** Named accounts, unless others are asked for. */
     public static final int ACCOUNTS = 1_000;
+    /** The name of the profile that trades the operations of {@code equity} in a perpetual. */
+    public static final String PERPETUAL = "perpetual";
 
     /** The step of the second series that has a target, and so all rounds. */
     private static final int JUDGED_INSTRUMENTS = 1_000;
@@ -61,7 +64,8 @@ public record EngineBenchmark(
                 false,
                 0,
                 ACCOUNTS,
-                MessageLimits.MAX_BUNDLE_COUNT);
+                MessageLimits.MAX_BUNDLE_COUNT,
+                false);
     }
 
     @Override
@@ -92,9 +96,11 @@ public record EngineBenchmark(
             byProfile.set(
                     profile.label(), compare(profile.label(), flow, wanted, Purpose.PROFILE, Contender.ALL, notes));
         }
-        FlowProfile first = profiles.contains(FlowProfile.EQUITY) ? FlowProfile.EQUITY : profiles.get(0);
-        ObjectNode engine = byProfile.path(first.label()).path("engine").deepCopy();
-        details.set("engine", engine.put("profile", first.label()));
+        if (!profiles.isEmpty()) {
+            FlowProfile first = profiles.contains(FlowProfile.EQUITY) ? FlowProfile.EQUITY : profiles.get(0);
+            ObjectNode engine = byProfile.path(first.label()).path("engine").deepCopy();
+            details.set("engine", engine.put("profile", first.label()));
+        }
         ObjectNode byResting = details.putObject("by_resting");
         for (long size : resting) {
             listener.onProgress("filling a book", "sizes", byResting.size(), resting.size());
@@ -109,6 +115,20 @@ public record EngineBenchmark(
         ObjectNode cleared = details.putObject("cleared");
         if (clearedAccounts > 0) {
             compareClearing(cleared, notes, listener);
+        }
+        if (hasPerpetual) {
+            listener.onProgress("trading a perpetual", "profiles", 0, 1);
+            notes.remark("a perpetual's ratio is to the row above it");
+            FlowGenerator flow = new FlowGenerator(FlowProfile.EQUITY, Long.MAX_VALUE, seed);
+            byProfile.set(
+                    PERPETUAL,
+                    compare(
+                            PERPETUAL,
+                            flow,
+                            StreamMaker.resting(FlowProfile.EQUITY),
+                            Purpose.PERPETUAL,
+                            Contender.PERPETUAL,
+                            notes));
         }
         List<String> doubts = new ArrayList<>();
         for (ObjectNode group : List.of(byProfile, byResting, byInstruments, cleared)) {

@@ -60,10 +60,10 @@ final class MarketBook implements BenchedBook, AccountOwners {
                 MessageLimits.MAX_OPEN_ORDERS,
                 MessageLimits.MAX_FILLS_PER_COMMAND,
                 MessageLimits.MAX_WORK_PER_STEP);
-        exchange.follow(MessageLimits.MAX_RULES_VERSION, this);
-        ClearingTerms terms = funding.isCleared() ? BenchFunding.terms(instruments) : null;
+        exchange.follow(funding.rulesVersion(), this);
+        ClearingTerms terms = funding.isCleared() ? funding.terms(instruments) : null;
         if (terms != null) {
-            fund(terms.baseAssetId(), "BASE", 0);
+            fund(instruments + 1, "BASE", 0);
             fund(terms.quoteAssetId(), "QUOTE", 2);
         }
         for (int i = 1; i <= instruments; i++) {
@@ -109,6 +109,10 @@ final class MarketBook implements BenchedBook, AccountOwners {
                 : exchange.clearing().defineInstrument(definition, terms);
         if (problem != null || exchange.changePhase(instrument, TradingPhase.CONTINUOUS) != RejectReason.NONE) {
             throw new IllegalStateException("no continuous trading: " + problem);
+        }
+        if (funding.isPerpetual()) {
+            exchange.clearing().runs().mark(exchange.instruments().get(instrument), funding.indexPrice());
+            exchange.clearing().runs().index(exchange.instruments().get(instrument), funding.indexPrice());
         }
     }
 
@@ -166,7 +170,7 @@ final class MarketBook implements BenchedBook, AccountOwners {
             account(operations.account(i));
             byte kind = operations.kind(i);
             instrument(operations.instrument(i));
-            exchange.advance(i);
+            exchange.advance(i * WholeEngine.COMMAND_NS);
             if (BookOperations.isPlace(kind)) {
                 TimeInForce timeInForce = BookOperations.isImmediate(kind) ? TimeInForce.IOC : TimeInForce.GTC;
                 place(bySide[BookOperations.side(kind)], id, timeInForce, operations.price(i), operations.quantity(i));

@@ -40,7 +40,7 @@ import org.tallystick.flow.run.RowSender;
  */
 final class WholeEngine implements BenchedBook {
     /** Log time goes on by so much with every command. */
-    private static final long COMMAND_NS = 1_000;
+    static final long COMMAND_NS = 1_000;
     /** The log position goes on by so much with every command; the first lies behind the messages that open the session. */
     private static final long COMMAND_BYTES = 64;
 
@@ -63,7 +63,9 @@ final class WholeEngine implements BenchedBook {
                 reader.onFrame(buffer, offset, length);
             }
         });
-        session.open(GenesisParameters.of(1, ClockMode.LOG, "BENCH").maxOpenOrders(MessageLimits.MAX_OPEN_ORDERS));
+        session.open(GenesisParameters.of(1, ClockMode.LOG, "BENCH")
+                .maxOpenOrders(MessageLimits.MAX_OPEN_ORDERS)
+                .rulesVersion(tape.funding.rulesVersion()));
         engine = session.engine();
         applyUpTo(tape.definitions);
         if (Stream.of(RejectReason.values()).anyMatch(reason -> engine.counts().rejects(reason) > 0)) {
@@ -133,6 +135,7 @@ final class WholeEngine implements BenchedBook {
     public void describe(ObjectNode details) {
         details.put("events", engine.eventSeq() - eventsBefore)
                 .put("frame_bytes", frameBytes)
+                .put("runs", engine.venue().exchange().clearing().runs().count())
                 .put("running_hash", Long.toHexString(engine.runningHash()));
     }
 
@@ -181,8 +184,8 @@ final class WholeEngine implements BenchedBook {
         }
 
         private void clear(Instruments instruments) {
-            ClearingTerms terms = BenchFunding.terms(instruments.count());
-            for (int asset = terms.baseAssetId(); asset <= terms.quoteAssetId(); asset++) {
+            ClearingTerms terms = funding.terms(instruments.count());
+            for (int asset = instruments.count() + 1; asset <= terms.quoteAssetId(); asset++) {
                 command(OperatorCommand.of("AssetDefinition")
                         .set("newId", asset)
                         .set("symbol", "ASSET" + asset)
@@ -199,6 +202,13 @@ final class WholeEngine implements BenchedBook {
                 long lot = each.lotSize();
                 defineClearedInstrument(
                         i + 1, each.symbol(), "", 0, each.tickSize(), 0, lot, lot, Long.MAX_VALUE / lot * lot, terms);
+                if (funding.isPerpetual()) {
+                    for (String price : List.of("MarkRequest", "IndexRequest")) {
+                        command(OperatorCommand.of(price)
+                                .set("instrumentId", i + 1)
+                                .set("price", funding.indexPrice()));
+                    }
+                }
             }
         }
 

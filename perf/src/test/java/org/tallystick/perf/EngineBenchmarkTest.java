@@ -30,7 +30,7 @@ final class EngineBenchmarkTest {
         List<FlowProfile> profiles = List.of(FlowProfile.EQUITY, FlowProfile.CRASH);
         BenchNotes notes = BenchNotes.begin("engine", null);
 
-        new EngineBenchmark(profiles, List.of(), List.of(), OPERATIONS, 1, 3, true, 64, 1_000, 16)
+        new EngineBenchmark(profiles, List.of(), List.of(), OPERATIONS, 1, 3, true, 64, 1_000, 16, true)
                 .run(null, notes, (stage, unit, done, total) -> {});
 
         BenchRun run = notes.finish();
@@ -53,7 +53,10 @@ final class EngineBenchmarkTest {
                 "each order moves money");
         assertTrue(details.at("/cleared/crash/pipeline_ratio").asDouble() > 0, details::toPrettyString);
         assertTrue(details.at("/cleared/crash/pipeline/ns_per_operation").asDouble() > 0, details::toPrettyString);
-        assertEquals(1 + 8 * profiles.size(), notes.table().size());
+        assertEquals(details.at("/profiles/equity/digest"), details.at("/profiles/perpetual/digest"));
+        assertTrue(details.at("/profiles/perpetual/engine/runs").asLong() > 2, details::toPrettyString);
+        assertTrue(details.at("/profiles/perpetual/engine_ratio").asDouble() > 0, details::toPrettyString);
+        assertEquals(1 + 8 * profiles.size() + 4, notes.table().size());
     }
 
     @Test

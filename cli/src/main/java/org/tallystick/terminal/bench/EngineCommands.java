@@ -1,6 +1,7 @@
 package org.tallystick.terminal.bench;
 
 import java.util.List;
+import java.util.stream.Stream;
 import org.tallystick.codecs.MessageLimits;
 import org.tallystick.flow.generate.FlowProfile;
 import org.tallystick.perf.EngineBenchmark;
@@ -42,8 +43,9 @@ final class EngineCommands {
                 paramLabel = "NAME",
                 split = ",",
                 defaultValue = "reprice,equity,deep,random-ids,crash",
-                description = "Profiles of the operations; default: ${DEFAULT-VALUE}.")
-        private List<FlowProfile> profiles;
+                description =
+                        "Profiles of the operations. 'perpetual' trades those of equity in a perpetual, beside version 3 of the rules; default: ${DEFAULT-VALUE}.")
+        private List<String> profiles;
 
         @Option(
                 names = "--resting",
@@ -111,7 +113,10 @@ final class EngineCommands {
         Benchmark benchmark() {
             checkPositive("--rounds", rounds);
             checkPositive("--count", count);
-            profiles.forEach(each -> check(each.isPlainBook(), each + " is not for a book in continuous trading"));
+            List<FlowProfile> plain = profiles.stream()
+                    .filter(name -> !EngineBenchmark.PERPETUAL.equalsIgnoreCase(name))
+                    .map(this::plainProfile)
+                    .toList();
             check(
                     clearedAccounts == null
                             || Integer.bitCount(clearedAccounts) == 1
@@ -125,7 +130,7 @@ final class EngineCommands {
                     bundleSize >= 1 && bundleSize <= MessageLimits.MAX_BUNDLE_COUNT,
                     "--bundle: expected 1 to " + MessageLimits.MAX_BUNDLE_COUNT);
             return new EngineBenchmark(
-                    profiles,
+                    plain,
                     series("--resting", resting, MOST_RESTING),
                     series("--instruments", instruments, MOST_INSTRUMENTS),
                     count,
@@ -134,7 +139,20 @@ final class EngineCommands {
                     isProtected,
                     clearedAccounts == null ? 0 : clearedAccounts,
                     accounts,
-                    bundleSize);
+                    bundleSize,
+                    plain.size() < profiles.size());
+        }
+
+        private FlowProfile plainProfile(String name) {
+            FlowProfile profile = Stream.of(FlowProfile.values())
+                    .filter(each -> each.label().equalsIgnoreCase(name.replace('_', '-')))
+                    .findFirst()
+                    .orElse(null);
+            check(
+                    profile != null,
+                    "--profile: expected reprice, equity, deep, random-ids, crash or perpetual, not '" + name + "'");
+            check(profile.isPlainBook(), profile + " is not for a book in continuous trading");
+            return profile;
         }
 
         private List<Long> series(String option, List<Long> sizes, long most) {

@@ -39,6 +39,8 @@ public record Goal(
             new Goal("engine", "", "", 0, "our market to exchange-core's", "ratio", false, 2),
             new Goal("engine", "", "", 0, "the whole engine to exchange-core's", "ratio", false, 0.7),
             new Goal("engine", "", "", 0, "the cleared engine to exchange-core's pipeline", "ratio", false, 2),
+            new Goal("engine", "", "", 0, "our market to version 3", "ratio", false, 0.8),
+            new Goal("engine", "", "", 0, "the whole engine to version 3", "ratio", false, 0.8),
             new Goal("engine", "", "", 0, "heap that a command takes", "bytes", true, 0),
             new Goal("", "", "", 0, "tallystick: allocated by the node, a message", "bytes", true, 0),
             new Goal("", "", "", 0, "tallystick: allocated by the client", "bytes", true, 0),
