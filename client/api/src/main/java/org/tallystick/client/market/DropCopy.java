@@ -6,8 +6,12 @@ import java.util.Objects;
 import org.agrona.DirectBuffer;
 import org.agrona.collections.Long2LongHashMap;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.tallystick.client.clearing.Liquidation;
+import org.tallystick.codecs.clearing.ExactNumber;
 import org.tallystick.codecs.entry.AlertReportDecoder;
 import org.tallystick.codecs.entry.AlertReportEncoder;
+import org.tallystick.codecs.entry.LiquidationReportDecoder;
+import org.tallystick.codecs.entry.LiquidationReportEncoder;
 import org.tallystick.codecs.entry.MassCancelReportDecoder;
 import org.tallystick.codecs.entry.MassCancelReportEncoder;
 import org.tallystick.codecs.entry.MessageHeaderEncoder;
@@ -22,6 +26,8 @@ import org.tallystick.codecs.entry.TradeBustReportEncoder;
 import org.tallystick.codecs.events.AlertCancelledDecoder;
 import org.tallystick.codecs.events.AlertSetDecoder;
 import org.tallystick.codecs.events.AlertTriggeredDecoder;
+import org.tallystick.codecs.events.ClosedOutDecoder;
+import org.tallystick.codecs.events.DeleveragedDecoder;
 import org.tallystick.codecs.events.FrameHeaderDecoder;
 import org.tallystick.codecs.events.MassCancelCompletedDecoder;
 import org.tallystick.codecs.events.MassCancelEndedDecoder;
@@ -169,12 +175,13 @@ public final class DropCopy {
     /** Tells a report that a feed process has kept. */
     void tellPast(int participant, DirectBuffer report, int offset) {
         long reportSeq = new ReportHeaderDecoder().wrap(report, offset + BLOCK).reportSeq();
-        count(participant, reportSeq - 1);
-        begin(0, participant);
+        boolean isNumbered = eventHeader.wrap(report, offset).templateId() != LiquidationReportDecoder.TEMPLATE_ID;
+        count(participant, reportSeq);
+        address(0, participant, isNumbered ? reportSeq : reportSeq + 1);
         receivers.forEach(listener -> KeptReports.tell(listener, participant, report, offset));
     }
 
-    void onEvent(int templateId, DirectBuffer event, int offset) {
+    void onEvent(long seq, int templateId, DirectBuffer event, int offset) {
         switch (templateId) {
             case OrderRejectedDecoder.TEMPLATE_ID -> {
                 if (begin(
@@ -210,6 +217,16 @@ public final class DropCopy {
                         && begin(ended.sessionId())) {
                     tellMassCancelEnded();
                 }
+            }
+            case ClosedOutDecoder.TEMPLATE_ID -> {
+                ClosedOutDecoder closed = new ClosedOutDecoder().wrapAndApplyHeader(event, offset, eventHeader);
+                if (closed.actingVersion() >= ClosedOutDecoder.sessionIdSinceVersion()) {
+                    onLiquidation(seq, closed.sessionId(), Liquidation.of(closed, ""));
+                }
+            }
+            case DeleveragedDecoder.TEMPLATE_ID -> {
+                DeleveragedDecoder closed = new DeleveragedDecoder().wrapAndApplyHeader(event, offset, eventHeader);
+                onLiquidation(seq, closed.sessionId(), Liquidation.of(closed, ""));
             }
             case AlertSetDecoder.TEMPLATE_ID -> onAlert(AlertStatus.SET, event, offset);
             case AlertCancelledDecoder.TEMPLATE_ID -> onAlert(AlertStatus.CANCELLED, event, offset);
@@ -252,6 +269,30 @@ public final class DropCopy {
         }
     }
 
+    /** The account decides whose it is, because the participant may have no session left. */
+    private void onLiquidation(long seq, int session, Liquidation liquidation) {
+        int owner = names.account(liquidation.accountId()).participantId();
+        if (!address(Math.max(0, session), owner, lastReportSeq(owner) + 1)) {
+            return;
+        }
+        UnsafeBuffer bytes = new UnsafeBuffer(new byte[BLOCK + LiquidationReportEncoder.BLOCK_LENGTH]);
+        LiquidationReportEncoder report = new LiquidationReportEncoder().wrapAndApplyHeader(bytes, 0, header);
+        stamp(report.header());
+        report.instrumentId(liquidation.instrumentId())
+                .accountId(liquidation.accountId())
+                .eventSeq(seq)
+                .price(liquidation.price())
+                .charge(liquidation.charge())
+                .positionCause(liquidation.cause());
+        new ExactNumber()
+                .set(liquidation.change())
+                .write(bytes, BLOCK + LiquidationReportEncoder.changeEncodingOffset());
+        new ExactNumber()
+                .set(liquidation.position())
+                .write(bytes, BLOCK + LiquidationReportEncoder.positionEncodingOffset());
+        receivers.forEach(listener -> KeptReports.tell(listener, owner, bytes, 0));
+    }
+
     private void tellMassCancelEnded() {
         stamp(cancelReport.wrapAndApplyHeader(buffer, 0, header).header());
         cancelReport.massCancelId(ended.massCancelId());
@@ -283,10 +324,15 @@ public final class DropCopy {
     }
 
     private boolean begin(int session, int participant) {
+        long reportSeq = lastReportSeq(participant) + 1;
+        lastReportSeqs.put(participant, reportSeq);
+        return address(session, participant, reportSeq);
+    }
+
+    /** Finds those who want a participant's reports from this number on, and returns whether there are any. */
+    private boolean address(int session, int participant, long reportSeq) {
         sessionId = session;
         participantId = participant;
-        long reportSeq = lastReportSeq(participantId) + 1;
-        lastReportSeqs.put(participantId, reportSeq);
         receivers.clear();
         for (int i = 0; i < subscribers.size(); i++) {
             Subscriber each = subscribers.get(i);

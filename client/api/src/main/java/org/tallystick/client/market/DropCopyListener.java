@@ -2,6 +2,7 @@ package org.tallystick.client.market;
 
 import org.tallystick.codecs.entry.AlertReportDecoder;
 import org.tallystick.codecs.entry.ExecutionReportDecoder;
+import org.tallystick.codecs.entry.LiquidationReportDecoder;
 import org.tallystick.codecs.entry.MassCancelReportDecoder;
 import org.tallystick.codecs.entry.OrderCancelRejectDecoder;
 import org.tallystick.codecs.entry.OrderMassCancelReportDecoder;
@@ -11,7 +12,7 @@ import org.tallystick.codecs.entry.TradeBustReportDecoder;
  * Hears the reports on a participant's orders from all its sessions. They are the messages that the sessions got, and are
  * valid during the call only. Each side of a mass quote has execution reports here, like any order.
  *
- * <p>Their {@code header().reportSeq()} is the <em>drop copy number</em>. It counts all kinds of report below for one
+ * <p>Their {@code header().reportSeq()} is the <em>drop copy number</em>. It counts all reports but liquidations for one
  * participant: from 1, without gaps, and alike in every feed of the exchange. It is neither the session's report number nor
  * the channel number of the gateway's WebSocket, which have the same field name.
  */
@@ -63,4 +64,14 @@ public interface DropCopyListener {
      * @param report        as the session that entered the order got it, but with the session number 0
      */
     default void onTradeBustReport(int participantId, TradeBustReportDecoder report) {}
+
+    /**
+     * The exchange has liquidated or deleveraged a position, under version 4 of the rules. This report takes no drop copy number,
+     * because released feeds would not count it: it repeats that of the report before. A subscription that resumes after that number
+     * gets it again, so recognize it by its {@code eventSeq}.
+     *
+     * @param participantId number of the participant
+     * @param report        as the session that traded last in the position got it
+     */
+    default void onLiquidationReport(int participantId, LiquidationReportDecoder report) {}
 }

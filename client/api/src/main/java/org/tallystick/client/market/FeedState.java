@@ -332,7 +332,7 @@ final class FeedState implements EventHandler {
                         nextPhase.wrapAndApplyHeader(buffer, offset, header).instrumentId()));
             case TradeBustedDecoder.TEMPLATE_ID -> applyBust(buffer, offset);
             case PositionChangedDecoder.TEMPLATE_ID -> applyHandover(change.wrapAndApplyHeader(buffer, offset, header));
-            default -> dropCopy.onEvent(templateId, buffer, offset);
+            default -> dropCopy.onEvent(seq, templateId, buffer, offset);
         }
         return templateId;
     }

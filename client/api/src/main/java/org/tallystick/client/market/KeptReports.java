@@ -3,6 +3,7 @@ package org.tallystick.client.market;
 import org.agrona.DirectBuffer;
 import org.tallystick.codecs.entry.AlertReportDecoder;
 import org.tallystick.codecs.entry.ExecutionReportDecoder;
+import org.tallystick.codecs.entry.LiquidationReportDecoder;
 import org.tallystick.codecs.entry.MassCancelReportDecoder;
 import org.tallystick.codecs.entry.MessageHeaderDecoder;
 import org.tallystick.codecs.entry.OrderCancelRejectDecoder;
@@ -33,6 +34,9 @@ final class KeptReports {
             case TradeBustReportDecoder.TEMPLATE_ID ->
                 listener.onTradeBustReport(
                         participant, new TradeBustReportDecoder().wrapAndApplyHeader(report, offset, head));
+            case LiquidationReportDecoder.TEMPLATE_ID ->
+                listener.onLiquidationReport(
+                        participant, new LiquidationReportDecoder().wrapAndApplyHeader(report, offset, head));
             default -> {
                 // A report of a later release.
             }

@@ -1,5 +1,6 @@
 package org.tallystick.client.market;
 
+import org.tallystick.codecs.events.RulesUpgradedDecoder;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
@@ -67,6 +68,11 @@ public final class ReaderState {
         restored.packets.packetSeq = in.getLong();
         restored.packets.timeNs = in.getLong();
         restored.kept.read(in);
+// Only these events have the version of the rules in a state that an older release saved after an upgrade.
+restored.kept.replay((seq, topic, templateId, buffer, offset, length) -> {
+if (templateId == RulesUpgradedDecoder.TEMPLATE_ID) { restored.feed.ledger().onEvent(templateId, buffer, offset); }
+});
+restored.feed.ledger().onCommit();
         return restored;
     }
 

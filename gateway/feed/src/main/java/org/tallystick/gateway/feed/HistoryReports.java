@@ -7,6 +7,7 @@ import org.tallystick.client.market.MarketFeed;
 import org.tallystick.codecs.TaggedTerms;
 import org.tallystick.codecs.entry.AlertReportDecoder;
 import org.tallystick.codecs.entry.ExecutionReportDecoder;
+import org.tallystick.codecs.entry.LiquidationReportDecoder;
 import org.tallystick.codecs.entry.MassCancelReportDecoder;
 import org.tallystick.codecs.entry.MessageHeaderDecoder;
 import org.tallystick.codecs.entry.OrderCancelRejectDecoder;
@@ -74,6 +75,11 @@ final class HistoryReports implements DropCopyListener {
 
     @Override
     public void onTradeBustReport(int participantId, TradeBustReportDecoder report) {
+        keep(participantId, report);
+    }
+
+    @Override
+    public void onLiquidationReport(int participantId, LiquidationReportDecoder report) {
         keep(participantId, report);
     }
 }

@@ -107,9 +107,10 @@ final class HistorySearch {
         sink.accept(batch.toByteArray());
     }
 
+    /** The segment before the wanted report may end with a liquidation, which is wanted too. */
     private static boolean isBefore(Segment segment, ReaderRequestDecoder request) {
         return segment.firstSeq() <= request.fromSeq()
-                || segment.firstReportSeq() > 1 && segment.firstReportSeq() <= request.fromReportSeq();
+                || segment.firstReportSeq() > 1 && segment.firstReportSeq() < request.fromReportSeq();
     }
 
     private boolean take(Records found, ReaderRequestDecoder request, Sink sink) throws IOException {
@@ -119,7 +120,7 @@ final class HistorySearch {
                     reading, "report " + number + " follows report " + reportSeq + " in " + reading.file());
         }
         reportSeq = number > 0 ? number : reportSeq;
-        if (found.seq() >= request.fromSeq() && number >= request.fromReportSeq()) {
+        if (found.seq() >= request.fromSeq() && found.isFrom(request.fromReportSeq())) {
             if (batch.size() >= History.CHUNK_LENGTH && found.seq() != batchSeq) {
                 sink.accept(batch.toByteArray());
                 batch.reset();

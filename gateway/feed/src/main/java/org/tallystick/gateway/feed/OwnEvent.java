@@ -39,7 +39,7 @@ final class OwnEvent {
 
     /** Events about money that a participant's history keeps beside its reports. */
     private static final List<String> OF_ACCOUNT =
-            List.of("PositionChanged", "ClosedOut", "MarginCalled", "LossUnpaid", "HaircutApplied");
+            List.of("PositionChanged", "ClosedOut", "Deleveraged", "MarginCalled", "LossUnpaid", "HaircutApplied");
 
     /** A refused request may name the account of another participant, so the session decides. */
     private static final List<String> OF_SESSION = List.of(

@@ -10,6 +10,7 @@ import org.agrona.collections.Long2LongHashMap;
 import org.tallystick.codecs.EventStreamFormat;
 import org.tallystick.codecs.Xxh64;
 import org.tallystick.codecs.entry.ExecutionReportDecoder;
+import org.tallystick.codecs.entry.LiquidationReportDecoder;
 import org.tallystick.codecs.entry.MessageHeaderDecoder;
 import org.tallystick.codecs.entry.ReportHeaderDecoder;
 import org.tallystick.codecs.entry.TradeBustReportDecoder;
@@ -115,8 +116,17 @@ final class Records {
         return buffer.getInt(offset + chain.offset(), ByteOrder.LITTLE_ENDIAN);
     }
 
-    /** The drop copy number; 0 for an event. */
+    /** The drop copy number; 0 for an event, and for a liquidation's report, which takes none. */
     long reportSeq() {
+        return isReport(LiquidationReportDecoder.TEMPLATE_ID) ? 0 : statedReportSeq();
+    }
+
+    /** Whether a drop copy that resumes at this number has it; 0 also asks for events. */
+    boolean isFrom(long fromReportSeq) {
+        return statedReportSeq() + (isReport(LiquidationReportDecoder.TEMPLATE_ID) ? 1 : 0) >= fromReportSeq;
+    }
+
+    private long statedReportSeq() {
         return header.schemaId() == MessageHeaderDecoder.SCHEMA_ID
                 ? reportHeader.wrap(buffer, offset + BODY).reportSeq()
                 : 0;

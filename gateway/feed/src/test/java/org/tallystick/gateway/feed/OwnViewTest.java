@@ -62,6 +62,7 @@ import org.tallystick.client.transport.ReaderLink;
 import org.tallystick.codecs.entry.AlertReportDecoder;
 import org.tallystick.codecs.entry.ExecutionReportDecoder;
 import org.tallystick.codecs.entry.HashReportDecoder;
+import org.tallystick.codecs.entry.LiquidationReportDecoder;
 import org.tallystick.codecs.entry.OrderCancelRejectDecoder;
 import org.tallystick.codecs.entry.TradeBustReportDecoder;
 import org.tallystick.codecs.feed.ReaderFrame;
@@ -128,6 +129,11 @@ class OwnViewTest {
 
         @Override
         public void onAlertReport(int participantId, AlertReportDecoder report) {
+            of(participantId).add(report.toString());
+        }
+
+        @Override
+        public void onLiquidationReport(int participantId, LiquidationReportDecoder report) {
             of(participantId).add(report.toString());
         }
 
@@ -221,7 +227,7 @@ class OwnViewTest {
         byte[] saved = bob.save();
         venue.trade(100);
         MarketFeed resumed = MarketFeed.restore(saved);
-        resumed.dropCopy().subscribe("BOB", reports.of(Venue.FIRST_FIRM + BOB).size() + 1, reports);
+        resumed.dropCopy().subscribe("BOB", resumed.dropCopy().lastReportSeq(Venue.FIRST_FIRM + BOB) + 1, reports);
         assertIsViewOf(BOB, connect(resumed, venue.keys.get(BOB)));
         assertEquals(wholeReports.of(Venue.FIRST_FIRM + BOB), reports.of(Venue.FIRST_FIRM + BOB));
         assertEquals(Set.of(Venue.FIRST_FIRM + BOB), reports.byParticipant.keySet());

@@ -180,6 +180,7 @@ final class Venue implements AutoCloseable {
             case 9 -> order.limit(price).text(FIRMS.get(firm) + "-" + random.nextInt(20));
             case 10 -> order.limit(price).term(OrderField.ALGO_ID, 7).takeProfit(price);
             case 11 -> order.market();
+            case 12 -> instrument == FUTURE ? order.limit(price).reduceOnly() : order.limit(price);
             default -> order.limit(price);
         };
         return described::send;

@@ -1,0 +1,160 @@
+package org.tallystick.gateway.feed;
+
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.math.BigDecimal;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import org.agrona.CloseHelper;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.tallystick.client.BlockingClient;
+import org.tallystick.client.clearing.Liquidation;
+import org.tallystick.client.market.DropCopyListener;
+import org.tallystick.client.market.MarketFeed;
+import org.tallystick.client.market.ReaderState;
+import org.tallystick.client.market.ReplicaOrder;
+import org.tallystick.client.order.OrderBuilder;
+import org.tallystick.codecs.entry.ExecutionReportDecoder;
+import org.tallystick.codecs.entry.LiquidationReportDecoder;
+import org.tallystick.codecs.schema.WireSchema;
+import org.tallystick.codecs.types.RejectReason;
+import org.tallystick.embedded.EmbeddedConfig;
+import org.tallystick.embedded.EmbeddedExchange;
+import org.tallystick.node.Durability;
+
+/** What owners, other participants and the public learn of a position that shrinks, is liquidated, or is deleveraged. */
+@Tag("slow")
+class LiquidationViewTest {
+    private static final int ALICE = 0;
+    private static final int BOB = 1;
+    private static final int CAROL = 2;
+    private static final String SYMBOL = "FUT";
+
+    private final String address = Venue.freeAddress();
+    private final List<MarketFeed> feeds = new ArrayList<>();
+    private final ReaderState whole = new ReaderState();
+    private EmbeddedExchange embedded;
+    private Venue venue;
+    private FeedServer server;
+
+    /** A participant's view, with the events and reports of liquidation that it was told. */
+    private final class View implements DropCopyListener {
+        private final int firm;
+        private final MarketFeed feed = new MarketFeed();
+        private final List<String> told = new ArrayList<>();
+        private long nextReportSeq;
+
+        /** From report 0 on it also takes events. */
+        View(int firm, long fromReportSeq) {
+            this.firm = firm;
+            nextReportSeq = Math.max(1, fromReportSeq);
+            if (fromReportSeq == 0) {
+                feed.tap((seq, topic, templateId, buffer, offset, length) -> Stream.of(
+                                "ClosedOut", "Deleveraged", "LiquidationEnded")
+                        .filter(WireSchema.events().message(templateId).name()::equals)
+                        .forEach(told::add));
+            }
+            feed.dropCopy().subscribe(Venue.FIRMS.get(firm), nextReportSeq, this);
+            feeds.add(feed.connect(
+                    embedded.eventStreamConfig().key(venue.keys.get(firm)).feeds(List.of(address))));
+            assertTrue(feed.awaitCaughtUp(Venue.TIMEOUT));
+        }
+
+        @Override
+        public void onExecutionReport(int participantId, ExecutionReportDecoder report) {
+            assertEquals(nextReportSeq, report.header().reportSeq());
+            nextReportSeq++;
+        }
+
+        @Override
+        public void onLiquidationReport(int participantId, LiquidationReportDecoder report) {
+            assertEquals(nextReportSeq - 1, report.header().reportSeq());
+            told.add(report.positionCause() + " "
+                    + Liquidation.of(report, SYMBOL).change());
+        }
+
+        void assertTold(String... expected) {
+            long seq = venue.eventSeq();
+            assertTrue(feed.pollUntil(() -> feed.seq() >= seq, Venue.TIMEOUT));
+            assertTrue(whole.feed().pollUntil(feed.seq(), Venue.TIMEOUT));
+            assertEquals(List.of(expected), told);
+            assertArrayEquals(whole.saveViewOf(Venue.FIRST_FIRM + firm), feed.save());
+            assertEquals(
+                    whole.feed().ledger().positions(firm + 1), feed.ledger().positions());
+        }
+    }
+
+    @BeforeEach
+    void start(@TempDir Path folder) {
+        embedded = EmbeddedExchange.launch(EmbeddedConfig.defaults().durability(Durability.MEMORY));
+        venue = new Venue(embedded.withKey(embedded.developmentKey()), 1);
+        feeds.add(whole.feed().connect(embedded.eventStreamConfig()));
+        server = FeedServer.launch(FeedConfig.of(venue.exchange, folder, address)
+                .channel("aeron:ipc?term-length=1m")
+                .log(line -> {})
+                .build());
+        server.ready().join();
+    }
+
+    @AfterEach
+    void stop() {
+        CloseHelper.closeAll(feeds);
+        CloseHelper.closeAll(server, venue, embedded);
+    }
+
+    private void enter(int firm, UnaryOperator<OrderBuilder> terms) {
+        BlockingClient<IllegalStateException> client = venue.firms.get(firm);
+        assertEquals(
+                RejectReason.NONE,
+                client.request(terms.apply(client.session().order(Venue.FUTURE).account(firm + 1))::send)
+                        .reason());
+    }
+
+    @Test
+    void shouldTellOnlyTheOwnerLiveAndFromTheHistory() {
+        List<View> live = List.of(new View(ALICE, 0), new View(BOB, 0), new View(CAROL, 0));
+        enter(BOB, order -> order.sell(250).limit(10_00));
+        enter(ALICE, order -> order.buy(250).limit(10_00));
+        assertShrinksInItsPlace();
+        long next = whole.feed().dropCopy().lastReportSeq(Venue.FIRST_FIRM + ALICE) + 1;
+
+        venue.market.treasury().mark(SYMBOL, new BigDecimal("8.00"));
+
+        for (List<View> views : List.of(live, List.of(new View(ALICE, 0), new View(BOB, 0), new View(CAROL, 0)))) {
+            views.get(ALICE).assertTold("CLOSE_OUT -200", "ClosedOut");
+            views.get(BOB).assertTold("DELEVERAGING 200", "Deleveraged");
+            views.get(CAROL).assertTold();
+        }
+        new View(ALICE, next).assertTold("CLOSE_OUT -200");
+        new View(ALICE, next + 1).assertTold();
+    }
+
+    private void assertShrinksInItsPlace() {
+        MarketFeed stranger = new MarketFeed().connect(embedded.publicFeedConfig());
+        feeds.add(stranger);
+        assertTrue(stranger.awaitCaughtUp(Venue.TIMEOUT));
+        enter(ALICE, order -> order.sell(250).limit(11_00).reduceOnly());
+        enter(ALICE, order -> order.sell(250).stop(5_00).onMark().reduceOnly());
+        enter(CAROL, order -> order.sell(1).limit(11_00));
+        enter(BOB, order -> order.buy(50).limit(10_00));
+        enter(ALICE, order -> order.sell(50).limit(10_00));
+
+        assertTrue(whole.feed().pollUntil(venue.eventSeq(), Venue.TIMEOUT));
+        assertTrue(stranger.pollUntil(whole.packetSeq(), Venue.TIMEOUT));
+        ReplicaOrder first = stranger.book(SYMBOL).bestAsk().first();
+        assertEquals(
+                List.of(200L, 1L, 0, ReplicaOrder.ANONYMOUS),
+                List.of(first.displayedQty(), first.next().displayedQty(), first.flags(), first.accountId()));
+        assertEquals(List.of(), stranger.book(SYMBOL).waitingOrders());
+        assertEquals(Displayed.of(whole.feed()), Displayed.of(stranger));
+    }
+}
