@@ -46,7 +46,7 @@ public record OrderTicket(
         return new OrderTicket(symbol, side, quantity, price, timeInForce, true, isReduceOnly);
     }
 
-    /** The exchange cuts it to the opposite position in a derivative. For an order that cannot rest. */
+    /** It shrinks and ends with the opposite position in a derivative. One that can rest needs version 4 of the rules. */
     public OrderTicket reduceOnly() {
         return new OrderTicket(symbol, side, quantity, price, timeInForce, isPostOnly, true);
     }

@@ -87,7 +87,8 @@ final class PolledDialog implements Dialog {
         if (answer.version() < version || answer.filled() < knownFilled) {
             return false;
         }
-        boolean isNewer = answer.version() > version;
+        // A reduce-only order never grows back, so a lower quantity is news even without versions.
+        boolean isNewer = answer.version() > version || ticket.isReduceOnly() && answer.quantity() < quantity;
         knownFilled = answer.filled();
         if (!isInfo && !answer.hasFillsAfter(filled)) {
             return false;

@@ -58,6 +58,11 @@ final class PollingConnectorTest implements DialogListener {
     }
 
     @Override
+    public void onChanged(Dialog order) {
+        told.merge(order.id(), "now " + order.quantity() + " ", String::concat);
+    }
+
+    @Override
     public void onEnded(Dialog order) {
         told.merge(order.id(), order.ending().name(), String::concat);
     }
@@ -218,5 +223,26 @@ final class PollingConnectorTest implements DialogListener {
         assertThrows(ArithmeticException.class, () -> run(1000));
         assertEquals(Map.of(first, "placed 4@100 6@99 FILLED", second, "placed SESSION_ENDED"), told);
         assertEquals(ExchangeSession.CLOSED, connector.place(BUY));
+    }
+
+    @Test
+    void shouldFollowAReduceOnlyOrderThatShrinksAndIgnoreOlderQuantities() {
+        for (boolean hasVersions : List.of(true, false)) {
+            connect(0, ConnectorConfig.defaults());
+            exchange.hasVersions = hasVersions;
+            long id = connector.place(BUY.reduceOnly());
+            run(100);
+            PolledOrder before = exchange.truth(1);
+            exchange.shrink(1, 6);
+            run(5_000);
+            exchange.frozenList = List.of(before);
+            run(5_000);
+            assertEquals("placed now 6 ", told.get(id));
+
+            exchange.frozenList = null;
+            exchange.change(1, 10, null);
+            run(5_000);
+            assertEquals("placed now 6 6@100 FILLED", told.get(id));
+        }
     }
 }

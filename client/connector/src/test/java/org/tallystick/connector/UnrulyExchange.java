@@ -72,6 +72,23 @@ final class UnrulyExchange implements PolledExchange {
         }
     }
 
+    void shrink(long orderId, long quantity) {
+        PolledOrder old = truth(orderId);
+        histories
+                .get(orderId)
+                .add(new PolledOrder(
+                        old.clientId(),
+                        orderId,
+                        1,
+                        hasVersions ? old.version() + 1 : 0,
+                        old.price(),
+                        quantity,
+                        old.filled(),
+                        old.fills(),
+                        null,
+                        null));
+    }
+
     private static PolledOrder copy(
             PolledOrder old, long version, long filled, List<PolledOrder.Part> fills, Ending ending) {
         return new PolledOrder(

@@ -11,12 +11,15 @@ import java.util.List;
 import java.util.Random;
 import java.util.function.LongSupplier;
 import org.tallystick.client.clearing.LedgerReplica;
+import org.tallystick.client.clearing.Liquidation;
 import org.tallystick.client.clearing.ListedLedger;
 import org.tallystick.client.clearing.Treasury;
+import org.tallystick.client.market.DropCopyListener;
 import org.tallystick.client.market.MarketFeed;
 import org.tallystick.codecs.Rules;
 import org.tallystick.codecs.clearing.ClearingTerms;
 import org.tallystick.codecs.entry.ExecutionReportDecoder;
+import org.tallystick.codecs.entry.LiquidationReportDecoder;
 import org.tallystick.codecs.types.ClearingKind;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.codecs.types.TradingPhase;
@@ -35,26 +38,39 @@ final class ClearedVenue implements AutoCloseable {
     static final String COIN = "COIN";
     static final String POINTS = "POINTS";
 
-    private static final long RING_BYTES = 65_536;
+    static final long RING_BYTES = 65_536;
 
     final MarketFeed feed;
     final BlockingClient<IllegalStateException> client;
     final ExchangeSession session;
     final Treasury<IllegalStateException> treasury;
 
-    /** The session's execution reports and their drop copies, without their numbers. */
+    /** The session's execution and liquidation reports and their drop copies, without their numbers. */
     final List<String> reports = new ArrayList<>();
 
     final List<String> copies = new ArrayList<>();
+    final List<Liquidation> liquidations = new ArrayList<>();
+
+    private final LossyVenue venue;
 
     ClearedVenue(Random random) {
-        this(random, RING_BYTES);
+        this(random, RING_BYTES, Rules.NEWEST.version());
     }
 
-    ClearedVenue(Random random, long ringBytes) {
-        LossyVenue venue = new LossyVenue(random, ringBytes, Rules.NEWEST.version());
+    ClearedVenue(Random random, long ringBytes, int rulesVersion) {
+        venue = new LossyVenue(random, ringBytes, rulesVersion);
         feed = venue.feed;
-        feed.dropCopy().subscribeAll((participantId, report) -> copies.add(fields(report)));
+        feed.dropCopy().subscribeAll(new DropCopyListener() {
+            @Override
+            public void onExecutionReport(int participantId, ExecutionReportDecoder report) {
+                copies.add(fields(report));
+            }
+
+            @Override
+            public void onLiquidationReport(int participantId, LiquidationReportDecoder report) {
+                copies.add(fields(report));
+            }
+        });
         client = new BlockingClient<>(
                 venue.open("operator", new ConnectionListener() {}),
                 venue::idle,
@@ -64,6 +80,12 @@ final class ClearedVenue implements AutoCloseable {
             @Override
             public void onExecutionReport(ExecutionReportDecoder report) {
                 reports.add(fields(report));
+            }
+
+            @Override
+            public void onLiquidationReport(LiquidationReportDecoder report) {
+                reports.add(fields(report));
+                liquidations.add(Liquidation.of(report, symbol(report.instrumentId())));
             }
         });
         treasury = new Treasury<>(client);
@@ -117,11 +139,23 @@ final class ClearedVenue implements AutoCloseable {
         apply(() -> session.tradingPhase(id, TradingPhase.CONTINUOUS));
     }
 
+    void upgrade() {
+        venue.exchange.stateRules();
+        client.connection().sendRulesUpgrade(Rules.NEWEST.version());
+        client.await("the upgrade", feed.ledger()::hasSafeguards);
+    }
+
+    /** Lets time pass, and then a transaction tell it. */
+    void skip(Duration time) {
+        venue.skip(time);
+        apply(session::hash);
+    }
+
     void apply(LongSupplier request) {
         assertEquals(RejectReason.NONE, client.request(request).reason());
     }
 
-    private static String fields(ExecutionReportDecoder report) {
+    private static String fields(Object report) {
         String text = report.toString();
         return text.replaceFirst("reportSeq=\\d+", "");
     }

@@ -16,7 +16,9 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.tallystick.client.clearing.Asset;
 import org.tallystick.client.clearing.Balance;
+import org.tallystick.client.clearing.Liquidation;
 import org.tallystick.client.clearing.MoneyRefusedException;
 import org.tallystick.client.clearing.OrderCost;
 import org.tallystick.client.clearing.Position;
@@ -26,8 +28,12 @@ import org.tallystick.client.trading.Dialog;
 import org.tallystick.client.trading.Funds;
 import org.tallystick.client.trading.MarketSetup;
 import org.tallystick.client.trading.Trader;
+import org.tallystick.client.trading.TraderConfig;
+import org.tallystick.client.trading.TraderListener;
 import org.tallystick.client.trading.TradingException;
 import org.tallystick.codecs.clearing.ClearingTerms;
+import org.tallystick.codecs.clearing.MarginTerms;
+import org.tallystick.codecs.types.CancelReason;
 import org.tallystick.codecs.types.ClearingKind;
 import org.tallystick.codecs.types.PayoutSource;
 import org.tallystick.codecs.types.RejectReason;
@@ -159,6 +165,51 @@ class FundsTest {
                 RejectReason.NOT_REDUCING,
                 assertThrows(TradingException.class, () -> cy.await(cy.funds().close(future)))
                         .reason());
+    }
+
+    @Test
+    void shouldTellOfAShrinkingOrderAndOfLiquidationAndDeleveraging() {
+        String perpetual = "PERP";
+        List<ClearingTerms.Tier> tiers = List.of(new ClearingTerms.Tier(0, 100_000, 50_000));
+        Asset yen = market.asset("JPY", 0);
+        market.instrument(
+                perpetual, 0, 1, 0, 1, ClearingTerms.derivative(ClearingKind.PERPETUAL, yen.id(), 0, 0, tiers));
+        treasury.marginTerms(perpetual, new MarginTerms(tiers, 20_000, ClearingTerms.ABSENT));
+        treasury.mark(perpetual, new BigDecimal("100"));
+        market.participant("FAY", "long", "short");
+        List<String> told = new ArrayList<>();
+        try (Trader fay = Trader.connect(exchange, TraderConfig.of("FAY", "desk"), new TraderListener() {
+            @Override
+            public void onChanged(Dialog order) {
+                told.add(text(order.report().restateReason(), order.open()));
+            }
+
+            @Override
+            public void onLiquidation(Liquidation it) {
+                told.add(text(it.cause(), it.symbol(), it.change(), it.price(), it.position(), it.charge()));
+            }
+        })) {
+            int seller = fay.funds("short").accountId();
+            treasury.deposit(yen.symbol(), fay.funds().accountId(), new BigDecimal("120"), ONCE);
+            treasury.deposit(yen.symbol(), seller, new BigDecimal("1000"), ONCE);
+            fay.order(perpetual).account(seller).sell(12).limit(100).send();
+            fay.order(perpetual).buy(12).limit(100).send();
+
+            Dialog exit = fay.place(fay.order(perpetual).sell(20).limit(110).reduceOnly())
+                    .join();
+            assertEquals(12, exit.quantity());
+            fay.order(perpetual).account(seller).buy(2).limit(100).send();
+            fay.execute(fay.order(perpetual).sell(2).limit(100)).join();
+            treasury.withdraw(yen.symbol(), fay.funds().accountId(), new BigDecimal("20"), ONCE);
+            treasury.mark(perpetual, new BigDecimal("94"));
+
+            assertTrue(fay.funds().ledger().join().instrument(perpetual).isUnprotected());
+            assertEquals(
+                    List.of("POSITION_REDUCED 10", "CLOSE_OUT PERP -7 94 3 7", "DELEVERAGING PERP 7 93 -3 0"), told);
+            assertEquals(CancelReason.CLOSE_OUT, exit.cancelReason());
+            treasury.index(perpetual, new BigDecimal("94"));
+            assertFalse(treasury.ledger().instrument(perpetual).isUnprotected());
+        }
     }
 
     @Test

@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.math.BigDecimal;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -21,9 +22,11 @@ import java.util.stream.Stream;
 import org.agrona.DirectBuffer;
 import org.junit.jupiter.api.Test;
 import org.tallystick.client.clearing.Asset;
+import org.tallystick.client.clearing.ClearedInstrument;
 import org.tallystick.client.clearing.LedgerListener;
 import org.tallystick.client.clearing.LedgerReplica;
 import org.tallystick.client.clearing.LedgerView;
+import org.tallystick.client.clearing.Liquidation;
 import org.tallystick.client.clearing.ListedLedger;
 import org.tallystick.client.clearing.MoneyRefusedException;
 import org.tallystick.client.clearing.Position;
@@ -38,7 +41,9 @@ import org.tallystick.codecs.clearing.Contract;
 import org.tallystick.codecs.entry.HashReportDecoder;
 import org.tallystick.codecs.entry.ListEndDecoder;
 import org.tallystick.codecs.events.MessageHeaderDecoder;
+import org.tallystick.codecs.events.OrderRestatedDecoder;
 import org.tallystick.codecs.events.TradeDecoder;
+import org.tallystick.codecs.events.TransferBookedDecoder;
 import org.tallystick.codecs.schema.Name;
 import org.tallystick.codecs.schema.WireSchema;
 import org.tallystick.codecs.types.ListKind;
@@ -49,7 +54,8 @@ class LedgerReplicaTest {
     private static final int SEEDS = Integer.getInteger("tallystick.seeds", 3);
     private static final int STEPS = 1200;
     private static final int STEPS_A_CHECK = 20;
-    private static final String WIDE = ClearedVenue.symbol(ClearedVenue.WIDE);
+    private static final String FUTURE = ClearedVenue.symbol(ClearedVenue.FUTURE);
+private static final String WIDE = ClearedVenue.symbol(ClearedVenue.WIDE);
 
     private final Set<String> seen = new HashSet<>();
 
@@ -58,6 +64,7 @@ class LedgerReplicaTest {
         private final LedgerReplica ledger;
         private final Map<Integer, List<Object>> rows = new HashMap<>();
         private final Map<Asset, BigDecimal> cash = new HashMap<>();
+        private final List<Liquidation> liquidations = new ArrayList<>();
 
         Watcher(MarketFeed feed) {
             ledger = feed.ledger();
@@ -66,6 +73,11 @@ class LedgerReplicaTest {
                     1,
                     ledger.assets(),
                     entry -> assertEquals(entry.cash(), cash.merge(entry.asset(), entry.amount(), BigDecimal::add))));
+        }
+
+        @Override
+        public void onLiquidation(Liquidation liquidation) {
+            liquidations.add(liquidation);
         }
 
         @Override
@@ -92,15 +104,29 @@ class LedgerReplicaTest {
         }
         assertEquals(
                 Set.of(),
-                Stream.of("ClosedOut", "MarginCalled", "TradeBusted", "LossUnpaid", "house trade")
+                Stream.of(
+                                "ClosedOut",
+                                "MarginCalled",
+                                "TradeBusted",
+                                "LossUnpaid",
+                                "house trade",
+                                "Deleveraged",
+                                "PriceHeld",
+                                "MarginTermsSet",
+                                "RulesUpgraded",
+                                "POSITION_REDUCED",
+                                
+                                "too old",
+                                "partial liquidation")
                         .filter(kind -> !seen.contains(kind))
                         .collect(Collectors.toSet()),
                 "what never happened");
     }
 
+    /** Of three seeds, one has version 4, one is upgraded to it, and one keeps version 3. */
     private void trade(int seed) {
         Random random = new Random(seed);
-        try (ClearedVenue venue = new ClearedVenue(random)) {
+        try (ClearedVenue venue = new ClearedVenue(random, ClearedVenue.RING_BYTES, seed % 3 == 1 ? 4 : 3)) {
             Watcher watcher = new Watcher(venue.feed);
             venue.feed.tap((seq, topic, templateId, buffer, offset, length) -> note(templateId, buffer, offset));
             RandomClearing trading = new RandomClearing(random, venue);
@@ -111,6 +137,10 @@ class LedgerReplicaTest {
             venue.assertListsEqual(resumed.ledger(), "restored, seed " + seed);
             venue.feed.tap(resumed.input());
             for (int step = STEPS / 2; step < STEPS; step++) {
+                if (seed % 3 == 2 && step == STEPS / 2 + STEPS_A_CHECK) {
+                    watcher.liquidations.clear();
+                    venue.upgrade();
+                }
                 step(venue, trading, watcher, "seed " + seed + ", step " + step, step % STEPS_A_CHECK == 0);
             }
             venue.treasury.finalPrice(ClearedVenue.symbol(ClearedVenue.FUTURE), BigDecimal.TEN);
@@ -125,6 +155,11 @@ class LedgerReplicaTest {
                             .first(HashReportDecoder::new)
                             .marketHash());
             assertArrayEquals(venue.feed.save(), resumed.save(), "seed " + seed);
+            assertEquals(seed % 3 == 0 ? List.of() : watcher.liquidations, venue.liquidations, "seed " + seed);
+            if (venue.liquidations.stream()
+                    .anyMatch(each -> !each.isDeleveraging() && each.position().signum() != 0)) {
+                seen.add("partial liquidation");
+            }
             assertIterableEquals(venue.reports, venue.copies, "seed " + seed);
             assertEquals(0, venue.feed.dropCopy().lastReportSeq(Name.NO_PARTICIPANT), "the house has no reports");
         }
@@ -134,12 +169,35 @@ class LedgerReplicaTest {
         assertDoesNotThrow(trading::step, when);
         if (isChecked) {
             watcher.assertKnows(venue.assertListsEqual(venue.feed.ledger(), when), when);
+            assertEquals(
+                    venue.client
+                            .request(venue.session::hash)
+                            .first(HashReportDecoder::new)
+                            .marketHash(),
+                    venue.feed.market().marketHash(),
+                    when);
+            if (venue.feed.ledger().instruments().stream()
+                    .map(ClearedInstrument::safeguards)
+                    .anyMatch(each -> each.isStale() && each.heldPrice() == null)) {
+                seen.add("too old");
+            }
             assertQuantitiesAgree(venue.feed);
         }
     }
 
     private void note(int templateId, DirectBuffer buffer, int offset) {
         seen.add(WireSchema.events().message(templateId).name());
+        if (templateId == OrderRestatedDecoder.TEMPLATE_ID) {
+            seen.add(new OrderRestatedDecoder()
+                    .wrapAndApplyHeader(buffer, offset, new MessageHeaderDecoder())
+                    .reason()
+                    .name());
+        } else if (templateId == TransferBookedDecoder.TEMPLATE_ID) {
+            seen.add(new TransferBookedDecoder()
+                    .wrapAndApplyHeader(buffer, offset, new MessageHeaderDecoder())
+                    .transferKind()
+                    .name());
+        }
         if (templateId == TradeDecoder.TEMPLATE_ID
                 && new TradeDecoder()
                                 .wrapAndApplyHeader(buffer, offset, new MessageHeaderDecoder())
@@ -161,8 +219,50 @@ class LedgerReplicaTest {
     }
 
     @Test
-    void shouldKeepNumbersBeyond63BitsExact() {
-        try (ClearedVenue venue = new ClearedVenue(new Random(1))) {
+    void shouldFollowABudgetThatTheCommonPoolPaysUntilItsDayEnds() {
+try (ClearedVenue venue = new ClearedVenue(new Random(1))) {
+venue.feed.tap((seq, topic, templateId, buffer, offset, length) -> note(templateId, buffer, offset));
+openLong(venue);
+venue.treasury.insure(ClearedVenue.USD, new BigDecimal("100"), Treasury.NO_REFERENCE);
+venue.treasury.budget(FUTURE, new BigDecimal("80"));
+venue.apply(venue.session.order(ClearedVenue.FUTURE).account(2).buy(100).limit(8_50)::send);
+
+venue.treasury.mark(FUTURE, new BigDecimal("9.00"));
+
+assertTrue(seen.contains("BUDGET"));
+assertEquals(new BigDecimal("50.00"), listedAsRestored(venue).instrument(FUTURE).safeguards().spentToday());
+venue.skip(Duration.ofDays(1));
+assertEquals(new BigDecimal("0.00"), listedAsRestored(venue).instrument(FUTURE).safeguards().spentToday());
+}}
+
+@Test
+void shouldRaiseALiquidationPriceByTheStressOfAnOrderInAnotherDerivative() {
+try (ClearedVenue venue = new ClearedVenue(new Random(1))) {
+openLong(venue);
+venue.treasury.deposit(ClearedVenue.USD, 1, new BigDecimal("20"), Treasury.NO_REFERENCE);
+venue.treasury.mark(ClearedVenue.symbol(ClearedVenue.PERPETUAL), BigDecimal.TEN);
+assertEquals(new BigDecimal("9.26"), listedAsRestored(venue).position(1, ClearedVenue.FUTURE).liquidationPrice());
+
+venue.apply(venue.session.order(ClearedVenue.PERPETUAL).account(1).buy(100).limit(10_00)::send);
+
+assertEquals(new BigDecimal("9.36"), listedAsRestored(venue).position(1, ClearedVenue.FUTURE).liquidationPrice());
+}}
+
+/** Account 1 has 100 USD, and buys 100 at the mark of 10 from account 2. */
+private static void openLong(ClearedVenue venue) {
+venue.treasury.mark(FUTURE, BigDecimal.TEN);
+for (int accountId = 1; accountId <= 2; accountId++) { venue.treasury.deposit(ClearedVenue.USD, accountId, new BigDecimal("100"), Treasury.NO_REFERENCE); }
+venue.apply(venue.session.order(ClearedVenue.FUTURE).account(1).buy(100).limit(10_00)::send);
+venue.apply(venue.session.order(ClearedVenue.FUTURE).account(2).sell(100).limit(10_00)::send);
+}
+
+private static ListedLedger listedAsRestored(ClearedVenue venue) {
+return venue.assertListsEqual(MarketFeed.restore(venue.feed.save()).ledger(), "restored");
+}
+
+@Test
+void shouldKeepNumbersBeyond63BitsExact() {
+        try (ClearedVenue venue = new ClearedVenue(new Random(1), ClearedVenue.RING_BYTES, 3)) {
             venue.treasury.mark(WIDE, BigDecimal.TEN);
             for (int accountId = 1; accountId <= 2; accountId++) {
                 venue.treasury.deposit(ClearedVenue.POINTS, accountId, new BigDecimal("1e16"), Treasury.NO_REFERENCE);
@@ -200,12 +300,22 @@ class LedgerReplicaTest {
                             .stripTrailingZeros()
                             .setScale(0));
             assertQuantitiesAgree(venue.feed);
+
+            venue.upgrade();
+            assertEquals(
+                    List.of(),
+                    venue.assertListsEqual(venue.feed.ledger(), "deleveraged").positions());
+            assertEquals(
+                    List.of(whole.toBigInteger()),
+                    venue.liquidations.stream().map(Liquidation::change).toList());
+            assertIterableEquals(venue.reports, venue.copies);
+            assertQuantitiesAgree(venue.feed);
         }
     }
 
     @Test
     void shouldReadAListOfSeveralPages() {
-        try (ClearedVenue venue = new ClearedVenue(new Random(1), 8_192)) {
+        try (ClearedVenue venue = new ClearedVenue(new Random(1), 8_192, 4)) {
             List<String> assets = List.of(ClearedVenue.USD, ClearedVenue.COIN, ClearedVenue.POINTS);
             for (int accountId = 1; accountId <= ClearedVenue.ACCOUNTS; accountId++) {
                 for (String asset : assets) {

@@ -13,6 +13,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.tallystick.client.transport.ClusterLink;
 import org.tallystick.codecs.MessageLimits;
 import org.tallystick.codecs.NodePrincipal;
+import org.tallystick.codecs.Rules;
 import org.tallystick.codecs.bundle.BundleReader;
 import org.tallystick.codecs.bundle.BundleWriter;
 import org.tallystick.codecs.entry.MessageHeaderDecoder;
@@ -84,9 +85,11 @@ final class LossyExchange implements ClusterLink, EgressSink {
         isOlderRelease = true;
     }
 
-    /** The one node states that it knows version 2 of the rules. */
+    /** The one node states that it knows the newest rules. */
     void stateRules() {
-        byte[] principal = new NodePrincipal.KnownRules(0, 1, 2).principal().getBytes(StandardCharsets.US_ASCII);
+        byte[] principal = new NodePrincipal.KnownRules(0, 1, Rules.NEWEST.version())
+                .principal()
+                .getBytes(StandardCharsets.US_ASCII);
         engine.onConnectionOpen(Integer.MAX_VALUE, nowNs, ++position, new UnsafeBuffer(principal), 0, principal.length);
     }
 

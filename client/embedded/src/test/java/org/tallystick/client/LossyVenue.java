@@ -93,4 +93,8 @@ final class LossyVenue implements ExchangeEndpoint, IdleStrategy {
 
     @Override
     public void reset() {}
+
+    void skip(Duration time) {
+        nowNs += time.toNanos();
+    }
 }

@@ -3,9 +3,11 @@ package org.tallystick.client;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.math.BigDecimal;
+import java.time.Duration;
 import java.util.List;
 import java.util.Random;
 import org.tallystick.client.clearing.OrderCost;
+import org.tallystick.client.clearing.Safeguards;
 import org.tallystick.client.clearing.Treasury;
 import org.tallystick.client.market.MarketListener;
 import org.tallystick.client.market.ReplicaBook;
@@ -13,12 +15,15 @@ import org.tallystick.client.market.ReplicaLevel;
 import org.tallystick.client.market.ReplicaOrder;
 import org.tallystick.client.order.ChangeBuilder;
 import org.tallystick.client.order.OrderBuilder;
+import org.tallystick.codecs.clearing.ClearingTerms;
+import org.tallystick.codecs.clearing.MarginTerms;
 import org.tallystick.codecs.entry.ExecutionReportDecoder;
 import org.tallystick.codecs.schema.OperatorCommand;
 import org.tallystick.codecs.types.AggressorSide;
 import org.tallystick.codecs.types.PegType;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.codecs.types.Side;
+import org.tallystick.codecs.types.TimeInForce;
 
 /** Random orders of all types, marks, funding, busts and payments on a {@link ClearedVenue}. */
 final class RandomClearing {
@@ -61,6 +66,7 @@ final class RandomClearing {
             case 0, 1 -> move();
             case 2 -> deposit();
             case 3 -> operate();
+            case 12 -> safeguard();
             case 4, 5, 6 -> change();
             case 7, 8, 9, 10, 11 -> venue.client.request(withTerms(order())::send);
             default -> sendAsForetold();
@@ -77,8 +83,47 @@ final class RandomClearing {
     }
 
     private void mark() {
-        venue.treasury.mark(
-                ClearedVenue.symbol(instrument), BigDecimal.valueOf(middle[instrument] * TICKS[instrument], 2));
+        give("MarkRequest", instrument, middle[instrument]);
+    }
+
+    /** The price guard may hold it. */
+    private void give(String message, int instrumentId, long ticks) {
+        OperatorCommand command =
+                OperatorCommand.of(message).set("instrumentId", instrumentId).set("price", ticks * TICKS[instrumentId]);
+        RejectReason reason =
+                venue.client.request(() -> session.command(command)).reason();
+        boolean isHeld =
+                venue.feed.ledger().instrument(instrumentId).safeguards().heldPrice() != null;
+        assertEquals(isHeld ? RejectReason.PRICE_JUMP : RejectReason.NONE, reason);
+    }
+
+    private void safeguard() {
+        Safeguards now = venue.feed.ledger().instrument(instrument).safeguards();
+        String symbol = ClearedVenue.symbol(instrument);
+        if (now.heldPrice() != null) {
+            venue.treasury.confirmPrice(symbol, now.heldPrice());
+        } else if (now.isInForce()) {
+            switch (random.nextInt(6)) {
+                case 0 -> venue.treasury.marginTerms(symbol, terms());
+                case 1 -> venue.treasury.priceGuard(symbol, random.nextBoolean() ? null : new BigDecimal("7.5"));
+                case 2 -> venue.skip(Duration.ofHours(9));
+                case 3 -> give("IndexRequest", instrument, middle[instrument] * (96 + random.nextInt(9)) / 100);
+                default -> {
+                    venue.treasury.insure(ClearedVenue.USD, BigDecimal.valueOf(200), Treasury.NO_REFERENCE);
+                    venue.treasury.budget(symbol, BigDecimal.valueOf(random.nextInt(100)));
+                }
+            }
+        }
+    }
+
+    private MarginTerms terms() {
+        int maintenancePpm = 30_000 + random.nextInt(50_000);
+        return new MarginTerms(
+                List.of(
+                        new ClearingTerms.Tier(0, 2 * maintenancePpm, maintenancePpm),
+                        new ClearingTerms.Tier(500_00, 200_000, 60_000)),
+                random.nextBoolean() ? ClearingTerms.ABSENT : random.nextInt(10_000),
+                random.nextBoolean() ? ClearingTerms.ABSENT : 3_600_000);
     }
 
     private void deposit() {
@@ -93,8 +138,10 @@ final class RandomClearing {
         switch (random.nextInt(8)) {
             case 0 -> venue.treasury.funding(perpetual, BigDecimal.valueOf(random.nextInt(41) - 20, 3));
             case 1 -> {
-                venue.treasury.index(perpetual, BigDecimal.valueOf(5 * middle[ClearedVenue.PERPETUAL] + 10, 2));
-                venue.treasury.funding(perpetual, null);
+                give("IndexRequest", ClearedVenue.PERPETUAL, middle[ClearedVenue.PERPETUAL] + 2);
+                if (venue.feed.ledger().instrument(perpetual).index() != null) {
+                    venue.treasury.funding(perpetual, null);
+                }
             }
             case 2 ->
                 venue.treasury.insure(
@@ -134,7 +181,7 @@ final class RandomClearing {
     }
 
     private OrderBuilder withTerms(OrderBuilder order) {
-        return switch (random.nextInt(9)) {
+        return switch (random.nextInt(venue.feed.ledger().hasSafeguards() ? 13 : 9)) {
             case 0, 1 -> order.market();
             case 2 -> order.market().reduceOnly();
             case 3 -> order.stop(price()).reduceOnly();
@@ -142,6 +189,15 @@ final class RandomClearing {
             case 5 -> order.limit(price()).display(LOTS[instrument]);
             case 6 -> order.pegged(PegType.MID).limit(price());
             case 7 -> order.limit(price()).or().limit(price()).oneReducesOther();
+            case 9 -> order.stop(price()).onMark().reduceOnly();
+            case 10 -> order.limit(price()).display(3L * LOTS[instrument]).reduceOnly();
+            case 11 -> order.pegged(PegType.MID).limit(price()).reduceOnly();
+            case 12 ->
+                order.market()
+                        .takeProfit(price())
+                        .reduceOnly()
+                        .stopLoss(price())
+                        .reduceOnly();
             default -> order.limit(price()).takeProfit(price());
         };
     }
@@ -151,7 +207,7 @@ final class RandomClearing {
         Side side = random.nextBoolean() ? Side.BUY : Side.SELL;
         long quantity = quantity();
         long price = price();
-        boolean isReduceOnly = random.nextInt(8) == 0;
+        boolean isReduceOnly = random.nextInt(5) == 0;
         OrderCost cost = OrderCost.of(
                 venue.feed.ledger(),
                 account,
@@ -162,7 +218,8 @@ final class RandomClearing {
                 isReduceOnly);
         OrderBuilder order = session.order(instrument).account(account).limit(price);
         if (isReduceOnly) {
-            order.immediateOrCancel().reduceOnly();
+            order.timeInForce(venue.feed.ledger().hasSafeguards() ? TimeInForce.DAY : TimeInForce.IOC)
+                    .reduceOnly();
         }
         RequestOutcome outcome =
                 venue.client.request((side == Side.BUY ? order.buy(quantity) : order.sell(quantity))::send);

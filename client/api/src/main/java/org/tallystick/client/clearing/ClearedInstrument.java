@@ -5,6 +5,8 @@ import org.tallystick.codecs.clearing.ClearingTerms;
 import org.tallystick.codecs.clearing.Contract;
 import org.tallystick.codecs.clearing.ExactNumber;
 import org.tallystick.codecs.clearing.MarginTerms;
+import org.tallystick.codecs.entry.ListedClearingDecoder;
+import org.tallystick.codecs.types.ClearingKind;
 
 /**
  * An instrument whose trades move money, as it stands at one moment.
@@ -79,7 +81,23 @@ public record ClearedInstrument(
 
     /** {@return whether it is a live derivative whose computed mark moves freely: without an index, or under version 3} */
     public boolean isUnprotected() {
-        return isDerivative() && !isExpired && (index == null || !safeguards.isInForce());
+        return isUnprotected(isDerivative() && !isExpired, index != null, safeguards.isInForce());
+    }
+
+    /**
+     * {@return the same of an entry of the list {@code CLEARING}}
+     *
+     * @param listed the report
+     */
+    public static boolean isUnprotected(ListedClearingDecoder listed) {
+        return isUnprotected(
+                listed.clearing().clearingKind() != ClearingKind.SPOT && listed.expired() == 0,
+                listed.indexPrice() != ListedClearingDecoder.indexPriceNullValue(),
+                Safeguards.areIn(listed));
+    }
+
+    private static boolean isUnprotected(boolean isLiveDerivative, boolean hasIndex, boolean hasSafeguards) {
+        return isLiveDerivative && !(hasIndex && hasSafeguards);
     }
 
     /** {@return the terms of a derivative that an operator can replace} */

@@ -95,7 +95,8 @@ public final class LedgerReplica implements LedgerView, EventHandler {
 
     /**
      * {@return false where an event spoke of an asset or an instrument whose definition it has missed} That happens after a
-     * state that a release without clearing has saved from an exchange with assets. Then read all events again.
+     * state that a release without clearing has saved from an exchange with assets, or one without version 4 of the rules
+     * from an exchange with derivatives under it. Then read all events again.
      */
     public boolean isComplete() {
         return state.isComplete;

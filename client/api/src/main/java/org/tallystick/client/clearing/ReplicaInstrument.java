@@ -73,7 +73,7 @@ final class ReplicaInstrument {
                 lower(ownTakerFeePpm, contract.terms().takerFeePpm()),
                 isExpired,
                 hasSafeguards && contract.terms().isDerivative()
-                        ? safeguards.figures(contract, quote, timeNs)
+                        ? safeguards.figures(contract, quote, isExpired, timeNs)
                         : Safeguards.NONE);
     }
 

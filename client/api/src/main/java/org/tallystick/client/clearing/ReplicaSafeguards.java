@@ -38,7 +38,7 @@ final class ReplicaSafeguards {
         spentDay = TimeUnit.NANOSECONDS.toDays(timeNs);
     }
 
-    Safeguards figures(Contract contract, Asset quote, long timeNs) {
+    Safeguards figures(Contract contract, Asset quote, boolean isExpired, long timeNs) {
         return new Safeguards(
                 ClearedInstrument.price(contract, anchor),
                 anchorTimeNs,
@@ -48,7 +48,7 @@ final class ReplicaSafeguards {
                 heldPrice == ABSENT ? null : heldKind,
                 quote.amount(budget),
                 quote.amount(spentDay == TimeUnit.NANOSECONDS.toDays(timeNs) ? spent : 0),
-                heldPrice != ABSENT || Safeguards.isTooOld(anchorTimeNs, maxPriceAgeMs, timeNs));
+                !isExpired && (heldPrice != ABSENT || Safeguards.isTooOld(anchorTimeNs, maxPriceAgeMs, timeNs)));
     }
 
     /** The price age is saved with the other margin terms. */

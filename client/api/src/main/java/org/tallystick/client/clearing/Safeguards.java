@@ -36,7 +36,7 @@ public record Safeguards(
             new Safeguards(null, Long.MIN_VALUE, ClearingTerms.ABSENT, null, null, null, null, null, false);
 
     static Safeguards of(ListedClearingDecoder listed, Contract contract, Asset quote) {
-        if (!contract.terms().isDerivative() || listed.actingVersion() < ListedClearingDecoder.staleSinceVersion()) {
+        if (!contract.terms().isDerivative() || !areIn(listed)) {
             return NONE;
         }
         return new Safeguards(
@@ -49,6 +49,10 @@ public record Safeguards(
                 quote.amount(Math.max(0, listed.budget())),
                 quote.amount(Math.max(0, listed.spentToday())),
                 listed.stale() == 1);
+    }
+
+    static boolean areIn(ListedClearingDecoder listed) {
+        return listed.actingVersion() >= ListedClearingDecoder.staleSinceVersion();
     }
 
     static BigDecimal percent(long digits) {

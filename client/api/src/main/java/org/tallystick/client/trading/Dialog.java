@@ -36,7 +36,7 @@ public interface Dialog {
     /** The limit; of a pegged order, its present price. A cleared market order has the worst price that its money allows. */
     long price();
 
-    /** The total quantity, the filled part included. The exchange cuts that of a reduce-only order to the position. */
+    /** The total quantity, the filled part included. The exchange cuts that of a reduce-only order to the position, also later. */
     long quantity();
 
     long filled();
