@@ -1,11 +1,14 @@
 package org.tallystick.gateway.fix;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.tallystick.gateway.fix.RawFixClient.body;
 import static org.tallystick.gateway.fix.RawFixClient.field;
 
 import java.io.IOException;
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -14,6 +17,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.tallystick.client.GenesisParameters;
+import org.tallystick.codecs.clearing.ClearingTerms;
+import org.tallystick.codecs.clearing.MarginTerms;
 
 /** Reports that a session's ring has dropped come from its participant's history. */
 @Tag("slow")
@@ -110,6 +115,48 @@ class BeyondTheRingTest {
                 alice.expect("35=8|34=" + (3 + i) + "|43=Y|11=away|150=F|14=" + i);
             }
             alice.expect("35=4|34=" + (4 + MANY));
+        }
+    }
+
+    @Test
+    void aLiquidationIsTheSameFillInSessionDropCopyAndEveryResend() throws IOException {
+        venue.definePerpetual("PERP", "LONG", "SHORT");
+        try (RawFixClient buyer = venue.client("LONG").logOn(first);
+                RawFixClient seller = venue.client("SHORT").logOn(first);
+                RawFixClient drop = venue.client("LONG.drop").logOn(second)) {
+            String order = "11=p|55=PERP|38=10|40=2|44=100|60=" + RawFixClient.now();
+            buyer.send("D", order + "|54=1");
+            seller.send("D", order + "|54=2");
+            for (RawFixClient each : List.of(buyer, seller, drop)) {
+                each.expect("150=0");
+                each.expect("150=F");
+            }
+
+            venue.setUp(market -> {
+                market.treasury()
+                        .marginTerms(
+                                "PERP",
+                                new MarginTerms(
+                                        List.of(new ClearingTerms.Tier(0, 100_000, 50_000)),
+                                        20_000,
+                                        ClearingTerms.ABSENT));
+                market.treasury().mark("PERP", BigDecimal.valueOf(94));
+            });
+            String liquidated = buyer.expect(
+                    "35=8|34=4|37=L*|150=F|39=2|55=PERP|54=2|32=7|31=94|14=7|151=0|137=7.00|139=7|58=CLOSE_OUT: the position is now 3");
+            String deleveraged = seller.expect("34=4|150=F|54=1|32=7|31=93|58=DELEVERAGING: the position is now -3");
+            assertNotEquals(field(liquidated, 17), field(deleveraged, 17));
+            assertEquals(body(liquidated), body(drop.expect("34=4")));
+            buyer.send("2", "7=4|16=4");
+            assertEquals(body(liquidated), body(buyer.expect("34=4|43=Y")));
+
+            drop.logOut();
+            drop.logOn(first).send("2", "7=4|16=4");
+            assertEquals(body(liquidated), body(drop.expect("34=4|43=Y")));
+            enter(buyer, 1, "1");
+            buyer.logOut();
+            buyer.logOn(second).send("2", "7=4|16=4");
+            assertEquals(body(liquidated), body(buyer.expect("34=4|43=Y")));
         }
     }
 

@@ -2,6 +2,7 @@ package org.tallystick.gateway.fix;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.tallystick.gateway.fix.RawFixClient.body;
 import static org.tallystick.gateway.fix.RawFixClient.field;
 
 import java.io.IOException;
@@ -37,10 +38,6 @@ class DropCopySessionTest {
     private static void expectCopy(RawFixClient drop, String report, String more) throws IOException {
         String copy = drop.expect("35=8" + more);
         assertEquals(body(report), body(copy));
-    }
-
-    private static String body(String report) {
-        return report.substring(report.indexOf("|37="), report.lastIndexOf("|10="));
     }
 
     /** Shows that nothing else is on its way. */

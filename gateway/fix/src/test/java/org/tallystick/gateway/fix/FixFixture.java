@@ -2,6 +2,7 @@ package org.tallystick.gateway.fix;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -17,9 +18,12 @@ import org.tallystick.client.ConnectionConfig;
 import org.tallystick.client.EventStreamConfig;
 import org.tallystick.client.GenesisParameters;
 import org.tallystick.client.access.ExchangeEndpoint;
+import org.tallystick.client.clearing.Treasury;
 import org.tallystick.client.market.PublicFeedConfig;
 import org.tallystick.client.trading.MarketSetup;
+import org.tallystick.codecs.clearing.ClearingTerms;
 import org.tallystick.codecs.keys.KeyRole;
+import org.tallystick.codecs.types.ClearingKind;
 import org.tallystick.codecs.types.ClockMode;
 import org.tallystick.embedded.EmbeddedConfig;
 import org.tallystick.embedded.EmbeddedExchange;
@@ -111,6 +115,33 @@ public final class FixFixture implements AutoCloseable {
         try (MarketSetup market = MarketSetup.on(admin())) {
             work.accept(market);
         }
+    }
+
+    /** Defines a perpetual with tick 1, margins of 10% and 5% and the mark 100, and gives each participant 100 USD. */
+    public void definePerpetual(String symbol, String... participants) {
+        setUp(market -> {
+            market.instrument(
+                    symbol,
+                    0,
+                    1,
+                    0,
+                    1,
+                    ClearingTerms.derivative(
+                            ClearingKind.PERPETUAL,
+                            market.asset("USD", 2).id(),
+                            0,
+                            0,
+                            List.of(new ClearingTerms.Tier(0, 100_000, 50_000))));
+            market.treasury().mark(symbol, BigDecimal.valueOf(100));
+            for (String name : participants) {
+                market.treasury()
+                        .deposit(
+                                "USD",
+                                market.trader(name).funds().accountId(),
+                                BigDecimal.valueOf(100),
+                                Treasury.NO_REFERENCE);
+            }
+        });
     }
 
     public Path messageLog(int port) {

@@ -169,6 +169,11 @@ public final class RawFixClient implements AutoCloseable {
         return at < 0 ? null : message.substring(message.indexOf('=', at) + 1, message.indexOf('|', at + 1));
     }
 
+    /** An execution report without header and trailer. */
+    public static String body(String report) {
+        return report.substring(report.indexOf("|37="), report.lastIndexOf("|10="));
+    }
+
     public void logOut() throws IOException {
         send("5", "");
         expect("35=5");

@@ -5,6 +5,7 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.sbe.MessageDecoderFlyweight;
 import org.tallystick.codecs.entry.ExecutionReportDecoder;
+import org.tallystick.codecs.entry.LiquidationReportDecoder;
 import org.tallystick.codecs.entry.MassCancelReportDecoder;
 import org.tallystick.codecs.entry.MessageHeaderDecoder;
 import org.tallystick.codecs.entry.OrderCancelRejectDecoder;
@@ -112,6 +113,7 @@ public final class ExchangeReport implements Outgoing {
             case ExecutionReportDecoder.TEMPLATE_ID -> execution().execType() != ExecType.ORDER_STATUS;
             case OrderCancelRejectDecoder.TEMPLATE_ID,
                     MassCancelReportDecoder.TEMPLATE_ID,
+                    LiquidationReportDecoder.TEMPLATE_ID,
                     TradeBustReportDecoder.TEMPLATE_ID -> true;
             default -> false;
         };
@@ -141,6 +143,11 @@ public final class ExchangeReport implements Outgoing {
     /** Null for a report of another kind. */
     public ExecutionReportDecoder execution() {
         return templateId == ExecutionReportDecoder.TEMPLATE_ID ? as(new ExecutionReportDecoder()) : null;
+    }
+
+    /** Null for a report of another kind. */
+    public LiquidationReportDecoder liquidation() {
+        return templateId == LiquidationReportDecoder.TEMPLATE_ID ? as(new LiquidationReportDecoder()) : null;
     }
 
     public <D extends MessageDecoderFlyweight> D as(D decoder) {

@@ -31,6 +31,7 @@ public final class FixDictionary {
     private static final String LOGON = "message[@name='Logon']";
     private static final String SECURITY = "message[@name='SecurityList']/group";
     private static final String LIST = "message[@name='NewOrderList']";
+    private static final String REPORT = "message[@name='ExecutionReport']";
     private static final String NAME = "name";
     private static final String INT = "INT";
 
@@ -99,15 +100,21 @@ public final class FixDictionary {
                     case TIME -> "UTCTIMESTAMP";
                     default -> field.definition().isOrderId() ? "STRING" : INT;
                 };
-                define(field.tag(), name, type, field.definition().wire().names(), "message[@name='ExecutionReport']");
+                define(field.tag(), name, type, field.definition().wire().names(), REPORT);
                 if (field.isStated()) {
-                    allow(name, "message[@name='NewOrderSingle']");
-                    allow(name, "message[@name='OrderCancelReplaceRequest']");
-                    allow(name, LIST + "/group");
+                    allowInOrders(name);
                 }
             }
         }
         allow("ContingencyType", LIST);
+        define(FixFields.TRIGGER_ON_MARK, "TriggerOnMark", "BOOLEAN", List.of(), REPORT);
+        allowInOrders("TriggerOnMark");
+    }
+
+    private void allowInOrders(String name) throws XPathExpressionException {
+        allow(name, "message[@name='NewOrderSingle']");
+        allow(name, "message[@name='OrderCancelReplaceRequest']");
+        allow(name, LIST + "/group");
     }
 
     private void define(int tag, String name, String type, List<String> values, String place)

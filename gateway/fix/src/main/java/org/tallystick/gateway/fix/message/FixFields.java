@@ -25,6 +25,9 @@ public final class FixFields {
     public static final int CANCEL_WINDOW = 35_003;
     public static final int EXTRA_TAGS = 35_004;
 
+    /** In an order. FIX 5.0's TriggerPriceType(1107) has no value for a mark. */
+    static final int TRIGGER_ON_MARK = 35_005;
+
     // In a SecurityList, with the tags of FIX 5.0.
     public static final int MIN_PRICE_INCREMENT = 969;
     public static final int MAX_TRADE_VOL = 1140;

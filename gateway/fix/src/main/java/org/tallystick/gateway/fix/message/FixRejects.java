@@ -51,14 +51,14 @@ public final class FixRejects {
     /** OrdRejReason(103). */
     static int ofOrder(RejectReason reason) {
         return switch (reason) {
-            case BLOCKED, NOT_AUTHORIZED, MISSING_ROLE -> 0;
+            case BLOCKED, NOT_AUTHORIZED, MISSING_ROLE, STALE_PRICE -> 0;
             case UNKNOWN_INSTRUMENT -> 1;
             case NOT_ALLOWED_IN_PHASE, EXPIRED -> 2;
             case LIMIT_EXCEEDED, INSUFFICIENT_FUNDS, PRICE_COLLAR, BOUND_REACHED -> 3;
             case EXPIRY_IN_PAST -> 4;
             case UNKNOWN_ORDER -> 5;
             case DUPLICATE_CL_ORD_ID -> 6;
-            case UNSUPPORTED, FIELD_NOT_ALLOWED, CANNOT_REST, ICEBERG_CANNOT_REST -> 11;
+            case UNSUPPORTED, UNSUPPORTED_RULES, FIELD_NOT_ALLOWED, CANNOT_REST, ICEBERG_CANNOT_REST -> 11;
             case QUANTITY_NOT_POSITIVE, QUANTITY_OFF_LOT, QUANTITY_BELOW_MINIMUM, QUANTITY_ABOVE_MAXIMUM -> 13;
             case UNKNOWN_ACCOUNT, NOT_OWNER -> 15;
             default -> OTHER;
@@ -75,7 +75,8 @@ public final class FixRejects {
                     NOT_ALLOWED_IN_PHASE,
                     LIMIT_EXCEEDED,
                     INSUFFICIENT_FUNDS,
-                    PRICE_COLLAR -> 2;
+                    PRICE_COLLAR,
+                    STALE_PRICE -> 2;
             case DUPLICATE_CL_ORD_ID -> 6;
             default -> OTHER;
         };

@@ -40,11 +40,13 @@ final class FixedTerms {
                     ExpireDate.FIELD);
         }
         if (request.isSetField(FixFields.EXEC_INST)) {
+            require(hasInstructions(order, type, NewOrders.instructionsOf(request)), FixFields.EXEC_INST);
+        }
+        if (request.isSetField(FixFields.TRIGGER_ON_MARK)) {
             require(
-                    NewOrders.instructionsOf(request).stream().allMatch(each -> has(order, type, each))
-                            && order.flags().postOnly()
-                                    == NewOrders.instructionsOf(request).contains(NewOrders.POST_ONLY),
-                    FixFields.EXEC_INST);
+                    FixFields.isYes(request, FixFields.TRIGGER_ON_MARK)
+                            == order.flags().onMark(),
+                    FixFields.TRIGGER_ON_MARK);
         }
         if (request.isSetField(FixFields.PEG_OFFSET) && type != FixOrderType.IF_TOUCHED) {
             require(hasOffset(request, order, security), FixFields.PEG_OFFSET);
@@ -61,6 +63,17 @@ final class FixedTerms {
                 require(stated == value || showsAll, field.tag());
             }
         }
+    }
+
+    /** Released gateways let the replace of a reduce-only stop that cannot rest leave that instruction out. */
+    private static boolean hasInstructions(ExecutionReportDecoder order, FixOrderType type, List<String> stated) {
+        boolean canRest = order.ordType() != OrdType.STOP
+                && order.ordType() != OrdType.TRAILING_STOP
+                && order.timeInForce() != TimeInForce.IOC
+                && order.timeInForce() != TimeInForce.FOK;
+        return stated.stream().allMatch(each -> has(order, type, each))
+                && order.flags().postOnly() == stated.contains(NewOrders.POST_ONLY)
+                && (!canRest || order.flags().reduceOnly() == stated.contains(NewOrders.REDUCE_ONLY));
     }
 
     private static boolean has(ExecutionReportDecoder order, FixOrderType type, String instruction) {

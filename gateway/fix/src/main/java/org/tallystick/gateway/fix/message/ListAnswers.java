@@ -12,10 +12,13 @@ import quickfix.Message;
 import quickfix.field.Account;
 import quickfix.field.AccountType;
 import quickfix.field.ClearingBusinessDate;
+import quickfix.field.InstrAttribType;
+import quickfix.field.InstrAttribValue;
 import quickfix.field.LastFragment;
 import quickfix.field.LongQty;
 import quickfix.field.MinTradeVol;
 import quickfix.field.MsgType;
+import quickfix.field.NoInstrAttrib;
 import quickfix.field.NoPartyIDs;
 import quickfix.field.NoPosAmt;
 import quickfix.field.NoPositions;
@@ -51,6 +54,7 @@ public final class ListAnswers {
     public static final String ALL_ACCOUNTS = "*";
 
     private static final int SECURITIES_PER_MESSAGE = 100;
+    private static final int ATTRIBUTE_AS_TEXT = 99;
 
     private ListAnswers() {}
 
@@ -76,8 +80,7 @@ public final class ListAnswers {
                     .add(TotNoRelatedSym.FIELD, all.size())
                     .add(LastFragment.FIELD, to == all.size())
                     .add(NoRelatedSym.FIELD, to - from);
-            all.subList(from, to)
-                    .forEach(each -> describe(message, each, reference.quoteAsset(each.id()), sendsExtraTags));
+            all.subList(from, to).forEach(each -> describe(message, each, reference, sendsExtraTags));
             messages.add(message);
         }
         return messages;
@@ -91,12 +94,18 @@ public final class ListAnswers {
     }
 
     /** FIX 4.4 has no tags for the tick and the greatest quantity, so the text has them too. */
-    private static void describe(FixBody message, Security security, Asset quote, boolean sendsExtraTags) {
+    private static void describe(
+            FixBody message, Security security, ListedReference reference, boolean sendsExtraTags) {
+        Asset quote = reference.quoteAsset(security.id());
         String tick = DecimalText.toString(security.tick(), security.priceDecimals());
         String maxQty = DecimalText.toString(security.maxQty(), security.qtyDecimals());
-        message.add(FixFields.SYMBOL, security.symbol())
-                .add(SecurityDesc.FIELD, security.description())
-                .add(quickfix.field.Currency.FIELD, quote == null ? null : quote.symbol())
+        message.add(FixFields.SYMBOL, security.symbol()).add(SecurityDesc.FIELD, security.description());
+        if (reference.isUnprotected(security.id())) {
+            message.add(NoInstrAttrib.FIELD, 1)
+                    .add(InstrAttribType.FIELD, ATTRIBUTE_AS_TEXT)
+                    .add(InstrAttribValue.FIELD, "unprotected");
+        }
+        message.add(quickfix.field.Currency.FIELD, quote == null ? null : quote.symbol())
                 .decimal(RoundLot.FIELD, security.lot(), security.qtyDecimals())
                 .decimal(MinTradeVol.FIELD, security.minQty(), security.qtyDecimals())
                 .add(Text.FIELD, "tick=" + tick + " maxQty=" + maxQty)

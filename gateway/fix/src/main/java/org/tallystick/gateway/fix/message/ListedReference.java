@@ -7,8 +7,13 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 import org.agrona.collections.Int2IntHashMap;
 import org.agrona.collections.Int2ObjectHashMap;
+import org.agrona.collections.IntHashSet;
 import org.tallystick.client.clearing.Asset;
+import org.tallystick.client.clearing.ClearedInstrument;
+import org.tallystick.codecs.Rules;
 import org.tallystick.codecs.entry.ExecutionReportDecoder;
+import org.tallystick.codecs.entry.LiquidationReportDecoder;
+import org.tallystick.codecs.entry.ListEndDecoder;
 import org.tallystick.codecs.entry.ListedAccountDecoder;
 import org.tallystick.codecs.entry.ListedAssetDecoder;
 import org.tallystick.codecs.entry.ListedClearingDecoder;
@@ -28,6 +33,7 @@ public final class ListedReference {
     private final Int2ObjectHashMap<Security> securities = new Int2ObjectHashMap<>();
     private final Int2ObjectHashMap<Asset> assets = new Int2ObjectHashMap<>();
     private final Int2IntHashMap quoteAssets = new Int2IntHashMap(0);
+    private final IntHashSet unprotected = new IntHashSet();
     private final Int2IntHashMap owners = new Int2IntHashMap(0);
     private final Map<String, Integer> participants = new HashMap<>();
     private final Int2ObjectHashMap<String> participantNames = new Int2ObjectHashMap<>();
@@ -36,6 +42,8 @@ public final class ListedReference {
 
     /** Ends the refusal of an unknown symbol, which another shard may have. */
     private final String place;
+
+    private Rules rules = Rules.NEWEST;
 
     /** The shard is negative for an exchange of one cluster. */
     public ListedReference(int shard) {
@@ -77,6 +85,15 @@ public final class ListedReference {
 
     public void add(ListedClearingDecoder listed) {
         quoteAssets.put(listed.instrumentId(), listed.clearing().quoteAssetId());
+        if (ClearedInstrument.isUnprotected(listed)) {
+            unprotected.add(listed.instrumentId());
+        } else {
+            unprotected.remove(listed.instrumentId());
+        }
+    }
+
+    public void add(ListEndDecoder end) {
+        rules = new Rules(end.rulesVersion());
     }
 
     public void add(ListedParticipantDecoder listed) {
@@ -130,6 +147,14 @@ public final class ListedReference {
         return assets.get(quoteAssets.get(instrumentId));
     }
 
+    boolean isUnprotected(int instrumentId) {
+        return unprotected.contains(instrumentId);
+    }
+
+    Rules rules() {
+        return rules;
+    }
+
     /** 0 for a name that is not listed. */
     public int participantId(String name) {
         return participants.getOrDefault(name, 0);
@@ -174,10 +199,18 @@ public final class ListedReference {
     /** Whether a report can be written with what is listed. */
     public boolean covers(ExchangeReport report) {
         ExecutionReportDecoder order = report.execution();
-        if (order == null) {
-            TradeBustReportDecoder bust = report.as(new TradeBustReportDecoder());
-            return securities.containsKey(bust.instrumentId()) && accountNames.containsKey(bust.accountId());
+        if (order != null) {
+            return covers(order.instrumentId(), order.accountId());
         }
-        return securities.containsKey(order.instrumentId()) && accountNames.containsKey(order.accountId());
+        LiquidationReportDecoder liquidation = report.liquidation();
+        if (liquidation != null) {
+            return covers(liquidation.instrumentId(), liquidation.accountId());
+        }
+        TradeBustReportDecoder bust = report.as(new TradeBustReportDecoder());
+        return covers(bust.instrumentId(), bust.accountId());
+    }
+
+    private boolean covers(int instrumentId, int accountId) {
+        return securities.containsKey(instrumentId) && accountNames.containsKey(accountId);
     }
 }

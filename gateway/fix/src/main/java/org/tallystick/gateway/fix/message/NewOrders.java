@@ -3,6 +3,7 @@ package org.tallystick.gateway.fix.message;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.tallystick.client.order.OrderBuilder;
+import org.tallystick.codecs.Rules;
 import org.tallystick.codecs.types.OrdType;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.codecs.types.Side;
@@ -80,7 +81,7 @@ final class NewOrders {
         return execInst == null ? List.of() : List.of(execInst.split(" "));
     }
 
-    static void read(FieldMap order, Security security, OrderBuilder builder) {
+    static void read(FieldMap order, Security security, Rules rules, OrderBuilder builder) {
         checkSupported(order);
         if (!order.isSetField(FixFields.ORDER_QTY)) {
             throw new RefusedRequestException(RejectReason.MISSING_FIELD, "OrderQty(38) is needed");
@@ -109,6 +110,14 @@ final class NewOrders {
         instructions.forEach(instruction -> instruct(instruction, type, timeInForce, builder));
         offset(order, type, side, security, builder);
         builder.type(type.ordType(side));
+        if (FixFields.isYes(order, FixFields.TRIGGER_ON_MARK)) {
+            if (!rules.has(Rules.Feature.SOLVENCY)) {
+                throw new RefusedRequestException(
+                        RejectReason.UNSUPPORTED_RULES,
+                        "TriggerOnMark(35005) needs version 4 of the rules: the operator must run tally cluster upgrade");
+            }
+            builder.onMark();
+        }
     }
 
     static TimeInForce timeInForce(FieldMap order) {

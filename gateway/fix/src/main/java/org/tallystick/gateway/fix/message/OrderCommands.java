@@ -83,7 +83,7 @@ public final class OrderCommands {
     public long newOrder(Message request) {
         Security security = reference.security(request);
         OrderBuilder builder = session.order(security.id()).account(account(request));
-        NewOrders.read(request, security, builder);
+        NewOrders.read(request, security, reference.rules(), builder);
         return send(request, FixFields.CL_ORD_ID, builder::send);
     }
 
@@ -108,7 +108,7 @@ public final class OrderCommands {
                     : builder.linkedOrder(security.id());
             inherit(orders.get(0), security, builder);
             inherit(request, security, builder);
-            NewOrders.read(order, security, builder);
+            NewOrders.read(order, security, reference.rules(), builder);
         }
         return send(request, ListID.FIELD, builder::send);
     }

@@ -1,15 +1,18 @@
 package org.tallystick.gateway.fix.message;
 
+import java.math.BigDecimal;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.tallystick.client.clearing.Asset;
+import org.tallystick.client.clearing.Liquidation;
 import org.tallystick.client.protection.Refusal;
 import org.tallystick.codecs.DecimalText;
 import org.tallystick.codecs.TaggedTerms;
 import org.tallystick.codecs.entry.BusinessMessageRejectDecoder;
 import org.tallystick.codecs.entry.ExecutionReportDecoder;
+import org.tallystick.codecs.entry.LiquidationReportDecoder;
 import org.tallystick.codecs.entry.MassCancelReportDecoder;
 import org.tallystick.codecs.entry.MassQuoteReportDecoder;
 import org.tallystick.codecs.entry.OrderCancelRejectDecoder;
@@ -54,6 +57,7 @@ import quickfix.field.OrdStatusReqID;
 import quickfix.field.OrderID;
 import quickfix.field.OrigClOrdID;
 import quickfix.field.PeggedPrice;
+import quickfix.field.PositionEffect;
 import quickfix.field.SecondaryExecID;
 import quickfix.field.Text;
 import quickfix.field.TransactTime;
@@ -92,6 +96,7 @@ public final class ReportWriter {
             case MassCancelReportDecoder.TEMPLATE_ID -> mass.massCancel(report);
             case MassQuoteReportDecoder.TEMPLATE_ID -> mass.quote(report.as(new MassQuoteReportDecoder()), cause, id);
             case TradeBustReportDecoder.TEMPLATE_ID -> bust(report);
+            case LiquidationReportDecoder.TEMPLATE_ID -> liquidation(report);
             case BusinessMessageRejectDecoder.TEMPLATE_ID -> {
                 RejectReason reason =
                         report.as(new BusinessMessageRejectDecoder()).reason();
@@ -191,6 +196,7 @@ public final class ReportWriter {
                 .decimal(PeggedPrice.FIELD, hasPegPrice ? order.price() : ABSENT, security.priceDecimals())
                 .add(FixFields.TIME_IN_FORCE, (char) order.timeInForce().value())
                 .add(FixFields.EXEC_INST, instructions(type, order.flags()))
+                .add(FixFields.TRIGGER_ON_MARK, sendsExtraTags && order.flags().onMark() ? "Y" : null)
                 .decimal(LeavesQty.FIELD, order.leavesQty(), security.qtyDecimals())
                 .decimal(CumQty.FIELD, order.cumQty(), security.qtyDecimals())
                 // The exchange keeps no average, and every gateway must write the same report.
@@ -254,12 +260,16 @@ public final class ReportWriter {
                     LastLiquidityInd.FIELD,
                     order.aggressor().value() == order.side().value() ? 2 : 1);
         }
+        return fee(body, security, order.fee(), MiscFeeType.EXCHANGE_FEES);
+    }
+
+    private FixBody fee(FixBody body, Security security, long amount, String type) {
         Asset asset = reference.quoteAsset(security.id());
-        if (order.fee() != ABSENT && asset != null) {
+        if (amount != ABSENT && asset != null) {
             body.add(NoMiscFees.FIELD, 1)
-                    .decimal(MiscFeeAmt.FIELD, order.fee(), asset.decimals())
+                    .decimal(MiscFeeAmt.FIELD, amount, asset.decimals())
                     .add(MiscFeeCurr.FIELD, asset.symbol())
-                    .add(MiscFeeType.FIELD, MiscFeeType.EXCHANGE_FEES);
+                    .add(MiscFeeType.FIELD, type);
         }
         return body;
     }
@@ -268,7 +278,7 @@ public final class ReportWriter {
     static int restatement(RestateReason reason) {
         return switch (reason) {
             case REPEGGED, TRAILED -> 3;
-            case NULL_VAL, DECREMENTED, OTHER_FILLED -> 5;
+            case NULL_VAL, DECREMENTED, OTHER_FILLED, POSITION_REDUCED -> 5;
             default -> 8;
         };
     }
@@ -343,6 +353,34 @@ public final class ReportWriter {
                         && last.execution().accountId() == reject.accountId()
                 ? last
                 : null;
+    }
+
+    /** Firms keep positions from fills, so it is the only fill of an order that they did not send. */
+    private FixBody liquidation(ExchangeReport report) {
+        LiquidationReportDecoder stated = report.liquidation();
+        Security security = reference.security(stated.instrumentId());
+        Liquidation closed = Liquidation.of(stated, security.symbol());
+        String quantity = new BigDecimal(closed.change().abs(), security.qtyDecimals()).toPlainString();
+        String left = new BigDecimal(closed.position(), security.qtyDecimals()).toPlainString();
+        FixBody body = new FixBody(MsgType.EXECUTION_REPORT)
+                .add(OrderID.FIELD, "L" + stated.eventSeq())
+                .add(ExecID.FIELD, stated.eventSeq())
+                .add(FixFields.EXEC_TYPE, (char) ExecType.TRADE.value())
+                .add(FixFields.ORD_STATUS, (char) OrdStatus.FILLED.value())
+                .add(Account.FIELD, reference.accountName(closed.accountId()))
+                .add(FixFields.SYMBOL, closed.symbol())
+                .add(FixFields.SIDE, (char) closed.side().value())
+                .add(FixFields.ORDER_QTY, quantity)
+                .add(FixFields.ORD_TYPE, FixOrderType.MARKET.code)
+                .add(PositionEffect.FIELD, PositionEffect.CLOSE)
+                .add(LastQty.FIELD, quantity)
+                .decimal(LastPx.FIELD, closed.price(), security.priceDecimals())
+                .add(LeavesQty.FIELD, 0)
+                .add(CumQty.FIELD, quantity)
+                .add(AvgPx.FIELD, 0)
+                .time(TransactTime.FIELD, report.timeMs())
+                .add(Text.FIELD, closed.cause() + ": the position is now " + left);
+        return fee(body, security, closed.charge() == 0 ? ABSENT : closed.charge(), MiscFeeType.OTHER);
     }
 
     /** A bust leaves the order as it is, and its report does not say how that is. */

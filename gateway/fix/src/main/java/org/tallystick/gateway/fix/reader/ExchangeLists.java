@@ -107,7 +107,9 @@ public final class ExchangeLists {
     private void read(Listing listing, Consumer<RequestOutcome> taker, CompletableFuture<Void> done) {
         ask(listing::requestPage, done, page -> {
             taker.accept(page);
-            listing.advance(page.first(ListEndDecoder::new));
+            ListEndDecoder end = page.first(ListEndDecoder::new);
+            reference.add(end);
+            listing.advance(end);
             if (listing.isComplete()) {
                 done.complete(null);
             } else {

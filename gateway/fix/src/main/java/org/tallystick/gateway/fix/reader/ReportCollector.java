@@ -6,6 +6,7 @@ import org.tallystick.client.EventStreamConfig;
 import org.tallystick.client.market.DropCopyListener;
 import org.tallystick.client.market.MarketFeed;
 import org.tallystick.codecs.entry.ExecutionReportDecoder;
+import org.tallystick.codecs.entry.LiquidationReportDecoder;
 import org.tallystick.codecs.entry.MassCancelReportDecoder;
 import org.tallystick.codecs.entry.OrderCancelRejectDecoder;
 import org.tallystick.codecs.entry.TradeBustReportDecoder;
@@ -26,7 +27,8 @@ record ReportCollector(MarketFeed feed, Consumer<ExchangeReport> taker) implemen
     /** Whether a drop copy session sends it. */
     static boolean isCopied(ExchangeReport report) {
         return report.templateId() == ExecutionReportDecoder.TEMPLATE_ID
-                || report.templateId() == TradeBustReportDecoder.TEMPLATE_ID;
+                || report.templateId() == TradeBustReportDecoder.TEMPLATE_ID
+                || report.liquidation() != null;
     }
 
     private void take(MessageDecoderFlyweight report) {
@@ -50,6 +52,11 @@ record ReportCollector(MarketFeed feed, Consumer<ExchangeReport> taker) implemen
 
     @Override
     public void onTradeBustReport(int participantId, TradeBustReportDecoder report) {
+        take(report);
+    }
+
+    @Override
+    public void onLiquidationReport(int participantId, LiquidationReportDecoder report) {
         take(report);
     }
 }

@@ -75,6 +75,9 @@ final class FixSession {
     /** Why the session is to end, or null. */
     private String ending;
 
+    /** The reading of reference data that output waits for: a liquidation may name what this gateway has never seen. */
+    private long reading;
+
     private long mostKeptBytes = Long.MAX_VALUE;
     private long heardSeq;
     private long heardNs = stateNs;
@@ -106,6 +109,9 @@ final class FixSession {
 
     private void onReport(ExchangeReport report) {
         requests.onReport(report);
+        if (report.liquidation() != null && !services.lists().reference.covers(report)) {
+            reading = services.lists().referenceReading.next();
+        }
         if (report.templateId() == NoteReportDecoder.TEMPLATE_ID) {
             List<? extends Outgoing> own = line.takeNote(report.header().clientSeq());
             numbers = numbers == null && own != null ? report : numbers;
@@ -152,12 +158,16 @@ final class FixSession {
             detach();
         }
         if (state != State.DETACHING) {
-            work += socket.isClosed() ? 0 : outbox.write(nowNs);
+            work += write(nowNs);
         } else if (isDetached(nowNs)) {
             // Not before, or the end of this attachment might supersede the client's logon at another gateway.
             socket.closeWhenQuiet(nowNs);
         }
         return work;
+    }
+
+    private int write(long nowNs) {
+        return socket.isClosed() || !services.lists().referenceReading.has(reading) ? 0 : outbox.write(nowNs);
     }
 
     private void onExchangeLost() {

@@ -38,7 +38,9 @@ final class OutgoingSequence {
     void onReport(ExchangeReport report) {
         long from = isDropCopy ? mark : report.position();
         long to = from + (!isDropCopy && report.hasPosition() ? 1 : 0);
-        MessageRun run = new MessageRun(report.number(), 1, List.of(report), from, to, true, 0);
+        // A liquidation may go to any session of its participant. A drop copy also gets its copy, which is enough.
+        List<ExchangeReport> messages = isDropCopy && report.liquidation() != null ? List.of() : List.of(report);
+        MessageRun run = new MessageRun(report.number(), 1, messages, from, to, true, 0);
         keep(run);
         write(run);
     }

@@ -127,7 +127,8 @@ final class RequestLine {
             return send(entry);
         } catch (RefusedRequestException refusal) {
             boolean mayBeNew = refusal.reason() == RejectReason.UNKNOWN_INSTRUMENT
-                    || refusal.reason() == RejectReason.UNKNOWN_ACCOUNT;
+                    || refusal.reason() == RejectReason.UNKNOWN_ACCOUNT
+                    || refusal.reason() == RejectReason.UNSUPPORTED_RULES;
             entry.step = mayBeNew && !reference.has(entry.reading)
                     ? new Later(() -> reference.has(entry.reading), () -> requests.stepOf(entry.request))
                     : requests.refuse(entry.request, refusal);

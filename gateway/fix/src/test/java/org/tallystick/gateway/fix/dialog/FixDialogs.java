@@ -90,7 +90,7 @@ class FixDialogs {
                 .rest();
     }
 
-    private <T> T asOperator(Function<BlockingClient<IllegalStateException>, T> work) {
+    <T> T asOperator(Function<BlockingClient<IllegalStateException>, T> work) {
         try (BlockingClient<IllegalStateException> client = new BlockingClient<>(
                 venue.admin().connect(FixFixture.OPERATOR, new ConnectionListener() {}),
                 venue.admin().idleStrategy()::idle,
