@@ -55,7 +55,7 @@ class LedgerReplicaTest {
     private static final int STEPS = 1200;
     private static final int STEPS_A_CHECK = 20;
     private static final String FUTURE = ClearedVenue.symbol(ClearedVenue.FUTURE);
-private static final String WIDE = ClearedVenue.symbol(ClearedVenue.WIDE);
+    private static final String WIDE = ClearedVenue.symbol(ClearedVenue.WIDE);
 
     private final Set<String> seen = new HashSet<>();
 
@@ -115,7 +115,6 @@ private static final String WIDE = ClearedVenue.symbol(ClearedVenue.WIDE);
                                 "MarginTermsSet",
                                 "RulesUpgraded",
                                 "POSITION_REDUCED",
-                                
                                 "too old",
                                 "partial liquidation")
                         .filter(kind -> !seen.contains(kind))
@@ -220,48 +219,66 @@ private static final String WIDE = ClearedVenue.symbol(ClearedVenue.WIDE);
 
     @Test
     void shouldFollowABudgetThatTheCommonPoolPaysUntilItsDayEnds() {
-try (ClearedVenue venue = new ClearedVenue(new Random(1))) {
-venue.feed.tap((seq, topic, templateId, buffer, offset, length) -> note(templateId, buffer, offset));
-openLong(venue);
-venue.treasury.insure(ClearedVenue.USD, new BigDecimal("100"), Treasury.NO_REFERENCE);
-venue.treasury.budget(FUTURE, new BigDecimal("80"));
-venue.apply(venue.session.order(ClearedVenue.FUTURE).account(2).buy(100).limit(8_50)::send);
+        try (ClearedVenue venue = new ClearedVenue(new Random(1))) {
+            venue.feed.tap((seq, topic, templateId, buffer, offset, length) -> note(templateId, buffer, offset));
+            openLong(venue);
+            venue.treasury.insure(ClearedVenue.USD, new BigDecimal("100"), Treasury.NO_REFERENCE);
+            venue.treasury.budget(FUTURE, new BigDecimal("80"));
+            venue.apply(
+                    venue.session.order(ClearedVenue.FUTURE).account(2).buy(100).limit(8_50)::send);
 
-venue.treasury.mark(FUTURE, new BigDecimal("9.00"));
+            venue.treasury.mark(FUTURE, new BigDecimal("9.00"));
 
-assertTrue(seen.contains("BUDGET"));
-assertEquals(new BigDecimal("50.00"), listedAsRestored(venue).instrument(FUTURE).safeguards().spentToday());
-venue.skip(Duration.ofDays(1));
-assertEquals(new BigDecimal("0.00"), listedAsRestored(venue).instrument(FUTURE).safeguards().spentToday());
-}}
+            assertTrue(seen.contains("BUDGET"));
+            assertEquals(
+                    new BigDecimal("50.00"),
+                    listedAsRestored(venue).instrument(FUTURE).safeguards().spentToday());
+            venue.skip(Duration.ofDays(1));
+            assertEquals(
+                    new BigDecimal("0.00"),
+                    listedAsRestored(venue).instrument(FUTURE).safeguards().spentToday());
+        }
+    }
 
-@Test
-void shouldRaiseALiquidationPriceByTheStressOfAnOrderInAnotherDerivative() {
-try (ClearedVenue venue = new ClearedVenue(new Random(1))) {
-openLong(venue);
-venue.treasury.deposit(ClearedVenue.USD, 1, new BigDecimal("20"), Treasury.NO_REFERENCE);
-venue.treasury.mark(ClearedVenue.symbol(ClearedVenue.PERPETUAL), BigDecimal.TEN);
-assertEquals(new BigDecimal("9.26"), listedAsRestored(venue).position(1, ClearedVenue.FUTURE).liquidationPrice());
+    @Test
+    void shouldRaiseALiquidationPriceByTheStressOfAnOrderInAnotherDerivative() {
+        try (ClearedVenue venue = new ClearedVenue(new Random(1))) {
+            openLong(venue);
+            venue.treasury.deposit(ClearedVenue.USD, 1, new BigDecimal("20"), Treasury.NO_REFERENCE);
+            venue.treasury.mark(ClearedVenue.symbol(ClearedVenue.PERPETUAL), BigDecimal.TEN);
+            assertEquals(
+                    new BigDecimal("9.26"),
+                    listedAsRestored(venue).position(1, ClearedVenue.FUTURE).liquidationPrice());
 
-venue.apply(venue.session.order(ClearedVenue.PERPETUAL).account(1).buy(100).limit(10_00)::send);
+            venue.apply(venue.session
+                    .order(ClearedVenue.PERPETUAL)
+                    .account(1)
+                    .buy(100)
+                    .limit(10_00)::send);
 
-assertEquals(new BigDecimal("9.36"), listedAsRestored(venue).position(1, ClearedVenue.FUTURE).liquidationPrice());
-}}
+            assertEquals(
+                    new BigDecimal("9.36"),
+                    listedAsRestored(venue).position(1, ClearedVenue.FUTURE).liquidationPrice());
+        }
+    }
 
-/** Account 1 has 100 USD, and buys 100 at the mark of 10 from account 2. */
-private static void openLong(ClearedVenue venue) {
-venue.treasury.mark(FUTURE, BigDecimal.TEN);
-for (int accountId = 1; accountId <= 2; accountId++) { venue.treasury.deposit(ClearedVenue.USD, accountId, new BigDecimal("100"), Treasury.NO_REFERENCE); }
-venue.apply(venue.session.order(ClearedVenue.FUTURE).account(1).buy(100).limit(10_00)::send);
-venue.apply(venue.session.order(ClearedVenue.FUTURE).account(2).sell(100).limit(10_00)::send);
-}
+    /** Account 1 has 100 USD, and buys 100 at the mark of 10 from account 2. */
+    private static void openLong(ClearedVenue venue) {
+        venue.treasury.mark(FUTURE, BigDecimal.TEN);
+        for (int accountId = 1; accountId <= 2; accountId++) {
+            venue.treasury.deposit(ClearedVenue.USD, accountId, new BigDecimal("100"), Treasury.NO_REFERENCE);
+        }
+        venue.apply(venue.session.order(ClearedVenue.FUTURE).account(1).buy(100).limit(10_00)::send);
+        venue.apply(
+                venue.session.order(ClearedVenue.FUTURE).account(2).sell(100).limit(10_00)::send);
+    }
 
-private static ListedLedger listedAsRestored(ClearedVenue venue) {
-return venue.assertListsEqual(MarketFeed.restore(venue.feed.save()).ledger(), "restored");
-}
+    private static ListedLedger listedAsRestored(ClearedVenue venue) {
+        return venue.assertListsEqual(MarketFeed.restore(venue.feed.save()).ledger(), "restored");
+    }
 
-@Test
-void shouldKeepNumbersBeyond63BitsExact() {
+    @Test
+    void shouldKeepNumbersBeyond63BitsExact() {
         try (ClearedVenue venue = new ClearedVenue(new Random(1), ClearedVenue.RING_BYTES, 3)) {
             venue.treasury.mark(WIDE, BigDecimal.TEN);
             for (int accountId = 1; accountId <= 2; accountId++) {

@@ -1,6 +1,5 @@
 package org.tallystick.client.market;
 
-import org.tallystick.codecs.events.RulesUpgradedDecoder;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
@@ -21,6 +20,7 @@ import org.tallystick.client.EventStreamConfig;
 import org.tallystick.client.transport.FeedQuestion;
 import org.tallystick.client.transport.ReaderLink;
 import org.tallystick.codecs.Rules;
+import org.tallystick.codecs.events.RulesUpgradedDecoder;
 import org.tallystick.codecs.feed.ReaderRequestKind;
 
 /**
@@ -68,11 +68,13 @@ public final class ReaderState {
         restored.packets.packetSeq = in.getLong();
         restored.packets.timeNs = in.getLong();
         restored.kept.read(in);
-// Only these events have the version of the rules in a state that an older release saved after an upgrade.
-restored.kept.replay((seq, topic, templateId, buffer, offset, length) -> {
-if (templateId == RulesUpgradedDecoder.TEMPLATE_ID) { restored.feed.ledger().onEvent(templateId, buffer, offset); }
-});
-restored.feed.ledger().onCommit();
+        // Only these events have the version of the rules in a state that an older release saved after an upgrade.
+        restored.kept.replay((seq, topic, templateId, buffer, offset, length) -> {
+            if (templateId == RulesUpgradedDecoder.TEMPLATE_ID) {
+                restored.feed.ledger().onEvent(templateId, buffer, offset);
+            }
+        });
+        restored.feed.ledger().onCommit();
         return restored;
     }
 
