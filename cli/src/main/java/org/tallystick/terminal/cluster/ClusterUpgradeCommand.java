@@ -2,6 +2,8 @@ package org.tallystick.terminal.cluster;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.agrona.concurrent.IdleStrategy;
@@ -25,6 +27,7 @@ import org.tallystick.node.status.RemoteCluster;
 import org.tallystick.terminal.console.ExitCodes;
 import org.tallystick.terminal.console.NamedMembers;
 import org.tallystick.terminal.console.TallyCommand;
+import org.tallystick.terminal.desk.TerminalSession;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -36,7 +39,9 @@ import picocli.CommandLine.Option;
             "Lets a running exchange take the newest version of the rules.",
             "First restart every node with this build, one after the other. The market stays open and keeps its",
             "orders. There is no way back: older builds cannot read what follows. See 'Upgrading' in",
-            "docs/operations.md."
+            "docs/operations.md.",
+            "From version 3, every derivative is settled at its mark. That can cancel orders, and liquidate or",
+            "deleverage open positions, so give fresh marks and run funding first."
         },
         exitCodeList = {
             "0:the exchange has these rules, now or already",
@@ -50,6 +55,13 @@ import picocli.CommandLine.Option;
 final class ClusterUpgradeCommand extends TallyCommand implements ConnectionListener {
     private static final int VERSION = MessageLimits.MAX_RULES_VERSION;
     private static final long ASK_AGAIN_NS = TimeUnit.SECONDS.toNanos(1);
+
+    private static final String OPEN_POSITIONS = """
+            Open positions in derivatives were settled at their marks. Accounts without
+            cover lost orders or were liquidated, and any position of the house was traded
+            or deleveraged. A derivative stays unprotected until it has an index. See:
+              tally watch --topic money --once%s
+              tally instrument list""";
 
     @Option(
             names = "--dir",
@@ -82,6 +94,9 @@ final class ClusterUpgradeCommand extends TallyCommand implements ConnectionList
     /** Members that gave no status. */
     private List<Integer> silent;
 
+    /** The newest state that a member reported before the upgrade, or null. */
+    private NodeStatus before;
+
     @Override
     public Integer call() {
         check(timeout > 0, "--timeout " + timeout + ": expected 1 or more");
@@ -93,6 +108,7 @@ final class ClusterUpgradeCommand extends TallyCommand implements ConnectionList
             // The genesis of each shard names its own.
             operator = named;
             silent = List.of();
+            before = null;
             answer = cluster.cluster() == null
                     ? answerFrom(members.open(cluster))
                     : answerFrom(LocalCluster.open(cluster.cluster()).glance(), true);
@@ -126,11 +142,17 @@ final class ClusterUpgradeCommand extends TallyCommand implements ConnectionList
         say(
                 "the exchange follows version %d of the rules %s",
                 VERSION, answer == RejectReason.NONE ? "from now on" : "already");
+        if (answer == RejectReason.NONE
+                && (before == null || before.market().rulesVersion() == TerminalSession.CLEARING_RULES)) {
+            say(
+                    OPEN_POSITIONS,
+                    before == null ? "" : " --from-seq " + (before.market().lastSeq() + 1));
+        }
         return ExitCodes.DONE;
     }
 
     /** The answer that the status foretells, or null. Names nodes that are not ready, which the exchange cannot do. */
-    private static RejectReason answerFrom(ClusterStatus status, boolean isLocal) {
+    private RejectReason answerFrom(ClusterStatus status, boolean isLocal) {
         if (status.nodes().stream().anyMatch(node -> node.market().rulesVersion() >= VERSION)) {
             return RejectReason.RULES_IN_FORCE;
         }
@@ -147,6 +169,8 @@ final class ClusterUpgradeCommand extends TallyCommand implements ConnectionList
         if (!obstacles.isEmpty()) {
             throw new IllegalStateException("not upgraded: " + String.join("; ", obstacles));
         }
+        before = Collections.max(
+                status.nodes(), Comparator.comparingLong(node -> node.market().lastSeq()));
         boolean isEmpty = status.nodes().stream().allMatch(node -> node.market().rulesVersion() == 0);
         return isEmpty ? RejectReason.NO_GENESIS : null;
     }

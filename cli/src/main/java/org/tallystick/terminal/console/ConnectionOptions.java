@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.tallystick.client.BlockingClient;
 import org.tallystick.client.ConnectionListener;
 import org.tallystick.client.ExchangeConnection;
@@ -227,6 +228,23 @@ public final class ConnectionOptions extends SharedOptions {
     /** Whether the command line itself names a cluster or a key. */
     public boolean isGiven() {
         return folder != null || members != null || shardFile != null || shard != null || keyFile != null;
+    }
+
+    /** The given options with which another command reaches the same exchange as the same participant. */
+    public List<String> words() {
+        return Stream.of(
+                        option("--cluster", folder),
+                        option("--members", members),
+                        option("--shard-file", shardFile),
+                        option("--shard", shard),
+                        option("--key", keyFile),
+                        option("--as", participant))
+                .flatMap(List::stream)
+                .toList();
+    }
+
+    private static List<String> option(String name, Object value) {
+        return value == null ? List.of() : List.of(name, value.toString());
     }
 
     /** Equal for two command lines that mean the same cluster, key and participant. */

@@ -1,6 +1,7 @@
 package org.tallystick.terminal.desk;
 
 import java.util.Collection;
+import java.util.List;
 import org.tallystick.client.ContradictingNodesException;
 import org.tallystick.client.access.AccessRefusedException;
 import org.tallystick.codecs.types.RejectReason;
@@ -21,6 +22,7 @@ public final class CommandFailure extends RuntimeException {
     private final String code;
     private final int exitCode;
     private transient JsonFields refusal;
+    private transient List<String> remedy;
 
     public CommandFailure(RejectReason reason, String message) {
         this(reason.name(), ExitCodes.FAILED, message);
@@ -53,6 +55,7 @@ public final class CommandFailure extends RuntimeException {
     CommandFailure saying(String message) {
         CommandFailure other = new CommandFailure(code, exitCode, message);
         other.refusal = refusal;
+        other.remedy = remedy;
         return other;
     }
 
@@ -93,6 +96,17 @@ public final class CommandFailure extends RuntimeException {
     public CommandFailure bounded(String field, String bound) {
         refusal = new JsonFields().put("field", field).put("bound", bound);
         return this;
+    }
+
+    /** Adds the words of a command, without the first. It is shown after the message, ready to be pasted. */
+    public CommandFailure remediedBy(String... words) {
+        remedy = List.of(words);
+        return this;
+    }
+
+    /** Those words, or null. */
+    List<String> remedy() {
+        return remedy;
     }
 
     /** The figures of the refusal, or null. */

@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jline.terminal.Terminal;
 import org.tallystick.client.ContradictingNodesException;
 import org.tallystick.codecs.MessageLimits;
@@ -257,12 +258,21 @@ public abstract class DeskCommand extends TallyCommand {
             return failure.exitCode();
         }
         if (isJson) {
-            print(fields.optional("refusal", failure.refusal()).error(failure.code(), failure.getMessage()));
+            print(fields.optional("refusal", failure.refusal()).error(failure.code(), messageOf(failure)));
         }
-        String text = "tally: " + failure.getMessage();
+        String text = "tally: " + messageOf(failure);
         (Wording.isTerminal() ? Wording.wrapped(text) : List.of(text)).forEach(err()::println);
         err().flush();
         return failure.exitCode();
+    }
+
+    /** A failure's message, with its remedy as a command for the same exchange and key. */
+    protected final String messageOf(CommandFailure failure) {
+        return failure.remedy() == null
+                ? failure.getMessage()
+                : failure.getMessage() + "\n"
+                        + Wording.command(Stream.concat(failure.remedy().stream(), connection.words().stream())
+                                .toList());
     }
 
     /** Connects when it is first asked for, so that wrong usage is told at once. */

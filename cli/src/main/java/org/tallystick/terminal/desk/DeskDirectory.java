@@ -178,7 +178,7 @@ public final class DeskDirectory {
         return Map.copyOf(cleared);
     }
 
-    /** For the terms of an instrument, which never change. Its mark may be old. Null where it is not cleared. */
+    /** For the kind, assets and units of an instrument. Its prices, margins and safeguards may be old. Null where it is not cleared. */
     public ClearedInstrument cleared(int instrumentId) {
         return cleared.containsKey(instrumentId)
                 ? cleared.get(instrumentId)

@@ -1,5 +1,6 @@
 package org.tallystick.terminal.desk;
 
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -12,6 +13,9 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.agrona.CloseHelper;
 import org.tallystick.client.access.AccessRefusedException;
+import org.tallystick.codecs.entry.AlertReportDecoder;
+import org.tallystick.codecs.entry.ExecutionReportDecoder;
+import org.tallystick.codecs.entry.TradeBustReportDecoder;
 import org.tallystick.terminal.console.ConnectionOptions;
 
 /** The connections of one command, or of a whole shell: one for each cluster, key and participant. One thread at a time. */
@@ -94,12 +98,30 @@ public final class Desks implements AutoCloseable {
         return work;
     }
 
-    /** What others did to the orders and alerts of these sessions since the last call. */
+    /** What others did to the orders, alerts and positions of these sessions since the last call. */
     public List<String> news() {
         return Stream.concat(
-                        open.values().stream().flatMap(desk -> desk.news().stream()),
+                        open.values().stream().flatMap(desk -> news(desk).stream()),
                         sharded.values().stream().flatMap(shards -> shards.news().stream()))
                 .toList();
+    }
+
+    private static List<String> news(TerminalSession desk) {
+        List<String> lines = new ArrayList<>();
+        for (Object report = desk.nextNews(); report != null; report = desk.nextNews()) {
+            if (report instanceof ExecutionReportDecoder order) {
+                lines.add(new ReportFormatter(desk, order).line());
+            } else if (report instanceof AlertReportDecoder alert) {
+                lines.add(new AlertNews(desk, alert).line());
+            } else if (report instanceof TradeBustReportDecoder bust) {
+                lines.add(new BustNews(desk, bust).line());
+            } else if (report instanceof LiquidationNews news) {
+                lines.add(news.line(
+                        desk.directory().account(news.closed().accountId()).label(),
+                        desk.directory().cleared(news.closed().instrumentId())));
+            }
+        }
+        return lines;
     }
 
     /** Ctrl-C: the command ends where it next waits. Any thread may call it. */

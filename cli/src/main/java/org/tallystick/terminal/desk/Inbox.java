@@ -12,6 +12,7 @@ import org.tallystick.client.trading.Tradable;
 import org.tallystick.codecs.entry.AlertReportDecoder;
 import org.tallystick.codecs.entry.AuctionIndicativeDecoder;
 import org.tallystick.codecs.entry.ExecutionReportDecoder;
+import org.tallystick.codecs.entry.LiquidationReportDecoder;
 import org.tallystick.codecs.entry.MassQuoteReportDecoder;
 import org.tallystick.codecs.entry.MessageRejectDecoder;
 import org.tallystick.codecs.entry.ShardTransferReportDecoder;
@@ -103,6 +104,11 @@ public final class Inbox implements SessionListener, ConnectionListener {
     public void onTradeBustReport(TradeBustReportDecoder report) {
         add(new TradeBustReportDecoder()
                 .wrap(bytes(report, report.encodedLength()), 0, report.encodedLength(), report.actingVersion()));
+    }
+
+    @Override
+    public void onLiquidationReport(LiquidationReportDecoder report) {
+        add(LiquidationNews.of(report));
     }
 
     @Override

@@ -20,7 +20,6 @@ import org.tallystick.codecs.types.OrdType;
 import org.tallystick.codecs.types.OrderField;
 import org.tallystick.codecs.types.OrderTermsDecoder;
 import org.tallystick.codecs.types.RejectReason;
-import org.tallystick.codecs.types.RestateReason;
 import org.tallystick.codecs.types.Side;
 import org.tallystick.codecs.types.Standing;
 import org.tallystick.codecs.types.TimeInForce;
@@ -113,6 +112,7 @@ public final class ReportFormatter {
             text.append(' ').append(Wording.word(report.timeInForce()));
         }
         return text.append(report.flags().postOnly() ? " post-only" : "")
+                .append(report.flags().onMark() ? " on-mark" : "")
                 .append(report.flags().reduceOnly() ? " reduce-only" : "")
                 .append(report.flags().quote() ? " quote" : "")
                 .append(part("id", textId(report)))
@@ -129,9 +129,11 @@ public final class ReportFormatter {
             case REPLACED -> "replaced";
             case TRIGGERED -> "triggered";
             case RESTATED ->
-                report.restateReason() == RestateReason.NULL_VAL
-                        ? "reduced by " + quantity(report.lastQty())
-                        : Wording.word(report.restateReason()).replace('-', ' ');
+                switch (report.restateReason()) {
+                    case NULL_VAL -> "reduced by " + quantity(report.lastQty());
+                    case POSITION_REDUCED -> "shrank with the position to " + quantity(report.leavesQty()) + " open";
+                    default -> Wording.word(report.restateReason()).replace('-', ' ');
+                };
             default -> null;
         };
     }
@@ -183,8 +185,14 @@ public final class ReportFormatter {
 
     /** Why the order was refused, or ended without its owner's wish; else null. */
     public String why() {
+        if (report.rejectReason() == RejectReason.UNSUPPORTED && report.flags().onMark()) {
+            return "On-mark is for stop and stop-limit orders in futures and perpetuals.";
+        }
         if (report.rejectReason() == RejectReason.UNSUPPORTED && report.flags().reduceOnly() && desk.hasClearing()) {
-            return "Reduce-only is for futures and perpetuals, and for orders that cannot rest, such as market, stop and ioc.";
+            return "Reduce-only is for futures and perpetuals"
+                    + (desk.hasSolvency()
+                            ? "."
+                            : ", and for orders that cannot rest, such as market, stop and ioc. A resting one needs version 4 of the rules.");
         }
         return switch (report.ordStatus()) {
             case REJECTED ->
@@ -249,6 +257,7 @@ public final class ReportFormatter {
                 .optional("quote", report.flags().quote() ? true : null)
                 .optional("postOnly", report.flags().postOnly() ? true : null)
                 .optional("reduceOnly", report.flags().reduceOnly() ? true : null)
+                .optional("onMark", report.flags().onMark() ? true : null)
                 .optional("shortSale", report.flags().shortSale() ? true : null);
         for (FieldDefinition field : DataDictionary.fields()) {
             if (field.json() != null) {

@@ -30,11 +30,8 @@ import org.tallystick.client.clearing.LedgerListing;
 import org.tallystick.client.clearing.ListedLedger;
 import org.tallystick.client.market.MarketFeed;
 import org.tallystick.client.order.Listing;
-import org.tallystick.codecs.entry.AlertReportDecoder;
-import org.tallystick.codecs.entry.ExecutionReportDecoder;
 import org.tallystick.codecs.entry.ListEndDecoder;
 import org.tallystick.codecs.entry.ShardTransferReportDecoder;
-import org.tallystick.codecs.entry.TradeBustReportDecoder;
 import org.tallystick.codecs.types.ClockMode;
 import org.tallystick.codecs.types.ListKind;
 import org.tallystick.codecs.types.RejectReason;
@@ -49,6 +46,9 @@ import org.tallystick.terminal.console.Progress;
 public final class TerminalSession implements AutoCloseable {
     /** The version of the rules that brought money. */
     public static final int CLEARING_RULES = 3;
+
+    /** The version that brought partial liquidation, the price guard and resting reduce-only orders. */
+    public static final int SOLVENCY_RULES = 4;
 
     /** Fewer are read before a line of progress could be. */
     private static final long MANY_EVENTS = 100_000;
@@ -397,19 +397,9 @@ public final class TerminalSession implements AutoCloseable {
         return session.isEstablished();
     }
 
-    List<String> news() {
-        List<String> lines = new ArrayList<>();
-        while (isUsable() && !inbox.news.isEmpty()) {
-            Object report = inbox.news.remove();
-            if (report instanceof ExecutionReportDecoder order) {
-                lines.add(new ReportFormatter(this, order).line());
-            } else if (report instanceof AlertReportDecoder alert) {
-                lines.add(new AlertNews(this, alert).line());
-            } else if (report instanceof TradeBustReportDecoder bust) {
-                lines.add(new BustNews(this, bust).line());
-            }
-        }
-        return lines;
+    /** The oldest report that nobody has asked for, or null. */
+    Object nextNews() {
+        return isUsable() ? inbox.news.poll() : null;
     }
 
     /** What is known of the exchange and the participant, for the sentence of a reason. */
@@ -424,6 +414,10 @@ public final class TerminalSession implements AutoCloseable {
     /** Whether the exchange's rules know money. */
     public boolean hasClearing() {
         return rulesVersion >= CLEARING_RULES;
+    }
+
+    public boolean hasSolvency() {
+        return rulesVersion >= SOLVENCY_RULES;
     }
 
     /** The version of the rules that the exchange follows. */

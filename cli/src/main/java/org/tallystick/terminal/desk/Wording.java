@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.stream.Collectors;
 import org.tallystick.codecs.EngineTime;
 import org.tallystick.codecs.schema.CommandParameter;
 import org.tallystick.codecs.schema.FieldDefinition;
@@ -17,6 +18,8 @@ import org.tallystick.terminal.console.UsageErrors;
 public final class Wording {
     /** Columns of a terminal that nobody has measured. */
     public static final int WIDTH = 80;
+
+    private static final String COMMAND = "  tally ";
 
     private Wording() {}
 
@@ -83,13 +86,22 @@ public final class Wording {
                 .orElse("");
     }
 
-    /** Breaks lines at blanks, and indents what goes on. */
+    /** An indented command line, quoted for a POSIX shell. */
+    static String command(List<String> words) {
+        return words.stream()
+                .map(word -> word.matches("[\\w./:,=+-]+") ? word : "'" + word.replace("'", "'\\''") + "'")
+                .collect(Collectors.joining(" ", COMMAND, ""));
+    }
+
+    /** Breaks lines at blanks, and indents what goes on. A command stays on one line, to be pasted. */
     public static List<String> wrapped(String text) {
         List<String> lines = new ArrayList<>();
         for (String line : text.split("\n")) {
             String indent = " ".repeat(line.length() - line.stripLeading().length() + 2);
             String rest = line;
-            while (rest.length() > WIDTH && rest.lastIndexOf(' ', WIDTH) > indent.length()) {
+            while (!line.startsWith(COMMAND)
+                    && rest.length() > WIDTH
+                    && rest.lastIndexOf(' ', WIDTH) > indent.length()) {
                 int blank = rest.lastIndexOf(' ', WIDTH);
                 lines.add(rest.substring(0, blank));
                 rest = indent + rest.substring(blank + 1);

@@ -24,6 +24,7 @@ import org.tallystick.terminal.desk.DeskDirectory;
 import org.tallystick.terminal.desk.JsonFields;
 import org.tallystick.terminal.desk.ShardScope;
 import org.tallystick.terminal.desk.TerminalSession;
+import org.tallystick.terminal.reference.SafeguardsView;
 import picocli.CommandLine.Command;
 
 /** {@code tally money books}. */
@@ -58,8 +59,8 @@ final class BooksCommand extends DeskCommand {
         List<JsonFields> assets = ledger.assets().stream()
                 .map(asset -> addAsset(assetTable, asset, byAsset.getOrDefault(asset, List.of())))
                 .toList();
-        TextTable derivativeTable =
-                new TextTable("derivative", "asset", "mark", "pool", "house position", "house unsettled");
+        TextTable derivativeTable = new TextTable(
+                "derivative", "asset", "mark", "pool", "house position", "house unsettled", SafeguardsView.STATUS);
         List<JsonFields> derivatives = ledger.instruments().stream()
                 .filter(each -> each.isDerivative() && !each.isExpired())
                 .map(each -> addDerivative(derivativeTable, each, ledger.position(Contract.HOUSE, each.id())))
@@ -72,7 +73,7 @@ final class BooksCommand extends DeskCommand {
             if (!isUnited()) {
                 say("");
             }
-            print(derivativeTable, "", "derivative", "asset");
+            print(derivativeTable, "", "derivative", "asset", SafeguardsView.STATUS);
         }
         return ExitCodes.DONE;
     }
@@ -103,19 +104,21 @@ final class BooksCommand extends DeskCommand {
     private static JsonFields addDerivative(TextTable table, ClearedInstrument instrument, Position house) {
         BigDecimal quantity = house == null ? instrument.quantity(new ExactNumber()) : house.quantity();
         BigDecimal unsettled = house == null ? instrument.quote().amount(0) : house.unsettled();
+        SafeguardsView safeguards = new SafeguardsView(instrument);
         table.row(
                 instrument.symbol(),
                 instrument.quote().symbol(),
                 Amounts.text(instrument.mark()),
                 instrument.pool(),
                 quantity,
-                unsettled);
-        return new JsonFields()
+                unsettled,
+                safeguards.status());
+        return safeguards.addTo(new JsonFields()
                 .put("symbol", instrument.symbol())
                 .put("asset", instrument.quote().symbol())
                 .put("mark", instrument.mark())
                 .put("pool", instrument.pool())
                 .put("housePosition", quantity)
-                .put("houseUnsettled", unsettled);
+                .put("houseUnsettled", unsettled));
     }
 }

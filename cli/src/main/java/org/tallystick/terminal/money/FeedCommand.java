@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.tallystick.client.clearing.ClearedInstrument;
 import org.tallystick.client.trading.Tradable;
 import org.tallystick.codecs.types.ClearingKind;
 import org.tallystick.codecs.types.RejectReason;
@@ -33,8 +34,8 @@ import picocli.CommandLine.Parameters;
         name = "feed",
         description = {
             "Sends index prices or marks from a file or a pipe, as the lines arrive.",
-            "A line is SYMBOL,PRICE, or a price alone with --symbol. A bad line is named and passed over,"
-                    + " and makes the exit code 1. A key needs the role money."
+            "A line is SYMBOL,PRICE, or a price alone with --symbol. A line that is bad, ambiguous or held by the price guard"
+                    + " is reported and skipped, and makes the exit code 1. A key needs the role money."
         },
         footer = {
             "  tally money feed prices.csv",
@@ -45,6 +46,9 @@ final class FeedCommand extends DeskCommand {
     private static final String STANDARD_INPUT = "-";
     private static final String MARK = "mark";
     private static final String INDEX = "index";
+
+    /** About the square root of 1,000: a price that is this many times below the mark is nearer to it as thousands. */
+    private static final BigDecimal HALF_WAY_TO_THOUSANDS = BigDecimal.valueOf(32);
 
     /** After these, no later line can succeed. */
     private static final List<RejectReason> FINAL_REFUSALS =
@@ -66,6 +70,9 @@ final class FeedCommand extends DeskCommand {
     @Option(names = "--round", description = "Take the nearest tick for a price that is off the tick.")
     private boolean rounds;
 
+    @Option(names = "--decimal-point", description = "A point is always the decimal mark, so 64.000 is 64.")
+    private boolean hasDecimalPoint;
+
     @Option(
             names = "--funding-every",
             paramLabel = "INTERVAL",
@@ -78,6 +85,7 @@ final class FeedCommand extends DeskCommand {
     private long sent;
     private long rounded;
     private long badLines;
+    private long heldPrices;
     private long fundings;
     private long refusedFundings;
     private long lastLine;
@@ -101,8 +109,8 @@ final class FeedCommand extends DeskCommand {
             instrument(symbol);
         }
         try (PriceLines lines = path == null
-                ? new PriceLines(() -> System.in, true)
-                : new PriceLines(() -> Files.newInputStream(path), !Files.isRegularFile(path))) {
+                ? new PriceLines(() -> System.in, true, hasDecimalPoint)
+                : new PriceLines(() -> Files.newInputStream(path), !Files.isRegularFile(path), hasDecimalPoint)) {
             feed(lines);
         } catch (CommandFailure e) {
             if (lastLine > 0) {
@@ -112,6 +120,12 @@ final class FeedCommand extends DeskCommand {
         }
         if (sent + badLines == 0) {
             return end(new CommandFailure(RejectReason.BAD_VALUE, "The input has no price."));
+        }
+        if (heldPrices > 0) {
+            return end(new CommandFailure(
+                    RejectReason.PRICE_JUMP,
+                    "The price guard rejected " + Wording.count(heldPrices, "price")
+                            + ": see the lines above. 'tally instrument list' shows what is still held."));
         }
         return end(
                 badLines + refusedFundings == 0
@@ -141,12 +155,12 @@ final class FeedCommand extends DeskCommand {
     }
 
     private void take(PriceLines.Line line) {
-        String problem = line.problem();
+        String problem = line.price() == null ? line.problem() : null;
         if (problem == null && line.symbol() == null && symbol == null) {
             problem = "It names no instrument: write SYMBOL,PRICE, or give --symbol.";
         }
         if (problem == null) {
-            problem = refusalOf(() -> send(instrument(line.symbol() == null ? symbol : line.symbol()), line.price()));
+            problem = refusalOf(() -> send(instrument(line.symbol() == null ? symbol : line.symbol()), line));
         }
         if (problem != null) {
             badLines++;
@@ -160,14 +174,18 @@ final class FeedCommand extends DeskCommand {
     }
 
     /** The mark comes first, because an index needs one. */
-    private void send(Tradable instrument, BigDecimal price) {
+    private void send(Tradable instrument, PriceLines.Line line) {
+        BigDecimal price = line.price();
+        if (line.problem() != null && isFarBelowMark(instrument, price)) {
+            throw new CommandFailure(RejectReason.BAD_VALUE, line.problem());
+        }
         BigDecimal tick = BigDecimal.valueOf(instrument.tickSize(), instrument.priceDecimals());
         BigDecimal onTick =
                 rounds ? price.divide(tick, 0, RoundingMode.HALF_EVEN).multiply(tick) : price;
         if (isSet(MARK)) {
             request("MarkRequest", instrument, onTick, "The mark is unchanged.");
         }
-        if (isSet(INDEX) && (!isSet(MARK) || isPerpetual(instrument))) {
+        if (isSet(INDEX) && (!isSet(MARK) || desk().hasSolvency() || isPerpetual(instrument))) {
             request(
                     "IndexRequest",
                     instrument,
@@ -179,6 +197,13 @@ final class FeedCommand extends DeskCommand {
         }
         sent++;
         rounded += onTick.compareTo(price) == 0 ? 0 : 1;
+    }
+
+    private boolean isFarBelowMark(Tradable instrument, BigDecimal price) {
+        ClearedInstrument cleared = directory().cleared().get(instrument.id());
+        return cleared != null
+                && cleared.mark() != null
+                && price.multiply(HALF_WAY_TO_THOUSANDS).compareTo(cleared.mark()) < 0;
     }
 
     private boolean isSet(String target) {
@@ -207,7 +232,7 @@ final class FeedCommand extends DeskCommand {
     }
 
     /** Why a request was refused, or null. What ends the feed is thrown. */
-    private static String refusalOf(Runnable request) {
+    private String refusalOf(Runnable request) {
         try {
             request.run();
             return null;
@@ -216,7 +241,8 @@ final class FeedCommand extends DeskCommand {
                     || FINAL_REFUSALS.stream().anyMatch(e::is)) {
                 throw e;
             }
-            return e.getMessage().replace('\n', ' ');
+            heldPrices += e.is(RejectReason.PRICE_JUMP) ? 1 : 0;
+            return messageOf(e).replaceAll("\n *", " ");
         }
     }
 
@@ -225,6 +251,7 @@ final class FeedCommand extends DeskCommand {
                 .put("sent", sent)
                 .put("rounded", rounded)
                 .put("badLines", badLines)
+                .put("heldPrices", heldPrices)
                 .put("fundings", fundings)
                 .put("refusedFundings", refusedFundings);
         if (!isJson()) {

@@ -13,6 +13,7 @@ import org.tallystick.terminal.desk.ShardScope;
 import org.tallystick.terminal.desk.SharedIds;
 import org.tallystick.terminal.desk.TerminalSession;
 import org.tallystick.terminal.reference.OperatorRequest;
+import org.tallystick.terminal.reference.SafeguardCommands;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -27,6 +28,10 @@ import picocli.CommandLine.Parameters;
             BooksCommand.class,
             FeedCommand.class,
             MoneyCommand.Mark.class,
+            SafeguardCommands.Terms.class,
+            SafeguardCommands.Budget.class,
+            SafeguardCommands.Guard.class,
+            SafeguardCommands.Confirm.class,
             SendCommand.class
         },
         footer = {

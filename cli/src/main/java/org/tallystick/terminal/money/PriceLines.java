@@ -7,11 +7,14 @@ import java.io.InputStreamReader;
 import java.io.Reader;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -26,6 +29,7 @@ final class PriceLines implements AutoCloseable {
     static final int MOST_LENGTH = 1024;
 
     private static final int MOST_WAITING = 64;
+    private static final int ROWS_AHEAD = 200;
     private static final int BYTE_ORDER_MARK = 0xFEFF;
     private static final String PRICE = "price";
     private static final Pattern NUMBER = Pattern.compile("[-+]?(\\d+\\.?\\d*|\\.\\d+)([eE][-+]?\\d{1,2})?");
@@ -34,11 +38,16 @@ final class PriceLines implements AutoCloseable {
     private final BlockingQueue<Line> waiting = new ArrayBlockingQueue<>(MOST_WAITING);
     private final Thread thread;
     private final boolean isPipe;
+    private final PriceNumbers numbers;
+    private final Deque<Supplier<Line>> ahead = new ArrayDeque<>();
     private volatile boolean hasEnded;
     private volatile IOException failure;
     private List<String> header = List.of();
 
-    /** A line with its number. It has a price or a problem; the symbol is null where it names none. */
+    /**
+     * A line with its number, and a price or a problem. It has both if the price is right only with a decimal point, and no
+     * separator tells. The symbol is null where it names none.
+     */
     record Line(long number, String symbol, BigDecimal price, String problem) {}
 
     /** Opens the stream, which for a named pipe waits for a writer. */
@@ -48,7 +57,8 @@ final class PriceLines implements AutoCloseable {
     }
 
     /** The writer of a pipe may die within a line, so there a line counts only with its line break. */
-    PriceLines(Source source, boolean isPipe) {
+    PriceLines(Source source, boolean isPipe, boolean hasDecimalPoint) {
+        numbers = new PriceNumbers(hasDecimalPoint);
         this.isPipe = isPipe;
         thread = new Thread(() -> readAll(source), "tally-feed");
         thread.setDaemon(true);
@@ -82,8 +92,12 @@ final class PriceLines implements AutoCloseable {
                     text.append((char) next);
                 }
             }
-            Line last = parse(number, text.toString());
-            pass(last != null && isPipe ? bad(number, "It has no line break, so its price may be cut short.") : last);
+            boolean isCut = isPipe && !isSkipped(fields(text.toString()));
+            pass(
+                    isCut
+                            ? bad(number, "It has no line break, so its price may be cut short.")
+                            : parse(number, text.toString()));
+            release(0);
         } catch (IOException e) {
             failure = e;
         } catch (InterruptedException e) {
@@ -103,14 +117,26 @@ final class PriceLines implements AutoCloseable {
         return new InputStreamReader(in, isWide ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8);
     }
 
-    private void pass(Line line) throws InterruptedException {
+    /** In a file, later prices too tell how a number is written. A pipe cannot wait for them. */
+    private void pass(Supplier<Line> line) throws InterruptedException {
         if (line != null) {
-            waiting.put(line);
+            ahead.add(line);
+            release(isPipe ? 0 : ROWS_AHEAD);
         }
     }
 
+    private void release(int kept) throws InterruptedException {
+        while (ahead.size() > kept) {
+            waiting.put(ahead.remove().get());
+        }
+    }
+
+    private static boolean isSkipped(List<String> fields) {
+        return fields.stream().allMatch(String::isEmpty) || fields.get(0).matches("#.*|sep=.?");
+    }
+
     /** Null for an empty line, a comment or a header. */
-    private Line parse(long number, String text) {
+    private Supplier<Line> parse(long number, String text) {
         if (text.length() > MOST_LENGTH) {
             return bad(number, "It is longer than " + MOST_LENGTH + " characters.");
         }
@@ -120,7 +146,7 @@ final class PriceLines implements AutoCloseable {
                 && fields.get(fields.size() - 1).isEmpty()) {
             fields.remove(fields.size() - 1);
         }
-        if (fields.stream().allMatch(String::isEmpty) || fields.get(0).matches("#.*|sep=.?")) {
+        if (isSkipped(fields)) {
             return null;
         }
         if (fields.stream().anyMatch(PRICE::equalsIgnoreCase) && fields.stream().noneMatch(NUMBER.asMatchPredicate())) {
@@ -138,33 +164,44 @@ final class PriceLines implements AutoCloseable {
         if (columns.indexOf(PRICE) != columns.lastIndexOf(PRICE)) {
             return bad(number, "The header has the column price twice.");
         }
-        String price = fields.get(columns.indexOf(PRICE));
-        if (!NUMBER.matcher(price).matches()) {
-            return bad(
-                    number,
-                    "'" + price + "' is no price: expected a number like 1234.50, with a point and no other marks.");
-        }
         // A file that names its instruments under another heading must not feed them all into one.
         if (columns.size() > 1 && !columns.contains("symbol")) {
             return bad(number, "The header has several columns, and none is called symbol.");
         }
-        return new Line(
-                number,
-                columns.size() == 1 ? null : fields.get(columns.indexOf("symbol")),
-                new BigDecimal(price),
-                null);
+        String symbol = columns.size() == 1 ? null : fields.get(columns.indexOf("symbol"));
+        String price = fields.get(columns.indexOf(PRICE));
+        numbers.learn(price);
+        return () -> priced(number, symbol, price, separator(text));
     }
 
-    /** Splits at the first of tab, semicolon, bar, comma and blanks that the line has outside quotes. */
-    private static List<String> fields(String line) {
+    /** Where the decimal mark is a comma, tables have another separator. */
+    private Line priced(long number, String symbol, String written, String separator) {
+        BigDecimal price = numbers.read(written);
+        if (price == null && ",".equals(separator)) {
+            price = numbers.readWithPoint(written);
+        }
+        return price != null
+                ? new Line(number, symbol, price, null)
+                : new Line(
+                        number,
+                        symbol,
+                        separator == null ? numbers.readWithPoint(written) : null,
+                        numbers.problem(written));
+    }
+
+    /** The first of tab, semicolon, bar and comma that the line has outside quotes, or null. */
+    private static String separator(String line) {
         String bare = line.replaceAll("\"[^\"]*\"", "");
-        String separator = Stream.of("\t", ";", "|", ",")
-                .filter(bare::contains)
-                .findFirst()
-                .map(Pattern::quote)
-                .orElse(null);
+        return Stream.of("\t", ";", "|", ",").filter(bare::contains).findFirst().orElse(null);
+    }
+
+    /** A line without a separator is split at spaces. */
+    private static List<String> fields(String line) {
+        String separator = separator(line);
         String[] parts = (separator == null ? stripped(line) : line)
-                .split((separator == null ? " +" : separator) + "(?=(?:[^\"]*+\"[^\"]*+\")*+[^\"]*+$)", -1);
+                .split(
+                        (separator == null ? " +" : Pattern.quote(separator)) + "(?=(?:[^\"]*+\"[^\"]*+\")*+[^\"]*+$)",
+                        -1);
         return Stream.of(parts)
                 .map(PriceLines::stripped)
                 .map(field -> field.matches("\".*\"") ? stripped(field.substring(1, field.length() - 1)) : field)
@@ -175,8 +212,8 @@ final class PriceLines implements AutoCloseable {
         return AROUND_FIELD.matcher(text).replaceAll("");
     }
 
-    private static Line bad(long number, String problem) {
-        return new Line(number, null, null, problem);
+    private static Supplier<Line> bad(long number, String problem) {
+        return () -> new Line(number, null, null, problem);
     }
 
     @Override

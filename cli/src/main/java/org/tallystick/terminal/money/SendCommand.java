@@ -49,10 +49,7 @@ final class SendCommand extends DeskCommand {
     @Option(names = "--to", paramLabel = "ACCOUNT", description = "The account that receives there; default: the same.")
     private String toAccount;
 
-    @Option(
-            names = "--reference",
-            paramLabel = "N",
-            description = "A number that makes the command safe to repeat for 24 hours.")
+    @Option(names = "--reference", paramLabel = "N", description = "A number that makes the command safe to repeat.")
     private String reference;
 
     @Option(
@@ -151,7 +148,7 @@ final class SendCommand extends DeskCommand {
             return isJson()
                     ? print(new JsonFields().put("repeated", true))
                     : print(
-                            "this reference was sent before; nothing was sent now. 'tally statement' shows what became of it");
+                            "this reference was sent before; nothing was sent now. 'tally account statement' shows what became of it");
         }
         if (!isNotWaiting) {
             await(relay, () -> desk().newestTransfer().transferStatus() != ShardTransferStatus.UNDER_WAY);

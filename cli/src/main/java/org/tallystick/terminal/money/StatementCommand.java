@@ -8,15 +8,21 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Objects;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiPredicate;
 import java.util.function.Consumer;
+import java.util.function.LongPredicate;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.agrona.DirectBuffer;
 import org.tallystick.client.EventHandler;
+import org.tallystick.client.clearing.Asset;
+import org.tallystick.client.clearing.ClearedInstrument;
 import org.tallystick.client.clearing.StatementEntry;
 import org.tallystick.client.market.MarketFeed;
 import org.tallystick.codecs.EngineTime;
@@ -35,6 +41,7 @@ import org.tallystick.terminal.desk.AboutAccounts;
 import org.tallystick.terminal.desk.CommandFailure;
 import org.tallystick.terminal.desk.DeskDirectory;
 import org.tallystick.terminal.desk.JsonFields;
+import org.tallystick.terminal.desk.LiquidationNews;
 import org.tallystick.terminal.desk.OwnPast;
 import org.tallystick.terminal.desk.PastEvents;
 import org.tallystick.terminal.desk.ReportFormatter;
@@ -49,6 +56,7 @@ import picocli.CommandLine.Option;
         name = "statement",
         description = {
             "Lists the movements of money in accounts, oldest first.",
+            "Liquidations and deleveraging follow, except in CSV.",
             "A key needs the role trade or read, and view for the accounts of other participants."
         },
         footer = {
@@ -100,10 +108,17 @@ public final class StatementCommand extends AboutAccounts {
     private final Map<Integer, DeskDirectory.FirmAccount> accounts = new HashMap<>();
     private final Map<List<Integer>, BigDecimal> holds = new HashMap<>();
     private final Deque<Row> newest = new ArrayDeque<>();
+    /** By their events, which may be read twice. */
+    private final NavigableMap<Long, Closing> closings = new TreeMap<>();
+
     private Predicate<StatementEntry> isWanted;
+    private Predicate<Closing> isClosingWanted;
     private long earlierRows;
     private boolean hasHeader;
     private boolean areAllCounted = true;
+
+    /** A liquidation or deleveraging, which need not move money. */
+    private record Closing(long seq, long timeNs, LiquidationNews news, ClearedInstrument instrument) {}
 
     /** An entry with the account's balance after it. The names are null where it has no instrument or other account. */
     private record Row(
@@ -151,18 +166,13 @@ public final class StatementCommand extends AboutAccounts {
                 .map(word -> Wording.value(TransferKind.class, "kind", word))
                 .toList();
         accounts.clear();
+        closings.clear();
         holds.clear();
         newest.clear();
         earlierRows = 0;
         accounts().forEach(account -> accounts.put(account.id(), account));
         desk().requireRules(TerminalSession.CLEARING_RULES);
-        int assetId = assetSymbol == null ? 0 : directory().asset(assetSymbol).id();
-        int instrumentId = symbol == null ? 0 : directory().instrument(symbol).id();
-        isWanted = entry -> (kinds.isEmpty() ? !entry.isHold() : kinds.contains(entry.kind()))
-                && (assetId == 0 || entry.asset().id() == assetId)
-                && (instrumentId == 0 || entry.instrumentId() == instrumentId)
-                && entry.timeNs() >= fromNs
-                && entry.timeNs() < toNs;
+        select(kinds);
         if (isCsv && !hasHeader) {
             hasHeader = true;
             out().println(CSV_HEADER + (shards() == null ? "" : ",shard"));
@@ -175,8 +185,23 @@ public final class StatementCommand extends AboutAccounts {
         return isJson()
                 ? print(new JsonFields()
                         .put("entries", newest.stream().map(this::json).toList())
-                        .put("earlierEntries", earlierRows))
+                        .put("earlierEntries", earlierRows)
+                        .put("liquidations", shownClosings().map(this::json).toList()))
                 : printTable();
+    }
+
+    private void select(List<TransferKind> kinds) {
+        int assetId = assetSymbol == null ? 0 : directory().asset(assetSymbol).id();
+        int instrumentId = symbol == null ? 0 : directory().instrument(symbol).id();
+        BiPredicate<Asset, Integer> isAbout = (asset, instrument) ->
+                (assetId == 0 || asset.id() == assetId) && (instrumentId == 0 || instrument == instrumentId);
+        LongPredicate isInTime = timeNs -> timeNs >= fromNs && timeNs < toNs;
+        isWanted = entry -> (kinds.isEmpty() ? !entry.isHold() : kinds.contains(entry.kind()))
+                && isAbout.test(entry.asset(), entry.instrumentId())
+                && isInTime.test(entry.timeNs());
+        isClosingWanted = it -> (kinds.isEmpty() || kinds.contains(TransferKind.CLOSE_OUT))
+                && isAbout.test(it.instrument.quote(), it.instrument.id())
+                && isInTime.test(it.timeNs);
     }
 
     /** From one participant's history at a feed process, unless the event stream reaches further back. */
@@ -284,6 +309,14 @@ public final class StatementCommand extends AboutAccounts {
                         .filter(entry -> accounts.containsKey(entry.accountId()))
                         .forEach(entries);
             }
+            LiquidationNews news = LiquidationNews.of(templateId, buffer, offset);
+            if (news != null && accounts.containsKey(news.closed().accountId())) {
+                take(new Closing(
+                        seq,
+                        timeNs,
+                        news,
+                        feed.ledger().instrument(news.closed().instrumentId())));
+            }
         }
     }
 
@@ -328,12 +361,36 @@ public final class StatementCommand extends AboutAccounts {
         }
     }
 
+    private void take(Closing closing) {
+        if (isClosingWanted.test(closing)) {
+            closings.put(closing.seq, closing);
+            if (closings.size() > Objects.requireNonNullElse(last, USUAL_ROWS)) {
+                closings.pollFirstEntry();
+            }
+        }
+    }
+
+    /** Those of the time that the rows cover. */
+    private Stream<Closing> shownClosings() {
+        return closings.values().stream()
+                .filter(it ->
+                        earlierRows == 0 || it.timeNs >= newest.element().entry.timeNs());
+    }
+
+    private DeskDirectory.FirmAccount accountOf(Closing closing) {
+        return accounts.get(closing.news.closed().accountId());
+    }
+
+    private static Instant second(long timeNs) {
+        return Instant.ofEpochSecond(Math.floorDiv(timeNs, TimeUnit.SECONDS.toNanos(1)));
+    }
+
     private int printTable() {
         TextTable table = new TextTable("time", "account", "asset", "kind", "amount", "balance", "cause");
         for (Row row : newest) {
             StatementEntry entry = row.entry;
             table.row(
-                    Instant.ofEpochSecond(Math.floorDiv(entry.timeNs(), TimeUnit.SECONDS.toNanos(1))),
+                    second(entry.timeNs()),
                     label(row.account),
                     entry.asset().symbol(),
                     Wording.word(entry.kind()),
@@ -345,7 +402,19 @@ public final class StatementCommand extends AboutAccounts {
             warn((areAllCounted ? Wording.count(earlierRows, "earlier row") : "earlier rows")
                     + " left out; see --last and --csv");
         }
-        return print(table, "no movements", "time", "account", "asset", "kind", "cause");
+        print(table, "no movements", "time", "account", "asset", "kind", "cause");
+        shownClosings()
+                .forEach(it -> print(second(it.timeNs) + " " + it.news.line(label(accountOf(it)), it.instrument)));
+        return ExitCodes.DONE;
+    }
+
+    private JsonFields json(Closing it) {
+        return it.news.addTo(
+                json(accountOf(it))
+                        .put("seq", it.seq)
+                        .put("time", EngineTime.text(it.timeNs))
+                        .put("kind", it.news.closed().cause()),
+                it.instrument);
     }
 
     private JsonFields json(Row row) {

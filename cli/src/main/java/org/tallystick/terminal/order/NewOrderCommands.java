@@ -81,7 +81,9 @@ final class NewOrderCommands {
 
         final int enter(OrderPhrase phrase) {
             Tradable instrument = directory().instrument(phrase.symbol());
-            if (phrase.isReduceOnly()) {
+            if (phrase.needsSolvency()) {
+                desk().requireRules(TerminalSession.SOLVENCY_RULES);
+            } else if (phrase.isReduceOnly()) {
                 desk().requireRules(TerminalSession.CLEARING_RULES);
             }
             OrderBuilder order = phrase.writeTo(desk().session().order(instrument.id()), instrument, desk().timeNs());
@@ -96,7 +98,7 @@ final class NewOrderCommands {
                     desk().request(order.account(account.id())::send, () -> "order status cl=" + order.clOrdId());
             List<ExecutionReportDecoder> reports = answer.all(ExecutionReportDecoder::new);
             if (reports.stream().anyMatch(report -> report.execType() == ExecType.REJECTED)) {
-                return reject(OrderStory.of(desk(), reports, Set.of()), instrument);
+                return reject(OrderStory.of(desk(), reports, Set.of()), instrument, phrase);
             }
             desk().facts().needsRules(phrase.rules()).check(answer, "CommandRejected", "The order was rejected.");
             Predicate<ExecutionReportDecoder> isNew = report -> report.accountId() == account.id()
@@ -115,6 +117,19 @@ final class NewOrderCommands {
                     isNew);
         }
 
+        final BigDecimal position(Tradable instrument) {
+            int accountId = account().id();
+            LedgerView ledger = desk().ledger(session -> LedgerListing.ofAccount(session, accountId));
+            ClearedInstrument cleared = ledger.instrument(instrument.id());
+            if (cleared == null || !cleared.isDerivative()) {
+                throw new CommandFailure(
+                        RejectReason.UNSUPPORTED,
+                        instrument.symbol() + " is no future or perpetual, so it has no position to close.");
+            }
+            Position position = ledger.position(accountId, instrument.id());
+            return position == null ? BigDecimal.ZERO : position.quantity();
+        }
+
         private int preview(OrderPreview preview) {
             if (!isJson()) {
                 sayAll(preview.lines());
@@ -125,7 +140,7 @@ final class NewOrderCommands {
             return isJson() ? print(preview.json()) : ExitCodes.DONE;
         }
 
-        private int reject(List<OrderStory> orders, Tradable instrument) {
+        private int reject(List<OrderStory> orders, Tradable instrument, OrderPhrase phrase) {
             ReportFormatter cause = orders.stream()
                     .map(OrderStory::last)
                     .filter(order -> order.report().rejectReason() != RejectReason.NONE)
@@ -146,6 +161,12 @@ final class NewOrderCommands {
                             .contains(cause.report().rejectField())) {
                 hint =
                         "\nThe take-profit must be beyond the entry's price on the side of profit, and the stop on the side of loss.";
+            } else if (reason == RejectReason.NOT_REDUCING) {
+                hint = "\nThe position of " + account().label() + " in " + instrument.symbol() + " is "
+                        + position(instrument).toPlainString() + "."
+                        + (phrase.isBracket() ? " For a bracket that opens one, say 'reduce-only-legs'." : "");
+            } else if (reason == RejectReason.STALE_PRICE) {
+                hint = "\nSee 'tally instrument show " + instrument.symbol() + "'.";
             }
             return fail(
                     new JsonFields()
@@ -167,7 +188,8 @@ final class NewOrderCommands {
                 "  tally order buy 100 ABC when 9.50 offset 2",
                 "  tally order buy 100 ABC at 10 take-profit 11 stop-loss 9.50",
                 "  tally order buy 100 ABC at 10 take-profit 11 stop-loss 9 link one-reduces-other",
-                "  tally order buy 100 ABC at 10 stop-loss-trail 0.50"
+                "  tally order buy 100 ABC at 10 stop-loss-trail 0.50",
+                "  tally order buy 2 GOLD at 2400 stop-loss 2300 on-mark reduce-only-legs"
             })
     static final class Buy extends Entering {
         @Override
@@ -227,12 +249,13 @@ final class NewOrderCommands {
             description = {
                 "Closes a position in a future or a perpetual: [QUANTITY] SYMBOL, then terms as for any order.",
                 "It sends a reduce-only order for the whole position, at the market unless you say otherwise."
-                        + " With a limit, what does not trade at once is cancelled."
+                        + " With a limit, what does not trade at once is cancelled, unless you say day, gtc or until."
             },
             footer = {
                 "  tally order close GOLD",
                 "  tally order close 1 GOLD at 2395",
-                "  tally order close GOLD stop 2300 gtc"
+                "  tally order close GOLD stop 2300 gtc",
+                "  tally order close GOLD at 2500 gtc or stop 2300 on-mark"
             })
     static final class Close extends Entering {
         @Override
@@ -246,6 +269,11 @@ final class NewOrderCommands {
             boolean hasQuantity = hasQuantity();
             Tradable instrument = directory().instrument(words.get(hasQuantity ? 1 : 0));
             BigDecimal position = position(instrument);
+            if (position.signum() == 0) {
+                throw new CommandFailure(
+                        RejectReason.NOT_REDUCING,
+                        "The account " + account().label() + " has no position in " + instrument.symbol() + ".");
+            }
             if (!hasQuantity) {
                 BigDecimal most = BigDecimal.valueOf(instrument.maxQty(), instrument.qtyDecimals());
                 BigDecimal least = BigDecimal.valueOf(instrument.minQty(), instrument.qtyDecimals());
@@ -258,30 +286,13 @@ final class NewOrderCommands {
             }
             words.addAll(2, OrderPhrase.closingTerms(words.subList(2, words.size()), options()));
             words.add(0, position.signum() > 0 ? "sell" : "buy");
-            return enter(new OrderPhrase(words, options()));
+            OrderPhrase phrase = new OrderPhrase(words, options());
+            return enter(desk().hasSolvency() ? phrase.allReduceOnly() : phrase);
         }
 
         private boolean hasQuantity() {
             List<String> words = said();
             return words.size() > 1 && words.get(0).matches("[0-9.]+") && OrderTerm.of(words.get(1)) == null;
-        }
-
-        private BigDecimal position(Tradable instrument) {
-            int accountId = account().id();
-            LedgerView ledger = desk().ledger(session -> LedgerListing.ofAccount(session, accountId));
-            ClearedInstrument cleared = ledger.instrument(instrument.id());
-            if (cleared == null || !cleared.isDerivative()) {
-                throw new CommandFailure(
-                        RejectReason.UNSUPPORTED,
-                        instrument.symbol() + " is no future or perpetual, so it has no position to close.");
-            }
-            Position position = ledger.position(accountId, instrument.id());
-            if (position == null || position.quantity().signum() == 0) {
-                throw new CommandFailure(
-                        RejectReason.NOT_REDUCING,
-                        "The account " + account().label() + " has no position in " + instrument.symbol() + ".");
-            }
-            return position.quantity();
         }
     }
 }

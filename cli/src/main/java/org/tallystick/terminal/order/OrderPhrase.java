@@ -47,12 +47,15 @@ final class OrderPhrase {
     private static final String STOP_LOSS_TRAIL = "stop-loss-trail";
     private static final String LINK = "link";
     private static final String REDUCE_ONLY = "reduce-only";
+    private static final String REDUCE_ONLY_LEGS = "reduce-only-legs";
+    private static final String ON_MARK = "on-mark";
     private static final List<String> TYPES =
             List.of(MARKET, "market-to-limit", "trail", "peg", "when", "when-above", "when-below");
     private static final List<String> TRIGGERS = List.of(STOP, "when", "when-above", "when-below");
     private static final List<String> TIMES =
             List.of("day", "gtc", "ioc", "fok", "at-the-opening", "at-the-close", "until");
-    private static final List<String> BRACKET = List.of(TAKE_PROFIT, STOP_LOSS, STOP_LOSS_LIMIT, STOP_LOSS_TRAIL);
+    private static final List<String> BRACKET =
+            List.of(TAKE_PROFIT, STOP_LOSS, STOP_LOSS_LIMIT, STOP_LOSS_TRAIL, REDUCE_ONLY_LEGS);
 
     private final Deque<String> words;
     private final String symbol;
@@ -81,6 +84,7 @@ final class OrderPhrase {
                 put(first, OrderTerm.of(LINK), link);
             }
         }
+        require(!has(REDUCE_ONLY_LEGS) || isBracket(), "'reduce-only-legs' needs 'take-profit' or 'stop-loss'");
         require(!has(STOP_LOSS_LIMIT) || has(STOP_LOSS), "'stop-loss-limit' needs 'stop-loss'");
         require(
                 !has(STOP_LOSS_LIMIT) || !has(STOP_LOSS_TRAIL),
@@ -89,6 +93,21 @@ final class OrderPhrase {
         require(
                 !isBracketOfVersion3() || !"one-cancels-other".equals(Wording.word(first.terms.getOrDefault(LINK, ""))),
                 "'link one-cancels-other' needs both take-profit and stop-loss, and a stop that does not trail");
+    }
+
+    boolean isBracket() {
+        return has(TAKE_PROFIT) || hasStopLeg();
+    }
+
+    /** Whether it has a term that version 4 of the rules brought. */
+    boolean needsSolvency() {
+        return has(REDUCE_ONLY_LEGS) || has(ON_MARK) || second != null && second.terms.containsKey(ON_MARK);
+    }
+
+    /** Makes both orders of a pair reduce-only. */
+    OrderPhrase allReduceOnly() {
+        Stream.of(first, second).filter(Objects::nonNull).forEach(leg -> leg.terms.put(REDUCE_ONLY, ""));
+        return this;
     }
 
     private boolean hasStopLeg() {
@@ -128,7 +147,7 @@ final class OrderPhrase {
 
     /**
      * The terms that make an order of these words and options close a position. Without a price it is a market order. With
-     * only a limit it is immediate or cancel, because a reduce-only order cannot rest.
+     * only a limit it is immediate or cancel, unless it has a time in force.
      */
     static List<String> closingTerms(List<String> words, Map<String, String> options) {
         Set<String> said = new HashSet<>(options.keySet());
@@ -212,6 +231,11 @@ final class OrderPhrase {
                         "'" + said.get(0) + "' and '" + said.get(1) + "' do not go together");
             }
         }
+        require(
+                !leg.terms.containsKey(ON_MARK)
+                        || !among(leg, List.of(STOP, STOP_LOSS)).isEmpty()
+                                && among(leg, List.of("trail", STOP_LOSS_TRAIL)).isEmpty(),
+                "'on-mark' needs a 'stop' or a 'stop-loss' that does not trail. In a pair, say it with the stop");
         require(among(leg, List.of(MARKET, STOP, AT)).size() < 3, "A stop runs at the market or at a limit, not both");
         require(
                 leg.terms.containsKey(AT)
@@ -233,8 +257,10 @@ final class OrderPhrase {
         if (second != null) {
             write(second, order.or(), instrument, nowNs);
         }
+        int legFlags = has(REDUCE_ONLY_LEGS) ? ExchangeCommands.REDUCE_ONLY : 0;
         if (has(TAKE_PROFIT)) {
-            order.takeProfit(Amounts.price(instrument, first.terms.get(TAKE_PROFIT)));
+            order.takeProfit(Amounts.price(instrument, first.terms.get(TAKE_PROFIT)))
+                    .flags(legFlags);
         }
         if (has(STOP_LOSS_TRAIL)) {
             String distance = first.terms.get(STOP_LOSS_TRAIL);
@@ -244,6 +270,9 @@ final class OrderPhrase {
             }
         } else if (has(STOP_LOSS)) {
             order.stopLoss(Amounts.price(instrument, first.terms.get(STOP_LOSS)));
+        }
+        if (hasStopLeg()) {
+            order.flags(legFlags | (has(ON_MARK) ? ExchangeCommands.ON_MARK : 0));
         }
         if (has(STOP_LOSS_LIMIT)) {
             order.limit(Amounts.price(instrument, first.terms.get(STOP_LOSS_LIMIT)));
@@ -275,7 +304,8 @@ final class OrderPhrase {
             order.atLeast(Amounts.quantity(instrument, leg.terms.get(MIN_QTY)));
         }
         int flags = (leg.terms.containsKey(SHORT) ? ExchangeCommands.SHORT_SALE : 0)
-                | (leg.terms.containsKey(REDUCE_ONLY) ? ExchangeCommands.REDUCE_ONLY : 0);
+                | (leg.terms.containsKey(REDUCE_ONLY) ? ExchangeCommands.REDUCE_ONLY : 0)
+                | (leg.terms.containsKey(ON_MARK) && leg.terms.containsKey(STOP) ? ExchangeCommands.ON_MARK : 0);
         if (flags != 0) {
             order.flags(flags);
         }
@@ -299,7 +329,15 @@ final class OrderPhrase {
                 order.timeInForce(Wording.value(TimeInForce.class, "time in force", term));
             case "until" -> order.goodTill(expiry(value, nowNs));
             case "id" -> order.text(value);
-            case MIN_QTY, SHORT, REDUCE_ONLY, TAKE_PROFIT, STOP_LOSS, STOP_LOSS_LIMIT, STOP_LOSS_TRAIL -> order;
+            case MIN_QTY,
+                    SHORT,
+                    REDUCE_ONLY,
+                    REDUCE_ONLY_LEGS,
+                    ON_MARK,
+                    TAKE_PROFIT,
+                    STOP_LOSS,
+                    STOP_LOSS_LIMIT,
+                    STOP_LOSS_TRAIL -> order;
             default -> {
                 FieldDefinition field = OrderTerm.of(term).field();
                 yield order.set(field, valueOf(field, value, instrument, nowNs));

@@ -1,29 +1,31 @@
 package org.tallystick.terminal.reference;
 
+import static org.tallystick.terminal.reference.MarginOptions.percent;
+import static org.tallystick.terminal.reference.MarginOptions.percentNumber;
+import static org.tallystick.terminal.reference.MarginOptions.ppm;
+import static org.tallystick.terminal.reference.MarginOptions.require;
+
 import java.math.BigDecimal;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.tallystick.client.clearing.Asset;
 import org.tallystick.client.trading.Tradable;
 import org.tallystick.codecs.DecimalText;
-import org.tallystick.codecs.MessageLimits;
 import org.tallystick.codecs.clearing.ClearingTerms;
 import org.tallystick.codecs.clearing.Contract;
+import org.tallystick.codecs.clearing.MarginTerms;
 import org.tallystick.codecs.types.ClearingKind;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.terminal.desk.Amounts;
 import org.tallystick.terminal.desk.CommandFailure;
 import org.tallystick.terminal.desk.DeskDirectory;
+import org.tallystick.terminal.desk.TerminalSession;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** The options of {@code instrument add} that make an instrument cleared. Wrong usage is an {@link IllegalArgumentException}. */
 final class ClearingOptions {
-    /** A percentage with four decimals is a number of parts per million. */
-    private static final int PERCENT_DECIMALS = 4;
-
     private static final int MOST_POSITIONS = 262_144;
 
     @Option(
@@ -47,18 +49,8 @@ final class ClearingOptions {
     @Option(names = "--taker-fee", paramLabel = "PERCENT", description = "Default: 0.")
     private String takerFee;
 
-    @Option(
-            names = "--margin",
-            paramLabel = "INITIAL/MAINTENANCE",
-            description = "The margins of a derivative in percent, like 10/5.")
-    private String margin;
-
-    @Option(
-            names = "--tier",
-            paramLabel = "VALUE:INITIAL/MAINTENANCE",
-            description =
-                    "The margins of the part of a position's value above this one. Repeat it with ascending values.")
-    private List<String> tiers = new ArrayList<>();
+    @Mixin
+    private MarginOptions margins;
 
     @Option(
             names = "--multiplier",
@@ -73,16 +65,29 @@ final class ClearingOptions {
     private String mark;
 
     @Option(
+            names = "--index",
+            paramLabel = "PRICE",
+            description = "Its first index, near which computed marks stay. It is also the default of --mark.")
+    private String index;
+
+    @Option(
+            names = "--price-guard",
+            paramLabel = "PERCENT",
+            description = SafeguardRequests.GUARD_HELP + " Default: " + SafeguardRequests.DEFAULT_GUARD
+                    + " with --protect, else off.")
+    private String priceGuard;
+
+    @Option(
+            names = "--budget",
+            paramLabel = "AMOUNT",
+            description = "What the insurance fund may spend on liquidation orders each day; default: 0.")
+    private String budget;
+
+    @Option(
             names = "--mark-interval",
             paramLabel = "INTERVAL",
             description = "Compute a mark this long after each run, like 5s; default: never.")
     private Duration markInterval;
-
-    @Option(
-            names = "--house-range",
-            paramLabel = "PERCENT",
-            description = "How far from the mark the house trades; default: the first maintenance margin.")
-    private String houseRange;
 
     @Option(names = "--max-positions", paramLabel = "N", description = "Most accounts in it; default: 131072.")
     private String maxPositions;
@@ -102,17 +107,51 @@ final class ClearingOptions {
 
     /** The first mark, or null. */
     String mark() {
-        return mark;
+        return mark == null ? index : mark;
+    }
+
+    /** The price guard as it was typed, or null. */
+    String priceGuard() {
+        return priceGuard;
+    }
+
+    /** The version of the rules that these options need. */
+    int rules() {
+        boolean isNewer = priceGuard != null && SafeguardRequests.maxJump(priceGuard) != null
+                || budget != null
+                || margins.maxPriceAgeMs() != ClearingTerms.ABSENT
+                || isFuture && index != null;
+        return isNewer ? TerminalSession.SOLVENCY_RULES : TerminalSession.CLEARING_RULES;
+    }
+
+    /** Sends what a definition cannot carry. The prices come last, because orders wait for a mark. */
+    void complete(TerminalSession desk, Tradable added) {
+        String lead = added.symbol() + " was added, but ";
+        SafeguardRequests requests = new SafeguardRequests(desk, added);
+        if (margins.maxPriceAgeMs() != ClearingTerms.ABSENT) {
+            requests.terms(margins, lead + "without price age, budget and prices. See 'tally money --help'.");
+        }
+        if (budget != null) {
+            requests.budget(budget, lead + "without budget and prices. See 'tally money --help'.");
+        }
+        if (mark() != null) {
+            new OperatorRequest("MarkRequest", added)
+                    .set("price", mark())
+                    .send(desk, lead + "takes no orders until 'tally money mark' gives it a mark.");
+        }
+        if (index != null) {
+            new OperatorRequest("IndexRequest", added).set("price", index).send(desk, lead + "has no index.");
+        }
     }
 
     /** Checks which options go together, which needs no exchange. */
     void check(boolean isSpread) {
-        boolean hasDerivativeTerms = !tiers.isEmpty()
-                || Stream.of(margin, multiplier, mark, markInterval, houseRange, maxPositions)
+        boolean hasDerivativeTerms = margins.isGiven()
+                || Stream.of(multiplier, mark, index, priceGuard, budget, markInterval, maxPositions)
                         .anyMatch(Objects::nonNull);
         require(
                 isDerivative() || !hasDerivativeTerms,
-                "Margins, marks, --multiplier, --house-range and --max-positions need --future or --perpetual");
+                "Margins, marks, --index, --max-price-age, --price-guard, --budget, --multiplier, --house-range and --max-positions need --future or --perpetual");
         require(
                 isCleared() || !isDerivative() && baseSymbol == null && makerFee == null && takerFee == null,
                 "A cleared instrument needs --quote, the asset of its prices");
@@ -126,7 +165,7 @@ final class ClearingOptions {
             require(!isSpread, "A spread cannot be cleared: --spread and --quote exclude each other");
             require(!quoteSymbol.equals(baseSymbol), "--base and --quote: expected two assets");
             require(
-                    !isDerivative() || margin != null,
+                    !isDerivative() || margins.hasMargin(),
                     "A derivative needs --margin, like 10/5 for 10% initial and 5% maintenance");
         }
     }
@@ -144,10 +183,8 @@ final class ClearingOptions {
                                     + " is above the taker's fee of " + percent(taker) + ".")
                     .bounded("maker-fee", percentNumber(taker));
         }
-        require(
-                markInterval == null || markInterval.toMillis() >= 1 && markInterval.toMillis() <= Integer.MAX_VALUE,
-                "--mark-interval: expected 1ms to 24d");
-        require(mark == null || Amounts.price(planned, mark) > 0, "--mark " + mark + ": expected a price above 0");
+        checkLaterRequests(planned, quote);
+        MarginTerms margin = base == null ? margins.terms(quote) : null;
         ClearingTerms terms = base != null
                 ? ClearingTerms.spot(base.id(), quote.id(), maker, taker)
                 : new ClearingTerms(
@@ -157,11 +194,11 @@ final class ClearingOptions {
                         multiplier(),
                         maker,
                         taker,
-                        tiers(quote),
-                        markInterval == null ? ClearingTerms.ABSENT : (int) markInterval.toMillis(),
-                        houseRange == null
+                        margin.tiers(),
+                        markInterval == null
                                 ? ClearingTerms.ABSENT
-                                : ppm("--house-range", houseRange, 0, Contract.MILLION - 1),
+                                : MarginOptions.millis("--mark-interval", markInterval),
+                        margin.houseRangePpm(),
                         maxPositions == null
                                 ? ClearingTerms.ABSENT
                                 : (int) Amounts.whole("number of positions", maxPositions, MOST_POSITIONS));
@@ -177,6 +214,14 @@ final class ClearingOptions {
         return terms;
     }
 
+    private void checkLaterRequests(Tradable planned, Asset quote) {
+        require(mark == null || Amounts.price(planned, mark) > 0, "--mark " + mark + ": expected a price above 0");
+        require(index == null || Amounts.price(planned, index) > 0, "--index " + index + ": expected a price above 0");
+        if (budget != null) {
+            SafeguardRequests.budgetUnits(quote, budget);
+        }
+    }
+
     private BigDecimal multiplier() {
         BigDecimal value =
                 multiplier == null ? BigDecimal.ONE : new BigDecimal(Amounts.number("multiplier", multiplier));
@@ -186,47 +231,6 @@ final class ClearingOptions {
                         && value.scale() <= DecimalText.MAX_DECIMALS,
                 "--multiplier " + multiplier + ": expected a number above 0 with at most 18 digits");
         return value;
-    }
-
-    private List<ClearingTerms.Tier> tiers(Asset quote) {
-        if (tiers.size() >= MessageLimits.MAX_TIERS) {
-            throw new CommandFailure(
-                    RejectReason.BAD_TIERS,
-                    "A derivative has at most " + MessageLimits.MAX_TIERS + " tiers, and these are "
-                            + (tiers.size() + 1) + " with that of --margin.");
-        }
-        List<ClearingTerms.Tier> all = new ArrayList<>(List.of(tier("--margin", 0, margin)));
-        for (String text : tiers) {
-            String[] parts = text.split(":", -1);
-            require(parts.length == 2, "--tier " + text + ": expected a value and two percentages, like 50000:20/10");
-            BigDecimal before = quote.amount(all.get(all.size() - 1).fromValue());
-            if (new BigDecimal(Amounts.number("value", parts[0])).compareTo(before) <= 0) {
-                throw new CommandFailure(
-                                RejectReason.BAD_TIERS,
-                                "The tiers are out of order: the one from " + parts[0] + " follows the one from "
-                                        + quote.text(before) + ".")
-                        .bounded("tier", before.toPlainString());
-            }
-            all.add(tier("--tier", Amounts.money(quote, parts[0]), parts[1]));
-        }
-        return all;
-    }
-
-    private static ClearingTerms.Tier tier(String option, long fromValue, String rates) {
-        String[] parts = rates.split("/", -1);
-        require(
-                parts.length == 2,
-                option + " " + rates + ": expected the initial and the maintenance margin in percent, like 10/5");
-        int initial = ppm(option, parts[0], 1, Contract.MILLION);
-        int maintenance = ppm(option, parts[1], 1, Contract.MILLION);
-        if (maintenance >= initial) {
-            throw new CommandFailure(
-                            RejectReason.BAD_TIERS,
-                            "The maintenance margin of " + percent(maintenance) + " is not below the initial margin of "
-                                    + percent(initial) + ".")
-                    .bounded(option.substring(2), percentNumber(initial));
-        }
-        return new ClearingTerms.Tier(fromValue, initial, maintenance);
     }
 
     private static void checkWhole(String lead, BigDecimal amount, Asset asset) {
@@ -246,29 +250,6 @@ final class ClearingOptions {
                             lead + " " + asset.text(shortest) + ", but the greatest amount is " + asset.text(most)
                                     + ".")
                     .bounded("lot", most.toPlainString());
-        }
-    }
-
-    private static int ppm(String option, String text, int least, int most) {
-        long ppm = DecimalText.parse(text.replaceFirst("%$", ""), PERCENT_DECIMALS);
-        require(
-                ppm >= least && ppm <= most,
-                option + " " + text + ": expected a percentage from " + percentNumber(least) + " to "
-                        + percentNumber(most) + " with at most four decimals");
-        return (int) ppm;
-    }
-
-    static String percent(int ppm) {
-        return percentNumber(ppm) + "%";
-    }
-
-    private static String percentNumber(int ppm) {
-        return DecimalText.toShortString(ppm, PERCENT_DECIMALS);
-    }
-
-    private static void require(boolean condition, String problem) {
-        if (!condition) {
-            throw new IllegalArgumentException(problem);
         }
     }
 }

@@ -62,8 +62,8 @@ record ClearingView(ClearedInstrument instrument) {
         for (ClearingTerms.Tier tier : terms.tiers()) {
             table.row(
                     "margin",
-                    "initial " + ClearingOptions.percent(tier.initialPpm()) + ", maintenance "
-                            + ClearingOptions.percent(tier.maintenancePpm())
+                    "initial " + MarginOptions.percent(tier.initialPpm()) + ", maintenance "
+                            + MarginOptions.percent(tier.maintenancePpm())
                             + (tier.fromValue() == 0
                                     ? ""
                                     : " above "
@@ -79,14 +79,28 @@ record ClearingView(ClearedInstrument instrument) {
                                         ? ""
                                         : ", computed " + DecimalText.toShortString(terms.markIntervalMs(), 3)
                                                 + " s after each run"));
-        if (terms.kind() == ClearingKind.PERPETUAL) {
+        if (terms.kind() == ClearingKind.PERPETUAL || instrument.safeguards().isInForce()) {
             table.row("index", Amounts.text(instrument.index()));
         }
         table.row("pool", instrument.quote().text(instrument.pool()))
-                .row("house range", ClearingOptions.percent(houseRangePpm()));
-        return terms.maxPositions() == ClearingTerms.ABSENT
-                ? table
-                : table.row("positions", "at most " + terms.maxPositions());
+                .row("house range", MarginOptions.percent(houseRangePpm()) + rangeNote());
+        if (terms.maxPositions() != ClearingTerms.ABSENT) {
+            table.row("positions", "at most " + terms.maxPositions());
+        }
+        if (!instrument.isExpired()) {
+            new SafeguardsView(instrument).addTo(table);
+        }
+        return table;
+    }
+
+    private String rangeNote() {
+        int lowest = instrument.terms().tiers().stream()
+                .mapToInt(ClearingTerms.Tier::maintenancePpm)
+                .min()
+                .orElseThrow();
+        return instrument.safeguards().isInForce() && lowest < houseRangePpm()
+                ? ", limited to the maintenance margin of " + MarginOptions.percent(lowest)
+                : "";
     }
 
     private int houseRangePpm() {
@@ -97,7 +111,7 @@ record ClearingView(ClearedInstrument instrument) {
     }
 
     private static String fees(int makerPpm, int takerPpm) {
-        return "maker " + ClearingOptions.percent(makerPpm) + ", taker " + ClearingOptions.percent(takerPpm);
+        return "maker " + MarginOptions.percent(makerPpm) + ", taker " + MarginOptions.percent(takerPpm);
     }
 
     /** Null for null. Rates are in parts per million. */
@@ -117,7 +131,7 @@ record ClearingView(ClearedInstrument instrument) {
         if (!instrument.isDerivative()) {
             return json.put("baseAsset", instrument.base().symbol());
         }
-        return json.put("multiplier", terms.multiplier())
+        json.put("multiplier", terms.multiplier())
                 .put(
                         "tiers",
                         terms.tiers().stream()
@@ -133,6 +147,7 @@ record ClearingView(ClearedInstrument instrument) {
                 .put("index", instrument.index())
                 .put("pool", instrument.pool())
                 .put("expired", instrument.isExpired());
+        return new SafeguardsView(instrument).addTo(json);
     }
 
     private static Integer orNull(int value) {

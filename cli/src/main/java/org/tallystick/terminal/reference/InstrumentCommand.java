@@ -70,7 +70,7 @@ public final class InstrumentCommand extends CommandGroup {
             name = "add",
             description = {
                 "Adds an instrument, and opens it for trading.",
-                "Prices have the decimals of the tick, and quantities those of the lot. With --quote, its trades move money. None of this can be changed later."
+                "Prices have the decimals of the tick, and quantities those of the lot. With --quote, its trades move money. None of this can be changed later, but 'tally money terms' replaces margins."
             },
             footer = {
                 "  tally instrument add ABC",
@@ -78,7 +78,7 @@ public final class InstrumentCommand extends CommandGroup {
                 "  tally instrument add ABC --protect --reference 10.00 --calendar equities",
                 "  tally instrument add BTC-USD --tick 0.50 --lot 0.0001 --phase pre-open",
                 "  tally instrument add ETH-USD --base ETH --quote USD --taker-fee 0.25",
-                "  tally instrument add GOLD --future --quote USD --margin 10/5 --mark 2400"
+                "  tally instrument add GOLD --future --quote USD --margin 10/5 --index 2400"
             })
     static final class Add extends DeskCommand {
         private static final long MOST_UNITS = 1_000_000_000;
@@ -110,7 +110,7 @@ public final class InstrumentCommand extends CommandGroup {
         @Option(
                 names = "--protect",
                 description =
-                        "Set a collar, price bands and a volatility auction, as 'instrument protect --defaults' does.")
+                        "Set a collar, price bands, a volatility auction and a derivative's price guard, as 'instrument protect --defaults' does.")
         private boolean protects;
 
         @Option(
@@ -234,6 +234,7 @@ public final class InstrumentCommand extends CommandGroup {
             }
             if (protects || calendar != null || clearing.isCleared()) {
                 desk().requireRules(OperatorRequest.CONTROL_RULES);
+                desk().requireRules(clearing.rules());
             }
         }
 
@@ -241,6 +242,9 @@ public final class InstrumentCommand extends CommandGroup {
         private int open(Tradable added) {
             if (protects) {
                 ProtectCommand.protect(desk(), added, reference);
+            }
+            if (clearing.isDerivative() && (protects || clearing.priceGuard() != null)) {
+                new SafeguardRequests(desk(), added).guardIfPossible(clearing.priceGuard(), this::warn);
             }
             if (calendar != null) {
                 OverrideCommands.Schedule.follow(
@@ -251,13 +255,7 @@ public final class InstrumentCommand extends CommandGroup {
             } else if (added.phase() != TradingPhase.CLOSED) {
                 PhaseCommand.set(desk(), added, added.phase());
             }
-            if (clearing.mark() != null) {
-                new OperatorRequest("MarkRequest", added)
-                        .set("price", clearing.mark())
-                        .send(
-                                desk(),
-                                symbol + " was added, and takes no orders until 'tally money mark' gives it a mark.");
-            }
+            clearing.complete(desk(), added);
             return tell(added);
         }
 
@@ -282,8 +280,12 @@ public final class InstrumentCommand extends CommandGroup {
             if (clearing.isDerivative() && clearing.mark() == null) {
                 warn(symbol + " takes no orders until it has a mark: tally money mark " + symbol + " PRICE");
             }
+            if (cleared != null && cleared.isUnprotected()) {
+                warn("the mark of " + symbol + " is unprotected. It needs " + new SafeguardsView(cleared).lack());
+            }
             if (!protects) {
-                warn(symbol + " is unprotected: no collar, no price bands. See 'tally instrument protect --help'.");
+                warn(symbol + (clearing.isDerivative() ? " has" : " is unprotected:")
+                        + " no collar, no price bands. See 'tally instrument protect --help'.");
             }
             return ExitCodes.DONE;
         }
@@ -324,9 +326,12 @@ public final class InstrumentCommand extends CommandGroup {
                                         .map(each -> json(each, cleared.get(each.id())))
                                         .toList()));
             }
-            TextTable table = new TextTable(Stream.concat(
-                            Stream.of("symbol", "phase", "last", "tick", "lot"),
-                            cleared.isEmpty() ? Stream.empty() : ClearingView.HEADINGS.stream())
+            List<String> safeguards = SafeguardsView.headings(cleared.values());
+            TextTable table = new TextTable(Stream.of(
+                            List.of("symbol", "phase", "last", "tick", "lot"),
+                            cleared.isEmpty() ? List.<String>of() : ClearingView.HEADINGS,
+                            safeguards)
+                    .flatMap(List::stream)
                     .toArray(String[]::new));
             for (Tradable each : all) {
                 List<String> cells = new ArrayList<>(List.of(
@@ -337,6 +342,7 @@ public final class InstrumentCommand extends CommandGroup {
                         each.quantityText(each.lotSize())));
                 if (!cleared.isEmpty()) {
                     cells.addAll(ClearingView.cells(cleared.get(each.id())));
+                    cells.addAll(SafeguardsView.cells(safeguards, cleared.get(each.id())));
                 }
                 table.row(cells.toArray());
             }
@@ -346,7 +352,8 @@ public final class InstrumentCommand extends CommandGroup {
                     "symbol",
                     "phase",
                     "kind",
-                    "asset");
+                    "asset",
+                    SafeguardsView.STATUS);
         }
     }
 
@@ -396,7 +403,7 @@ public final class InstrumentCommand extends CommandGroup {
                 new ClearingView(cleared).addTo(table);
             }
             if (!view.isProtected()) {
-                table.row("protection", "none");
+                table.row(SafeguardsView.appliesTo(cleared) ? "collar, bands" : "protection", "none");
             }
             return print(view.addTo(table), "", "symbol", symbol);
         }

@@ -16,6 +16,7 @@ import org.tallystick.codecs.schema.ValueRange;
 import org.tallystick.codecs.types.LimitKind;
 import org.tallystick.codecs.types.ListKind;
 import org.tallystick.codecs.types.Permission;
+import org.tallystick.codecs.types.Scope;
 import org.tallystick.codecs.types.TraderStatus;
 import org.tallystick.terminal.console.ExitCodes;
 import org.tallystick.terminal.console.TextTable;
@@ -82,6 +83,7 @@ final class LimitCommands {
                 "  tally participant limit ALICE open-orders 200 --account hedge",
                 "  tally participant limit ALICE message-rate 100 --session algo-1",
                 "  tally participant limit ALICE short-sales marked --symbol ABC --holding 500",
+                "  tally participant limit ALICE position 500 --symbol BTC-PERP",
                 "  tally participant limit ALICE market forbidden --symbol XYZ",
                 "  tally participant limit ALICE order-value off"
             })
@@ -95,7 +97,7 @@ final class LimitCommands {
                 index = "1",
                 paramLabel = "LIMIT",
                 description =
-                        "order-quantity, order-value, open-orders, open-quantity, open-value, day-quantity, day-value, message-rate (a second), market or short-sales.")
+                        "order-quantity, order-value, open-orders, open-quantity, open-value, day-quantity, day-value, position (in one derivative), message-rate (a second), market or short-sales.")
         private String kindText;
 
         @Parameters(
@@ -136,8 +138,14 @@ final class LimitCommands {
             LimitKind kind = Wording.value(LimitKind.class, "limit", kindText);
             part.check();
             OperatorRequest request = request(kind);
-            desk().requireRules(OperatorRequest.CONTROL_RULES);
+            desk().requireRules(
+                            kind == LimitKind.POSITION
+                                    ? TerminalSession.SOLVENCY_RULES
+                                    : OperatorRequest.CONTROL_RULES);
             Owner owner = part.of(directory(), directory().participant(participant));
+            check(
+                    kind != LimitKind.POSITION || owner.scope() != Scope.SESSION,
+                    "A session has no position: limit the participant, or an --account");
             int instrumentId = symbol == null
                     ? Owner.NO_ID
                     : directory().instrument(symbol).id();
@@ -184,6 +192,9 @@ final class LimitCommands {
             check(
                     dayStartHour == null || kind == LimitKind.DAY_QUANTITY || kind == LimitKind.DAY_VALUE,
                     "--day-start-hour needs the limit day-quantity or day-value");
+            check(
+                    kind != LimitKind.POSITION || symbol != null,
+                    "The limit position needs --symbol, a future or a perpetual");
             OperatorRequest request = new OperatorRequest("LimitRequest")
                     .set("limitKind", kind.name())
                     .set("dayStartHour", dayStartHour);

@@ -62,6 +62,13 @@ public final class OperatorRequest {
         return this;
     }
 
+    /** Sets an amount that was already checked. */
+    OperatorRequest amount(Asset of, long units) {
+        asset = of;
+        command.set("amount", units);
+        return this;
+    }
+
     public OperatorRequest set(String field, String typed) {
         return set(command.definition().parameter(field), typed);
     }
@@ -134,6 +141,14 @@ public final class OperatorRequest {
             if (bound != null) {
                 e.bounded(answer.badField(), bound);
             }
+            if (e.is(RejectReason.PRICE_JUMP)
+                    && !"money confirm".equals(command.definition().terminal())) {
+                e.remediedBy(
+                        "money",
+                        "confirm",
+                        instrument.symbol(),
+                        understood(command.definition().parameter("price")));
+            }
             throw e;
         }
     }
@@ -165,7 +180,8 @@ public final class OperatorRequest {
         boolean isShown = instrument != null
                 && command.definition()
                         .terminal()
-                        .matches("instrument (phase|end-auction|halt|resume|protect|reference|schedule|step)");
+                        .matches(
+                                "instrument (phase|end-auction|halt|resume|protect|reference|schedule|step)|money (budget|guard|confirm)");
         return isShown
                 ? "instrument show " + instrument.symbol()
                 : "watch --topic " + (asset == null ? "all" : "money") + " --once --from-seq " + firstSeq;

@@ -3,6 +3,8 @@ package org.tallystick.terminal.reference;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
+import org.tallystick.client.clearing.ClearedInstrument;
 import org.tallystick.client.protection.Limit;
 import org.tallystick.client.trading.Tradable;
 import org.tallystick.codecs.MessageLimits;
@@ -23,7 +25,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "protect",
         description = {
-            "Sets the collar, the price bands and the volatility auction.",
+            "Sets the collar, the price bands, the volatility auction and the price guard.",
             "What is not named stays as it is. The value 'off' switches one setting off."
         },
         footer = {
@@ -70,6 +72,12 @@ final class ProtectCommand extends DeskCommand {
     private String randomEndSeconds;
 
     @Option(
+            names = "--price-guard",
+            paramLabel = "PERCENT",
+            description = SafeguardRequests.GUARD_HELP + " Only for a derivative.")
+    private String priceGuard;
+
+    @Option(
             names = "--reference",
             paramLabel = "PRICE",
             description = "Also set the price around which collar and bands lie.")
@@ -78,7 +86,8 @@ final class ProtectCommand extends DeskCommand {
     @Option(
             names = "--defaults",
             description =
-                    "For what is not named: collar 20%%, dynamic band 5%%, static band 10%%, 10 ticks, 120 and 30 seconds.")
+                    "For what is not named: collar 20%%, dynamic band 5%%, static band 10%%, 10 ticks, 120 and 30 seconds, price guard "
+                            + SafeguardRequests.DEFAULT_GUARD + "%%.")
     private boolean takesDefaults;
 
     @Option(names = "--off", description = "Switch off what is not named.")
@@ -145,12 +154,17 @@ final class ProtectCommand extends DeskCommand {
         Map<String, String> named = fields(collar, dynamicBand, staticBand, minTicks, auctionSeconds, randomEndSeconds);
         check(!(takesDefaults && isOff), "--defaults and --off exclude each other");
         check(
-                takesDefaults || isOff || !named.isEmpty() || reference != null,
+                takesDefaults || isOff || !named.isEmpty() || reference != null || priceGuard != null,
                 "Name a setting, --defaults or --off. 'tally instrument show " + symbol + "' shows the present ones");
         OperatorRequest trial = new OperatorRequest(DataDictionary.operatorCommand(REQUEST));
         named.forEach((field, typed) -> set(trial, field, typed));
 
         Tradable instrument = directory().instrument(symbol);
+        SafeguardRequests safeguards = new SafeguardRequests(desk(), instrument);
+        if (priceGuard != null) {
+            SafeguardRequests.maxJump(priceGuard);
+            safeguards.derivative();
+        }
         Map<String, String> merged = fields(
                 takesDefaults
                         ? DEFAULTS
@@ -161,19 +175,37 @@ final class ProtectCommand extends DeskCommand {
                                         .settings());
         merged.putAll(named);
         send(desk(), instrument, merged, reference);
-
-        ProtectionView now = ProtectionView.of(desk(), instrument);
-        if (isJson()) {
-            return print(now.json());
+        if (priceGuard != null) {
+            safeguards.guard(priceGuard);
+        } else if ((takesDefaults || isOff)
+                && SafeguardsView.appliesTo(directory().cleared(instrument.id()))) {
+            safeguards.guardIfPossible(isOff ? MarginOptions.OFF : null, this::warn);
         }
-        return now.isProtected()
-                ? print(now.addTo(new TextTable("symbol", symbol)), "", "symbol", symbol)
-                : print(symbol + " is unprotected: it has no collar and no price bands");
+        return show(instrument);
+    }
+
+    private int show(Tradable instrument) {
+        ProtectionView now = ProtectionView.of(desk(), instrument);
+        ClearedInstrument cleared = directory().cleared().get(instrument.id());
+        if (isJson()) {
+            return print(json(now, cleared));
+        }
+        TextTable table = now.addTo(new TextTable("symbol", symbol));
+        if (SafeguardsView.appliesTo(cleared)) {
+            new SafeguardsView(cleared).addTo(now.isProtected() ? table : table.row("collar, bands", "none"));
+        } else if (!now.isProtected()) {
+            return print(symbol + " is unprotected: it has no collar and no price bands");
+        }
+        return print(table, "", "symbol", symbol);
+    }
+
+    private static JsonFields json(ProtectionView view, ClearedInstrument cleared) {
+        return view.json().optional("clearing", ClearingView.json(cleared));
     }
 
     @Command(
             name = "protections",
-            description = "Lists the collar and the price bands of all instruments.",
+            description = "Lists collars, price bands and the safeguards of derivatives.",
             footer = "  tally instrument protections")
     static final class ListAll extends DeskCommand {
         @Override
@@ -185,16 +217,26 @@ final class ProtectCommand extends DeskCommand {
         protected int run() {
             List<ProtectionView> all =
                     orNone(() -> ProtectionView.of(desk(), directory().instruments()));
+            Map<Integer, ClearedInstrument> cleared =
+                    all.isEmpty() ? Map.of() : directory().cleared();
             if (isJson()) {
                 return print(new JsonFields()
                         .put(
                                 "instruments",
-                                all.stream().map(ProtectionView::json).toList()));
+                                all.stream()
+                                        .map(each -> json(
+                                                each,
+                                                cleared.get(each.instrument().id())))
+                                        .toList()));
             }
-            TextTable table = new TextTable("symbol", "phase", "collar", "dynamic", "static", "may trade", "auction");
+            List<String> safeguards = SafeguardsView.headings(cleared.values());
+            TextTable table = new TextTable(Stream.concat(
+                            Stream.of("symbol", "phase", "collar", "dynamic", "static", "may trade", "auction"),
+                            safeguards.stream())
+                    .toArray(String[]::new));
             for (ProtectionView each : all) {
                 PriceProtection.Settings settings = each.protection().settings();
-                table.row(
+                Stream<String> cells = Stream.of(
                         each.instrument().symbol(),
                         Wording.word(each.instrument().phase()),
                         ProtectionView.percent(settings.collar()),
@@ -202,8 +244,20 @@ final class ProtectCommand extends DeskCommand {
                         ProtectionView.percent(settings.staticBand()),
                         each.band(),
                         settings.auctionSeconds() > 0 ? settings.auctionSeconds() + " s" : "off");
+                table.row(Stream.concat(
+                                cells,
+                                SafeguardsView.cells(
+                                        safeguards,
+                                        cleared.get(each.instrument().id()))
+                                        .stream())
+                        .toArray());
             }
-            return print(table, "no instruments; add one with 'tally instrument add ABC --protect'", "symbol", "phase");
+            return print(
+                    table,
+                    "no instruments; add one with 'tally instrument add ABC --protect'",
+                    "symbol",
+                    "phase",
+                    SafeguardsView.STATUS);
         }
     }
 }

@@ -20,6 +20,8 @@ import org.tallystick.client.EventHandler;
 import org.tallystick.client.EventStreamConfig;
 import org.tallystick.client.EventStreamReader;
 import org.tallystick.client.EventsPurgedException;
+import org.tallystick.client.clearing.ClearedInstrument;
+import org.tallystick.client.clearing.Liquidation;
 import org.tallystick.client.market.DropCopyListener;
 import org.tallystick.client.market.MarketFeed;
 import org.tallystick.client.protection.Refusal;
@@ -30,13 +32,13 @@ import org.tallystick.codecs.entry.MassCancelReportDecoder;
 import org.tallystick.codecs.entry.OrderCancelRejectDecoder;
 import org.tallystick.codecs.entry.OrderMassCancelReportDecoder;
 import org.tallystick.codecs.entry.TradeBustReportDecoder;
-import org.tallystick.codecs.events.ClosedOutDecoder;
-import org.tallystick.codecs.events.MessageHeaderDecoder;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.terminal.desk.AlertNews;
 import org.tallystick.terminal.desk.BustNews;
 import org.tallystick.terminal.desk.CancelNews;
+import org.tallystick.terminal.desk.DeskDirectory;
 import org.tallystick.terminal.desk.JsonFields;
+import org.tallystick.terminal.desk.LiquidationNews;
 import org.tallystick.terminal.desk.RefusalNews;
 import org.tallystick.terminal.desk.ReportFormatter;
 import org.tallystick.terminal.desk.TerminalSession;
@@ -238,18 +240,23 @@ final class Watch {
             }
         }
 
-        /** A close-out is no trade, so no report tells it. */
+        /** Unlike its report, the event of a liquidation has the cause, and exists under version 3 of the rules. */
         @Override
         public void onEvent(long seq, int topic, int templateId, DirectBuffer buffer, int offset, int length) {
-            if (templateId == ClosedOutDecoder.TEMPLATE_ID) {
-                ClosedOutDecoder event =
-                        new ClosedOutDecoder().wrapAndApplyHeader(buffer, offset, new MessageHeaderDecoder());
-                if (isWanted(event.instrumentId())
-                        && feed.names().account(event.accountId()).participantId() == ownId) {
-                    desk.directory().learn(feed, event.instrumentId(), event.accountId());
-                    CloseOutNews news = CloseOutNews.of(desk.directory(), event);
-                    tell("CLOSE_OUT", news::line, json -> json.put("closeOut", news.json()));
-                }
+            LiquidationNews news = LiquidationNews.of(templateId, buffer, offset);
+            Liquidation it = news == null ? null : news.closed();
+            if (it != null
+                    && isWanted(it.instrumentId())
+                    && feed.names().account(it.accountId()).participantId() == ownId) {
+                desk.directory().learn(feed, it.instrumentId(), it.accountId());
+                DeskDirectory.FirmAccount account = desk.directory().account(it.accountId());
+                ClearedInstrument instrument = desk.directory().cleared(it.instrumentId());
+                tell(
+                        it.cause().name(),
+                        () -> news.line(account.label(), instrument),
+                        json -> json.put(
+                                it.isDeleveraging() ? "deleveraging" : "closeOut",
+                                news.addTo(new JsonFields().put("account", account.name()), instrument)));
             }
         }
 

@@ -141,6 +141,7 @@ final class DemoCrowd implements SessionListener, AutoCloseable {
         tradeThePast();
         send(operator, session -> session.selfTradeDefault(MAKERS, SelfTradePrevention.CANCEL_RESTING));
         money.mark(perpetual.price());
+        money.index(spot.price());
         for (int i = 0; i < QUOTES; i++) {
             stocks.forEach(this::quote);
         }

@@ -94,13 +94,15 @@ final class DemoMoney {
         send(OperatorCommand.of("MarkRequest").set("instrumentId", PERPETUAL).set("price", price));
     }
 
+    void index(long price) {
+        send(OperatorCommand.of("IndexRequest").set("instrumentId", PERPETUAL).set("price", price));
+    }
+
     /** Gives the index and starts funding, each when it is due. */
     void step(long nowMs, long index) {
         if (nowMs >= indexMs) {
             indexMs = nowMs + MARK_INTERVAL_MS;
-            send(OperatorCommand.of("IndexRequest")
-                    .set("instrumentId", PERPETUAL)
-                    .set("price", index));
+            index(index);
         }
         if (nowMs >= fundingMs) {
             fundingMs = nowMs + FUNDING_INTERVAL_MS;

@@ -19,7 +19,7 @@ import org.tallystick.testing.Polling;
 final class PriceLinesTest {
     private static List<String> read(String text, Charset charset, boolean isPipe) {
         List<String> read = new ArrayList<>();
-        try (PriceLines lines = new PriceLines(() -> new ByteArrayInputStream(text.getBytes(charset)), isPipe)) {
+        try (PriceLines lines = new PriceLines(() -> new ByteArrayInputStream(text.getBytes(charset)), isPipe, false)) {
             Polling.await(() -> {
                 for (PriceLines.Line line = lines.poll(); line != null; line = lines.poll()) {
                     read.add(
@@ -50,6 +50,7 @@ final class PriceLinesTest {
             strings = {
                 "A,1.5\nB,20",
                 "\uFEFFSymbol;Price\r\nA;1.5\r\n\r\n;\r\nB;20;;\r\n",
+                "A;1,5\nB;20",
                 "# prices\rA\t1.5\r  B   2e1  \r",
                 "time,price,symbol\n1,\"1.5\",\"A\"\n2, 20 , B\n"
             })
@@ -62,7 +63,12 @@ final class PriceLinesTest {
     @ValueSource(
             strings = {
                 "A,1,234.5",
-                "A;1,5",
+                "A;64.000",
+                "symbol;price\nA;64.100",
+                "time;symbol;price\n1.5;A;64.100",
+                "A\t64.000",
+                "A|64,000",
+                "A,6.41E+04",
                 "A,\"1,234\"",
                 "700,",
                 "A,NaN",
@@ -73,6 +79,19 @@ final class PriceLinesTest {
     void shouldGuessNoPrice(String text) {
         List<String> read = read(text);
         assertTrue(read.size() == 1 && read.get(0).matches("\\d: .*"), read::toString);
+        assertEquals(read, read(text + "\n", StandardCharsets.UTF_8, true));
+    }
+
+    @Test
+    void shouldLetOtherPricesSettleWhatAPointMeans() {
+        String text = "A;64.000\nA;64.000,5\nA;64.100\n";
+        assertEquals(List.of("A 64000", "A 64000.5", "A 64100"), read(text));
+        List<String> piped = read(text, StandardCharsets.UTF_8, true);
+        assertTrue(piped.get(0).startsWith("1: '64.000' is ambiguous"), piped::toString);
+        assertEquals(List.of("A 64000.5", "A 64100"), piped.subList(1, 3));
+        assertEquals(List.of("A 1.085", "A 1.09"), read("A;1.085\nA;1.09"));
+        assertEquals(List.of("A 1.085"), read("A,1.085"));
+        assertTrue(read("A;1.5\nB;2,5\nB;64.000").get(2).contains("ambiguous"));
     }
 
     @Test

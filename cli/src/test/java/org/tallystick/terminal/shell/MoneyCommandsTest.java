@@ -1,6 +1,7 @@
 package org.tallystick.terminal.shell;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
@@ -10,8 +11,10 @@ import java.io.PipedOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.agrona.CloseHelper;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -120,6 +123,10 @@ final class MoneyCommandsTest {
         assertRefused(add + "--margin 10/5 --lot 0.1", "FRACTIONAL_VALUE", "0.01");
         assertRefused(add + "--margin 10/5 --tick 1 --mark 1.5", "PRICE_OFF_TICK", "1");
         assertRefused(add + "--margin 10/5 --maker-fee -0.2 --taker-fee 0.1", "BAD_VALUE", "0.1");
+        assertRefused(add + "--margin 10/5 --budget -1", "BAD_VALUE", "0.00");
+        assertRefused(add + "--margin 10/5 --tick 1 --mark 1 --index 1.5", "PRICE_OFF_TICK", "1");
+        seat.type(add + "--margin 10/5 --price-guard 101").fails(USAGE, "0.0001 to 100");
+        seat.type(add + "--margin 10/5 --max-price-age 30").fails(USAGE, "--max-price-age");
         seat.type(add).fails(USAGE, "needs --margin");
         seat.type("instrument add TERMS --taker-fee 1").fails(USAGE, "needs --quote");
         seat.type("instrument add EUR").fails(FAILED, "is an asset");
@@ -189,7 +196,7 @@ final class MoneyCommandsTest {
         assertTrue(positions.err().contains("no feed process answers"), positions::toString);
         seat.type("account balances" + tom).says("50.00");
         seat.type("money books" + tom).fails(FAILED, "account balances");
-        seat.type("buy 1 OIL at 90 reduce-only" + tom).fails(FAILED, "cannot rest");
+        seat.type("sell 1 OIL at 110 reduce-only" + tom).fails(FAILED, "The position of TOM in OIL is -5.");
         seat.type("close OIL at 100.5" + tom).says("buy 5 OIL at 100.5 ioc reduce-only", "cancelled");
         seat.type("close 2 OIL" + tom).says("bought 2 at 101.0");
         seat.type("buy 9 OIL at market --reduce-only" + tom).says("bought 3 at 101.0");
@@ -203,10 +210,129 @@ final class MoneyCommandsTest {
         seat.type("sell 10 GAS at 100 --as MAKER", "buy 10 GAS at 100 --as UMA", "close GAS stop 80 --as UMA")
                 .done();
         seat.type("buy 4 GAS at 93 --as MAKER", "money mark GAS 94", "money index GAS 95", "watch --once --as UMA")
-                .says("long 10 GAS closed out at 94.0 (backing 40.00 EUR", "cancelled (close-out)");
+                .says("long 10 GAS liquidated at 94.0 (charge 40.00 EUR, collateral 40.00", "cancelled (close-out)");
         seat.type("book GAS --once").says("mark 94.0  index 95.0");
         seat.type("watch --once --topic money --symbol GAS").says("the house");
         assertEquals("-60.00", seat.type("account positions --as UMA --json").text("/positions/0/realizedProfit"));
+    }
+
+    @Test
+    void shouldReportAPartialLiquidationAndItsDeleveragingToBothTraders() {
+        fund("ANN", "100");
+        fund("BEN", "500");
+        List<String> news = new CopyOnWriteArrayList<>();
+        seat.shell.tellNewsTo(news::add);
+        seat.type(
+                        "instrument add RICE --future --quote EUR --tick 1 --margin 10/5 --house-range 2 --index 100 --budget 7",
+                        "sell 10 RICE at 100 --as BEN",
+                        "buy 10 RICE at 100 --as ANN",
+                        "buy 4 RICE at 92 --as MAKER",
+                        "money insure RICE 50",
+                        "money mark RICE 94",
+                        "instrument show RICE")
+                .says("7.00 EUR a day, 4.00 spent today");
+        Map.of(
+                        "ANN",
+                        "7 of long 10 RICE liquidated at 94, 3 left",
+                        "BEN",
+                        "3 of short 10 RICE deleveraged at 93, 7 left")
+                .forEach((trader, line) -> {
+                    seat.type("watch --once --as " + trader).says(line);
+                    assertTrue(seat.type("account statement --as " + trader)
+                            .done()
+                            .replace("\n  ", " ")
+                            .contains(line));
+                    Polling.await(() -> news.stream().anyMatch(each -> each.contains(line)));
+                });
+        seat.type("watch --once --json --as BEN").says("\"report\":\"DELEVERAGING\"", "\"closed\":\"-3\"");
+        assertEquals("7.00", seat.type("account statement --as ANN --json").text("/liquidations/0/charge"));
+        assertNull(seat.type("account statement --as ANN --asset ETH --json").text("/liquidations/0/charge"));
+    }
+
+    @Test
+    void shouldEndReduceOnlyOrdersWithThePositionAndTriggerStopsOnTheMark() {
+        fund("VAL", "1000");
+        addPerpetual("TEA");
+        String bracket = "buy 4 TEA at 100 take-profit 110 stop-loss 96 on-mark --as VAL ";
+        seat.type("sell 9 TEA at 100 --as MAKER", "buy 9 TEA at 99 --as MAKER").done();
+        seat.type(bracket + "reduce-only").fails(FAILED, "is 0.", "say 'reduce-only-legs'");
+        seat.type(bracket + "reduce-only-legs").says("at 110.0 reduce-only", "stop 96.0 on-mark reduce-only");
+        seat.type("close 1 TEA --as VAL").says("shrank with the position to 3 open");
+        seat.type("close TEA --as VAL").says("cancelled");
+        assertEquals(0, seat.type("open --as VAL --json").json().get("orders").size());
+
+        seat.type("buy 2 TEA at 100 --as VAL", "close TEA at 110 gtc or stop 98 on-mark --as VAL")
+                .says("at 110.0 gtc reduce-only", "stop 98.0 gtc on-mark reduce-only");
+        seat.type("money mark TEA 98", "watch --once --as VAL").says("shrank with the position", "sold 2 at 99.0");
+        seat.type("buy 1 TEA at 90 on-mark").fails(USAGE, "needs a 'stop'");
+        seat.type("buy 1 TEA at 90 reduce-only-legs").fails(USAGE, "needs 'take-profit'");
+
+        seat.type("participant limit VAL position 3").fails(USAGE, "needs --symbol");
+        seat.type("participant limit VAL position 3 --symbol TEA", "buy 2 TEA at 90 --as VAL")
+                .done();
+        assertEquals("2", seat.type("participant limits VAL --json").text("/limits/0/used"));
+        assertEquals("4", seat.type("buy 2 TEA at 90 --as VAL --json").text("/refusal/limitAsked"));
+    }
+
+    @Test
+    void shouldReplaceOnlyTheTermsThatAreNamed() {
+        seat.type(
+                        "instrument add WOOL --future --quote EUR --margin 10/5 --tier 900:20/10 --house-range 2 --max-price-age 1h --mark 5")
+                .says("unprotected");
+        seat.type("money terms WOOL --margin 12/6").says("initial 12%", "above 900.00", " 2%", "3600 s");
+        assertRefused("money terms WOOL --tier 50:20/10 --tier 40:30/15", "BAD_TIERS", "50.00");
+        seat.type("money terms WOOL").fails(USAGE, "Name --margin");
+        seat.type("money terms WOOL --max-price-age 1ms").says("initial 12%");
+        Polling.await(() -> seat.type("instrument list").done().contains("unprotected, stale"));
+        assertEquals(
+                "STALE_PRICE", seat.type("buy 1 WOOL at 5 --as MAKER --json").text(CODE));
+        seat.type("money index WOOL 5", "money terms WOOL --tier off --house-range off --max-price-age off --json")
+                .says(
+                        "\"maintenancePpm\":60000}]",
+                        "\"houseRangePpm\":60000",
+                        "\"maxPriceAgeMs\":null",
+                        "\"unprotected\":false,\"stale\":false");
+        assertRefused("money budget WOOL -1", "BAD_VALUE", "0.00");
+        seat.type("money budget WOOL 5", "money budget WOOL 0").says("5.00 EUR a day", "0.00 EUR a day");
+    }
+
+    @Test
+    void shouldKeepFeedingAfterAHeldPriceAndNameTheCommandThatConfirmsIt() throws IOException {
+        seat.type("instrument add SOY --future --quote EUR --tick 1 --margin 10/5 --index 100 --protect")
+                .done();
+        Path file = Files.writeString(files.resolve("prices.csv"), "SOY,10\nSOY,101\nSOY,150\n");
+        Typed feed = seat.type("money feed --json " + file).fails(FAILED, "line 1:", "would pass is 111");
+        assertEquals("PRICE_JUMP 1 2", feed.text(CODE) + " " + feed.text("/sent") + " " + feed.text("/heldPrices"));
+        for (String list : List.of("instrument list", "instrument protections", "instrument show SOY", "money books")) {
+            seat.type(list, list + " --json").says("stale, index 150 held", "\"heldPrice\":\"150\"");
+        }
+        seat.type("money confirm SOY 15").fails(FAILED, "index 150 held");
+        assertRefused("money confirm SOY 150.5", "PRICE_OFF_TICK", "1");
+        String confirm = feed.err().replaceFirst("(?s).*tally (money confirm [^\n]*).*", "$1");
+        assertEquals("150", Typed.alone(confirm + " --json").text("/clearing/index"));
+        assertEquals("NO_HELD_PRICE", seat.type(confirm + " --json").text(CODE));
+
+        seat.type("money guard SOY").fails(USAGE, "'off'");
+        seat.type("instrument protect SOY --price-guard 2.5%", "instrument protect SOY --collar off")
+                .done();
+        assertRefused("money mark SOY 160", "PRICE_JUMP", "153");
+        seat.type("money guard SOY off", "money mark SOY 300").says("mark 300");
+    }
+
+    @Test
+    void shouldNotTakeThousandsForDecimals() throws IOException {
+        seat.type("instrument add PERP --perpetual --quote EUR --tick 0.1 --margin 10/5 --mark 64000")
+                .done();
+        Path file = files.resolve("prices.csv");
+        String feed = "money feed --set mark --symbol PERP " + file;
+        for (String text : List.of("symbol;price\nPERP;64.100", "64.100", "PERP 64.100", "PERP;64.100")) {
+            Files.writeString(file, text);
+            seat.type(feed).fails(FAILED, "'64.100' is ambiguous");
+        }
+        assertEquals("64000.0", seat.type("instrument show PERP --json").text("/clearing/mark"));
+        seat.type(feed + " --decimal-point").done();
+        Files.writeString(file, "64.200");
+        seat.type(feed, "book PERP --once").says("mark 64.2");
     }
 
     @Test

@@ -110,6 +110,45 @@ final class OlderExchangeTest {
         }
     }
 
+    @Test
+    void shouldSayWhatTheThirdRulesLackAndUpgradeWithOpenPositions() {
+        try (Seat seat = new Seat(dir)) {
+            begin(seat, 3);
+            String terms = " --perpetual --quote USD --tick 1 --margin 10/5 --index 100";
+            Typed added = seat.type("money asset USD 2", "instrument add GAS --protect" + terms)
+                    .says("unprotected");
+            assertTrue(added.err().contains("gets no price guard"), added::toString);
+            seat.type(
+                            "participant add CY",
+                            "participant add DI",
+                            "money deposit USD CY 100",
+                            "money deposit USD DI 500",
+                            "sell 10 GAS at 100 --as DI",
+                            "buy 10 GAS at 100 --as CY")
+                    .done();
+            for (String line : List.of(
+                    "instrument add OIL --max-price-age 5s" + terms,
+                    "instrument protect GAS --price-guard 5",
+                    "money terms GAS --margin 12/6",
+                    "money guard GAS 5",
+                    "participant limit CY position 5 --symbol GAS",
+                    "close GAS at 110 gtc --as CY",
+                    "close GAS stop 90 on-mark --as CY")) {
+                seat.type(line).fails(1, "needs version 4");
+            }
+            seat.type("instrument show OIL").fails(1, "no instrument");
+            seat.type("money mark GAS 94", "watch --once --as CY")
+                    .says(": long 10 GAS liquidated at 94 (charge 40.00 USD");
+
+            String said = Typed.alone("cluster upgrade --timeout 60 --dir " + dir)
+                    .says("version 4 of the rules from now on", "Open positions")
+                    .out();
+            seat.type(said.replaceFirst("(?s).*tally (watch [^\n]*).*", "$1") + " --json")
+                    .says("DELEVERAGING");
+            seat.type("instrument list --json").says("\"unprotected\":false");
+        }
+    }
+
     private static void begin(Seat seat, int rules) {
         try (RemoteExchange exchange = RemoteExchange.at(seat.cluster).open();
                 ExchangeConnection connection = exchange.connect("BOSS", new ConnectionListener() {})) {

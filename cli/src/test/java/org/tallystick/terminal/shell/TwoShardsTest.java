@@ -163,6 +163,11 @@ final class TwoShardsTest {
         Path prices = Files.writeString(dir.resolve("prices.csv"), "GOLD,101\nCORN,6\nOIL,51\n");
         seat.type("money feed --set mark " + prices).says("3 prices sent");
         assertEquals("6", seat.type("instrument show CORN --json").text("/clearing/mark"));
+        seat.type("money guard OIL 5", "money budget OIL 3", "money terms OIL --margin 20/10")
+                .done();
+        seat.type("money index OIL 80").fails(FAILED, "tally money confirm OIL 80 --cluster " + dir);
+        seat.type("instrument list").says("unprotected, stale, index 80 held", "20/10", "3.00");
+        assertEquals("80", seat.type("money confirm OIL 80 --json").text("/clearing/index"));
 
         seat.type("money send USD ALICE 30 --shard 1 --to-shard 0 --reference 5")
                 .says("arrived on shard 0");

@@ -11,7 +11,7 @@ import java.util.stream.IntStream;
  * How the numbers of a table are written. It turns what spreadsheets and programs make of numbers into plain decimal text, if there is
  * one way to read them.
  */
-enum NumberForm {
+public enum NumberForm {
     /** 1810.05, also as 1,810.05. */
     POINT("decimal point"),
     /** 1810,05, also as 1.810,05. */
@@ -73,7 +73,7 @@ enum NumberForm {
      * A number as plain decimal text; empty if the text says that there is none, null if it is no number or can mean two. One with an
      * exponent has lost nothing if its digits reach to the last decimal that is wanted.
      */
-    String plain(String written, int wantedDecimals) {
+    public String plain(String written, int wantedDecimals) {
         String number = written.strip().replace('\u2212', '-');
         if (number.startsWith("'") || number.startsWith("+")) {
             number = number.substring(1);
@@ -104,7 +104,7 @@ enum NumberForm {
     }
 
     /** What may have happened to a text that is no number, and what to do; empty if nothing is known. */
-    String hint(String written) {
+    public String hint(String written) {
         if (EXPONENT.matcher(written).matches() || FLOAT.matcher(written).matches()) {
             return "; a spreadsheet or program has shortened it and digits may be lost: save the column with all its digits";
         }

@@ -1,0 +1,55 @@
+package org.tallystick.terminal.money;
+
+import java.math.BigDecimal;
+import org.tallystick.flow.NumberForm;
+
+/** Reads the prices of one feed like the numbers of an instruments file: those with one reading tell how the others are written. */
+final class PriceNumbers {
+    private final boolean isPointStated;
+    private boolean hasPoints;
+    private boolean hasCommas;
+
+    PriceNumbers(boolean isPointStated) {
+        this.isPointStated = isPointStated;
+    }
+
+    void learn(String written) {
+        boolean isPoint = read(NumberForm.POINT, written) != null;
+        boolean isComma = read(NumberForm.COMMA, written) != null;
+        hasPoints |= isPoint && !isComma;
+        hasCommas |= isComma && !isPoint;
+    }
+
+    /** Null unless the text is a number with one reading. */
+    BigDecimal read(String written) {
+        return read(form(), written);
+    }
+
+    /** An ambiguous number such as 64.000, with its point as the decimal mark; null if the feed has decimal commas. */
+    BigDecimal readWithPoint(String written) {
+        return hasCommas || written.contains(",") ? null : read(NumberForm.POINT, written);
+    }
+
+    /** Why {@link #read} gives null. */
+    String problem(String written) {
+        String hint = form().hint(written);
+        if (read(NumberForm.POINT, written) != null) {
+            return "'" + written + "' is ambiguous" + hint + ", or give --decimal-point.";
+        }
+        return "'" + written + "' is no price" + (hint.isEmpty() ? ": expected a number like 1234.50" : hint) + ".";
+    }
+
+    /** A feed with both marks has several sources, so one line says nothing about the next. */
+    private NumberForm form() {
+        if (isPointStated || hasPoints && !hasCommas) {
+            return NumberForm.POINT;
+        }
+        return hasCommas && !hasPoints ? NumberForm.COMMA : NumberForm.UNKNOWN;
+    }
+
+    private static BigDecimal read(NumberForm form, String written) {
+        // A spreadsheet's 6.41E+04 has lost digits. A program's 6.41e4 has not.
+        String plain = form.plain(written, written.contains("E+") ? 0 : Integer.MIN_VALUE);
+        return plain == null || plain.isEmpty() ? null : new BigDecimal(plain);
+    }
+}

@@ -1,0 +1,84 @@
+package org.tallystick.terminal.reference;
+
+import java.math.BigDecimal;
+import java.util.function.Consumer;
+import org.tallystick.client.RequestOutcome;
+import org.tallystick.client.clearing.Asset;
+import org.tallystick.client.clearing.ClearedInstrument;
+import org.tallystick.client.trading.Tradable;
+import org.tallystick.codecs.clearing.Contract;
+import org.tallystick.codecs.clearing.MarginTerms;
+import org.tallystick.codecs.types.RejectReason;
+import org.tallystick.terminal.desk.Amounts;
+import org.tallystick.terminal.desk.CommandFailure;
+import org.tallystick.terminal.desk.TerminalSession;
+
+/** Sets the margin terms, the budget and the price guard of a derivative. A rejection ends the command, after a given lead. */
+record SafeguardRequests(TerminalSession desk, Tradable instrument) {
+    /** In percent: above a real move between two prices of a feed, and far below a slipped digit. */
+    static final String DEFAULT_GUARD = "10";
+
+    static final String GUARD_HELP = "Hold an index or a given mark that jumps by more, until it is confirmed.";
+
+    /** A typed guard as its request takes it; null for off. */
+    static String maxJump(String typed) {
+        return MarginOptions.OFF.equalsIgnoreCase(typed)
+                ? null
+                : MarginOptions.percentNumber(MarginOptions.ppm("The price guard", typed, 1, Contract.MILLION));
+    }
+
+    static long budgetUnits(Asset quote, String typed) {
+        int sign = MarginOptions.OFF.equalsIgnoreCase(typed)
+                ? 0
+                : new BigDecimal(Amounts.number("amount", typed)).signum();
+        if (sign < 0) {
+            throw new CommandFailure(
+                            RejectReason.BAD_VALUE, "The budget " + typed + " is negative. It must be 0 or more.")
+                    .bounded("amount", quote.amount(0).toPlainString());
+        }
+        return sign == 0 ? 0 : Amounts.money(quote, typed);
+    }
+
+    /** As it stands now. Ends the command unless it can have safeguards. */
+    ClearedInstrument derivative() {
+        desk.requireRules(TerminalSession.SOLVENCY_RULES);
+        ClearedInstrument cleared = desk.directory().cleared().get(instrument.id());
+        if (cleared == null || !cleared.isDerivative()) {
+            throw new CommandFailure(
+                    RejectReason.UNSUPPORTED, instrument.symbol() + " is not a future or a perpetual.");
+        }
+        return cleared;
+    }
+
+    void terms(MarginOptions options, String lead) {
+        ClearedInstrument present = derivative();
+        MarginTerms terms = options.appliedTo(present.marginTerms(), present.quote());
+        RequestOutcome answer = desk.request(
+                () -> desk.session().marginTerms(instrument.id(), terms),
+                () -> "instrument show " + instrument.symbol());
+        desk.facts().with("field", answer.badField()).check(answer, "CommandRejected", lead);
+    }
+
+    void budget(String typed, String lead) {
+        Asset quote = derivative().quote();
+        new OperatorRequest("LiquidationBudgetRequest", instrument)
+                .amount(quote, budgetUnits(quote, typed))
+                .send(desk, lead);
+    }
+
+    void guard(String typed) {
+        new OperatorRequest("PriceGuardRequest", instrument)
+                .set("maxJump", maxJump(typed))
+                .send(desk, "The price guard of " + instrument.symbol() + " is unchanged.");
+    }
+
+    /** Sets the guard along with other protection, which older rules have too. Null stands for the default. */
+    void guardIfPossible(String typed, Consumer<String> warnings) {
+        if (desk.hasSolvency()) {
+            guard(typed == null ? DEFAULT_GUARD : typed);
+        } else if (typed == null) {
+            warnings.accept(instrument.symbol()
+                    + " gets no price guard: that needs version 4 of the rules. See 'tally cluster upgrade --help'.");
+        }
+    }
+}
