@@ -111,12 +111,20 @@ public final class CountedOrders {
             return;
         }
         boolean isBuy = orders.isBuy(order);
-        addLoss(
-                position,
-                instrument.contract().orderLoss(scratch.set(lots), isBuy, limits[order], instrument.prices().mark));
+        long mark = instrument.prices().mark;
+        int against = isBuy ? -1 : 1;
+        addStress(instrument, position, order, lots, against);
+        // Most orders are behind the mark, and lose only if it moves against them.
+        if ((mark - limits[order]) * against > 0) {
+            addLoss(position, instrument.contract().orderLoss(scratch.set(lots), isBuy, limits[order], mark));
+            addStress(instrument, position, order, lots, -against);
+        }
+    }
+
+    private void addStress(ClearedInstrument instrument, Position position, int order, long lots, int direction) {
         if (instrument.keepsCover()) {
-            position.lossOnFall.add(instrument.lossAtStep(-1, lots, isBuy, limits[order], scratch));
-            position.lossOnRise.add(instrument.lossAtStep(1, lots, isBuy, limits[order], scratch));
+            position.lossAtStep(direction)
+                    .add(instrument.lossAtStep(direction, lots, orders.isBuy(order), limits[order], scratch));
         }
     }
 

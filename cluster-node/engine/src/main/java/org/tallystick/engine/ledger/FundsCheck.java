@@ -278,7 +278,7 @@ public final class FundsCheck {
     /** The same for one direction of the step. Without the order, the account is covered. */
     private long coveredDistance(OrderCandidate order, ClearedInstrument instrument, Position position, int direction) {
         boolean isBuy = order.side == 0;
-        position.spare(scratch).subtract(direction < 0 ? position.lossOnFall : position.lossOnRise);
+        position.spare(scratch).subtract(position.lossAtStep(direction));
         if (counted.of(order.order) > 0) {
             scratch.add(instrument.lossAtStep(
                     direction, counted.of(order.order), isBuy, counted.limitTicks(order.order), other));

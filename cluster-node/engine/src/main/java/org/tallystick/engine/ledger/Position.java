@@ -94,6 +94,11 @@ public final class Position {
         return buys.signum() != 0 || sells.signum() != 0;
     }
 
+    /** Below the mark (-1) or above it (1). */
+    ExactNumber lossAtStep(int direction) {
+        return direction < 0 ? lossOnFall : lossOnRise;
+    }
+
     /** Whether an order of this side goes against it. */
     boolean isOpposedBy(boolean isBuy) {
         return lots.signum() == (isBuy ? -1 : 1);
