@@ -222,7 +222,7 @@ public final class StoreQueries {
         List<Sums> all = select(
                 "SELECT order_id, max(seq) FILTER (amount IS NULL), max(seq), max(seq) FILTER (placed),"
                         + " coalesce(sum(amount), 0), count(amount) FROM (SELECT order_id, seq,"
-                        + " NOT priority_kept OR restate_reason NOT IN ('DECREMENTED', 'OTHER_FILLED') AS placed,"
+                        + " NOT priority_kept OR restate_reason NOT IN ('DECREMENTED', 'OTHER_FILLED', 'POSITION_REDUCED') AS placed,"
                         + " CAST(NULL AS HUGEINT) AS amount"
                         + " FROM order_events WHERE " + in("order_id", ids) + since + trades + ") GROUP BY order_id",
                 row -> new Sums(
