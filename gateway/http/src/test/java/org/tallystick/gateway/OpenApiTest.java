@@ -71,6 +71,10 @@ class OpenApiTest {
             mark {'price':100}
             index {'price':100}
             funding {'rate':'0.01'}
+            marginTerms {'maxPriceAgeMs':3600000,'tiers':[{'fromValue':0,'initialPpm':100000,'maintenancePpm':50000}]}
+            liquidationBudget {'amount':5}
+            priceGuard {'maxJump':50}
+            priceConfirmation {'price':160}
             finalPrice {'price':100}
             """.replace("BID", BID)
             .lines()
@@ -81,8 +85,18 @@ class OpenApiTest {
     private static final Map<String, String> PHASES =
             Map.of("uncross", "closing_auction", "auctionEnd", "closing_auction", "resume", "halted");
 
-    private static final Set<String> OF_DERIVATIVES =
-            Set.of("mark", "index", "funding", "marks", "fundingHistory", "previewOrder", "closePosition");
+    private static final Set<String> OF_DERIVATIVES = Set.of(
+            "mark",
+            "index",
+            "funding",
+            "marks",
+            "fundingHistory",
+            "previewOrder",
+            "closePosition",
+            "marginTerms",
+            "liquidationBudget",
+            "priceGuard",
+            "priceConfirmation");
 
     private final GatewayFixture fixture = new GatewayFixture();
     private final Gateway gateway = fixture.start();
@@ -212,10 +226,11 @@ class OpenApiTest {
                         user.post("/assets/PERP/admin/mark", BODIES.get("mark")),
                         user.post("/admin/deposit", deposit.formatted("TWO/a", 1_000)),
                         user.post("/admin/deposit", deposit.formatted("OPERATOR/main", 10)),
-                        two.post(make, order.formatted("sell", 2)),
+                        two.post(make, order.formatted("sell", 1)),
                         user.post(make, order.formatted("buy", 1)),
                         user.post("/assets/PERP/admin/mark", "{'price':80}"),
                         user.post("/admin/deposit", deposit.formatted("OPERATOR/main", 1_000)),
+                        two.post(make, order.formatted("sell", 1)),
                         user.post(make, order.formatted("buy", 1)),
                         two.post(make, order.formatted("buy", 2)),
                         user.post("/assets/PERP/admin/funding", BODIES.get("funding")),
@@ -264,6 +279,15 @@ class OpenApiTest {
         if (PHASES.containsKey(name)) {
             user.post("/assets/ABC/admin/phase", "{'phase':'" + PHASES.get(name) + "'}")
                     .ok();
+        }
+        if ("priceConfirmation".equals(name)) {
+            assertEquals(
+                    "409 PRICE_JUMP price",
+                    user.post("/assets/PERP/admin/index", BODIES.get(name)).error());
+            assertFits(
+                    api.at("/components/schemas/Asset"),
+                    user.get("/assets/PERP").ok(),
+                    "a held price");
         }
         String body = BODIES.getOrDefault(name.replaceFirst("By(Client)?Id.*", ""), "")
                 .replace("TRADE", user.get("/orders/by-client-id/mine").text("fills/0/tradeID"));

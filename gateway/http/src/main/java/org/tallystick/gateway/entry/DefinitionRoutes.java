@@ -6,12 +6,16 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.ToLongFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.eclipse.jetty.http.HttpStatus;
 import org.tallystick.client.ExchangeSession;
 import org.tallystick.codecs.DecimalText;
 import org.tallystick.codecs.MessageLimits;
+import org.tallystick.codecs.Rules;
 import org.tallystick.codecs.clearing.ClearingTerms;
+import org.tallystick.codecs.clearing.MarginTerms;
 import org.tallystick.codecs.types.ClearingKind;
 import org.tallystick.codecs.types.InstrumentKind;
 import org.tallystick.codecs.types.RejectReason;
@@ -26,7 +30,7 @@ import org.tallystick.gateway.market.Currency;
 import org.tallystick.gateway.market.MarketRoutes;
 import org.tallystick.gateway.market.MarketState;
 
-/** Defines an asset, with or without clearing. The exchange judges whether its terms go together. */
+/** Defines an asset, with or without clearing, and replaces a derivative's margin terms. The exchange judges whether terms go together. */
 record DefinitionRoutes(OrderRequests requests) {
     private static final String DEFAULT_MAX_QTY = "1000000000";
     private static final String TICKER = "ticker";
@@ -35,6 +39,8 @@ record DefinitionRoutes(OrderRequests requests) {
     private static final String TIERS = "tiers";
     private static final String FROM_VALUE = "fromValue";
     private static final String MULTIPLIER = "multiplier";
+    private static final String HOUSE_RANGE = "houseRangePpm";
+    private static final String PRICE_AGE = "maxPriceAgeMs";
     private static final String BAD_VALUE = "BAD_VALUE";
 
     /** The keys of the request, by the fields of the message that have another name. */
@@ -61,13 +67,78 @@ record DefinitionRoutes(OrderRequests requests) {
                 "/admin/asset",
                 RouteRole.MARKET,
                 call -> requests.link().catchUp().thenComposeAsync(now -> define(call), call.executor()));
+        routes.post("/assets/{assetID}/admin/terms", RouteRole.MONEY, requests.command(this::replaceTerms));
     }
 
     private CompletableFuture<?> define(Call call) {
         Fields fields = Fields.of(call);
-        Asset asset = read(fields);
-        return requests.send(
-                        call, fields, "requestID", 0, PendingCommand.Kind.OPERATOR, session -> send(asset, session))
+        Fields clearing = fields.has(CLEARING) ? fields.object(CLEARING) : null;
+        int ageMs = clearing == null ? ClearingTerms.ABSENT : priceAge(clearing);
+        Asset asset = read(fields, clearing);
+        if (ageMs != ClearingTerms.ABSENT) {
+            checkPriceAge(call, clearing, asset);
+        }
+        CompletableFuture<?> defined = apply(call, fields, 0, asset, session -> send(asset, session));
+        return describe(
+                call,
+                asset,
+                ageMs == ClearingTerms.ABSENT
+                        ? defined
+                        : defined.thenComposeAsync(now -> addPriceAge(call, fields, asset, ageMs), call.executor()));
+    }
+
+    /** The price age takes a second command. What would reject that must not leave an asset without it. */
+    private void checkPriceAge(Call call, Fields clearing, Asset asset) {
+        String field = clearing.name(PRICE_AGE);
+        if (!asset.isDerivative()) {
+            clearing.forbid(PRICE_AGE, "is for a future or a perpetual");
+        }
+        if (!requests.rules().has(Rules.Feature.SOLVENCY)) {
+            throw Rejections.of(RejectReason.UNSUPPORTED_RULES, field, clearing, asset);
+        }
+        if (!call.caller().may(RouteRole.MONEY)) {
+            throw new ApiException(403, "MISSING_ROLE", field + " needs the role money too", field);
+        }
+    }
+
+    private CompletableFuture<?> addPriceAge(Call call, Fields fields, Asset asset, int ageMs) {
+        // A repeated request has chosen another free id than the first.
+        int id = requests.market().asset(asset.ticker()).id();
+        MarginTerms terms = MarginTerms.of(asset.clearing().terms(), ageMs);
+        return apply(call, fields, 1, asset, session -> session.marginTerms(id, terms))
+                .exceptionally(failure -> {
+                    if (failure.getCause() instanceof ApiException error
+                            && error.status() < HttpStatus.INTERNAL_SERVER_ERROR_500) {
+                        error.body()
+                                .put(
+                                        "message",
+                                        asset.ticker() + " was defined, but without its price age. "
+                                                + error.getMessage());
+                        throw error;
+                    }
+                    // A 503 would say that nothing was done.
+                    throw PendingCommand.statusUnknown();
+                });
+    }
+
+    private CompletableFuture<?> replaceTerms(Call call) {
+        Asset asset = requests.asset(call);
+        Fields fields = Fields.of(call);
+        if (!asset.isDerivative()) {
+            throw fields.refusal(
+                    RejectReason.UNSUPPORTED.name(),
+                    ASSET_ID,
+                    asset.ticker() + " is not a derivative, so it has no margin terms");
+        }
+        MarginTerms terms = new MarginTerms(
+                tiers(fields, asset.currency()), number(fields, HOUSE_RANGE, ClearingTerms.ABSENT), priceAge(fields));
+        return describe(call, asset, apply(call, fields, 0, asset, session -> session.marginTerms(asset.id(), terms)));
+    }
+
+    /** Completes when the market shows the command's effect. */
+    private CompletableFuture<?> apply(
+            Call call, Fields fields, int part, Asset asset, ToLongFunction<ExchangeSession> message) {
+        return requests.send(call, fields, "requestID", part, PendingCommand.Kind.OPERATOR, message)
                 .thenCompose(receipt -> {
                     if (receipt.reason() != RejectReason.NONE) {
                         throw refusal(receipt, fields, asset);
@@ -75,11 +146,14 @@ record DefinitionRoutes(OrderRequests requests) {
                     return requests.link().catchUp().exceptionally(failure -> {
                         throw PendingCommand.statusUnknown();
                     });
-                })
-                .thenApplyAsync(
-                        now -> MarketRoutes.describe(
-                                requests.market(), requests.market().asset(asset.ticker())),
-                        call.executor());
+                });
+    }
+
+    private CompletableFuture<?> describe(Call call, Asset asset, CompletableFuture<?> applied) {
+        return applied.thenApplyAsync(
+                now -> MarketRoutes.describe(
+                        requests.market(), requests.market().asset(asset.ticker())),
+                call.executor());
     }
 
     private static long send(Asset asset, ExchangeSession session) {
@@ -108,7 +182,7 @@ record DefinitionRoutes(OrderRequests requests) {
                         asset.clearing().terms());
     }
 
-    private Asset read(Fields fields) {
+    private Asset read(Fields fields, Fields clearing) {
         Stream.of(TICKER, "tickSize", "lotSize").forEach(fields::require);
         int priceDecimals = fields.means("priceDecimals", fields.decimalsOf("tickSize"));
         int qtyDecimals = fields.means("qtyDecimals", fields.decimalsOf("lotSize"));
@@ -134,7 +208,7 @@ record DefinitionRoutes(OrderRequests requests) {
                 lot,
                 min,
                 max,
-                fields.has(CLEARING) ? clearing(fields.object(CLEARING)) : null);
+                clearing == null ? null : clearing(clearing));
     }
 
     private static long positive(Fields fields, String name, int decimals, long otherwise) {
@@ -165,13 +239,9 @@ record DefinitionRoutes(OrderRequests requests) {
                 fields.means(MULTIPLIER, BigDecimal.valueOf(positive(fields, MULTIPLIER, decimals, 1), decimals)),
                 number(fields, "makerFeePpm", 0),
                 number(fields, "takerFeePpm", 0),
-                fields.has(TIERS)
-                        ? fields.objects(TIERS, MessageLimits.MAX_TIERS).stream()
-                                .map(tier -> tier(tier, quote))
-                                .toList()
-                        : List.of(),
+                fields.has(TIERS) ? tiers(fields, quote) : List.of(),
                 number(fields, "markIntervalMs", ClearingTerms.ABSENT),
-                number(fields, "houseRangePpm", ClearingTerms.ABSENT),
+                number(fields, HOUSE_RANGE, ClearingTerms.ABSENT),
                 number(fields, "maxPositions", ClearingTerms.ABSENT));
         fields.end();
         return new Clearing(terms, quote, base);
@@ -179,6 +249,16 @@ record DefinitionRoutes(OrderRequests requests) {
 
     private Currency currency(Fields fields, String name) {
         return MarketRoutes.currency(requests.market(), fields.means(name, fields.text(name)), fields.name(name));
+    }
+
+    private static int priceAge(Fields fields) {
+        return fields.has(PRICE_AGE) ? (int) fields.whole(PRICE_AGE, 0, Integer.MAX_VALUE) : ClearingTerms.ABSENT;
+    }
+
+    private static List<ClearingTerms.Tier> tiers(Fields fields, Currency quote) {
+        return fields.objects(TIERS, MessageLimits.MAX_TIERS).stream()
+                .map(tier -> tier(tier, quote))
+                .toList();
     }
 
     private static ClearingTerms.Tier tier(Fields fields, Currency quote) {
@@ -201,8 +281,8 @@ record DefinitionRoutes(OrderRequests requests) {
             case DUPLICATE_ID -> isTaken(asset.ticker()) ? TICKER : ASSET_ID;
             default -> blamed == null ? null : KEYS.getOrDefault(blamed, blamed);
         };
-        ApiException error = Rejections.ofCommand(
-                reason, key == null || OF_INSTRUMENT.contains(key) ? key : CLEARING + '.' + key, fields, asset);
+        boolean isInner = key != null && !OF_INSTRUMENT.contains(key) && fields.has(CLEARING);
+        ApiException error = Rejections.ofCommand(reason, isInner ? CLEARING + '.' + key : key, fields, asset);
         long bound = receipt.outcome().badFieldBound();
         if (reason == RejectReason.FRACTIONAL_VALUE) {
             error.body().put("message", fractional(asset));

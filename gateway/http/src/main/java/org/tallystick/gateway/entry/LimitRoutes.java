@@ -116,7 +116,7 @@ record LimitRoutes(OrderRequests requests) {
 
         /** Ends when the market knows all names in the entries. */
         CompletableFuture<Void> read(OrderRequests requests) {
-            if (!new Rules(requests.market().rulesVersion()).has(Rules.Feature.CONTROLS)) {
+            if (!requests.rules().has(Rules.Feature.CONTROLS)) {
                 isComplete = true;
                 return CompletableFuture.completedFuture(null);
             }

@@ -6,11 +6,13 @@ import java.util.Locale;
 import java.util.Map;
 import org.tallystick.codecs.EngineTime;
 import org.tallystick.codecs.MessageLimits;
+import org.tallystick.codecs.Rules;
 import org.tallystick.codecs.schema.CommandDefinition;
 import org.tallystick.codecs.schema.CommandParameter;
 import org.tallystick.codecs.schema.FieldKind;
 import org.tallystick.codecs.schema.OperatorCommand;
 import org.tallystick.codecs.schema.Reasons;
+import org.tallystick.codecs.types.LimitKind;
 import org.tallystick.codecs.types.OrderField;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.gateway.http.ApiException;
@@ -111,6 +113,12 @@ final class OperatorForm {
             case PRICE, QUANTITY -> readAmount(parameter);
             default -> readPlain(parameter, text);
         }
+        // Older rules would call the word invalid.
+        if ("limitKind".equals(parameter.wire().name())
+                && command.number(parameter) == LimitKind.POSITION.value()
+                && !new Rules(market.rulesVersion()).has(Rules.Feature.SOLVENCY)) {
+            throw Rejections.of(RejectReason.UNSUPPORTED_RULES, parameter.http(), fields, asset);
+        }
     }
 
     private void readName(CommandParameter parameter, int id) {
@@ -135,7 +143,14 @@ final class OperatorForm {
                     RejectReason.UNSUPPORTED.name(), "assetID", asset.ticker() + " is not cleared, so it has no pool");
         }
         long units = fields.amount(parameter.http(), currency);
-        if (units <= 0) {
+        boolean isPayment = CommandApi.movesMoney(command.definition());
+        if (!isPayment && units < 0) {
+            ApiException refusal =
+                    fields.refusal("BAD_VALUE", parameter.http(), currency.amount(units) + " must be 0 or more");
+            refusal.body().put("bound", currency.amount(0)).put(CommandApi.CURRENCY, currency.symbol());
+            throw refusal;
+        }
+        if (isPayment && units <= 0) {
             throw fields.refusal("BAD_VALUE", parameter.http(), currency.amount(units) + " must be above 0");
         }
         command.set(parameter, units);
@@ -219,6 +234,14 @@ final class OperatorForm {
                                             ? " is more than the " + most + " that are available."
                                             : " would take the currency's total beyond its bound. At most " + most
                                                     + " would pass."));
+        } else if (reason == RejectReason.PRICE_JUMP) {
+            error.body()
+                    .put(
+                            "message",
+                            Reasons.of(name, reason.name())
+                                    .text(fact -> "event.badFieldBound".equals(fact)
+                                            ? bound
+                                            : understood.path(fact).asText(null)));
         } else if (Reasons.has(name, reason.name())
                 && (reason == RejectReason.INSUFFICIENT_FUNDS
                         || CommandApi.roles(command.definition()).contains(RouteRole.MONEY))) {

@@ -7,6 +7,7 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import org.tallystick.client.ExchangeCommands;
 import org.tallystick.client.order.OrderBuilder;
+import org.tallystick.codecs.Rules;
 import org.tallystick.codecs.schema.DataDictionary;
 import org.tallystick.codecs.schema.FieldDefinition;
 import org.tallystick.codecs.schema.FieldDefinition.Role;
@@ -15,6 +16,7 @@ import org.tallystick.codecs.types.ContingencyType;
 import org.tallystick.codecs.types.OrdType;
 import org.tallystick.codecs.types.OrderField;
 import org.tallystick.codecs.types.PriceCondition;
+import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.codecs.types.Side;
 import org.tallystick.codecs.types.TimeInForce;
 import org.tallystick.codecs.types.TrailUnit;
@@ -22,10 +24,12 @@ import org.tallystick.gateway.market.Asset;
 
 /** One order of a request, read from its fields. The exchange judges whether its terms go together. */
 final class OrderForm {
+    static final String REDUCE_ONLY = "reduceOnly";
+    static final String ON_MARK = "onMark";
+
     private static final long ABSENT = Fields.ABSENT;
     private static final String TAKE_PROFIT = "takeProfit";
     private static final String STOP_LOSS = "stopLoss";
-    private static final String REDUCE_ONLY = "reduceOnly";
     private static final String LINK = "contingencyType";
 
     /** The optional numbers and enumerations of an order. */
@@ -129,6 +133,7 @@ final class OrderForm {
         readTerms(Role.OPTIONAL, asset, first);
         flags = (fields.flag("postOnly") ? ExchangeCommands.POST_ONLY : 0)
                 | (fields.flag(REDUCE_ONLY) ? ExchangeCommands.REDUCE_ONLY : 0)
+                | (fields.flag(ON_MARK) ? ExchangeCommands.ON_MARK : 0)
                 | (way == Way.SELL_SHORT || fields.flag("shortSale") ? ExchangeCommands.SHORT_SALE : 0);
         text = Objects.requireNonNullElse(fields.id("clientOrderID"), "");
     }
@@ -234,7 +239,23 @@ final class OrderForm {
         return isDark() || type == OrdType.STOP || type == OrdType.STOP_LIMIT || type == OrdType.TRAILING_STOP;
     }
 
-    boolean canRest() {
+    /** Throws if the exchange could not read the order. */
+    void requireKnownTo(Rules rules) {
+        if (fields.flag(ON_MARK) && !rules.has(Rules.Feature.SOLVENCY)) {
+            throw Rejections.of(RejectReason.UNSUPPORTED_RULES, fields.name(ON_MARK), fields, null);
+        }
+    }
+
+    /** {@return the field of a flag that such an order cannot have, or null} The exchange's rejection does not name it. */
+    String unsupportedFlag(Asset asset, Rules rules) {
+        if (isReduceOnly() && (!asset.isDerivative() || canRest() && !rules.has(Rules.Feature.SOLVENCY))) {
+            return fields.name(REDUCE_ONLY);
+        }
+        boolean mayWatchMark = asset.isDerivative() && (type == OrdType.STOP || type == OrdType.STOP_LIMIT);
+        return fields.flag(ON_MARK) && !mayWatchMark ? fields.name(ON_MARK) : null;
+    }
+
+    private boolean canRest() {
         boolean isMarket = type == OrdType.MARKET || type == OrdType.STOP || type == OrdType.TRAILING_STOP;
         return isForOneAuction() || !isMarket && timeInForce != TimeInForce.IOC && timeInForce != TimeInForce.FOK;
     }
@@ -247,7 +268,7 @@ final class OrderForm {
     /** {@return the field of the request that the exchange has refused} */
     String field(OrderField field) {
         if (field == OrderField.FLAGS) {
-            return fields.name(Stream.of(REDUCE_ONLY, "postOnly")
+            return fields.name(Stream.of("postOnly", REDUCE_ONLY)
                     .filter(fields::flag)
                     .findFirst()
                     .orElse("shortSale"));

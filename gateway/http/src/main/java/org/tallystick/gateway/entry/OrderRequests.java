@@ -8,6 +8,7 @@ import org.tallystick.archive.table.EventRow;
 import org.tallystick.archive.table.ExportTable;
 import org.tallystick.client.ExchangeSession;
 import org.tallystick.client.protection.Refusal;
+import org.tallystick.codecs.Rules;
 import org.tallystick.codecs.entry.AdminReportDecoder;
 import org.tallystick.codecs.types.OrderField;
 import org.tallystick.codecs.types.RejectReason;
@@ -53,6 +54,10 @@ public record OrderRequests(ExchangeLink link, CommandTrail trail, MarketState m
                 return link.catchUp().thenComposeAsync(now -> action.apply(call), call.executor());
             }
         };
+    }
+
+    Rules rules() {
+        return new Rules(market.rulesVersion());
     }
 
     /** {@return the asset of the path; null where the route has none} */
@@ -238,7 +243,6 @@ public record OrderRequests(ExchangeLink link, CommandTrail trail, MarketState m
                 ? names.apply(field)
                 : switch (reason) {
                     case STALE_FILLED_QUANTITY -> "filledQty";
-                    case UNSUPPORTED -> fields.flag("reduceOnly") ? "reduceOnly" : null;
                     case UNKNOWN_ALERT -> "alertID";
                     default -> null;
                 };

@@ -64,6 +64,7 @@ record OrderRoutes(OrderRequests requests) {
         Asset asset = requests.asset(call);
         Fields fields = Fields.of(call);
         List<OrderForm> forms = OrderForm.read(fields, asset);
+        forms.forEach(form -> form.requireKnownTo(requests.rules()));
         return enter(call, fields, forms, requests.account(call, fields));
     }
 
@@ -116,7 +117,7 @@ record OrderRoutes(OrderRequests requests) {
                 .toList();
         for (int i = 0; i < made.size(); i++) {
             if (made.get(i).isRejected() && !made.get(i).reason().equals(RejectReason.LINKED_ORDER_REJECTED.name())) {
-                throw OrderRequests.refusal(made.get(i).entry(), fields, asset, forms.get(i)::field);
+                throw rejection(made.get(i), forms.get(i), fields, asset);
             }
         }
         OrderInfo order = made.get(0);
@@ -132,6 +133,16 @@ record OrderRoutes(OrderRequests requests) {
                 .skip(1)
                 .forEach(linked -> answer.withArrayProperty("linked").add(describe(linked, done)));
         return answer;
+    }
+
+    private ApiException rejection(OrderInfo order, OrderForm form, Fields fields, Asset asset) {
+        String flag = form.unsupportedFlag(asset, requests.rules());
+        if (flag == null || !RejectReason.UNSUPPORTED.name().equals(order.reason())) {
+            return OrderRequests.refusal(order.entry(), fields, asset, form::field);
+        }
+        ApiException error = Rejections.of(RejectReason.UNSUPPORTED, flag, fields, asset);
+        error.body().put("seq", order.entry().seq());
+        return error;
     }
 
     private CompletableFuture<?> cancel(Call call) {

@@ -5,6 +5,7 @@ import java.math.BigDecimal;
 import java.util.stream.LongStream;
 import org.tallystick.client.clearing.OrderCost;
 import org.tallystick.client.protection.Refusal;
+import org.tallystick.codecs.Rules;
 import org.tallystick.codecs.clearing.ExactNumber;
 import org.tallystick.codecs.types.OrderField;
 import org.tallystick.codecs.types.RejectReason;
@@ -24,6 +25,7 @@ record PreviewRoute(OrderRequests requests) {
             OrderForm order = OrderForm.read(fields, asset).get(0);
             int account = requests.account(call, fields);
             fields.end();
+            order.requireKnownTo(requests.rules());
             return requests.market().read(new Preview(requests.market(), asset, account, order, fields)::json);
         });
     }
@@ -77,20 +79,24 @@ record PreviewRoute(OrderRequests requests) {
         /** In the order of the exchange's steps. */
         private ApiException refusal(OrderCost cost, boolean needsPrice, boolean hasPrice) {
             RejectReason reason = cost.reason();
-            if (reason == RejectReason.UNSUPPORTED || order.isReduceOnly() && order.canRest()) {
-                return error(RejectReason.UNSUPPORTED, OrderField.FLAGS);
+            Rules rules = new Rules(market.rulesVersion());
+            String flag = order.unsupportedFlag(asset, rules);
+            if (flag != null) {
+                return Rejections.of(RejectReason.UNSUPPORTED, flag, fields, asset);
             }
             if (reason == RejectReason.EXPIRED || reason == RejectReason.NO_REFERENCE_PRICE) {
                 return error(reason, null);
             }
             if (order.sleeps()) {
-                return null;
+                return reason == RejectReason.NOT_REDUCING && rules.has(Rules.Feature.SOLVENCY)
+                        ? error(reason, null)
+                        : null;
             }
             boolean waits = order.isPegged() || order.isForOneAuction() || market.isInCall(asset);
             if (order.limit() == Fields.ABSENT && waits && needsPrice) {
                 return error(RejectReason.PRICE_MISSING, OrderField.PRICE);
             }
-            if (reason == RejectReason.NOT_REDUCING) {
+            if (reason == RejectReason.NOT_REDUCING || reason == RejectReason.STALE_PRICE) {
                 return error(reason, null);
             }
             if (!hasPrice && !waits) {

@@ -44,20 +44,29 @@ final class Rejections {
             case BAD_BRACKET ->
                 "The field " + field
                         + " does not fit. A leg has the entry's quantity and the opposite side. A take-profit is a limit order on the side of profit, and a stop lies on the side of loss.";
-            case NOT_REDUCING -> "The account has no position that the order would reduce.";
+            case NOT_REDUCING ->
+                "The account has no position that the order would reduce, or less than a replace asks for.";
             case ICEBERG_CANNOT_REST -> "Only an order that can rest has a display quantity.";
             case UNSUPPORTED_RULES ->
                 "The request needs a newer version of the rules than the exchange follows. An operator runs tally cluster upgrade.";
-            case UNSUPPORTED ->
-                field != null && field.endsWith("reduceOnly")
-                        ? "Only an order in a derivative that cannot rest may be reduce-only, such as a market, stop or ioc order."
-                        : "The exchange does not support these terms.";
+            case UNSUPPORTED -> unsupported(String.valueOf(field), asset);
             default ->
                 Reasons.of("", reason.name())
                         .text(fact -> field == null ? null : fact(fact, field, value, fields, asset));
         };
         return new ApiException(
                 ApiException.statusOf(reason), reason.name(), sentence.isEmpty() ? reason.name() : sentence, field);
+    }
+
+    private static String unsupported(String field, Asset asset) {
+        if (field.endsWith(OrderForm.REDUCE_ONLY)) {
+            return asset.isDerivative()
+                    ? "Before version 4 of the rules, only an order that cannot rest may be reduce-only, such as a market, stop or ioc order. An operator runs tally cluster upgrade."
+                    : "Only an order in a derivative may be reduce-only.";
+        }
+        return field.endsWith(OrderForm.ON_MARK)
+                ? "The mark triggers only a stop or stop-limit order in a derivative."
+                : "The exchange does not support these terms.";
     }
 
     /** {@return the error for an order that a limit, a block or the collar refused; {@code names} gives the request's fields} */

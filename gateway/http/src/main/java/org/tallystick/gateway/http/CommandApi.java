@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import java.util.Locale;
+import org.tallystick.codecs.entry.LiquidationBudgetRequestEncoder;
 import org.tallystick.codecs.keys.KeyRole;
 import org.tallystick.codecs.schema.CommandDefinition;
 import org.tallystick.codecs.schema.CommandParameter;
@@ -42,7 +43,8 @@ public final class CommandApi {
 
     /** {@return whether it books an amount} */
     public static boolean movesMoney(CommandDefinition command) {
-        return command.first(FieldKind.AMOUNT) != null;
+        return command.first(FieldKind.AMOUNT) != null
+                && command.message().templateId() != LiquidationBudgetRequestEncoder.TEMPLATE_ID;
     }
 
     /** {@return whether a parameter takes a derivative, or in its place a currency} */
@@ -170,8 +172,10 @@ public final class CommandApi {
                 properties.putObject("assetID").put(TYPE, "integer");
             }
         }
-        if (movesMoney(command)) {
+        if (command.first(FieldKind.AMOUNT) != null) {
             properties.putObject(CURRENCY).put(TYPE, STRING);
+        }
+        if (movesMoney(command)) {
             properties.putObject("repeated").put(TYPE, "boolean");
         }
         return schema;

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonPointer;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
@@ -22,13 +23,16 @@ record CsvAnswer(JsonPointer rows, boolean isBook, List<Column> columns) {
     /** The key of an operation that names the field with its rows. It is empty where that is the whole answer. */
     static final String ROWS = "x-csv";
 
+    /** The key of a field that was added to a released object. Columns ascend by it, so that none changes its place. */
+    private static final String SINCE = "x-since";
+
     private static final String PROPERTIES = "properties";
     private static final String BIDS = "bids";
     private static final String ASKS = "asks";
     private static final String SIDE = "side";
 
     /** Only a number may begin with a minus. A spreadsheet would take any other text for a formula. */
-    record Column(String name, JsonPointer place, boolean isNumber) {
+    record Column(String name, JsonPointer place, boolean isNumber, int since) {
         String cell(JsonNode row) {
             JsonNode value = row.at(place);
             String text = value.isMissingNode() || value.isNull() ? "" : ApiText.of(value);
@@ -51,6 +55,7 @@ record CsvAnswer(JsonPointer rows, boolean isBook, List<Column> columns) {
         }
         List<Column> columns = new ArrayList<>();
         addColumns(api, fields, "", columns);
+        columns.sort(Comparator.comparingInt(Column::since));
         return new CsvAnswer(JsonPointer.compile(field.isEmpty() ? "" : "/" + field), isBook, columns);
     }
 
@@ -63,7 +68,11 @@ record CsvAnswer(JsonPointer rows, boolean isBook, List<Column> columns) {
             } else {
                 boolean isNumber = "integer".equals(schema.path("type").asText())
                         || "decimal".equals(schema.path("format").asText());
-                columns.add(new Column(name, JsonPointer.compile('/' + name.replace('.', '/')), isNumber));
+                columns.add(new Column(
+                        name,
+                        JsonPointer.compile('/' + name.replace('.', '/')),
+                        isNumber,
+                        field.getValue().path(SINCE).asInt()));
             }
         }
     }

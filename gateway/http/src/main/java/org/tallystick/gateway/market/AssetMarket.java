@@ -18,7 +18,17 @@ import org.tallystick.codecs.types.TradingPhase;
 final class AssetMarket {
 
     /** A line of the watch list; the candles are those of the last two days with trades, or null. The last price stands in for a day that is not known whole. */
-    record Ticker(Asset asset, String phase, long bid, long ask, long mark, long last, Candle day, Candle dayBefore) {
+    record Ticker(
+            Asset asset,
+            String phase,
+            long bid,
+            long ask,
+            long mark,
+            boolean isUnprotected,
+            boolean isStale,
+            long last,
+            Candle day,
+            Candle dayBefore) {
         /** It follows from the rest of the market. */
         static final Format<Ticker> FORMAT = new Format<>(
                 (out, ticker) -> out.number(ticker.asset.id()),
@@ -30,6 +40,8 @@ final class AssetMarket {
                     .put("bid", asset.price(bid))
                     .put("ask", asset.price(ask))
                     .put("mark", asset.price(mark))
+                    .put("unprotected", asset.isDerivative() ? isUnprotected : null)
+                    .put("stale", asset.isDerivative() ? isStale : null)
                     .put("last", asset.price(last));
             return day == null
                     ? json
@@ -152,12 +164,15 @@ final class AssetMarket {
     Ticker ticker() {
         ValueChannel<Candle> days = candles.get(Timescale.DAILY);
         Candle day = days.before(Long.MAX_VALUE);
+        MarkChannel.State prices = marks.state();
         return new Ticker(
                 asset,
                 phase,
                 book.bestPrice(Side.BUY),
                 book.bestPrice(Side.SELL),
-                marks.state().price(),
+                prices.price(),
+                prices.isUnprotected(),
+                prices.isStale(),
                 day == null ? lastPrice : day.close(),
                 day,
                 day == null ? null : days.before(day.startNs()));

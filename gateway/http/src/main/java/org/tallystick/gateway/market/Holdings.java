@@ -220,7 +220,7 @@ final class Holdings {
                 .named()
                 .put(ACCOUNT_ID, accountId)
                 .put("qty", held.position.quantity().toPlainString())
-                .put("averagePrice", plain(held.position.averagePrice()))
+                .put("averagePrice", Sparse.decimal(held.position.averagePrice()))
                 .put("realizedProfit", held.position.realizedProfit().toPlainString());
     }
 
@@ -247,16 +247,12 @@ final class Holdings {
                                 .toPlainString())
                 .put("currency", currency.symbol())
                 // Later marks do not count as changes of an account that has nothing in the derivative.
-                .put("mark", position == null ? null : plain(position.mark()))
+                .put("mark", position == null ? null : Sparse.decimal(position.mark()))
                 .put("unrealizedProfit", amount(currency, position, Position::unrealised))
                 .put("unsettled", amount(currency, position, Position::unsettled))
                 .put("initialMargin", amount(currency, position, Position::initial))
                 .put("maintenanceMargin", amount(currency, position, Position::maintenance))
-                .put("liquidationPrice", isFlat ? null : plain(position.liquidationPrice()));
-    }
-
-    private static String plain(BigDecimal number) {
-        return number == null ? null : number.toPlainString();
+                .put("liquidationPrice", isFlat ? null : Sparse.decimal(position.liquidationPrice()));
     }
 
     void save(Capture out) {

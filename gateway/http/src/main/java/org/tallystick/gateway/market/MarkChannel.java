@@ -1,15 +1,47 @@
 package org.tallystick.gateway.market;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
 import org.tallystick.archive.table.EventRow;
 import org.tallystick.archive.table.TableRows;
+import org.tallystick.client.clearing.ClearedInstrument;
+import org.tallystick.client.clearing.Safeguards;
+import org.tallystick.codecs.clearing.ClearingTerms;
 import org.tallystick.codecs.types.MarkKind;
 import org.tallystick.gateway.http.ApiText;
 
-/** Mark, index, funding and pool of a derivative. Every message has all of them. */
+/** Mark, index, funding, pool, present terms and safeguards of a derivative. Every message has all of them. */
 final class MarkChannel implements Channel {
-    /** The rows are null before the first. */
-    record State(Asset asset, EventRow mark, EventRow funding, long index, long pool) {
+    /** The rows are null before the first, and {@code cleared} is null unless the asset is a derivative. */
+    record State(
+            Asset asset,
+            EventRow mark,
+            EventRow funding,
+            long index,
+            long pool,
+            ClearedInstrument cleared,
+            boolean isStale) {
+        boolean isUnprotected() {
+            return cleared != null && cleared.isUnprotected();
+        }
+
+        /** What an operator can have changed in the asset's definition. */
+        ObjectNode terms() {
+            return cleared == null
+                    ? Sparse.object()
+                    : Sparse.object()
+                            .put("unprotected", isUnprotected())
+                            .set(
+                                    "clearing",
+                                    new Clearing(cleared.terms(), asset.currency(), null)
+                                            .json()
+                                            .put(
+                                                    "maxPriceAgeMs",
+                                                    Sparse.number(
+                                                            cleared.safeguards().maxPriceAgeMs())));
+        }
+
         long price() {
             return mark == null ? TableRows.ABSENT : mark.number("price");
         }
@@ -25,8 +57,25 @@ final class MarkChannel implements Channel {
                     .put("markTime", mark == null ? null : ApiText.time(mark.timeNs()))
                     .put("index", asset.price(index))
                     .put("pool", asset.currency().amount(pool))
-                    .put("expired", MarkKind.FINAL.name().equals(kind));
+                    .put("expired", MarkKind.FINAL.name().equals(kind))
+                    .put("stale", isStale)
+                    .setAll(terms());
+            json.setAll(json(cleared.safeguards()));
             return funding == null ? json : json.set("funding", asset.mark(funding));
+        }
+
+        private static ObjectNode json(Safeguards guards) {
+            return Sparse.object()
+                    .put("anchor", Sparse.decimal(guards.anchor()))
+                    .put("anchorTime", guards.anchor() == null ? null : ApiText.time(guards.anchorTimeNs()))
+                    .put("heldPrice", Sparse.decimal(guards.heldPrice()))
+                    .put("heldKind", Objects.toString(guards.heldKind(), null))
+                    .put(
+                            "maxJump",
+                            guards.maxJump() == null
+                                    ? null
+                                    : guards.maxJump().stripTrailingZeros().toPlainString())
+                    .put("budget", Sparse.decimal(guards.budget()));
         }
     }
 
@@ -39,6 +88,10 @@ final class MarkChannel implements Channel {
     private long index = TableRows.ABSENT;
     private long pool;
     private long changedSeq;
+
+    // These follow from the ledger and the time, so they are not saved.
+    private ClearedInstrument cleared;
+    private boolean isStale;
 
     MarkChannel(Asset asset) {
         this.asset = asset;
@@ -65,8 +118,26 @@ final class MarkChannel implements Channel {
         changedSeq = eventSeq;
     }
 
+    /** Takes a derivative as the ledger has it now, and returns whether its {@link State#terms} have changed. */
+    boolean follow(ClearedInstrument now, long timeNs) {
+        ClearedInstrument before = cleared;
+        cleared = now;
+        isStale = !now.isExpired() && now.safeguards().isStaleAt(timeNs);
+        return before == null
+                || before.isUnprotected() != now.isUnprotected()
+                || !before.marginTerms().equals(now.marginTerms());
+    }
+
+    /** The last time before its prices become stale by age; {@link Long#MAX_VALUE} if they will not. */
+    long freshUntilNs() {
+        Safeguards guards = cleared == null || isStale || cleared.isExpired() ? Safeguards.NONE : cleared.safeguards();
+        return guards.anchor() == null || guards.maxPriceAgeMs() == ClearingTerms.ABSENT
+                ? Long.MAX_VALUE
+                : guards.anchorTimeNs() + TimeUnit.MILLISECONDS.toNanos(guards.maxPriceAgeMs());
+    }
+
     State state() {
-        return new State(asset, mark, funding, index, pool);
+        return new State(asset, mark, funding, index, pool, cleared, isStale);
     }
 
     @Override

@@ -132,11 +132,13 @@ final class MarketModel {
         AssetMarket market = new AssetMarket(asset, book, tradeRoom, recentTrades);
         assets.put(asset.id(), market);
         byTicker.put(asset.ticker(), market);
+        money.follow(market);
     }
 
     /** Takes an event after the definitions of its transaction. */
     void onEvent(EventRow row, int templateId, DirectBuffer buffer, int offset) {
         if (state == null && !Names.isDefinition(templateId)) {
+            replica.onTime(row.timeNs());
             replica.onEvent(templateId, buffer, offset);
         }
         if (StoreQueries.OF_ACCOUNTS.contains(row.table())) {
@@ -231,7 +233,10 @@ final class MarketModel {
     }
 
     private AssetMarket touch(EventRow row) {
-        AssetMarket market = assets.get(row.id("instrument_id"));
+        return touch(assets.get(row.id("instrument_id")));
+    }
+
+    AssetMarket touch(AssetMarket market) {
         if (touchedAssets.isEmpty() || touchedAssets.get(touchedAssets.size() - 1) != market) {
             touchedAssets.add(market);
         }
@@ -274,10 +279,10 @@ final class MarketModel {
     /** A model that has the definitions of a state, and stands at its event. */
     private static MarketModel defined(int window, ReaderState state) {
         MarketModel model = new MarketModel(window, state);
-        model.replayKept(model::define);
         model.seq = state.feed().seq();
         model.logPosition = state.feed().logPosition();
         model.timeNs = state.feed().timeNs();
+        model.replayKept(model::define);
         return model;
     }
 

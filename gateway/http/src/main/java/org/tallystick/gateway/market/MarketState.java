@@ -250,6 +250,19 @@ public final class MarketState {
         return model.assets.values().stream().map(market -> market.asset).toList();
     }
 
+    /** {@return the definitions of all assets, by id, with their present terms} */
+    public synchronized List<ObjectNode> definitions() {
+        return model.assets.values().stream()
+                .<ObjectNode>map(market ->
+                        market.asset.json().setAll(market.marks.state().terms()))
+                .toList();
+    }
+
+    /** {@return a number that changes with the terms in the {@link #definitions}} */
+    public synchronized long termsSeq() {
+        return model.money.termsSeq;
+    }
+
     public synchronized int assetCount() {
         return model.assets.size();
     }

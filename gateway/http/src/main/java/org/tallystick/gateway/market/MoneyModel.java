@@ -14,6 +14,7 @@ import org.agrona.collections.IntArrayQueue;
 import org.tallystick.archive.table.EventRow;
 import org.tallystick.archive.table.ExportTable;
 import org.tallystick.client.clearing.Balance;
+import org.tallystick.client.clearing.ClearedInstrument;
 import org.tallystick.client.clearing.LedgerListener;
 import org.tallystick.client.clearing.LedgerReplica;
 import org.tallystick.client.market.AccountPosition;
@@ -28,6 +29,9 @@ final class MoneyModel implements LedgerListener {
     final Map<Integer, Currency> byId = new HashMap<>();
     final LedgerReplica ledger;
 
+    /** Changes with the {@link MarkChannel.State#terms} of any derivative. */
+    long termsSeq;
+
     private final MarketModel model;
     private final IntArrayQueue changedAccounts = new IntArrayQueue();
     private final IntArrayQueue changedAssets = new IntArrayQueue();
@@ -38,6 +42,9 @@ final class MoneyModel implements LedgerListener {
 
     /** By account id, since a run looks up the account of every position. */
     private Holdings[] known = {};
+
+    /** No derivative's prices become stale up to this time. No event says when they do. */
+    private long freshUntilNs = Long.MAX_VALUE;
 
     MoneyModel(MarketModel model, LedgerReplica ledger) {
         this.model = model;
@@ -112,15 +119,38 @@ final class MoneyModel implements LedgerListener {
     /** The ledger may tell of a transaction before the model has its definitions, so the changes wait until here. */
     void onCommit() {
         while (!changedAssets.isEmpty()) {
-            int id = changedAssets.pollInt();
-            model.assets
-                    .get(id)
-                    .marks
-                    .onPool(ledger.instrument(id).pool().unscaledValue().longValueExact(), model.seq);
+            refresh(model.assets.get(changedAssets.pollInt()));
+        }
+        if (model.timeNs > freshUntilNs) {
+            freshUntilNs = Long.MAX_VALUE;
+            for (AssetMarket market : model.assets.values()) {
+                if (model.timeNs > market.marks.freshUntilNs()) {
+                    refresh(market);
+                }
+                freshUntilNs = Math.min(freshUntilNs, market.marks.freshUntilNs());
+            }
         }
         while (!changedAccounts.isEmpty()) {
             holdings(changedAccounts.pollInt()).onCommit(model.seq);
         }
+    }
+
+    private void refresh(AssetMarket market) {
+        market.marks.onPool(
+                ledger.instrument(market.asset.id()).pool().unscaledValue().longValueExact(), model.seq);
+        follow(market);
+        // A recorded day knows all definitions in advance, and lists an asset only from its event on.
+        if (model.tickers.get(market.asset.id()) != null) {
+            model.touch(market);
+        }
+    }
+
+    /** Gives a derivative its present terms and safeguards. */
+    void follow(AssetMarket market) {
+        if (market.asset.isDerivative() && market.marks.follow(ledger.instrument(market.asset.id()), model.timeNs)) {
+            termsSeq = model.seq;
+        }
+        freshUntilNs = Math.min(freshUntilNs, market.marks.freshUntilNs());
     }
 
     /** Begins with the money and the positions of a feed's state. */
@@ -181,12 +211,16 @@ final class MoneyModel implements LedgerListener {
         for (AssetMarket market : model.assets.values()) {
             Asset asset = market.asset;
             if (asset.isDerivative()) {
+                ClearedInstrument cleared = ledger.instrument(asset.id());
                 derivatives.add(asset.named()
                         .put("currency", asset.currency().symbol())
                         .put(
                                 "pool",
                                 asset.currency().amount(market.marks.state().pool()))
-                        .put("houseQty", house.getOrDefault(asset.id(), asset.quantity(0))));
+                        .put("houseQty", house.getOrDefault(asset.id(), asset.quantity(0)))
+                        .put("unprotected", cleared.isUnprotected())
+                        .put("budget", Sparse.decimal(cleared.safeguards().budget()))
+                        .put("spentToday", Sparse.decimal(cleared.safeguards().spentToday())));
             }
         }
         return json;

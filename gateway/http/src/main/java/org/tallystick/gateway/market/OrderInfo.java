@@ -43,7 +43,7 @@ public record OrderInfo(
     private static final Set<String> CHANGING =
             ExportTable.ORDER_EVENTS.columns().stream().map(Column::name).collect(Collectors.toUnmodifiableSet());
 
-    private static final Set<String> KEEP_THE_PLACE = Set.of("DECREMENTED", "OTHER_FILLED");
+    private static final Set<String> KEEP_THE_PLACE = Set.of("DECREMENTED", "OTHER_FILLED", "POSITION_REDUCED");
 
     /** {@return an order that was just accepted or rejected} */
     public static OrderInfo entered(Asset asset, EventRow entry) {
@@ -202,6 +202,7 @@ public record OrderInfo(
         boolean isDark = String.valueOf(entry.text("ord_type")).startsWith("DARK");
         json.put("postOnly", flags.contains("POST_ONLY") ? Boolean.TRUE : null)
                 .put("reduceOnly", flags.contains("REDUCE_ONLY") ? Boolean.TRUE : null)
+                .put("onMark", flags.contains("ON_MARK") ? Boolean.TRUE : null)
                 .put("shortSale", flags.contains("SHORT_SALE") ? Boolean.TRUE : null)
                 .put("quote", flags.contains("QUOTE") ? Boolean.TRUE : null);
         for (FieldDefinition field : TERMS) {

@@ -5,6 +5,7 @@ import static org.tallystick.archive.table.TableRows.ABSENT;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.math.BigDecimal;
 import java.util.LinkedHashMap;
 import org.tallystick.archive.store.HistoryStart;
 import org.tallystick.archive.table.EventRow;
@@ -43,6 +44,10 @@ public final class Sparse extends LinkedHashMap<String, JsonNode> {
 
     static Long number(long number) {
         return number == ABSENT ? null : number;
+    }
+
+    static String decimal(BigDecimal number) {
+        return number == null ? null : number.toPlainString();
     }
 
     @Override

@@ -17,7 +17,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.tallystick.gateway.http.ApiException;
 import org.tallystick.gateway.http.ApiJson;
-import org.tallystick.gateway.market.Asset;
 import org.tallystick.gateway.market.HistoryLoss;
 import org.tallystick.gateway.market.Sparse;
 import org.tallystick.gateway.socket.ShardFeeds;
@@ -56,6 +55,7 @@ public final class ShardSlot {
     private volatile Instruments instruments;
 
     private boolean areCurrent;
+    private long termsSeq;
     private Instruments saved;
 
     /** The folder is the shard's own. A shard is away when it has been silent for as long as a request waits. */
@@ -97,15 +97,18 @@ public final class ShardSlot {
         areCurrent = false;
     }
 
-    /** Learns the instruments that were defined since the last time. */
+    /** Learns the instruments that were defined or got new terms since the last time. */
     public synchronized void refresh() {
-        if (areCurrent && served.market().assetCount() != instruments.byTicker.size()) {
+        if (areCurrent
+                && (served.market().assetCount() != instruments.byTicker.size()
+                        || served.market().termsSeq() != termsSeq)) {
             instruments = listed(served);
         }
     }
 
-    private static Instruments listed(ServedShard shard) {
-        return Instruments.of(shard.market().assets().stream().map(Asset::json));
+    private Instruments listed(ServedShard shard) {
+        termsSeq = shard.market().termsSeq();
+        return Instruments.of(shard.market().definitions().stream());
     }
 
     /** Writes the instruments for the gateway's next start, if they have changed. For one thread. */

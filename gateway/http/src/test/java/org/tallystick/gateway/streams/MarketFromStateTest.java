@@ -27,6 +27,8 @@ import org.tallystick.client.EventsPurgedException;
 import org.tallystick.client.market.ReaderState;
 import org.tallystick.client.protection.ScheduledStep;
 import org.tallystick.codecs.EngineTime;
+import org.tallystick.codecs.clearing.ClearingTerms;
+import org.tallystick.codecs.clearing.MarginTerms;
 import org.tallystick.codecs.schema.OperatorCommand;
 import org.tallystick.codecs.types.TradingPhase;
 import org.tallystick.gateway.history.EventSource;
@@ -103,6 +105,51 @@ final class MarketFromStateTest {
             }
         }
         assertEquals(List.of(), log);
+    }
+
+    @Test
+    void shouldKeepNewTermsAndLetPricesBecomeStaleAfterARestart() throws Exception {
+        EngineDay day = EngineDay.empty();
+        day.openPositions(1);
+        SavedMarket file = new SavedMarket(folder, log::add);
+        try (StreamServer steady = new StreamServer(day, WINDOW, SocketLimits.DEFAULT)) {
+            long defined = steady.market.termsSeq();
+            day.session.marginTerms(
+                    steady.market.asset("FUT").id(),
+                    new MarginTerms(List.of(new ClearingTerms.Tier(0, 80_000, 40_000)), 20_000, 5_000));
+            file.save(steady.catchUp().market);
+            assertTrue(steady.market.termsSeq() > defined);
+            try (StreamServer restarted = new StreamServer(day, file.load(WINDOW), SocketLimits.DEFAULT);
+                    StreamServer late = new StreamServer(day, fromFeed(day), SocketLimits.DEFAULT)) {
+                List<StreamServer> all = List.of(steady, restarted, late);
+                day.at("2026-01-30T10:00:05Z").trade(1, 10_00);
+                all.forEach(server -> assertStale(false, server));
+                final Watcher watcher = restarted.watch(null).subscribe("marks FUT");
+
+                day.at("2026-01-30T10:00:05.001Z").trade(1, 10_00);
+                all.forEach(server -> assertStale(true, server));
+                assertTrue(watcher.await("update").get("stale").asBoolean());
+                assertEquals(everything(steady), everything(restarted));
+                assertTrue(snapshot(fromFeed(day), ChannelKind.MARKS, "FUT", null)
+                        .get("stale")
+                        .asBoolean());
+
+                day.mark(100);
+                all.forEach(server -> assertStale(false, server));
+            }
+        }
+    }
+
+    private static void assertStale(boolean isStale, StreamServer server) {
+        JsonNode asset = server.catchUp().get("/assets/FUT");
+        assertEquals(
+                "80000 5000 100 " + isStale,
+                Watcher.fields(List.of(asset), "clearing/tiers/0/initialPpm clearing/maxPriceAgeMs anchor stale"));
+        assertEquals(asset.get("clearing"), server.market.definitions().get(2).get("clearing"));
+        assertEquals(
+                "-, -, " + isStale,
+                Watcher.fields(
+                        snapshot(server.market, ChannelKind.TICKER, ELM, null).get("tickers"), "stale"));
     }
 
     @Test

@@ -4,6 +4,7 @@ import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.TestInstance;
+import org.tallystick.codecs.Rules;
 import org.tallystick.gateway.Gateway;
 import org.tallystick.gateway.GatewayFixture;
 import org.tallystick.gateway.door.ApiTokens;
@@ -25,10 +26,10 @@ class MoneyFixture {
     static final String MONEY = "balance hold margin available";
     static final String TIER = "{'fromValue':0,'initialPpm':100000,'maintenancePpm':50000}";
 
-    final GatewayFixture fixture = new GatewayFixture();
-    final Gateway gateway = fixture.start();
-    final WebClient operator = fixture.user(GatewayFixture.OPERATOR, gateway);
-    final WebClient anybody = new WebClient(gateway.address());
+    final GatewayFixture fixture;
+    final Gateway gateway;
+    final WebClient operator;
+    final WebClient anybody;
     int tests;
     String usd;
     String ticker;
@@ -37,6 +38,17 @@ class MoneyFixture {
     String bobName;
     WebClient ann;
     WebClient bob;
+
+    MoneyFixture() {
+        this(Rules.NEWEST.version());
+    }
+
+    MoneyFixture(int rulesVersion) {
+        fixture = new GatewayFixture(rulesVersion);
+        gateway = fixture.start();
+        operator = fixture.user(GatewayFixture.OPERATOR, gateway);
+        anybody = new WebClient(gateway.address());
+    }
 
     @BeforeEach
     void define() {
@@ -65,8 +77,12 @@ class MoneyFixture {
                         .formatted(ticker, tick, usd, terms));
     }
 
+    WebClient.Answer command(String command, String body) {
+        return operator.post(asset + "/admin/" + command, body);
+    }
+
     void admin(String command, String body) {
-        operator.post(asset + "/admin/" + command, body).ok();
+        command(command, body).ok();
     }
 
     void mark(int price) {
@@ -80,6 +96,13 @@ class MoneyFixture {
         mark(100);
         operator.post(DEPOSIT, money(annName, annsMoney)).ok();
         operator.post(DEPOSIT, money(bobName, 100_000)).ok();
+    }
+
+    WebClient.Answer limitAnnsPosition(int quantity) {
+        return operator.post(
+                "/admin/limit",
+                "{'participant':'%s','assetID':'%s','limit':'position','value':%d}"
+                        .formatted(annName, ticker, quantity));
     }
 
     String money(String participant, Object amountAndMore) {

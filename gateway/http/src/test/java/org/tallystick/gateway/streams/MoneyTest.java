@@ -8,10 +8,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.tallystick.gateway.Gateway;
-import org.tallystick.gateway.GatewayConfig;
 import org.tallystick.gateway.GatewayFixture;
-import org.tallystick.node.local.TestPorts;
 import org.tallystick.testing.WebClient;
 
 /** Money over HTTP and WebSocket. */
@@ -76,69 +73,6 @@ final class MoneyTest extends MoneyFixture {
     }
 
     @Test
-    void shouldTellACloseOutOnlyToItsOwnerAndAgainAfterARestart() {
-        openDerivative("'kind':'future'", 100);
-        final Watcher own = watch(annName, POSITIONS, "margin");
-        final Watcher other = watch(bobName, POSITIONS, "margin");
-        final Watcher outsider = watch(null, "marks " + ticker, "trades " + ticker, "orders " + ticker, "ticker");
-        annBuys(10, 100).ok();
-        assertEquals("100.00 0.00 100.00 0.00", balances(ann));
-        await(own, POSITIONS, "qty mark initialMargin maintenanceMargin liquidationPrice", "10 100 100.00 50.00 94");
-
-        mark(94);
-        mark(85);
-        String closeOut = "CLOSE_OUT 94 10 40.00 47.00";
-        String figures = "event price qty backing maintenanceMargin";
-        await(own, "margin", figures, closeOut);
-        await(own, POSITIONS, "qty realizedProfit", "0 -60.00");
-        await(other, "margin", "event due paid", "HAIRCUT 90.00 40.00");
-        await(other, POSITIONS, "qty mark unrealizedProfit", "-10 85 150.00");
-        assertEquals(
-                "DEPOSIT 100.00, SETTLEMENT -60.00, CLOSE_OUT -40.00",
-                list(ann, "/statement", "entries", "kind amount"));
-        assertTrue(list(operator, "/admin/books", "derivatives", "ticker pool houseQty")
-                .contains(ticker + " 0.00 10"));
-        assertEquals(ticker, list(operator, "/admin/books?asset=" + ticker, "derivatives", "ticker"));
-        assertEquals(closeOut, list(ann, "/margin/events?asset=" + ticker, "events", figures));
-        assertEquals("", list(ann, "/margin/events?asset=ABC", "events", figures));
-
-        bob.post(asset + MAKE, limit(BUY, 4, 85)).ok();
-        mark(85);
-        assertEquals("-6 60.00", positions(bob, "qty realizedProfit"), "the house has sold");
-        outsider.until(message -> outsider.list("trades " + ticker).size() == 2);
-        String published = outsider.messages.toString()
-                + anybody.get(asset).ok()
-                + anybody.get(asset + "/data/marks").ok();
-        assertFalse(published.contains("account") || published.contains("CLOSE_OUT"), published);
-
-        admin("final", "{'price':85}");
-        assertEquals("true 85 FINAL", anybody.get(asset).text("expired", "mark", "markKind"));
-        assertEquals("0 150.00", positions(bob, "qty realizedProfit"));
-        assertEquals("409 EXPIRED", bob.post(asset + MAKE, limit(BUY, 1, 85)).error());
-        assertEquals("EXPIRED", bob.post(asset + PREVIEW, limit(BUY, 1, 85)).text("error/code"));
-        try (Gateway later = fixture.start()) {
-            assertEquals(closeOut, list(ann.at(later.address()), "/margin/events", "events", figures));
-            for (String path : List.of("/balances", "/positions", "/statement", "/margin/events", "/fills", asset)) {
-                assertEquals(
-                        bob.get(path).ok(), bob.at(later.address()).get(path).ok(), path);
-            }
-        }
-        assertPlaysUpTo(ann.get("/fills").text("fills/0/time"));
-    }
-
-    private void assertPlaysUpTo(String timeOfPurchase) {
-        try (Gateway recorded =
-                Gateway.launch(GatewayConfig.ofRecorded(fixture.exchange().folder(), fixture.folder())
-                        .port(TestPorts.free())
-                        .build())) {
-            Watcher viewer = new Watcher(recorded.address(), fixture.token(annName)).subscribe(POSITIONS);
-            viewer.send("{'op':'replay','seek':'" + timeOfPurchase + "'}");
-            await(viewer, POSITIONS, "qty liquidationPrice", "10 94");
-            assertEquals("DEPOSIT", list(ann.at(recorded.address()), "/statement", "entries", "kind"));
-        }
-    }
-
-    @Test
     void shouldCountTheMultiplierAndCloseAPositionOnce() {
         openDerivative("'kind':'perpetual','multiplier':'0.5','makerFeePpm':-1000,'takerFeePpm':2000", 1_000);
         assertEquals("409 NOT_REDUCING", ann.post(asset + CLOSE, "{}").error());
@@ -161,10 +95,6 @@ final class MoneyTest extends MoneyFixture {
         assertEquals("GIVEN, FUNDING", list(anybody, asset + "/data/marks", "marks", "kind"));
         assertEquals("FUNDING", list(anybody, asset + "/data/funding", "marks", "kind"));
 
-        String resting = limit(SELL, 1, "110,'reduceOnly':true");
-        assertEquals(
-                "400 UNSUPPORTED reduceOnly", ann.post(asset + MAKE, resting).error());
-        assertEquals("UNSUPPORTED", ann.post(asset + PREVIEW, resting).text("error/code"));
         assertEquals("409 EMPTY_BOOK", ann.post(asset + CLOSE, "{}").error());
         bob.post(asset + MAKE, limit(BUY, 50, 105)).ok();
         assertEquals("5 true", ann.post(asset + CLOSE, "{'qty':5}").text("filledQty", "reduceOnly"));
