@@ -149,12 +149,12 @@ final class LedgerEvents {
             }
             case PriceGuardSetDecoder.TEMPLATE_ID -> {
                 PriceGuardSetDecoder event = new PriceGuardSetDecoder().wrapAndApplyHeader(buffer, offset, header);
-                update(event.instrumentId(), each -> each.safeguards.maxJump = event.maxJump());
+                update(event.instrumentId(), each -> each.safeguards.onGuard(event.maxJump()));
             }
             case LiquidationBudgetSetDecoder.TEMPLATE_ID -> {
                 LiquidationBudgetSetDecoder event =
                         new LiquidationBudgetSetDecoder().wrapAndApplyHeader(buffer, offset, header);
-                update(event.instrumentId(), each -> each.safeguards.budget = event.amount());
+                update(event.instrumentId(), each -> each.safeguards.onBudget(event.amount()));
             }
             case PriceHeldDecoder.TEMPLATE_ID -> {
                 PriceHeldDecoder event = new PriceHeldDecoder().wrapAndApplyHeader(buffer, offset, header);

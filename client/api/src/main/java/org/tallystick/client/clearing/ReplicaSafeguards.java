@@ -12,15 +12,23 @@ final class ReplicaSafeguards {
     private static final long ABSENT = Long.MIN_VALUE;
 
     int maxPriceAgeMs = ClearingTerms.ABSENT;
-    long maxJump = ABSENT;
-    long budget;
 
+    private long maxJump = ABSENT;
+    private long budget;
     private long anchor = ABSENT;
     private long anchorTimeNs = ABSENT;
     private long heldPrice = ABSENT;
     private OutsidePrice heldKind = OutsidePrice.NULL_VAL;
     private long spent;
     private long spentDay;
+
+    void onGuard(long percent) {
+        maxJump = percent;
+    }
+
+    void onBudget(long amount) {
+        budget = amount;
+    }
 
     void onAnchor(long price, long timeNs) {
         anchor = price;
