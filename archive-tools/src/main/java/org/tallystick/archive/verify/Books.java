@@ -50,6 +50,7 @@ final class Books {
 
     final Int2ObjectHashMap<AssetBooks> assets = new Int2ObjectHashMap<>();
 
+    private final Solvency solvency = new Solvency(names);
     private final Int2ObjectHashMap<Steps> steps = new Int2ObjectHashMap<>();
     private final Int2ObjectHashMap<Contract> spot = new Int2ObjectHashMap<>();
     private final Int2ObjectHashMap<DerivativeBooks> derivatives = new Int2ObjectHashMap<>();
@@ -74,21 +75,30 @@ final class Books {
     /** The books as an engine has loaded them from a snapshot. An {@link Imbalance} if they break an invariant. */
     static Books of(ExchangeEngine engine) {
         Books books = new Books();
-        Consumer<EventFrame> events =
-                event -> books.onEvent(WireSchema.events().message(event.templateId()), event.buffer(), event.offset());
+        Consumer<EventFrame> events = event -> books.onEvent(WireSchema.events().message(event.templateId()), event);
         ReferenceData.of(engine, events);
         ReferenceData.clearedOrders(engine, events);
         Ledger ledger = engine.venue().exchange().clearing().ledger();
         ledger.assets().values().forEach(asset -> books.asset(asset.id()).restore(asset));
         ledger.instruments().values().stream()
                 .filter(ClearedInstrument::isDerivative)
-                .forEach(instrument -> books.derivative(instrument.id()).restore(instrument));
+                .forEach(instrument -> {
+                    books.derivative(instrument.id()).restore(instrument);
+                    books.solvency.derivative(instrument.id()).exposures.restore(instrument);
+                });
+        SavedSolvency saved = new SavedSolvency(books.solvency);
+        engine.writeSnapshot((buffer, offset, length) -> saved.onRecord(buffer, offset));
         books.checkAtEndOfTransaction();
         return books;
     }
 
-    /** Takes an event whose SBE header is at the offset. */
-    void onEvent(WireMessage message, DirectBuffer buffer, int offset) {
+    /** Takes the event at which a frame stands. */
+    void onEvent(WireMessage message, EventFrame event) {
+        book(message, event.buffer(), event.offset());
+        solvency.onEvent(new EventFields(message, event.buffer(), event.offset()), event.header());
+    }
+
+    private void book(WireMessage message, DirectBuffer buffer, int offset) {
         if (Names.isDefinition(message.templateId()) && message.templateId() != SessionCreatedDecoder.TEMPLATE_ID) {
             define(message, buffer, offset);
         }
@@ -149,6 +159,7 @@ final class Books {
                         baseDecimals));
         if (terms.isDerivative()) {
             derivatives.put(id, new DerivativeBooks(id, contract, quote, names));
+            solvency.define(id, contract, quote);
         } else {
             spot.put(id, contract);
         }
@@ -253,10 +264,7 @@ final class Books {
 
     /** Notes how a spot order stands now. */
     private void put(long orderId, HoldingOrder order, Standing standing) {
-        boolean counts = order.leavesQty > 0
-                && standing != Standing.SLEEPING
-                && standing != Standing.ELECTED
-                && standing != Standing.HELD;
+        boolean counts = order.leavesQty > 0 && Exposure.counts(standing);
         HoldingOrder before = counts ? orders.put(orderId, order) : orders.remove(orderId);
         if (before != null) {
             needHold(before, -1);
@@ -290,5 +298,6 @@ final class Books {
                     "the fees of its trades differ by " + unbookedFees + " units from those that were booked",
                     "the same");
         }
+        solvency.checkAtEndOfTransaction();
     }
 }

@@ -82,7 +82,7 @@ final class BooksCheck {
 
     private void fail(String where, long seq, Imbalance imbalance, Supplier<Finding.Place> place) {
         run.find(
-                Problem.BOOKS_UNBALANCED,
+                imbalance.problem,
                 place.get(),
                 Text.of(where, seq) + ": " + imbalance.getMessage(),
                 imbalance.expected);
@@ -123,6 +123,7 @@ final class BooksCheck {
         if (message == null
                 || books.assets.isEmpty()
                         && !Names.isDefinition(event.templateId())
+                        && !Solvency.isAlwaysNeeded(event.templateId())
                         && event.topic() != Topic.MONEY.value()) {
             return;
         }
@@ -135,7 +136,7 @@ final class BooksCheck {
                     "it has a value that cannot be: one that no enumeration has", "values that an engine gives");
         }
         try {
-            books.onEvent(message, event.buffer(), event.offset());
+            books.onEvent(message, event);
         } catch (IllegalArgumentException | ArithmeticException | IndexOutOfBoundsException e) {
             throw new Imbalance("it has a value that cannot be: " + e.getMessage(), "values that an engine gives", e);
         }

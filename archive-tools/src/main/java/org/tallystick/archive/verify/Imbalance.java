@@ -1,9 +1,12 @@
 package org.tallystick.archive.verify;
 
-/** An event breaks the books. */
+import java.util.function.Function;
+
+/** An event breaks the books, or a rule of clearing. */
 final class Imbalance extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
+    final Problem problem;
     final String expected;
 
     Imbalance(String found, String expected) {
@@ -11,7 +14,24 @@ final class Imbalance extends RuntimeException {
     }
 
     Imbalance(String found, String expected, Throwable cause) {
+        this(Problem.BOOKS_UNBALANCED, found, expected, cause);
+    }
+
+    private Imbalance(Problem problem, String found, String expected, Throwable cause) {
         super(found, cause);
+        this.problem = problem;
         this.expected = expected;
+    }
+
+    /** The sums are right, but the rules do not allow what happened. */
+    static Imbalance ofRule(String found, String expected) {
+        return new Imbalance(Problem.CLEARING_RULE_BROKEN, found, expected, null);
+    }
+
+    /** Throws one unless an event states the figure that the rules give. */
+    static <T> void expect(String what, T stated, T due, Function<T, String> text) {
+        if (!stated.equals(due)) {
+            throw ofRule(what + " is " + text.apply(stated), text.apply(due) + ", by the earlier events");
+        }
     }
 }

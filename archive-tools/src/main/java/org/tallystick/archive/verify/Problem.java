@@ -66,10 +66,8 @@ public enum Problem {
     EVENT_EDITED(DAMAGE, "events are edited", Advice.RESEED),
     EVENT_FRAME_BROKEN(DAMAGE, "a frame of the event stream is malformed", Advice.RESEED),
     BLOCK_HASH_WRONG(DAMAGE, "the hash of a block is wrong", Advice.RESEED),
-    BOOKS_UNBALANCED(
-            DAMAGE,
-            "the books do not balance",
-            "verify the folders of all members together, and reseed one that differs. If all have it, the engine is at fault: halt trading and withdrawals, and keep the folders"),
+    BOOKS_UNBALANCED(DAMAGE, "the books do not balance", Advice.ENGINE_AT_FAULT),
+    CLEARING_RULE_BROKEN(DAMAGE, "an event breaks a rule of clearing", Advice.ENGINE_AT_FAULT),
     BLOCK_REPORT_DIFFERS(DIFFERENCE, "a member reported another hash of a block", Advice.VERIFY_ALL),
     MEMBER_DIVERGED(
             WARNING,
@@ -146,6 +144,8 @@ public enum Problem {
 
     /** What helps against several. */
     private static final class Advice {
+        static final String ENGINE_AT_FAULT =
+                "verify the folders of all members together, and reseed one that differs. If all have it, the engine is at fault: halt trading and withdrawals, and keep the folders";
         static final String RESEED =
                 "stop the node and reseed it from its peers (tally cluster reseed), or put the folder back from a copy";
         static final String FILES =

@@ -22,8 +22,8 @@ import org.tallystick.archive.scenario.Scenario;
 import org.tallystick.archive.source.JobProgress;
 import org.tallystick.codecs.Xxh64;
 import org.tallystick.codecs.events.FrameHeaderEncoder;
-import org.tallystick.codecs.events.IndexSetDecoder;
 import org.tallystick.codecs.events.MessageHeaderEncoder;
+import org.tallystick.codecs.events.SharesSetDecoder;
 import org.tallystick.codecs.events.TransferBookedEncoder;
 import org.tallystick.codecs.schema.WireSchema;
 import org.tallystick.codecs.types.ClockMode;
@@ -36,9 +36,13 @@ final class BooksCheckTest {
     private static final Scenario DAY = new ClearedDay(ClockMode.LOG).node;
 
     private static BooksCheck check(long fromSeq, Consumer<EventFrame> change) {
-        BooksCheck check = new BooksCheck(DAY);
+        return check(DAY, fromSeq, change);
+    }
+
+    static BooksCheck check(Scenario day, long fromSeq, Consumer<EventFrame> change) {
+        BooksCheck check = new BooksCheck(day);
         EventFrame frame = new EventFrame();
-        try (Frames frames = DAY.frames(DAY.events(), 0, Long.MAX_VALUE)) {
+        try (Frames frames = day.frames(day.events(), 0, Long.MAX_VALUE)) {
             while (frames.next()) {
                 UnsafeBuffer copy = new UnsafeBuffer(new byte[frames.dataLength()]);
                 copy.putBytes(0, frames.buffer(), frames.dataOffset(), copy.capacity());
@@ -67,7 +71,7 @@ final class BooksCheckTest {
     }
 
     /** Changes the lowest bit of a field. */
-    private static Consumer<EventFrame> flip(long seq, String field) {
+    static Consumer<EventFrame> flip(long seq, String field) {
         return event -> {
             if (event.seq() == seq) {
                 int at = event.block()
@@ -81,12 +85,12 @@ final class BooksCheckTest {
     }
 
     /** Turns an event into one that says nothing about money. */
-    private static Consumer<EventFrame> drop(long seq) {
+    static Consumer<EventFrame> drop(long seq) {
         return event -> {
             if (event.seq() == seq) {
                 new MessageHeaderEncoder()
                         .wrap((UnsafeBuffer) event.buffer(), event.offset())
-                        .templateId(IndexSetDecoder.TEMPLATE_ID);
+                        .templateId(SharesSetDecoder.TEMPLATE_ID);
             }
         };
     }

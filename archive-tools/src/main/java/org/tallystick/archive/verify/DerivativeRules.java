@@ -1,0 +1,195 @@
+package org.tallystick.archive.verify;
+
+import static java.math.BigInteger.valueOf;
+
+import java.math.BigInteger;
+import java.util.function.BooleanSupplier;
+import org.tallystick.codecs.clearing.Contract;
+import org.tallystick.codecs.clearing.MarginTerms;
+import org.tallystick.codecs.events.OrderStateDecoder;
+import org.tallystick.codecs.events.TradeDecoder;
+import org.tallystick.codecs.events.TradeSideDecoder;
+import org.tallystick.codecs.schema.OrderNumber;
+import org.tallystick.codecs.types.MarkKind;
+import org.tallystick.codecs.types.OrdType;
+import org.tallystick.codecs.types.OrderTermsDecoder;
+import org.tallystick.codecs.types.OutsidePrice;
+import org.tallystick.codecs.types.PositionCause;
+import org.tallystick.codecs.types.RestateReason;
+import org.tallystick.codecs.types.Side;
+import org.tallystick.codecs.types.Standing;
+
+/** Checks the events of one derivative against version 4 of the rules. Under version 3 it only follows them, for the upgrade. */
+final class DerivativeRules {
+    final Exposures exposures;
+    final Valuation valuation;
+    final PriceRules prices;
+    final RunRules runs;
+
+    private final BooleanSupplier inForce;
+
+    DerivativeRules(Valuation valuation, Cover cover, BooleanSupplier inForce) {
+        this.valuation = valuation;
+        this.inForce = inForce;
+        exposures = new Exposures(valuation, cover);
+        prices = new PriceRules(valuation);
+        runs = new RunRules(exposures);
+    }
+
+    void onTerms(MarginTerms terms) {
+        valuation.setTerms(terms.tiers(), terms.houseRangePpm());
+        prices.maxPriceAgeMs = terms.maxPriceAgeMs();
+    }
+
+    void onIndex(long price, long nowNs) {
+        prices.hasIndex = true;
+        prices.onOutsidePrice(OutsidePrice.INDEX, valuation.ticks(price), nowNs);
+    }
+
+    void onMark(EventFields event, long nowNs) {
+        long mark = valuation.ticks(event.number("price"));
+        MarkKind kind = MarkKind.get((short) event.number("markKind"));
+        if (inForce.getAsBoolean()) {
+            runs.checkEnded();
+            prices.onMark(kind, mark, nowNs);
+        }
+        valuation.mark = mark;
+        prices.hasIndex &= kind != MarkKind.FINAL;
+        if (inForce.getAsBoolean()) {
+            runs.begin(kind, event.exact("fundingPerLot"));
+        }
+        exposures.settle();
+    }
+
+    void onPosition(EventFields event) {
+        BigInteger lots = valuation.lots(event.exact("change"));
+        long ticks = valuation.ticks(event.number("price"));
+        PositionCause cause = PositionCause.get((short) event.number("positionCause"));
+        if (inForce.getAsBoolean() && (cause == PositionCause.CLOSE_OUT || cause == PositionCause.DELEVERAGING)) {
+            runs.onMove(event.accountId(), lots, ticks);
+        }
+        Exposure exposure = exposures.of(event.accountId());
+        exposure.lots = exposure.lots.add(lots);
+        exposure.settledValue = exposure.settledValue.add(valuation.value(lots, valueOf(ticks)));
+    }
+
+    /** Notes how an order stands now; its terms may be null. */
+    void onOrder(OrderStateDecoder order, OrderTermsDecoder terms) {
+        long limit = terms != null && order.ordType() == OrdType.PEGGED ? terms.pegLimit() : order.price();
+        exposures
+                .of(order.accountId())
+                .put(
+                        order.orderId(),
+                        new Exposure.LiveOrder(
+                                lots(order.side(), order.leavesQty()),
+                                valuation.ticks(limit),
+                                standing(terms),
+                                order.flags().reduceOnly()));
+    }
+
+    private static Standing standing(OrderTermsDecoder terms) {
+        return terms == null ? Standing.ACTIVE : terms.standing();
+    }
+
+    private BigInteger lots(Side side, long quantity) {
+        return valuation.lots(valueOf(side == Side.BUY ? quantity : -quantity));
+    }
+
+    void checkAccepted(OrderStateDecoder order, OrderTermsDecoder terms, long nowNs) {
+        Exposure exposure = exposures.of(order.accountId());
+        BigInteger lots = lots(order.side(), order.leavesQty());
+        if (order.accountId() == Contract.HOUSE) {
+            runs.onHouseOrder(order.price());
+        } else if (prices.isStale(nowNs) && Exposure.counts(standing(terms)) && !exposure.isReducedBy(lots)) {
+            throw notReducing(
+                    "while prices are stale, order " + OrderNumber.text(order.orderId()) + " is accepted for",
+                    lots,
+                    exposure);
+        }
+    }
+
+    void checkRestated(RestateReason reason, OrderStateDecoder order, OrderTermsDecoder terms) {
+        boolean isBuy = order.side() == Side.BUY;
+        if (reason == RestateReason.POSITION_REDUCED) {
+            BigInteger position = exposures.of(order.accountId()).lots;
+            exposures.expectLots(
+                    "the rest of the reduce-only order",
+                    valueOf(order.leavesQty()),
+                    isBuy ? position.negate() : position);
+        } else if (reason == RestateReason.TRIGGERED && order.flags().onMark() && terms != null) {
+            long stop = valuation.ticks(terms.stopPx());
+            if (isBuy ? valuation.mark < stop : valuation.mark > stop) {
+                throw Imbalance.ofRule(
+                        "a stop on the mark is triggered at the mark " + valuation.price(valuation.mark),
+                        "a mark of " + valuation.price(stop) + (isBuy ? " or more" : " or less"));
+            }
+        }
+    }
+
+    /** The positions change after this event. */
+    void onTrade(TradeDecoder trade) {
+        onFill(Side.BUY, trade.buy(), trade.quantity());
+        onFill(Side.SELL, trade.sell(), trade.quantity());
+    }
+
+    private void onFill(Side side, TradeSideDecoder filled, long quantity) {
+        Exposure exposure = exposures.of(filled.accountId());
+        Exposure.LiveOrder order = exposure.orders.get(filled.orderId());
+        if (order == null) {
+            throw new Imbalance("order " + OrderNumber.text(filled.orderId()) + " trades", "a live order");
+        }
+        if (order.isReduceOnly() && inForce.getAsBoolean() && !exposure.isReducedBy(lots(side, quantity))) {
+            throw notReducing(
+                    "the reduce-only order " + OrderNumber.text(filled.orderId()) + " trades",
+                    lots(side, quantity),
+                    exposure);
+        }
+        exposure.put(
+                filled.orderId(),
+                new Exposure.LiveOrder(
+                        lots(side, filled.leavesQty()), order.limit(), order.standing(), order.isReduceOnly()));
+    }
+
+    private Imbalance notReducing(String what, BigInteger lots, Exposure exposure) {
+        return Imbalance.ofRule(
+                what + " " + valuation.quantity(lots),
+                "that it only reduces the position of " + exposures.cover.owner(exposure.accountId) + ", which is "
+                        + valuation.quantity(exposure.lots));
+    }
+
+    void endTransaction() {
+        if (inForce.getAsBoolean()) {
+            checkHouse();
+            runs.checkEnded();
+            prices.checkBand(valuation.mark);
+            exposures.changed().forEach(this::checkFollowing);
+        }
+        exposures.endTransaction();
+    }
+
+    private void checkHouse() {
+        Exposure house = exposures.house;
+        if (house.lots.signum() != 0) {
+            throw Imbalance.ofRule(
+                    "the house keeps a position of " + valuation.quantity(house.lots) + " in " + valuation.symbol,
+                    "none");
+        }
+        if (house.settledValue.compareTo(exposures.pool()) > 0) {
+            AssetBooks asset = exposures.cover.asset;
+            throw Imbalance.ofRule(
+                    "the pool of " + valuation.symbol + " has " + asset.amount(exposures.pool()),
+                    "at least the house's unsettled loss of " + asset.amount(house.settledValue));
+        }
+    }
+
+    private void checkFollowing(Exposure exposure) {
+        exposure.following.forEach((orderId, order) -> {
+            if (!exposure.isReducedBy(order.lots())) {
+                throw notReducing(
+                        "the reduce-only order " + OrderNumber.text(orderId) + " stays open for",
+                        order.lots(),
+                        exposure);
+            }
+        });
+    }
+}

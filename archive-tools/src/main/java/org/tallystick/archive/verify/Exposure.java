@@ -1,0 +1,109 @@
+package org.tallystick.archive.verify;
+
+import static java.math.BigInteger.ZERO;
+import static java.math.BigInteger.valueOf;
+
+import java.math.BigInteger;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.tallystick.codecs.types.Standing;
+
+/** The position and the live orders of one account in one derivative, and what they lose if the mark moves by a step. */
+final class Exposure {
+    final int accountId;
+    final Valuation valuation;
+    final Map<Long, LiveOrder> orders = new HashMap<>();
+
+    /** The reduce-only orders that must follow the position, by order id. */
+    final Map<Long, LiveOrder> following = new TreeMap<>();
+
+    BigInteger lots = ZERO;
+    BigInteger settledValue = ZERO;
+
+    /** A step below and a step above the mark; null until they are needed at this mark. */
+    private List<Shock> shocks;
+
+    /** Its lots are negative for a sell, and its limit may be {@link Valuation#NONE}. */
+    record LiveOrder(BigInteger lots, long limit, Standing standing, boolean isReduceOnly) {}
+
+    /** What the counted orders lose against one price. It is kept as a sum, since an account may have very many. */
+    private final class Shock {
+        private final BigInteger price;
+        private BigInteger orderLoss = ZERO;
+
+        Shock(BigInteger move) {
+            price = valueOf(valuation.mark).add(move);
+            orders.values().forEach(order -> replace(null, order));
+        }
+
+        void replace(LiveOrder before, LiveOrder now) {
+            orderLoss = orderLoss.subtract(lossOf(before)).add(lossOf(now));
+        }
+
+        private BigInteger lossOf(LiveOrder order) {
+            return order == null || !counts(order.standing) || order.limit == Valuation.NONE
+                    ? ZERO
+                    : valuation
+                            .value(order.lots, valueOf(order.limit).subtract(price))
+                            .max(ZERO);
+        }
+
+        BigInteger loss() {
+            return settledValue.subtract(valuation.value(lots, price)).add(orderLoss);
+        }
+    }
+
+    Exposure(int accountId, Valuation valuation) {
+        this.accountId = accountId;
+        this.valuation = valuation;
+    }
+
+    /** Whether an order that stands so needs money. */
+    static boolean counts(Standing standing) {
+        return standing != Standing.SLEEPING && standing != Standing.ELECTED && standing != Standing.HELD;
+    }
+
+    /** Notes how an order stands now. One without lots has ended. */
+    void put(long orderId, LiveOrder order) {
+        boolean isLive = order.lots.signum() != 0;
+        LiveOrder before = isLive ? orders.put(orderId, order) : orders.remove(orderId);
+        if (isLive && order.isReduceOnly && order.standing != Standing.HELD) {
+            following.put(orderId, order);
+        } else {
+            following.remove(orderId);
+        }
+        if (shocks != null) {
+            shocks.forEach(shock -> shock.replace(before, order));
+        }
+    }
+
+    /** The mark or the terms have changed, and a run has settled the position. */
+    void settle() {
+        settledValue = valuation.valueAtMark(lots);
+        shocks = null;
+    }
+
+    /** Negative for a gain. */
+    BigInteger unsettledLoss() {
+        return settledValue.subtract(valuation.valueAtMark(lots));
+    }
+
+    BigInteger stress() {
+        if (shocks == null) {
+            BigInteger step = valuation.step();
+            shocks = List.of(new Shock(step.negate()), new Shock(step));
+        }
+        return shocks.get(0).loss().max(shocks.get(1).loss()).max(ZERO);
+    }
+
+    /** Whether so many signed lots oppose the position, and do not exceed it. */
+    boolean isReducedBy(BigInteger change) {
+        return change.signum() == -lots.signum() && change.abs().compareTo(lots.abs()) <= 0;
+    }
+
+    boolean isEmpty() {
+        return lots.signum() == 0 && settledValue.signum() == 0 && orders.isEmpty();
+    }
+}

@@ -1,0 +1,114 @@
+package org.tallystick.archive.verify;
+
+import static java.math.BigInteger.ONE;
+import static java.math.BigInteger.valueOf;
+
+import java.util.concurrent.TimeUnit;
+import org.tallystick.codecs.events.PriceHeldDecoder;
+import org.tallystick.codecs.snapshot.SafeguardsRecordDecoder;
+import org.tallystick.codecs.types.MarkKind;
+import org.tallystick.codecs.types.OutsidePrice;
+
+/** Follows the anchor and the price guard of one derivative, and checks its prices against them. Prices are in ticks. */
+final class PriceRules {
+    /** False again after expiry. */
+    boolean hasIndex;
+
+    /** In parts per million; negative without a guard. */
+    long maxJump = -1;
+
+    /** Negative without a check. */
+    int maxPriceAgeMs = -1;
+
+    private final Valuation valuation;
+    private long anchor = Valuation.NONE;
+    private long anchorNs;
+    private long held = Valuation.NONE;
+    private OutsidePrice heldKind;
+
+    PriceRules(Valuation valuation) {
+        this.valuation = valuation;
+    }
+
+    void restore(SafeguardsRecordDecoder saved) {
+        maxJump = saved.maxJump();
+        maxPriceAgeMs = saved.maxPriceAgeMs();
+        anchor = valuation.ticks(saved.anchorPrice());
+        anchorNs = saved.anchorTime();
+        held = valuation.ticks(saved.heldPrice());
+        heldKind = saved.heldKind();
+    }
+
+    /** An index or a given mark was accepted. */
+    void onOutsidePrice(OutsidePrice kind, long price, long nowNs) {
+        boolean mayBeConfirmed = held != Valuation.NONE && kind == heldKind && !jumps(held, price);
+        if (jumps(anchor, price) && !mayBeConfirmed) {
+            throw Imbalance.ofRule(
+                    "the price jumps from " + valuation.price(anchor) + " to " + valuation.price(price),
+                    "that the price guard holds it first");
+        }
+        anchor = price;
+        anchorNs = nowNs;
+        held = Valuation.NONE;
+    }
+
+    void onHeld(PriceHeldDecoder event) {
+        held = valuation.ticks(event.price());
+        heldKind = event.heldKind();
+        expect("the anchor", valuation.ticks(event.anchorPrice()), anchor);
+        if (!jumps(anchor, held)) {
+            throw Imbalance.ofRule(
+                    "the price " + valuation.price(held) + " is held",
+                    "that the price guard accepts it after " + valuation.price(anchor));
+        }
+    }
+
+    private boolean jumps(long from, long to) {
+        return maxJump >= 0
+                && from != Valuation.NONE
+                && valueOf(Math.abs(to - from))
+                                .compareTo(Valuation.share(from, maxJump).max(ONE))
+                        > 0;
+    }
+
+    /** The valuation still has the mark before this one. */
+    void onMark(MarkKind kind, long mark, long nowNs) {
+        switch (kind) {
+            case GIVEN -> onOutsidePrice(OutsidePrice.MARK, mark, nowNs);
+            case UPGRADE -> {
+                expect("the mark", mark, valuation.mark);
+                onOutsidePrice(OutsidePrice.MARK, mark, nowNs);
+            }
+            case FINAL -> {
+                // Neither band nor guard applies.
+            }
+            case COMPUTED, TIMED -> checkBand(mark);
+            default -> expect("the mark", mark, withinBand(valuation.mark));
+        }
+    }
+
+    void checkBand(long mark) {
+        if (withinBand(mark) != mark) {
+            throw Imbalance.ofRule(
+                    "the mark " + valuation.price(mark) + " of " + valuation.symbol + " is outside its band",
+                    "at most " + valuation.price(valuation.band(anchor)) + " from " + valuation.price(anchor));
+        }
+    }
+
+    private long withinBand(long mark) {
+        if (!hasIndex || anchor == Valuation.NONE) {
+            return mark;
+        }
+        long band = valuation.band(anchor);
+        return anchor + Math.max(-band, Math.min(band, mark - anchor));
+    }
+
+    boolean isStale(long nowNs) {
+        return held != Valuation.NONE
+                || maxPriceAgeMs >= 0 && nowNs - anchorNs > TimeUnit.MILLISECONDS.toNanos(maxPriceAgeMs);
+    }
+
+    private void expect(String what, long stated, long due) {
+        Imbalance.expect(what, stated, due, valuation::price);
+    }
+}

@@ -1,0 +1,53 @@
+package org.tallystick.archive.verify;
+
+import org.agrona.DirectBuffer;
+import org.tallystick.codecs.snapshot.ClearingRecordDecoder;
+import org.tallystick.codecs.snapshot.MessageHeaderDecoder;
+import org.tallystick.codecs.snapshot.ReferenceChunkDecoder;
+import org.tallystick.codecs.snapshot.SafeguardsRecordDecoder;
+import org.tallystick.codecs.types.ClearingKind;
+
+/** Gives a {@link Solvency} that knows the definitions and live orders of a snapshot the rest of its state. */
+final class SavedSolvency {
+    private final Solvency solvency;
+    private final MessageHeaderDecoder header = new MessageHeaderDecoder();
+
+    /** The one that the following records are about. */
+    private DerivativeRules derivative;
+
+    SavedSolvency(Solvency solvency) {
+        this.solvency = solvency;
+    }
+
+    void onRecord(DirectBuffer buffer, int offset) {
+        switch (header.wrap(buffer, offset).templateId()) {
+            case ClearingRecordDecoder.TEMPLATE_ID ->
+                onClearing(new ClearingRecordDecoder().wrapAndApplyHeader(buffer, offset, header));
+            case SafeguardsRecordDecoder.TEMPLATE_ID -> {
+                SafeguardsRecordDecoder saved =
+                        new SafeguardsRecordDecoder().wrapAndApplyHeader(buffer, offset, header);
+                derivative.prices.restore(saved);
+                derivative.runs.budget.restore(saved);
+            }
+            case ReferenceChunkDecoder.TEMPLATE_ID -> {
+                ReferenceChunkDecoder chunk = new ReferenceChunkDecoder().wrapAndApplyHeader(buffer, offset, header);
+                int participantId = chunk.participantId();
+                chunk.ranges()
+                        .forEach(range ->
+                                solvency.references.add(participantId, range.firstReference(), range.lastReference()));
+            }
+            default -> {
+                // The ledger and the orders are restored already.
+            }
+        }
+    }
+
+    private void onClearing(ClearingRecordDecoder saved) {
+        if (saved.clearing().clearingKind() != ClearingKind.SPOT) {
+            derivative = solvency.derivative(saved.instrumentId());
+            derivative.valuation.mark = derivative.valuation.ticks(saved.markPrice());
+            derivative.prices.hasIndex =
+                    saved.expired() == 0 && saved.indexPrice() != ClearingRecordDecoder.indexPriceNullValue();
+        }
+    }
+}

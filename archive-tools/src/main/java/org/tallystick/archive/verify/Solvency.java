@@ -1,0 +1,188 @@
+package org.tallystick.archive.verify;
+
+import java.util.LinkedHashSet;
+import java.util.Set;
+import org.agrona.DirectBuffer;
+import org.agrona.collections.Int2ObjectHashMap;
+import org.tallystick.codecs.Rules;
+import org.tallystick.codecs.clearing.Contract;
+import org.tallystick.codecs.clearing.MarginTerms;
+import org.tallystick.codecs.events.ClosedOutDecoder;
+import org.tallystick.codecs.events.DeleveragedDecoder;
+import org.tallystick.codecs.events.FrameHeaderDecoder;
+import org.tallystick.codecs.events.GenesisAppliedDecoder;
+import org.tallystick.codecs.events.IndexSetDecoder;
+import org.tallystick.codecs.events.LiquidationBudgetSetDecoder;
+import org.tallystick.codecs.events.LiquidationEndedDecoder;
+import org.tallystick.codecs.events.MarginTermsSetDecoder;
+import org.tallystick.codecs.events.MarkSetDecoder;
+import org.tallystick.codecs.events.MessageHeaderDecoder;
+import org.tallystick.codecs.events.OrderAcceptedDecoder;
+import org.tallystick.codecs.events.OrderRestatedDecoder;
+import org.tallystick.codecs.events.OrderStateDecoder;
+import org.tallystick.codecs.events.PositionChangedDecoder;
+import org.tallystick.codecs.events.PriceGuardSetDecoder;
+import org.tallystick.codecs.events.PriceHeldDecoder;
+import org.tallystick.codecs.events.ReferencesForgottenDecoder;
+import org.tallystick.codecs.events.RulesUpgradedDecoder;
+import org.tallystick.codecs.events.RunSettledDecoder;
+import org.tallystick.codecs.events.SessionCreatedDecoder;
+import org.tallystick.codecs.events.SessionRemovedDecoder;
+import org.tallystick.codecs.events.TradeDecoder;
+import org.tallystick.codecs.events.TransferBookedDecoder;
+import org.tallystick.codecs.schema.Names;
+import org.tallystick.codecs.schema.OrderView;
+import org.tallystick.codecs.types.LedgerAccount;
+import org.tallystick.codecs.types.OrderTermsDecoder;
+import org.tallystick.codecs.types.RestateReason;
+import org.tallystick.codecs.types.TransferKind;
+
+/**
+ * Checks from the events alone what version 4 of {@code docs/clearing.md} adds, and throws an {@link Imbalance} where one breaks
+ * a rule. It sees each event after the ledger has booked it.
+ */
+final class Solvency {
+    final BookedReferences references;
+
+    private final Names names;
+    private final Int2ObjectHashMap<Cover> covers = new Int2ObjectHashMap<>();
+    private final Int2ObjectHashMap<DerivativeRules> derivatives = new Int2ObjectHashMap<>();
+    private final Set<DerivativeRules> changedDerivatives = new LinkedHashSet<>();
+    private final Set<Cover> changedCovers = new LinkedHashSet<>();
+    private final MessageHeaderDecoder header = new MessageHeaderDecoder();
+    private final OrderView view = new OrderView();
+    private final TradeDecoder trade = new TradeDecoder();
+    private final TransferBookedDecoder transfer = new TransferBookedDecoder();
+    private boolean isInForce;
+
+    Solvency(Names names) {
+        this.names = names;
+        references = new BookedReferences(names);
+    }
+
+    /** Whether an event that defines nothing matters even before the first asset. */
+    static boolean isAlwaysNeeded(int templateId) {
+        return templateId == GenesisAppliedDecoder.TEMPLATE_ID
+                || templateId == RulesUpgradedDecoder.TEMPLATE_ID
+                || templateId == SessionRemovedDecoder.TEMPLATE_ID;
+    }
+
+    void define(int id, Contract contract, AssetBooks quote) {
+        Cover cover = covers.computeIfAbsent(contract.terms().quoteAssetId(), assetId -> new Cover(quote, names));
+        derivatives.put(id, new DerivativeRules(new Valuation(id, names.symbol(id), contract), cover, () -> isInForce));
+    }
+
+    /** The rules of a derivative, which this transaction changes. */
+    DerivativeRules derivative(int id) {
+        DerivativeRules derivative = derivatives.get(id);
+        if (derivative == null) {
+            throw new Imbalance("it names the derivative " + id, "one that was defined");
+        }
+        changedDerivatives.add(derivative);
+        changedCovers.add(derivative.exposures.cover);
+        return derivative;
+    }
+
+    private DerivativeRules derivative(EventFields event) {
+        return derivative((int) event.number("instrumentId"));
+    }
+
+    void onEvent(EventFields event, FrameHeaderDecoder frame) {
+        int templateId = event.message().templateId();
+        switch (templateId) {
+            case GenesisAppliedDecoder.TEMPLATE_ID, RulesUpgradedDecoder.TEMPLATE_ID -> {
+                isInForce = new Rules((int) event.number("rulesVersion")).has(Rules.Feature.SOLVENCY);
+                derivatives.keySet().forEach(id -> derivative(id).exposures.touchAll());
+            }
+            case SessionCreatedDecoder.TEMPLATE_ID -> references.onSessionCreated(event);
+            case SessionRemovedDecoder.TEMPLATE_ID -> references.onSessionRemoved(event);
+            case IndexSetDecoder.TEMPLATE_ID -> derivative(event).onIndex(event.number("price"), frame.engineTime());
+            case MarkSetDecoder.TEMPLATE_ID -> derivative(event).onMark(event, frame.engineTime());
+            case PositionChangedDecoder.TEMPLATE_ID -> derivative(event).onPosition(event);
+            case TradeDecoder.TEMPLATE_ID -> {
+                if (derivatives.containsKey(trade.wrapAndApplyHeader(event.buffer(), event.offset(), header)
+                        .instrumentId())) {
+                    derivative(trade.instrumentId()).onTrade(trade);
+                }
+            }
+            default -> {
+                if (OrderView.isIn(templateId)) {
+                    onOrder(event, frame.engineTime());
+                } else if (isInForce) {
+                    check(event, frame);
+                }
+            }
+        }
+    }
+
+    private void check(EventFields event, FrameHeaderDecoder frame) {
+        DirectBuffer buffer = event.buffer();
+        int offset = event.offset();
+        switch (event.message().templateId()) {
+            case TransferBookedDecoder.TEMPLATE_ID -> {
+                references.onTransfer(transfer.wrapAndApplyHeader(buffer, offset, header), frame.causeSessionId());
+                onTransfer();
+            }
+            case RunSettledDecoder.TEMPLATE_ID -> derivative(event).runs.onSettled(frame.engineTime());
+            case ClosedOutDecoder.TEMPLATE_ID -> derivative(event).runs.onClosedOut(event);
+            case DeleveragedDecoder.TEMPLATE_ID -> derivative(event).runs.onDeleveraged(event);
+            case LiquidationEndedDecoder.TEMPLATE_ID -> derivative(event).runs.onLiquidationEnded(event);
+            case LiquidationBudgetSetDecoder.TEMPLATE_ID ->
+                derivative(event).runs.budget.amount = event.number("amount");
+            case PriceGuardSetDecoder.TEMPLATE_ID -> derivative(event).prices.maxJump = event.number("maxJump");
+            case PriceHeldDecoder.TEMPLATE_ID ->
+                derivative(event).prices.onHeld(new PriceHeldDecoder().wrapAndApplyHeader(buffer, offset, header));
+            case MarginTermsSetDecoder.TEMPLATE_ID ->
+                derivative(event)
+                        .onTerms(MarginTerms.read(
+                                new MarginTermsSetDecoder().wrapAndApplyHeader(buffer, offset, header)));
+            case ReferencesForgottenDecoder.TEMPLATE_ID ->
+                references.forget(
+                        (int) event.number("participantId"),
+                        event.number("firstReference"),
+                        event.number("lastReference"));
+            default -> {
+                // No rule of solvency is about it.
+            }
+        }
+    }
+
+    private void onTransfer() {
+        Cover cover = covers.get(transfer.assetId());
+        if (cover != null && transfer.fromLedger() == LedgerAccount.CASH) {
+            cover.touch(transfer.fromAccountId());
+            changedCovers.add(cover);
+            if (transfer.toLedger() == LedgerAccount.SETTLEMENT || transfer.toLedger() == LedgerAccount.POOL) {
+                derivative(transfer.instrumentId()).runs.onPayment(transfer.fromAccountId(), transfer.amount());
+            }
+        } else if (transfer.transferKind() == TransferKind.BUDGET) {
+            derivative(transfer.instrumentId()).runs.onTopUp();
+        } else if (transfer.fromLedger() == LedgerAccount.POOL) {
+            // The end of the transaction checks that the house's loss is still there.
+            derivative(transfer.instrumentId());
+        }
+    }
+
+    private void onOrder(EventFields event, long nowNs) {
+        int templateId = event.message().templateId();
+        OrderStateDecoder order = view.of(templateId, event.buffer(), event.offset());
+        if (!derivatives.containsKey(order.instrumentId())) {
+            return;
+        }
+        OrderTermsDecoder terms = view.terms(templateId, event.buffer(), event.offset());
+        DerivativeRules derivative = derivative(order.instrumentId());
+        derivative.onOrder(order, terms);
+        if (isInForce && templateId == OrderAcceptedDecoder.TEMPLATE_ID) {
+            derivative.checkAccepted(order, terms, nowNs);
+        } else if (isInForce && templateId == OrderRestatedDecoder.TEMPLATE_ID) {
+            derivative.checkRestated(RestateReason.get((short) event.number("reason")), order, terms);
+        }
+    }
+
+    void checkAtEndOfTransaction() {
+        changedDerivatives.forEach(DerivativeRules::endTransaction);
+        changedCovers.forEach(cover -> cover.endTransaction(isInForce));
+        changedDerivatives.clear();
+        changedCovers.clear();
+    }
+}

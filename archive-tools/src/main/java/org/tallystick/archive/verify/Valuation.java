@@ -1,0 +1,117 @@
+package org.tallystick.archive.verify;
+
+import static java.math.BigInteger.ONE;
+import static java.math.BigInteger.ZERO;
+import static java.math.BigInteger.valueOf;
+
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.util.List;
+import java.util.function.ToIntFunction;
+import org.tallystick.codecs.clearing.ClearingTerms;
+import org.tallystick.codecs.clearing.Contract;
+
+/**
+ * Values, margins and distances of one derivative at its mark. It shares no formula with the engine, so that a wrong one there
+ * is found. Prices are in ticks, and quantities in lots.
+ */
+final class Valuation {
+    /** No price; those of a derivative are positive. */
+    static final long NONE = 0;
+
+    private static final BigInteger MILLION = valueOf(1_000_000);
+
+    final int instrumentId;
+    final String symbol;
+    long mark = NONE;
+
+    private final Contract.Units units;
+    private final BigInteger tickValue;
+    private List<ClearingTerms.Tier> tiers;
+    private int stepPpm;
+    private int rangePpm;
+
+    Valuation(int instrumentId, String symbol, Contract contract) {
+        this.instrumentId = instrumentId;
+        this.symbol = symbol;
+        units = contract.units();
+        tickValue = valueOf(contract.tickValue());
+        setTerms(contract.terms().tiers(), contract.terms().houseRangePpm());
+    }
+
+    void setTerms(List<ClearingTerms.Tier> newTiers, int houseRangePpm) {
+        tiers = newTiers;
+        stepPpm = tiers.stream()
+                .mapToInt(ClearingTerms.Tier::maintenancePpm)
+                .min()
+                .orElse(0);
+        rangePpm = houseRangePpm == ClearingTerms.ABSENT ? stepPpm : Math.min(stepPpm, houseRangePpm);
+    }
+
+    /** {@link #NONE} for a price that is left out. */
+    long ticks(long price) {
+        return Math.max(NONE, price / units.tickSize());
+    }
+
+    BigInteger lots(BigInteger quantity) {
+        return quantity.divide(valueOf(units.lotSize()));
+    }
+
+    BigInteger value(BigInteger lots, BigInteger ticks) {
+        return lots.multiply(ticks).multiply(tickValue);
+    }
+
+    BigInteger valueAtMark(BigInteger lots) {
+        return value(lots, valueOf(mark));
+    }
+
+    static BigInteger share(long ticks, long ppm) {
+        return valueOf(ticks).multiply(valueOf(ppm)).divide(MILLION);
+    }
+
+    BigInteger step() {
+        return share(mark, stepPpm);
+    }
+
+    BigInteger range() {
+        return share(mark, rangePpm);
+    }
+
+    long band(long anchor) {
+        return share(anchor, rangePpm).longValueExact() / 3;
+    }
+
+    /** The mark, moved by so many ticks against a position, within the prices that the instrument can have. */
+    long worsened(BigInteger lots, BigInteger ticks) {
+        BigInteger moved = valueOf(mark).subtract(ticks.multiply(valueOf(lots.signum())));
+        return moved.max(ONE).min(valueOf(ticks(Long.MAX_VALUE))).longValueExact();
+    }
+
+    BigInteger initialMargin(BigInteger lots) {
+        return margin(lots, ClearingTerms.Tier::initialPpm);
+    }
+
+    BigInteger maintenanceMargin(BigInteger lots) {
+        return margin(lots, ClearingTerms.Tier::maintenancePpm);
+    }
+
+    private BigInteger margin(BigInteger lots, ToIntFunction<ClearingTerms.Tier> rate) {
+        BigInteger rest = valueAtMark(lots.abs());
+        BigInteger millionths = ZERO;
+        for (int i = tiers.size() - 1; i >= 0; i--) {
+            BigInteger inside = rest.subtract(valueOf(tiers.get(i).fromValue())).max(ZERO);
+            millionths = millionths.add(inside.multiply(valueOf(rate.applyAsInt(tiers.get(i)))));
+            rest = rest.subtract(inside);
+        }
+        return millionths.add(MILLION).subtract(ONE).divide(MILLION);
+    }
+
+    String price(long ticks) {
+        return BigDecimal.valueOf(ticks * units.tickSize(), units.priceDecimals())
+                .toPlainString();
+    }
+
+    String quantity(BigInteger lots) {
+        return new BigDecimal(lots.multiply(valueOf(units.lotSize())), units.qtyDecimals()).toPlainString();
+    }
+}

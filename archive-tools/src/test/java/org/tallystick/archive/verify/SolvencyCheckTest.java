@@ -1,0 +1,193 @@
+package org.tallystick.archive.verify;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.tallystick.archive.verify.BooksCheckTest.check;
+import static org.tallystick.archive.verify.BooksCheckTest.drop;
+import static org.tallystick.archive.verify.BooksCheckTest.flip;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.tallystick.archive.replay.EventFrame;
+import org.tallystick.archive.replay.ReferenceData;
+import org.tallystick.archive.scenario.Scenario;
+import org.tallystick.archive.scenario.SolventDay;
+import org.tallystick.codecs.schema.MessageLines;
+import org.tallystick.codecs.schema.WireSchema;
+import org.tallystick.codecs.types.ClockMode;
+import org.tallystick.testing.Golden;
+
+/** Records of version 4 pass, and no longer do when they are changed so that the sums still balance. */
+final class SolvencyCheckTest {
+    private static final Scenario DAY =
+            new SolventDay(ClockMode.LOG).withForgottenReferences().pay(104).pay(103).node;
+    private static final List<String> LINES = lines(DAY);
+
+    /** The first event whose line matches, and the value that a field gets; without one, the event is left out. */
+    private static final String FORGERIES = """
+            ACCEPTED .* B 1 @ 50 | price 500
+            CLEARING SWAP | houseRangePpm 40000
+            MARK OLD 94 UPGRADE | price 95
+            MARK SWAP 59 TIMED | price 58
+            MARK SWAP 61 INDEX | price 60
+            INDEX SWAP 85 | price 90
+            MARK SWAP 85 GIVEN | markKind 4
+            PRICE_HELD SWAP
+            PRICE_GUARD SWAP | maxJump 500000
+            TERMS SWAP | maxPriceAgeMs 1
+            ACCEPTED .* B 1 @ 80 | price 95
+            CLOSED_OUT SWAP ida
+            CLOSED_OUT SWAP ida | accountId 26
+            CANCELLED .* CLOSE_OUT
+            CANCELLED .* DELEVERAGED
+            DELEVERAGED SWAP kim | accountId 24
+            LIQUIDATION_ENDED SWAP
+            BUDGET SWAP | amount 1700
+            BUDGET SWAP | amount 1700 & ACCEPTED .* S 3 @ 78 | price 79
+            BOOKED BUDGET | amount 1700 fromBalance 8300 toBalance 2200
+            BOOKED BUDGET
+            BOOKED CLOSE_OUT 7.00 | amount 600 fromBalance 3400 toBalance 600
+            BOOKED CLOSE_OUT 7.00
+            MARK OLD 94 UPGRADE & SETTLED OLD 94 .* losses=0.00 & ACCEPTED .* OLD S 10 @ 94 & DELEVERAGED OLD & POSITION OLD gus .* DELEVERAGING & POSITION OLD the house .* DELEVERAGING & LIQUIDATION_ENDED OLD
+            CLOSED_OUT SWAP ida & POSITION SWAP ida -7 & POSITION SWAP the house 7 & BOOKED CLOSE_OUT 7.00
+            ACCEPTED .* S 6 @ 100 | flags 2
+            ACCEPTED .* SWAP B 6 @ 100 | flags 2
+            POSITION_REDUCED
+            POSITION_REDUCED | leavesQty 1
+            TRIGGERED .* stop=80 | stopPx 60
+            BOOKED DEPOSIT .* ref=102 | causeId 101
+            REFERENCES_FORGOTTEN | lastReference 102
+            """;
+
+    private static List<String> lines(Scenario day) {
+        List<String> lines = new ArrayList<>();
+        MessageLines text = new MessageLines(WireSchema.events(), ReferenceData.names(day.engine()));
+        check(
+                day,
+                Long.MAX_VALUE,
+                event -> lines.add(
+                        text.line(WireSchema.events().message(event.templateId()), event.buffer(), event.offset())));
+        return lines;
+    }
+
+    private static long[] events(String pattern) {
+        long[] found = LongStream.rangeClosed(1, LINES.size())
+                .filter(seq -> LINES.get((int) seq - 1).matches(pattern + ".*"))
+                .toArray();
+        assertTrue(found.length > 0, pattern);
+        return found;
+    }
+
+    private static Consumer<EventFrame> forge(String forgeries) {
+        return Stream.of(forgeries.split(" & "))
+                .map(forgery -> {
+                    String[] parts = forgery.split(" \\| ");
+                    long seq = events(parts[0])[0];
+                    return parts.length == 1 ? drop(seq) : set(seq, parts[1].split(" "));
+                })
+                .reduce(Consumer::andThen)
+                .orElseThrow();
+    }
+
+    private static Consumer<EventFrame> set(long seq, String... fieldsAndValues) {
+        return event -> {
+            for (int i = 0; event.seq() == seq && i < fieldsAndValues.length; i += 2) {
+                WireSchema.events()
+                        .message(event.templateId())
+                        .field(fieldsAndValues[i])
+                        .put((UnsafeBuffer) event.buffer(), event.block(), Long.parseLong(fieldsAndValues[i + 1]));
+            }
+        };
+    }
+
+    private static String found(Scenario day, long fromSeq, Consumer<EventFrame> change) {
+        return check(day, fromSeq, change).run.findings().stream()
+                .filter(finding -> finding.severity().isBad())
+                .map(finding -> finding.problem() + " " + finding.found() + "; expected " + finding.expected())
+                .collect(Collectors.joining("\n"));
+    }
+
+    @Test
+    void shouldAcceptTheDayFromAnyEventOn() {
+        assertEquals(VerifyReport.Outcome.OK, check(DAY, 1, event -> {}).run.outcome());
+        for (long seq : events("MARK")) {
+            assertEquals("", found(DAY, seq, event -> {}));
+        }
+    }
+
+    @Test
+    void shouldSayWhichRuleIsBroken() throws IOException {
+        StringBuilder text = new StringBuilder();
+        FORGERIES
+                .lines()
+                .forEach(forgery -> text.append(forgery)
+                        .append("\n  ")
+                        .append(found(DAY, 1, forge(forgery)))
+                        .append('\n'));
+
+        Golden.check("verify/broken-rules.txt", text.toString());
+        assertEquals(
+                FORGERIES.lines().count(),
+                text.toString()
+                        .lines()
+                        .filter(line -> line.startsWith("  CLEARING_RULE_BROKEN"))
+                        .count());
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "CLOSED_OUT SWAP, accountId price position cash backing maintenance closed charge",
+        "DELEVERAGED, accountId price markPrice position closed spare",
+        "LIQUIDATION_ENDED, price position deleveraged charges spent spentToday",
+        "PRICE_HELD, anchorPrice"
+    })
+    void shouldNameTheEventWithAChangedFigure(String pattern, String fields) {
+        for (long seq : events(pattern)) {
+            for (String field : fields.split(" ")) {
+                String found = found(DAY, 1, flip(seq, field));
+                assertTrue(
+                        found.startsWith("CLEARING_RULE_BROKEN event " + seq + ", "),
+                        field + " of " + seq + ": " + found);
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "BOOKED DEPOSIT .* ref=102 | causeId 101, the reference 101 of OPS is booked again",
+        "INDEX SWAP 60 | price 50, the price jumps from 85 to 50",
+        "MARK SWAP 59 TIMED | price 58, outside its band",
+        "TRIGGERED .* stop=80 | stopPx 60, is triggered at the mark 61"
+    })
+    void shouldTakeTheSafeguardsFromASnapshot(String forgery, String expected) {
+        String found = found(DAY, events("PRICE_HELD")[0], forge(forgery));
+
+        assertTrue(found.contains(expected), found);
+    }
+
+    @Test
+    void shouldAcceptRandomMarketsFromTheStartAndFromASnapshot() {
+        Set<String> seen = new HashSet<>();
+        for (int seed = 1; seed <= Integer.getInteger("tallystick.solvency.seeds", 10); seed++) {
+            Scenario day = new RandomMargins(seed).play(500);
+            assertEquals("", found(day, 1, event -> {}), "seed " + seed);
+            assertEquals("", found(day, day.lastEvent() / 2, event -> {}), "seed " + seed);
+            lines(day).stream().skip(LINES.size()).forEach(line -> seen.addAll(List.of(line.split(" "))));
+        }
+        for (String word :
+                "CLOSED_OUT DELEVERAGED UNPAID MARGIN_CALL POSITION_REDUCED PRICE_HELD TRIGGERED".split(" ")) {
+            assertTrue(seen.contains(word), word);
+        }
+    }
+}
