@@ -23,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.archive.reconcile.StoreCheck;
 import org.tallystick.archive.scenario.ClearedDay;
 import org.tallystick.archive.scenario.Scenario;
+import org.tallystick.archive.scenario.SolventDay;
 import org.tallystick.archive.source.JobProgress;
 import org.tallystick.archive.store.FileFormat;
 import org.tallystick.archive.store.RowRange;
@@ -56,6 +57,19 @@ final class MoneyExportTest {
             SELECT reason, asset_id, shortfall_units, bad_field, bad_field_bound FROM rejections ORDER BY seq
             """;
 
+    private static final String SOLVENCY_QUERIES = """
+            SELECT symbol, account, mark, position, previous_position, unpaid, backing, to_pool FROM close_out_report WHERE asset = 'EUR' ORDER BY seq
+            SELECT position_units, previous_position_units, charge_units FROM close_outs WHERE instrument_id > 20 ORDER BY seq
+            SELECT symbol, account, mark, price, position, previous_position, spare FROM deleveraging_report WHERE asset = 'EUR' ORDER BY seq
+            SELECT symbol, position, traded, deleveraged, deleveraging_price, charges, spent, spent_today FROM liquidation_report WHERE asset = 'EUR' ORDER BY seq
+            SELECT symbol, from_value, initial_ppm, maintenance_ppm FROM margin_tiers WHERE asset = 'EUR' ORDER BY 1, 2
+            SELECT symbol, mark, index_price, anchor, house_range_ppm, max_price_age_ms, max_jump, held_price, budget FROM current_derivatives WHERE symbol <> 'WIDE' ORDER BY 1
+            SELECT symbol FROM current_derivatives WHERE unprotected ORDER BY 1
+            SELECT instrument_id, kind, price_units, anchor_price_units FROM held_prices ORDER BY seq
+            SELECT participant_id, first_reference, last_reference FROM forgotten_references ORDER BY seq
+            SELECT ord_type, flags FROM orders WHERE flags LIKE '%ON_MARK%' ORDER BY seq
+            """;
+
     @TempDir
     private Path folder;
 
@@ -80,7 +94,7 @@ final class MoneyExportTest {
         assertShowsMoney(address, () -> TestPostgres.connect(address));
     }
 
-    /** The store is migrated before the first asset, and the export is resumed in the middle of the day. */
+    /** The store is migrated before the first asset and before the upgrade, and the export is resumed in the middle of the day. */
     private static void assertShowsMoney(String address, Callable<Connection> user) throws Exception {
         Scenario node = new Scenario(ClockMode.LOG).open(ClearedDay::withClearing);
         feed(node, address, Long.MAX_VALUE);
@@ -94,19 +108,40 @@ final class MoneyExportTest {
         feed(node, address, Long.MAX_VALUE);
         assertEquals(List.of(), differences(node, address));
 
-        StringBuilder text = new StringBuilder();
+        assertAnswers(user, QUERIES, "export/money.txt");
+
         try (Connection connection = user.call();
                 Statement statement = connection.createStatement()) {
-            for (String query : QUERIES.lines().toList()) {
+            StoreExportContract.goBack(statement, 8, Map.of(ExportTable.CLOSE_OUTS, 13));
+        }
+        SolventDay upgraded = new SolventDay(node);
+        feed(node, address, Long.MAX_VALUE);
+        assertEquals(List.of(), differences(node, address));
+        feed(upgraded.withForgottenReferences().node, address, Long.MAX_VALUE);
+        assertAnswers(user, SOLVENCY_QUERIES, "export/solvency.txt");
+
+        try (Connection connection = user.call();
+                Statement statement = connection.createStatement()) {
+            statement.execute("UPDATE haircuts SET due_units = '7' WHERE account_id = 11");
+            statement.execute("UPDATE deleveragings SET spare_units = '8' WHERE instrument_id = 21");
+        }
+        String found = differences(node, address).toString();
+        assertTrue(
+                found.contains("due_units is 7 in the store") && found.contains("spare_units is 8 in the store"),
+                found);
+    }
+
+    private static void assertAnswers(Callable<Connection> user, String queries, String golden) throws Exception {
+        StringBuilder text = new StringBuilder();
+        try (Connection connection = user.call()) {
+            for (String query : queries.lines().toList()) {
                 text.append(query).append('\n');
                 StoreExportContract.rows(connection, query)
                         .forEach(row ->
                                 text.append("  ").append(withoutZeros(row)).append('\n'));
             }
-            statement.execute("UPDATE haircuts SET due_units = '7' WHERE account_id = 11");
         }
-        Golden.check("export/money.txt", text.toString());
-        assertTrue(differences(node, address).toString().contains("due_units is 7 in the store"));
+        Golden.check(golden, text.toString());
     }
 
     /** The databases differ in their zeros behind the point. */
@@ -139,10 +174,15 @@ final class MoneyExportTest {
                 "current_positions",
                 "current_balances",
                 "close_out_report",
+                "close_outs",
+                "deleveraging_report",
+                "liquidation_report",
+                "current_derivatives",
                 "loss_shares");
         FileExport.Request request =
                 new FileExport.Request(FileFormat.CSV, names, 0, 0, 60, Long.MIN_VALUE, Long.MAX_VALUE);
-        new FileExport(folder, request, JobProgress.NONE).run(new ClearedDay(ClockMode.LOG).node, () -> false);
+        new FileExport(folder, request, JobProgress.NONE)
+                .run(new SolventDay(new ClearedDay(ClockMode.LOG).node).node, () -> false);
 
         String wide =
                 new BigDecimal(BigInteger.ONE.shiftLeft(124), 14).setScale(18).toPlainString();
@@ -151,6 +191,10 @@ final class MoneyExportTest {
                 ",CLOSE_OUT,,461168601842.7387904,461168601842.7387904,461168601842.7387904," + wide + "," + wide);
         assertHas("position_changes", ",100.0000000,-7,-7,-700.00,-700.00");
         assertHas("position_changes", ",-461168601842.7387904,0.0000000,0.000000000000000000,");
+        assertHas("close_outs", ",94.0000000,7,40.000000000000000000,40.00,47.00,10,7.000000000000000000,");
+        assertHas("close_outs", ",40.00,47.00,,,\n");
+        assertHas("deleveraging_report", ",FUND,kim,94.0000000,93.0000000,-4.0000000,");
+        assertHas("current_derivatives", ",OLD,FUTURE,EUR,false,true,");
         assertHas("marks", ",FUNDING,100.0000000,20000000,1.00");
         assertHas("transfers", ",FEE,99,0.100000000000000000,CASH,11,9,899.660000000000000000,FEES,");
         assertHas("rejections", ",99,104.340000000000000000");

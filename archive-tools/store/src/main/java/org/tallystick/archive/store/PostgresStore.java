@@ -279,11 +279,11 @@ final class PostgresStore extends RowStore {
             List<Column> columns = rows.table().columns();
             for (int i = 0; i < columns.size(); i++) {
                 ColumnKind kind = columns.get(i).kind();
-                if (kind.isWide()) {
+                if (kind.isWide() && rows.text(row, i) != null) {
                     putWhole(new BigInteger(rows.text(row, i)));
                     continue;
                 }
-                if (kind == ColumnKind.TEXT) {
+                if (kind.isText()) {
                     String text = rows.text(row, i);
                     putBytes(text == null ? null : text.getBytes(StandardCharsets.UTF_8));
                     continue;
