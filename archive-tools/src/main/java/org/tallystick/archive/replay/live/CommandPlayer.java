@@ -13,10 +13,12 @@ import org.tallystick.archive.source.LogEntry;
 import org.tallystick.client.GenesisParameters;
 import org.tallystick.codecs.CommandValidator;
 import org.tallystick.codecs.MessageLimits;
+import org.tallystick.codecs.Rules;
 import org.tallystick.codecs.clearing.Contract;
 import org.tallystick.codecs.entry.GenesisDecoder;
 import org.tallystick.codecs.entry.ListRequestDecoder;
 import org.tallystick.codecs.entry.MassCancelRequestDecoder;
+import org.tallystick.codecs.entry.MassQuoteDecoder;
 import org.tallystick.codecs.entry.MessageHeaderDecoder;
 import org.tallystick.codecs.events.CancelWindowEndedDecoder;
 import org.tallystick.codecs.events.OrderAcceptedDecoder;
@@ -136,6 +138,7 @@ final class CommandPlayer implements FrameHandler, AutoCloseable {
                 exchange.upgrade(engine.venue().genesis().operator(), rules);
             }
             rulesVersion = rules;
+            timed.hasAnchors = new Rules(rules).has(Rules.Feature.SOLVENCY);
             validator = CommandValidator.ofRules(rules);
         } else if (refused != RejectReason.NONE) {
             notApplied++;
@@ -156,7 +159,9 @@ final class CommandPlayer implements FrameHandler, AutoCloseable {
     private void playApplied(LogEntry entry, ExchangeEngine engine, Session session) {
         DirectBuffer message = entry.bytes();
         boolean isFlow = engine.venue().genesis().clockMode() == ClockMode.FLOW;
-        if (!isFlow && (timed.isThrottled || TimedEffects.isCause(validator.templateId(), message))) {
+        // The other sides of a mass quote may have been accepted.
+        boolean isStale = timed.isStale && validator.templateId() != MassQuoteDecoder.TEMPLATE_ID;
+        if (!isFlow && (timed.isThrottled || isStale || TimedEffects.isCause(validator.templateId(), message))) {
             notApplied++;
             return;
         }
@@ -227,10 +232,8 @@ final class CommandPlayer implements FrameHandler, AutoCloseable {
         }
         if (!isFlow) {
             renewExpiries(type, originalNs);
-            WireField interval = type.field("markIntervalMs");
-            if (isStated(interval)) {
-                interval.put(sent, BODY, interval.absent());
-            }
+            leaveOut(type.field("markIntervalMs"));
+            leaveOut(type.field("maxPriceAgeMs"));
         }
         if (speed.isMax()) {
             session.client.connection().beginBundle();
@@ -257,6 +260,12 @@ final class CommandPlayer implements FrameHandler, AutoCloseable {
                             (nowNs + (expiryNs - originalNs) / (speed.isMax() ? 1.0 : speed.factor())));
                 }
             }
+        }
+    }
+
+    private void leaveOut(WireField field) {
+        if (isStated(field)) {
+            field.put(sent, BODY, field.absent());
         }
     }
 

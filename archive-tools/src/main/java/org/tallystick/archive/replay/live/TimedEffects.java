@@ -16,16 +16,18 @@ import org.tallystick.codecs.events.PhaseChangedDecoder;
 import org.tallystick.codecs.schema.OperatorCommand;
 import org.tallystick.codecs.schema.Scale;
 import org.tallystick.codecs.schema.WireField;
+import org.tallystick.codecs.schema.WireMessage;
 import org.tallystick.codecs.schema.WireSchema;
 import org.tallystick.codecs.types.LimitKind;
 import org.tallystick.codecs.types.MarkKind;
 import org.tallystick.codecs.types.PhaseReason;
+import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.codecs.types.TradingPhase;
 
 /**
  * What the original did by the clock of its log, which a play at another time and pace cannot repeat. So the play sets no
- * schedule, no interval of marks and no message rate. It sends the phases and marks as an operator's commands, and leaves out
- * what the rate refused.
+ * schedule, no interval of marks, no price age and no message rate. It sends the phases and marks as an operator's commands,
+ * and leaves out what the rate or a stale price refused.
  */
 final class TimedEffects {
     /** Commands for the phases and marks that the original set by itself in its last transaction. */
@@ -33,6 +35,12 @@ final class TimedEffects {
 
     /** Whether a message rate refused the command of that transaction. */
     boolean isThrottled;
+
+    /** Whether stale prices refused an order of that command. */
+    boolean isStale;
+
+    /** Whether a given mark would also move the anchor and meet the price guard, which a timed one does not. */
+    boolean hasAnchors;
 
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final PhaseChangedDecoder changed = new PhaseChangedDecoder();
@@ -44,13 +52,15 @@ final class TimedEffects {
             onPhase(event);
         } else if (event.templateId() == MarkSetDecoder.TEMPLATE_ID) {
             if (mark.wrapAndApplyHeader(event.buffer(), event.offset(), header).markKind() == MarkKind.TIMED) {
-                commands.add(OperatorCommand.of("MarkRequest")
-                        .set("instrumentId", mark.instrumentId())
-                        .set("price", mark.price()));
+                OperatorCommand computed = OperatorCommand.of("MarkRequest").set("instrumentId", mark.instrumentId());
+                commands.add(hasAnchors ? computed : computed.set("price", mark.price()));
             }
         } else if (event.templateId() == OrderRejectedDecoder.TEMPLATE_ID
                 || event.templateId() == OrderChangeRejectedDecoder.TEMPLATE_ID) {
-            WireField kind = WireSchema.events().message(event.templateId()).field("limitKind");
+            WireMessage rejection = WireSchema.events().message(event.templateId());
+            isStale |=
+                    rejection.field("reason").number(event.buffer(), event.block()) == RejectReason.STALE_PRICE.value();
+            WireField kind = rejection.field("limitKind");
             isThrottled |= Scale.isThere(kind, event.blockLength())
                     && kind.number(event.buffer(), event.block()) == LimitKind.MESSAGE_RATE.value();
         }
@@ -88,5 +98,6 @@ final class TimedEffects {
     void clear() {
         commands.clear();
         isThrottled = false;
+        isStale = false;
     }
 }

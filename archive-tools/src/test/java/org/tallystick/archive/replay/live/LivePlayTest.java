@@ -27,6 +27,7 @@ import org.tallystick.archive.scenario.OrderTypesDay;
 import org.tallystick.archive.scenario.ProtectedDay;
 import org.tallystick.archive.scenario.Scenario;
 import org.tallystick.archive.scenario.ScenarioClient;
+import org.tallystick.archive.scenario.SolventDay;
 import org.tallystick.archive.source.JobProgress;
 import org.tallystick.archive.source.NodeFolder;
 import org.tallystick.archive.verify.RecordVerification;
@@ -144,6 +145,16 @@ class LivePlayTest {
             assertEquals(
                     2, new CloseOutSearch(played, JobProgress.NONE).of("cy").size());
         }
+    }
+
+    /** The play waits neither for a timed mark nor until prices are stale. */
+    @Test
+    void shouldPlayADayWithGuardedPrices() throws IOException {
+        PlayResult result = new LivePlay(
+                        new SolventDay(ClockMode.LOG).node, ReplayPlan.all(), Speed.MAX, null, JobProgress.NONE)
+                .run();
+
+        assertTrue(result.isSame(), result::toString);
     }
 
     /** In clock mode LOG, the day of the calendar is long past when it is played. */
