@@ -36,6 +36,7 @@ final class EventMask {
             "nextReportSeq",
             "stateHash",
             "runningHash",
+            "lastUsed",
             "eventSeq");
 
     private final Map<Integer, List<WireField>> compared = new HashMap<>();

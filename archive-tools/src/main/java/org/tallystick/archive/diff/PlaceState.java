@@ -123,6 +123,7 @@ final class PlaceState {
             if (instrument.isDerivative()) {
                 String symbol = names.symbol(instrument.id());
                 put(symbol, Kind.DERIVATIVE, 0, "", money.of(instrument));
+                put(symbol, Kind.DERIVATIVE, 1, "margins", money.margins(instrument));
                 for (Position each = instrument.house();
                         each != null;
                         each = instrument.positions().after(each.accountId())) {

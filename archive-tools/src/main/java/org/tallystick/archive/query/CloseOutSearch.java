@@ -5,27 +5,38 @@ import java.util.List;
 import org.tallystick.archive.source.JobProgress;
 import org.tallystick.archive.source.NodeSource;
 import org.tallystick.codecs.events.ClosedOutDecoder;
+import org.tallystick.codecs.events.DeleveragedDecoder;
 import org.tallystick.codecs.events.MessageHeaderDecoder;
 import org.tallystick.codecs.schema.FieldKind;
+import org.tallystick.codecs.schema.WireField;
+import org.tallystick.codecs.schema.WireSchema;
 import org.tallystick.codecs.types.Topic;
 import org.tallystick.node.storage.StorageException;
 
-/** Finds the close-outs of an account. */
+/** Finds the close-outs and deleveragings of an account. */
 public record CloseOutSearch(NodeSource node, JobProgress progress) {
-    /** The numbers of their events, the oldest first; a {@link StorageException} if there is none. */
+    /** The numbers of the events of its close-outs, the oldest first; a {@link StorageException} if there is none. */
     public List<Long> of(String account) {
+        return find(account, ClosedOutDecoder.TEMPLATE_ID, "close-out");
+    }
+
+    /** The same for its deleveragings. */
+    public List<Long> deleveragingsOf(String account) {
+        return find(account, DeleveragedDecoder.TEMPLATE_ID, "deleveraging");
+    }
+
+    private List<Long> find(String account, int templateId, String what) {
         List<Long> found = new ArrayList<>();
-        ClosedOutDecoder closed = new ClosedOutDecoder();
-        MessageHeaderDecoder header = new MessageHeaderDecoder();
+        WireField accountId = WireSchema.events().message(templateId).field("accountId");
         EventScan scan = EventScan.of(
                 node,
                 1L << Topic.MONEY.value(),
                 event -> {
-                    if (event.templateId == ClosedOutDecoder.TEMPLATE_ID
+                    if (event.templateId == templateId
                             && event.names.isCalled(
                                     FieldKind.ACCOUNT,
-                                    closed.wrapAndApplyHeader(event.buffer, event.offset, header)
-                                            .accountId(),
+                                    (int) accountId.number(
+                                            event.buffer, event.offset + MessageHeaderDecoder.ENCODED_LENGTH),
                                     account)) {
                         found.add(event.copy().at().seq());
                     }
@@ -37,7 +48,7 @@ public record CloseOutSearch(NodeSource node, JobProgress progress) {
                     "the event stream of " + node.name() + " cannot be read to its end: " + scan.damage);
         }
         if (found.isEmpty()) {
-            throw new StorageException(node.name() + " has recorded no close-out of " + name);
+            throw new StorageException(node.name() + " has recorded no " + what + " of " + name);
         }
         return found;
     }

@@ -34,9 +34,9 @@ public record Explanation(
         boolean isDue = seq <= dueSeq;
         try (StateAt state = StateAt.before(past, event.at().logPosition(), firstSeq, progress)) {
             Situation situation = new Situation(transaction, state, isDue);
-            Reasons.Reason reason = reason(event, situation.commandName());
+            Reasons.Reason reason = reason(event, situation);
             List<String> why = new ArrayList<>(List.of(reason.text(situation::fact)));
-            why.addAll(RunStory.of(past.node(), event, transaction.names));
+            why.addAll(RunStory.of(past.node(), event, transaction.names, situation.contract()));
             why.addAll(situation.fees());
             LogEntry entry = state.replay().held();
             String cause = cause(event.at(), entry, situation);
@@ -86,12 +86,16 @@ public record Explanation(
         }
     }
 
-    /** The line of the table that says most about an event. The command is null where none caused it. */
-    private static Reasons.Reason reason(FoundEvent event, String command) {
+    /** The line of the table that says most about an event. */
+    private static Reasons.Reason reason(FoundEvent event, Situation situation) {
+        String command = situation.commandName();
         String name = event.at().event();
         String kind = kind(event);
         if ("OrderAccepted".equals(name) && event.number("accountId") == Contract.HOUSE) {
-            return Reasons.of(name, "HOUSE");
+            return Reasons.of(name, "HOUSE", situation.rules);
+        }
+        if ("OrderAccepted".equals(name) || "OrderRestated".equals(name)) {
+            return Reasons.ofOrder(name, kind, situation.fact("event.flags"));
         }
         if (event.word("limitKind") != null && kind != null) {
             return Reasons.of(kind, event.word("limitKind"));
@@ -99,7 +103,7 @@ public record Explanation(
         if ("CommandRejected".equals(name) && Reasons.has(command, kind)) {
             return Reasons.of(command, kind);
         }
-        return Reasons.of(name, kind == null && Reasons.has(name, command) ? command : kind);
+        return Reasons.of(name, kind == null && Reasons.has(name, command) ? command : kind, situation.rules);
     }
 
     /** What tells events of one kind apart: a reason, the side that took liquidity, the kind of order; or null. */

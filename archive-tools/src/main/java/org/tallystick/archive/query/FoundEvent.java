@@ -1,5 +1,6 @@
 package org.tallystick.archive.query;
 
+import java.math.BigInteger;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.tallystick.codecs.events.MessageHeaderDecoder;
@@ -28,6 +29,10 @@ record FoundEvent(EventPlace at, WireMessage message, DirectBuffer bytes) {
         }
         long value = field.number(bytes, MessageHeaderDecoder.ENCODED_LENGTH);
         return field.isAbsent(value) ? null : value;
+    }
+
+    BigInteger wide(String name) {
+        return message.field(name).wide(bytes, MessageHeaderDecoder.ENCODED_LENGTH);
     }
 
     /** The name of an enumeration's value, or null. */

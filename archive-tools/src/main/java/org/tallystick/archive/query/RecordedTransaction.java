@@ -9,10 +9,13 @@ import org.tallystick.archive.source.EventReader;
 import org.tallystick.archive.source.NodeSource;
 import org.tallystick.archive.source.Text;
 import org.tallystick.client.EventHandler;
+import org.tallystick.codecs.Rules;
 import org.tallystick.codecs.events.AuctionUncrossedDecoder;
 import org.tallystick.codecs.events.FrameHeaderDecoder;
+import org.tallystick.codecs.events.MessageHeaderDecoder;
 import org.tallystick.codecs.events.OrderExpiredDecoder;
 import org.tallystick.codecs.events.PhaseChangedDecoder;
+import org.tallystick.codecs.events.RulesUpgradedDecoder;
 import org.tallystick.codecs.schema.Names;
 import org.tallystick.codecs.schema.WireMessage;
 import org.tallystick.codecs.schema.WireSchema;
@@ -38,6 +41,10 @@ final class RecordedTransaction implements EventHandler {
 
     FoundEvent asked;
     long count;
+
+    /** Null unless the transaction upgraded the rules before the asked event. */
+    Rules upgradedTo;
+
     private FrameHeaderDecoder header;
     private boolean isWhole;
 
@@ -89,12 +96,18 @@ final class RecordedTransaction implements EventHandler {
         timedPhases.clear();
         changedBooks.clear();
         count = 0;
+        upgradedTo = null;
     }
 
     @Override
     public void onEvent(long eventSeq, int topic, int templateId, DirectBuffer buffer, int offset, int length) {
         count++;
         names.learn(templateId, buffer, offset);
+        if (templateId == RulesUpgradedDecoder.TEMPLATE_ID && eventSeq < seq) {
+            upgradedTo = new Rules(new RulesUpgradedDecoder()
+                    .wrapAndApplyHeader(buffer, offset, new MessageHeaderDecoder())
+                    .rulesVersion());
+        }
         boolean isKept = events.size() < MOST_KEPT || eventSeq == seq;
         boolean changesBook = CHANGING_BOOKS.contains(templateId);
         if (!isKept && !changesBook) {

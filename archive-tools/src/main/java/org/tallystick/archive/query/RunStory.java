@@ -17,7 +17,10 @@ import org.tallystick.archive.source.NodeSource;
 import org.tallystick.archive.source.Text;
 import org.tallystick.client.EventHandler;
 import org.tallystick.codecs.clearing.Contract;
+import org.tallystick.codecs.clearing.ExactNumber;
+import org.tallystick.codecs.clearing.MarginTerms;
 import org.tallystick.codecs.events.FrameHeaderDecoder;
+import org.tallystick.codecs.events.MarginTermsSetDecoder;
 import org.tallystick.codecs.events.MarkSetDecoder;
 import org.tallystick.codecs.events.MessageHeaderDecoder;
 import org.tallystick.codecs.events.TradeDecoder;
@@ -28,9 +31,10 @@ import org.tallystick.codecs.schema.WireSchema;
 
 /** What a run did to the account that one of its events is about, in sentences. It keeps only a few events of the run. */
 final class RunStory implements EventHandler {
-    private static final Set<String> OF_ACCOUNTS = Set.of("ClosedOut", "MarginCalled", "LossUnpaid", "HaircutApplied");
+    private static final Set<String> OF_ACCOUNTS =
+            Set.of("ClosedOut", "Deleveraged", "MarginCalled", "LossUnpaid", "HaircutApplied");
     private static final Set<String> CAUSED_BY_RUNS =
-            Set.of("CLOSE_OUT", "INSUFFICIENT_FUNDS", "SETTLEMENT", "FUNDING");
+            Set.of("CLOSE_OUT", "DELEVERAGED", "DELEVERAGING", "INSUFFICIENT_FUNDS", "SETTLEMENT", "FUNDING");
     private static final String ACCOUNT = "accountId";
     private static final String POSITION = "position";
 
@@ -42,7 +46,14 @@ final class RunStory implements EventHandler {
     /** The last event of each kind that concerns the run as a whole, the account or the house. */
     private final Map<Part, FoundEvent> parts = new EnumMap<>(Part.class);
 
+    private Contract contract;
     private long cancelledOrders;
+    private long calledOrders;
+    private long deleveraged;
+
+    /** The account's place among the deleveraged ones, from 1. */
+    private long rank;
+
     private long closedOut;
     private long houseTrades;
     private BigInteger houseQuantity = BigInteger.ZERO;
@@ -58,18 +69,21 @@ final class RunStory implements EventHandler {
         TO_POOL,
         MARGIN_CALL,
         HOUSE_ORDER,
-        HOUSE_POSITION
+        HOUSE_POSITION,
+        DELEVERAGING,
+        LIQUIDATION_END
     }
 
-    private RunStory(FoundEvent asked, Names names, long accountId) {
+    private RunStory(FoundEvent asked, Names names, long accountId, Contract contract) {
+        this.contract = contract;
         this.asked = asked;
         this.names = names;
         this.lines = new MessageLines(WireSchema.events(), names);
         this.accountId = accountId;
     }
 
-    /** No sentence for an event that no run caused, or that is about no account. */
-    static List<String> of(NodeSource node, FoundEvent asked, Names names) {
+    /** No sentence for an event that no run caused, or that is about no account. The contract is that before the transaction. */
+    static List<String> of(NodeSource node, FoundEvent asked, Names names, Contract contract) {
         Long account = first(asked, FoundEvent::number, ACCOUNT, "fromAccountId", "toAccountId");
         String cause = first(asked, FoundEvent::word, "reason", "positionCause", "transferKind");
         boolean mayBeOfRun = OF_ACCOUNTS.contains(asked.at().event())
@@ -79,7 +93,7 @@ final class RunStory implements EventHandler {
         if (!mayBeOfRun || account == null || account == Contract.HOUSE) {
             return List.of();
         }
-        RunStory story = new RunStory(asked, names, account);
+        RunStory story = new RunStory(asked, names, account, contract);
         try (EventReader reader = new EventReader(node, story)) {
             reader.seekLogPosition(asked.at().logPosition());
             boolean hasMore = true;
@@ -116,6 +130,11 @@ final class RunStory implements EventHandler {
         }
         if (templateId == MarkSetDecoder.TEMPLATE_ID) {
             onMark(event);
+        } else if (templateId == MarginTermsSetDecoder.TEMPLATE_ID
+                && seq < asked.at().seq()) {
+            MarginTerms terms = MarginTerms.read(
+                    new MarginTermsSetDecoder().wrapAndApplyHeader(buffer, offset, new MessageHeaderDecoder()));
+            contract = new Contract(terms.applyTo(contract.terms()), contract.units());
         } else if (templateId == TradeDecoder.TEMPLATE_ID) {
             TradeDecoder trade = new TradeDecoder().wrapAndApplyHeader(buffer, offset, new MessageHeaderDecoder());
             if (trade.buy().accountId() == Contract.HOUSE || trade.sell().accountId() == Contract.HOUSE) {
@@ -134,6 +153,8 @@ final class RunStory implements EventHandler {
             parts.clear();
             parts.put(Part.MARK, mark);
             cancelledOrders = 0;
+            calledOrders = 0;
+            deleveraged = 0;
             closedOut = 0;
             houseTrades = 0;
             houseQuantity = BigInteger.ZERO;
@@ -144,15 +165,19 @@ final class RunStory implements EventHandler {
         String name = event.at().event();
         Long account = first(event, FoundEvent::number, ACCOUNT, "fromAccountId", "toAccountId");
         closedOut += "ClosedOut".equals(name) ? 1 : 0;
+        deleveraged += "Deleveraged".equals(name) ? 1 : 0;
         Part part = null;
         if (account == null) {
-            part = "RunSettled".equals(name) ? Part.SUMS : null;
+            part = Map.of("RunSettled", Part.SUMS, "LiquidationEnded", Part.LIQUIDATION_END)
+                    .get(name);
         } else if (account == Contract.HOUSE) {
             part = Map.of("OrderAccepted", Part.HOUSE_ORDER, "PositionChanged", Part.HOUSE_POSITION)
                     .get(name);
         } else if (account == accountId) {
             cancelledOrders += "CLOSE_OUT".equals(event.word("reason")) ? 1 : 0;
             part = ownPart(event);
+            calledOrders += part == Part.MARGIN_CALL ? event.number("orders") : 0;
+            rank = part == Part.DELEVERAGING ? deleveraged : rank;
         }
         if (part != null) {
             parts.put(part, event);
@@ -167,6 +192,7 @@ final class RunStory implements EventHandler {
             case "LossUnpaid" -> Part.UNPAID;
             case "HaircutApplied" -> Part.HAIRCUT;
             case "ClosedOut" -> Part.CLOSE_OUT;
+            case "Deleveraged" -> Part.DELEVERAGING;
             case "MarginCalled" -> Part.MARGIN_CALL;
             default -> null;
         };
@@ -209,13 +235,22 @@ final class RunStory implements EventHandler {
         }
         if (parts.containsKey(Part.CLOSE_OUT)) {
             story.add(closeOut());
+        }
+        if (parts.containsKey(Part.CLOSE_OUT) || parts.containsKey(Part.DELEVERAGING)) {
             story.add(house());
+        }
+        if (parts.containsKey(Part.DELEVERAGING)) {
+            story.add(Text.of(
+                    "With %s of spare money for its position of %s, the account was number %,d in the queue. It gave up %s.",
+                    money(Part.DELEVERAGING, "spare"),
+                    value(Part.DELEVERAGING, POSITION),
+                    rank,
+                    value(Part.DELEVERAGING, "closed")));
         }
         if (parts.containsKey(Part.MARGIN_CALL)) {
             story.add(Text.of(
                     "Its available money was then %s, so a margin call cancelled %s.",
-                    money(Part.MARGIN_CALL, "available"),
-                    count(parts.get(Part.MARGIN_CALL).number("orders"), "order")));
+                    money(Part.MARGIN_CALL, "available"), count(calledOrders, "order")));
         }
         return story;
     }
@@ -237,23 +272,62 @@ final class RunStory implements EventHandler {
     private String closeOut() {
         BigDecimal others = new BigDecimal(value(Part.CLOSE_OUT, "cash"))
                 .subtract(new BigDecimal(value(Part.CLOSE_OUT, "backing")));
+        boolean isCharged = parts.get(Part.CLOSE_OUT).number("charge") != null;
         return "That left " + money(Part.CLOSE_OUT, "cash") + " of cash."
                 + (others.signum() == 0
                         ? ""
                         : " Its other positions needed " + others.toPlainString()
-                                + " of it, for unsettled losses and maintenance.")
+                                + " of it, for unsettled losses and maintenance" + (isCharged ? " or cover." : "."))
                 + Text.of(
-                        " So %s backed its position of %s, which is below the maintenance margin of %s. The house took the position, and the pool got %s.",
+                        " So %s backed its position of %s, which is below the maintenance margin of %s. The house took %s, and the pool got %s.",
                         value(Part.CLOSE_OUT, "backing"),
                         value(Part.CLOSE_OUT, POSITION),
                         value(Part.CLOSE_OUT, "maintenance"),
+                        isCharged ? value(Part.CLOSE_OUT, "closed") : "the position",
                         parts.containsKey(Part.TO_POOL) ? money(Part.TO_POOL, "amount") : "nothing")
+                + (isCharged ? size(parts.get(Part.CLOSE_OUT)) : "")
                 + (cancelledOrders == 0 ? "" : " The account lost " + count(cancelledOrders, "order") + ".");
     }
 
+    /** Why the house took no more, and no less. */
+    private String size(FoundEvent closeOut) {
+        BigInteger lot = BigInteger.valueOf(contract.units().lotSize());
+        BigInteger all = closeOut.wide(POSITION).abs().divide(lot);
+        BigInteger taken = closeOut.wide("closed").abs().divide(lot);
+        return (taken.equals(all) ? "" : " That leaves " + remainder(closeOut, taken, all))
+                + " One lot less would have left " + remainder(closeOut, taken.subtract(BigInteger.ONE), all);
+    }
+
+    private String remainder(FoundEvent closeOut, BigInteger takenLots, BigInteger allLots) {
+        long mark = closeOut.number("price") / contract.units().tickSize();
+        ExactNumber charge = contract.value(new ExactNumber().set(takenLots), contract.range(mark));
+        ExactNumber margin =
+                contract.initialMargin(contract.value(new ExactNumber().set(allLots.subtract(takenLots)), mark));
+        int decimals = contract.units().quoteDecimals();
+        return new BigDecimal(closeOut.wide("backing").subtract(charge.toBigInteger()), decimals).toPlainString()
+                + " for an initial margin of " + new BigDecimal(margin.toBigInteger(), decimals).toPlainString() + ".";
+    }
+
+    private String liquidationEnd() {
+        Part end = Part.LIQUIDATION_END;
+        return (deleveraged == 0
+                        ? "."
+                        : Text.of(
+                                ". It closed the remaining %s against %s at %s: the mark, worsened as far as the charges of %s pay for.",
+                                value(end, "deleveraged"),
+                                count(deleveraged, "account"),
+                                value(end, "price"),
+                                money(end, "charges")))
+                + (parts.get(end).number("spent") == 0
+                        ? ""
+                        : " The insurance fund spent " + money(end, "spent") + " of its budget.");
+    }
+
     private String house() {
-        String run = "The run closed out " + count(closedOut, "account") + ". The house ";
-        String left = ". Its position is now " + value(Part.HOUSE_POSITION, POSITION) + ".";
+        String run = (closedOut == 0 ? "" : "The run closed out " + count(closedOut, "account") + ". ") + "The house ";
+        String left = parts.containsKey(Part.LIQUIDATION_END)
+                ? liquidationEnd()
+                : ". Its position is now " + value(Part.HOUSE_POSITION, POSITION) + ".";
         if (!parts.containsKey(Part.HOUSE_ORDER)) {
             return run + "sent no order" + left;
         }

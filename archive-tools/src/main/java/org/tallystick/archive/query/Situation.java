@@ -19,6 +19,7 @@ import org.tallystick.archive.source.LogEntry;
 import org.tallystick.archive.source.NodeSource;
 import org.tallystick.archive.source.Text;
 import org.tallystick.codecs.DecimalText;
+import org.tallystick.codecs.MessageLimits;
 import org.tallystick.codecs.Rules;
 import org.tallystick.codecs.clearing.Contract;
 import org.tallystick.codecs.clearing.ExactNumber;
@@ -63,6 +64,10 @@ final class Situation {
     private final MessageLines eventLines;
     private final CommandView command;
     final String commandLine;
+
+    /** In force for the event. */
+    final Rules rules;
+
     private final Map<String, Source> sources = new HashMap<>();
     private final Set<Long> orders = new LinkedHashSet<>();
     private final int sessionId;
@@ -74,6 +79,9 @@ final class Situation {
         node = state.past().node();
         asked = transaction.asked;
         engine = state.engine();
+        Rules before =
+                engine.hasGenesis() ? engine.venue().genesis().rules() : new Rules(MessageLimits.MIN_RULES_VERSION);
+        rules = Objects.requireNonNullElse(transaction.upgradedTo, before);
         entry = state.replay().held();
         names = transaction.names;
         names.add(ReferenceData.names(engine));
@@ -156,6 +164,13 @@ final class Situation {
         return instrumentId == NONE
                 ? null
                 : engine.venue().exchange().instruments().get(instrumentId);
+    }
+
+    /** The terms that the event's instrument has in the engine now; null unless it is cleared. */
+    Contract contract() {
+        return instrument() == null || instrument().cleared() == null
+                ? null
+                : instrument().cleared().contract();
     }
 
     String line(FoundEvent event) {
@@ -321,7 +336,7 @@ final class Situation {
         if (asked.number("buyFee") == null) {
             return List.of();
         }
-        Contract contract = instrument().cleared().contract();
+        Contract contract = contract();
         ExactNumber lots = new ExactNumber()
                 .set(asked.number("quantity") / contract.units().lotSize());
         long ticks = asked.number("price") / contract.units().tickSize();

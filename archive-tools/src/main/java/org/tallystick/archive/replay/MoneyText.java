@@ -5,8 +5,12 @@ import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntPredicate;
+import java.util.stream.Collectors;
+import org.tallystick.codecs.DecimalText;
+import org.tallystick.codecs.clearing.ClearingTerms;
 import org.tallystick.codecs.clearing.Contract;
 import org.tallystick.codecs.clearing.ExactNumber;
+import org.tallystick.codecs.schema.FieldKind;
 import org.tallystick.codecs.schema.Names;
 import org.tallystick.engine.book.Orders;
 import org.tallystick.engine.ledger.Asset;
@@ -14,6 +18,8 @@ import org.tallystick.engine.ledger.Balance;
 import org.tallystick.engine.ledger.ClearedInstrument;
 import org.tallystick.engine.ledger.Ledger;
 import org.tallystick.engine.ledger.Position;
+import org.tallystick.engine.ledger.PriceGuard;
+import org.tallystick.engine.request.NewOrder;
 
 /** What an engine's ledger holds, as text with the decimals that the names tell. */
 public record MoneyText(Names names) {
@@ -88,12 +94,42 @@ public record MoneyText(Names names) {
         return lines;
     }
 
-    /** Mark and pool of a derivative. */
+    /** Mark and pool of a derivative, and the safeguards that it has. */
     public String of(ClearedInstrument instrument) {
-        String mark = instrument.hasMark()
-                ? names.instrument(instrument.id()).price(instrument.price(instrument.prices().mark))
-                : "none";
+        String mark = instrument.hasMark() ? price(instrument, instrument.prices().mark) : "none";
+        PriceGuard guard = instrument.guard();
+        long budget = instrument.budget().amount;
         return "mark=" + mark + " pool="
-                + amount(instrument.id(), instrument.pool().cash());
+                + amount(instrument.id(), instrument.pool().cash())
+                + (guard.hasAnchor() ? anchor(instrument) : "")
+                + (guard.maxAgeMs == ClearingTerms.ABSENT ? "" : " max_price_age_ms=" + guard.maxAgeMs)
+                + (guard.maxJump == NewOrder.ABSENT
+                        ? ""
+                        : " max_jump=" + DecimalText.toShortString(guard.maxJump, FieldKind.DECIMALS) + "%")
+                + (guard.isHolding() ? " held=" + price(instrument, guard.held) : "")
+                + (budget == 0 ? "" : " budget=" + amount(instrument.id(), budget))
+                + (guard.isStale() ? " STALE" : "");
+    }
+
+    private String anchor(ClearedInstrument instrument) {
+        long anchor = instrument.guard().anchor;
+        return " anchor=" + price(instrument, anchor)
+                + (instrument.isProtected()
+                        ? " band=" + price(instrument, instrument.contract().band(anchor))
+                        : " UNPROTECTED");
+    }
+
+    /** House range and margin tiers of a derivative. */
+    public String margins(ClearedInstrument instrument) {
+        ClearingTerms terms = instrument.contract().terms();
+        return (terms.houseRangePpm() == ClearingTerms.ABSENT ? "" : "house_range_ppm=" + terms.houseRangePpm() + " ")
+                + terms.tiers().stream()
+                        .map(tier -> "from=" + amount(instrument.id(), tier.fromValue()) + " initial_ppm="
+                                + tier.initialPpm() + " maintenance_ppm=" + tier.maintenancePpm())
+                        .collect(Collectors.joining(", "));
+    }
+
+    private String price(ClearedInstrument instrument, long ticks) {
+        return names.instrument(instrument.id()).price(instrument.price(ticks));
     }
 }

@@ -8,9 +8,13 @@ import org.tallystick.codecs.types.CauseKind;
 import org.tallystick.engine.Transaction;
 import org.tallystick.engine.book.Orders;
 import org.tallystick.engine.event.FrameEncoder;
+import org.tallystick.engine.request.NewOrder;
 
 /** The terms of an engine's live orders, as the lines of their events show them. */
 public final class TermsText {
+    /** Those that decide what becomes of an order while it waits. */
+    private static final int SHOWN_FLAGS = NewOrder.REDUCE_ONLY | NewOrder.ON_MARK;
+
     private final Orders orders;
     private final FrameEncoder encoder;
     private final Transaction transaction = new Transaction();
@@ -26,6 +30,9 @@ public final class TermsText {
                     WireMessage event = WireSchema.events().message(frame.templateId());
                     text = lines.value(event, buffer, frame.offset(), "terms")
                             + lines.taggedTerms(event, buffer, frame.offset());
+                    if ((event.field("flags").number(buffer, frame.block()) & SHOWN_FLAGS) != 0) {
+                        text += " flags=" + lines.value(event, buffer, frame.offset(), "flags");
+                    }
                 },
                 orders);
         transaction.begin(CauseKind.COMMAND, 0, 0, 0);

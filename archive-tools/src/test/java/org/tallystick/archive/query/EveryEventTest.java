@@ -38,6 +38,7 @@ import org.tallystick.archive.scenario.ClearedDay;
 import org.tallystick.archive.scenario.OrderTypesDay;
 import org.tallystick.archive.scenario.Scenario;
 import org.tallystick.archive.scenario.ScenarioClient;
+import org.tallystick.archive.scenario.SolventDay;
 import org.tallystick.archive.source.EventReader;
 import org.tallystick.archive.source.JobProgress;
 import org.tallystick.archive.source.NodeFolder;
@@ -89,7 +90,7 @@ final class EveryEventTest {
         addSessions();
         addBlocks(day.client(Scenario.OPERATOR, "hashes"));
         addProtection(operator);
-        new ClearedDay(day).withReset();
+        new SolventDay(new ClearedDay(day).withReset());
         VerifyingKey key = new VerifyingKey("b".repeat(64));
         ScenarioClient admin = day.client(Scenario.OPERATOR, "keys", new VerifyingKey("a".repeat(64)), true);
         admin.registerKey("ALICE", "desk", key, Set.of(KeyRole.VIEW));
@@ -111,7 +112,7 @@ final class EveryEventTest {
     }
 
     private static void addProtection(ScenarioClient operator) {
-        IntStream.range(0, 3).forEach(member -> day.connect("tallystick-node-" + member + "/3r3"));
+        IntStream.range(0, 3).forEach(member -> day.connect("tallystick-node-" + member + "/3r4"));
         OrderTypesDay.upgrade(day, operator, 3);
         operator.calendar(
                 "DAY",
@@ -158,10 +159,11 @@ final class EveryEventTest {
         }
     }
 
+    /** No log of a test is long enough to forget references. The users of {@link SolventDay#withForgottenReferences} read that event. */
     @Test
     void shouldHaveEveryEventOfTheSchema() {
         assertEquals(
-                List.of("FrameHeader", "EventPrefix"),
+                List.of("FrameHeader", "EventPrefix", "ReferencesForgotten"),
                 SCHEMA.messages().stream()
                         .map(WireMessage::name)
                         .filter(name -> !EVENTS.contains(name))

@@ -30,6 +30,7 @@ import org.tallystick.archive.scenario.ClearedDay;
 import org.tallystick.archive.scenario.OrderTypesDay;
 import org.tallystick.archive.scenario.ProtectedDay;
 import org.tallystick.archive.scenario.Scenario;
+import org.tallystick.archive.scenario.SolventDay;
 import org.tallystick.archive.source.JobProgress;
 import org.tallystick.codecs.schema.Reasons;
 import org.tallystick.codecs.schema.WireMessage;
@@ -66,6 +67,11 @@ class ExplainGoldenTest {
                 differing(
                         new ClearedDay(ClockMode.LOG).withReset(),
                         "(CLOSED_OUT|TRADE #\\d+ GOLD|REJECTED GOLD|WITHDRAW_REJECTED|MARK .* TIMED).*"));
+        TEXTS.put(
+                "solvency",
+                differing(
+                        new SolventDay(ClockMode.LOG).withForgottenReferences().node,
+                        "(PRICE_HELD|POSITION_REDUCED|TRIGGERED #\\d+ SWAP S).*"));
         Scenario day = new OrderTypesDay(ClockMode.LOG).node;
         List<Explanation> types = LongStream.rangeClosed(1, day.lastEvent())
                 .mapToObj(seq -> Explanation.of(Past.withoutIndex(day), seq, JobProgress.NONE))

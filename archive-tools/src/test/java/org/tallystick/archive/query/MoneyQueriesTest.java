@@ -29,6 +29,7 @@ import org.tallystick.archive.replay.ReplayRun;
 import org.tallystick.archive.scenario.ClearedDay;
 import org.tallystick.archive.scenario.Scenario;
 import org.tallystick.archive.scenario.ScenarioClient;
+import org.tallystick.archive.scenario.SolventDay;
 import org.tallystick.archive.source.JobProgress;
 import org.tallystick.codecs.types.ClockMode;
 import org.tallystick.codecs.types.Side;
@@ -89,6 +90,38 @@ final class MoneyQueriesTest {
         assertTrue(assertThrows(IllegalArgumentException.class, () -> closeOut("eve"))
                 .getMessage()
                 .startsWith("there is no account eve"));
+    }
+
+    @Test
+    void shouldFindTheDeleveragingsOfAnAccount() {
+        Scenario day = new SolventDay(ClockMode.LOG).node;
+        CloseOutSearch search = new CloseOutSearch(day, JobProgress.NONE);
+
+        assertEquals(
+                "DELEVERAGED SWAP kim -4 @ 93 of=-4 mark=94 spare=124.00",
+                Explanation.of(
+                                Past.withoutIndex(day),
+                                search.deleveragingsOf("kim").get(0),
+                                JobProgress.NONE)
+                        .line());
+        assertEquals(
+                "scenario has recorded no deleveraging of FUND/ida",
+                assertThrows(StorageException.class, () -> search.deleveragingsOf("ida"))
+                        .getMessage());
+    }
+
+    @Test
+    void shouldShowNewMarginsAndSafeguardsAsDifferences() {
+        Scenario day = new SolventDay(ClockMode.LOG).node;
+        long snapshot = day.snapshots().get(1).logPosition();
+
+        String changes = String.join(
+                "\n",
+                PlaceDiff.compare(day, snapshot, Long.MAX_VALUE, 10, JobProgress.NONE)
+                        .lines());
+
+        assertTrue(changes.contains("house_range_ppm=60000 from=0.00 initial_ppm=200000"), changes);
+        assertTrue(changes.contains("max_price_age_ms=5000 max_jump=10% budget=20.00 STALE"), changes);
     }
 
     @Test

@@ -212,6 +212,12 @@ final class LogQueryCommands {
                                 + " is called so; PARTICIPANT for an anonymous one.")
         private String closedOut;
 
+        @Option(
+                names = "--deleveraging",
+                paramLabel = "ACCOUNT",
+                description = "In place of SEQ, the last deleveraging of an account, named as for --close-out.")
+        private String deleveraged;
+
         @Mixin
         private LogSources sources;
 
@@ -223,7 +229,12 @@ final class LogQueryCommands {
 
         @Override
         public Integer call() {
-            check((seq == null) != (closedOut == null), "Name an event: SEQ, or --close-out ACCOUNT");
+            check(
+                    Stream.of(seq, closedOut, deleveraged)
+                                    .filter(Objects::nonNull)
+                                    .count()
+                            == 1,
+                    "Name an event: SEQ, or --close-out ACCOUNT, or --deleveraging ACCOUNT");
             check(seq == null || seq >= 1, "SEQ must be 1 or more but was " + seq);
             try (NodeSource node = sources.one()) {
                 print(explain(node), json, Explanation::print, out());
@@ -234,12 +245,13 @@ final class LogQueryCommands {
         private long lastCloseOut(NodeSource node) {
             List<Long> found;
             try (Progress job = progress("starting", "bytes")) {
-                found = new CloseOutSearch(node, job).of(closedOut);
+                CloseOutSearch search = new CloseOutSearch(node, job);
+                found = closedOut == null ? search.deleveragingsOf(deleveraged) : search.of(closedOut);
             }
             int last = found.size() - 1;
             if (last > 0) {
-                warn("the account was closed out " + found.size() + " times; the events before the last: "
-                        + found.subList(Math.max(0, last - MOST_NAMED), last));
+                warn("the account was " + (closedOut == null ? "deleveraged " : "closed out ") + found.size()
+                        + " times; the events before the last: " + found.subList(Math.max(0, last - MOST_NAMED), last));
             }
             return found.get(last);
         }
