@@ -26,8 +26,8 @@ final class OpenPositions {
     private static final long CLOSING_OUT = 9_400;
     private static final long LONG_DEPOSIT = ENTRY * LOTS / 10;
 
-    /** Takes the rest from the longs, who enter again where they were closed out. */
-    private static final long FINAL = CLOSING_OUT - LONG_DEPOSIT / LOTS;
+    /** Costs the longs twice what they have. They enter again where they were closed out. */
+    private static final long FINAL = CLOSING_OUT - 2 * LONG_DEPOSIT / LOTS;
 
     private static final ClearingTerms TERMS = new ClearingTerms(
             ClearingKind.FUTURE,
@@ -62,6 +62,9 @@ final class OpenPositions {
         session = venue.session();
         pairs = positions / 2;
         venue.send(() -> session.defineAsset(ASSET, "USD", 2));
+        // One participant has all positions.
+        venue.send(() -> session.command(
+                OperatorCommand.of("SharesRequest").set("reservePercent", 0).set("guaranteedPercent", 0)));
         for (int i = 1; i <= positions; i++) {
             int account = i;
             venue.send(() -> session.defineAccount(account, 1, "A" + account));
@@ -105,8 +108,8 @@ final class OpenPositions {
     }
 
     /**
-     * Times the three runs. Nobody bids, so the house keeps what it took. Its loss at the final price is more than the pool
-     * has, so each winner of that run also gets a haircut.
+     * Times the three runs. Nobody bids, so all shorts are deleveraged. The longs cannot pay their loss at the final
+     * price, so each winner of that run also gets a haircut.
      */
     void run() throws IOException {
         venue.time("mark", price("MarkRequest", ORDINARY), 0);
