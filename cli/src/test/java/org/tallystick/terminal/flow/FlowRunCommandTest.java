@@ -52,6 +52,23 @@ final class FlowRunCommandTest {
     }
 
     @Test
+    void shouldReportLiquidationsUnderTheRulesAskedFor() throws IOException {
+        Path example = Path.of("../client/flow/src/test/resources/golden/solvency/example.flow.csv");
+
+        assertEquals(ExitCodes.DONE, run(example, "--out", results, "--rules", "3"), err::toString);
+        assertEquals(ExitCodes.DONE, run(example, "--out", results), err::toString);
+
+        assertEquals(
+                List.of(
+                        "NEAR: 10 lots liquidated, 4 traded by the house, 0 deleveraged; haircuts 0.00 USD, budget spent 0.00 USD",
+                        "NEAR: 7 lots liquidated, 4 traded by the house, 3 deleveraged; haircuts 0.00 USD, budget spent 0.00 USD"),
+                out.toString().lines().filter(line -> line.startsWith("NEAR")).toList());
+        assertTrue(Files.readString(results.resolve("summary.json")).contains("\"deleveraged_lots\" : \"3\""));
+        assertEquals(CommandLine.ExitCode.USAGE, run(example, "--out", results, "--rules", "5"));
+        assertTrue(err.toString().contains("expected 3 or 4 but was '5'"), err::toString);
+    }
+
+    @Test
     void shouldRunAFlowThroughTheEngine() throws IOException {
         Path json = folder.resolve("figures/run.json");
 

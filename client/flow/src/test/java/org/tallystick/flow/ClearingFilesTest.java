@@ -22,12 +22,12 @@ import org.tallystick.flow.run.RowSender;
 class ClearingFilesTest {
     private static final String HEADER =
             "symbol,price_decimals,tick_size,qty_decimals,lot_size,kind,quote_asset,base_asset,maker_fee_ppm,taker_fee_ppm,"
-                    + "multiplier,initial_ppm,maintenance_ppm,tiers,mark_interval_ms,house_range_ppm,max_positions\n";
-    private static final String ASSETS = HEADER + "USD,,,2,,ASSET,,,,,,,,,,,\nBTC,,,3,,ASSET,,,,,,,,,,,\n";
+                    + "multiplier,initial_ppm,maintenance_ppm,tiers,mark_interval_ms,house_range_ppm,max_positions,max_price_age_ms\n";
+    private static final String ASSETS = HEADER + "USD,,,2,,ASSET,,,,,,,,,,,,\nBTC,,,3,,ASSET,,,,,,,,,,,,\n";
     private static final String INSTRUMENTS = ASSETS + """
-    BTC-USD,0,10,3,0.001,,USD,BTC,-100,400,,,,,,,
-    PERP,1,0.5,0,1,PERPETUAL,USD,,200,500,0.1,10000,5000,50000.5/20000/10000 250000/50000/25000,1000,0,77
-    PLAIN,2,0.01,0,1,,,,,,,,,,,,
+    BTC-USD,0,10,3,0.001,,USD,BTC,-100,400,,,,,,,,
+    PERP,1,0.5,0,1,PERPETUAL,USD,,200,500,0.1,10000,5000,50000.5/20000/10000 250000/50000/25000,1000,0,77,60000
+    PLAIN,2,0.01,0,1,,,,,,,,,,,,,
     """;
     private static final String FLOW_HEADER = "time_ns,action,symbol,account,cl_ord_id,side,type,price,qty,rate\n";
 
@@ -70,6 +70,8 @@ class ClearingFilesTest {
     A,0,1,0,1,FUTURE,USD,,,,,2,1,0.001/4/3 | "0.001/4/3" must begin with an amount of at most 2 decimals
     A,0,1,0,1,FUTURE,USD,,,,,2,1,20/4 | "20/4" is not from value/initial/maintenance
     A,0,1,0,1,FUTURE,USD,,,,,2,1,,,1000000 | house_range_ppm: "1000000" is not a whole number from 0 to 999999
+    A,0,1,0,1,FUTURE,USD,,,,,2,1,,,,,-1 | max_price_age_ms: "-1" is not a whole number from 0 to 2147483647
+    A,0,1,0,1,SPOT,USD,BTC,,,,,,,,,,5 | max_price_age_ms: "5" is not empty: only a FUTURE or a PERPETUAL has it
     """)
     void shouldNameTheRowTheColumnAndTheFiguresOfABadDefinition(String row, String problem) {
         String message = assertThrows(FlowFormatException.class, () -> instruments(ASSETS + row + "\n"))
@@ -110,7 +112,7 @@ class ClearingFilesTest {
 
     @Test
     void shouldWriteTheRowsOfMoneyAsTheyWereRead() throws IOException {
-        String text = FLOW_HEADER + """
+        assertWrittenAsRead(FLOW_HEADER + """
     1,DEPOSIT,USD,ann,,,,,92233720368547758.07,
     1,WITHDRAW,BTC,(anonymous),,,,,-0.500,
     1,INSURE,PERP,,,,,,100.40,
@@ -120,13 +122,25 @@ class ClearingFilesTest {
     1,FUNDING,PERP,,,,,,,-0.000000001
     1,FUNDING,PERP,,,,,,,
     1,FINAL,PERP,,,,,101.0,,
-    """;
+    """, FlowColumn.ACCOUNT);
+        assertWrittenAsRead("""
+    time_ns,action,symbol,cl_ord_id,side,type,price,stop_price,qty,flags,initial_ppm,maintenance_ppm,tiers,house_range_ppm,max_price_age_ms,max_jump
+    1,TERMS,PERP,,,,,,,,200,100,50.5/400/200 70/600/300,0,60000,
+    1,TERMS,PERP,,,,,,,,200,100,,,,
+    1,BUDGET,PERP,,,,,,100.40,,,,,,,
+    1,PRICE_GUARD,PERP,,,,,,,,,,,,,2.5
+    1,CONFIRM_PRICE,PERP,,,,99.5,,,,,,,,,
+    1,NEW,PERP,1,S,STOP,,90.0,1,REDUCE_ONLY+ON_MARK,,,,,,
+    """, FlowColumn.STOP_PRICE, FlowColumn.FLAGS);
+    }
+
+    private void assertWrittenAsRead(String text, FlowColumn... columns) throws IOException {
         Instruments instruments = instruments(INSTRUMENTS);
         Path copy = folder.resolve("copy.csv");
 
         try (FlowReader reader = FlowReader.open(Files.writeString(folder.resolve("flow.csv"), text), instruments);
-                FlowWriter writer = FlowWriter.create(
-                        copy, instruments, reader.accounts(), reader.commandColumns(), FlowColumn.ACCOUNT)) {
+                FlowWriter writer =
+                        FlowWriter.create(copy, instruments, reader.accounts(), reader.commandColumns(), columns)) {
             FlowRow row = new FlowRow();
             while (reader.read(row)) {
                 writer.write(row);

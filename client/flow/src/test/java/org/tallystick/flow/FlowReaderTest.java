@@ -233,8 +233,8 @@ final class FlowReaderTest {
                     -1,NEW,ABC,1,B,LIMIT,1,1           | time_ns: "-1" is not a whole number of nanoseconds since the Unix epoch or a date like 2024-06-10 13:30:00.5
                     ,NEW,ABC,1,B,LIMIT,1,1             | time_ns: empty, must be a whole number of nanoseconds since the Unix epoch or a date like 2024-06-10 13:30:00.5
                     4,NEW,ABC,1,B,LIMIT,1,1            | time_ns: "4" is not a time at or after the row before, 5
-                    5,BUY,ABC,1,B,LIMIT,1,1            | action: "BUY" is not one of NEW, CANCEL, REPLACE, REDUCE, MASS_CANCEL, PHASE, UNCROSS, QUOTE, CANCEL_ALL, CALENDAR, WAIT, SELF_TRADE_DEFAULT, END_AUCTION, HALT, RESUME, PROTECT, REFERENCE_PRICE, BUST, SCHEDULE, STEP, LIMIT, BLOCK, KILL, RELEASE, SHARES, REMOVE_SESSION, DEPOSIT, WITHDRAW, TRANSFER, INSURE, PAYOUT, MARK, INDEX, FUNDING, FINAL, FEE_RATES
-                    5,,ABC,1,B,LIMIT,1,1               | action: empty, must be one of NEW, CANCEL, REPLACE, REDUCE, MASS_CANCEL, PHASE, UNCROSS, QUOTE, CANCEL_ALL, CALENDAR, WAIT, SELF_TRADE_DEFAULT, END_AUCTION, HALT, RESUME, PROTECT, REFERENCE_PRICE, BUST, SCHEDULE, STEP, LIMIT, BLOCK, KILL, RELEASE, SHARES, REMOVE_SESSION, DEPOSIT, WITHDRAW, TRANSFER, INSURE, PAYOUT, MARK, INDEX, FUNDING, FINAL, FEE_RATES
+                    5,BUY,ABC,1,B,LIMIT,1,1            | action: "BUY" is not one of NEW, CANCEL, REPLACE, REDUCE, MASS_CANCEL, PHASE, UNCROSS, QUOTE, CANCEL_ALL, CALENDAR, WAIT, TERMS, SELF_TRADE_DEFAULT, END_AUCTION, HALT, RESUME, PROTECT, REFERENCE_PRICE, BUST, SCHEDULE, STEP, LIMIT, BLOCK, KILL, RELEASE, SHARES, REMOVE_SESSION, DEPOSIT, WITHDRAW, TRANSFER, INSURE, PAYOUT, MARK, INDEX, FUNDING, FINAL, FEE_RATES, BUDGET, PRICE_GUARD, CONFIRM_PRICE
+                    5,,ABC,1,B,LIMIT,1,1               | action: empty, must be one of NEW, CANCEL, REPLACE, REDUCE, MASS_CANCEL, PHASE, UNCROSS, QUOTE, CANCEL_ALL, CALENDAR, WAIT, TERMS, SELF_TRADE_DEFAULT, END_AUCTION, HALT, RESUME, PROTECT, REFERENCE_PRICE, BUST, SCHEDULE, STEP, LIMIT, BLOCK, KILL, RELEASE, SHARES, REMOVE_SESSION, DEPOSIT, WITHDRAW, TRANSFER, INSURE, PAYOUT, MARK, INDEX, FUNDING, FINAL, FEE_RATES, BUDGET, PRICE_GUARD, CONFIRM_PRICE
                     5,NEW,ABD,1,B,LIMIT,1,1            | symbol: "ABD" is not a symbol of the instruments file
                     5,NEW,,1,B,LIMIT,1,1               | symbol: empty, must be a symbol of the instruments file
                     5,NEW,ABC,0,B,LIMIT,1,1            | cl_ord_id: "0" is not a whole number from 1 to 9223372036854775807
@@ -269,8 +269,8 @@ final class FlowReaderTest {
                     5,NEW,ABC,,5,B,,ICO,1,,1,,         | tif: "ICO" is not one of DAY, GTC, GTD, IOC, FOK, AT_THE_OPENING, AT_THE_CLOSE
                     5,NEW,ABC,,5,B,STOP,,1,x,1,,       | stop_price: "x" is not a decimal number like 1808.08
                     5,NEW,ABC,,5,B,,,1,,1,1e2,         | display_qty: "1e2" is not a decimal number like 1808; a spreadsheet or program has shortened it and digits may be lost: save the column with all its digits
-                    5,NEW,ABC,,5,B,,,1,,1,,POST        | flags: "POST" is not one of POST_ONLY, REDUCE_ONLY, SHORT, or several with + between
-                    5,NEW,ABC,,5,B,,,1,,1,,SHORT+      | flags: "SHORT+" is not one of POST_ONLY, REDUCE_ONLY, SHORT, or several with + between
+                    5,NEW,ABC,,5,B,,,1,,1,,POST        | flags: "POST" is not one of POST_ONLY, REDUCE_ONLY, SHORT, ON_MARK, or several with + between
+                    5,NEW,ABC,,5,B,,,1,,1,,SHORT+      | flags: "SHORT+" is not one of POST_ONLY, REDUCE_ONLY, SHORT, ON_MARK, or several with + between
                     """)
     void shouldTellFaultsInOptionalColumns(final String line, final String problem) throws IOException {
         assertFault(FULL_HEADER + line.stripTrailing(), " row 1, column " + problem);

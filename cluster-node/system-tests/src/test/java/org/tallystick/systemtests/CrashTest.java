@@ -33,8 +33,11 @@ import org.tallystick.archive.table.ExportOptions;
 import org.tallystick.archive.verify.RecordVerification;
 import org.tallystick.archive.verify.ReportText;
 import org.tallystick.archive.verify.VerifyReport;
+import org.tallystick.codecs.MessageLimits;
+import org.tallystick.flow.generate.CrashOptions;
 import org.tallystick.flow.generate.FlowGenerator;
 import org.tallystick.flow.report.ClearingReport;
+import org.tallystick.flow.report.Liquidations;
 import org.tallystick.flow.run.ClusterAccess;
 import org.tallystick.flow.run.EngineRunner;
 import org.tallystick.flow.run.FlowRun;
@@ -66,9 +69,24 @@ class CrashTest {
 
     @Test
     void shouldBalanceTheBooksAlikeEverywhereThroughTwoLeaderKillsAndASnapshot() throws IOException, SQLException {
+        BigDecimal budget = BigDecimal.valueOf(50L * ACCOUNTS);
+
+        BigDecimal spent = new BigDecimal(crash(budget).budgetSpent());
+
+        assertTrue(spent.signum() > 0 && spent.compareTo(budget) <= 0, spent::toString);
+    }
+
+    @Test
+    @Tag("campaign")
+    void shouldDoTheSameWithoutABudget() throws IOException, SQLException {
+        assertEquals("0.00", crash(BigDecimal.ZERO).budgetSpent());
+    }
+
+    private Liquidations crash(BigDecimal budget) throws IOException, SQLException {
+        CrashOptions options = new CrashOptions(ACCOUNTS, MessageLimits.MAX_RULES_VERSION, budget);
         Path flow = clusters.folder().resolve("crash.csv");
         List<Long> markRows = new ArrayList<>();
-        Path instruments = FlowGenerator.ofLiquidation(ACCOUNTS, ROWS, 1).write(flow, row -> {
+        Path instruments = FlowGenerator.ofLiquidation(options, ROWS, 1).write(flow, row -> {
             if (row.actionWord().equals("MARK")) {
                 markRows.add(row.number);
             }
@@ -101,6 +119,10 @@ class CrashTest {
         assertOneCleanRecord(found.lastEventSeq());
         assertSameBooksInDuckDb(
                 cluster.folder(faults.killed), run.into("cluster").out().resolve("balances.csv"));
+        assertEquals(engine.liquidations(), found.liquidations());
+        Liquidations sums = found.liquidations().get("OAK-PERP");
+        assertTrue(Long.parseLong(sums.tradedLots()) > 0 && Long.parseLong(sums.deleveragedLots()) > 0, sums::toString);
+        return sums;
     }
 
     private void assertOneCleanRecord(long lastSeq) {
@@ -146,7 +168,7 @@ class CrashTest {
             assertTrue(
                     crash.get("accounts").intValue() > ACCOUNTS
                             && crash.get("close-outs").intValue() > ACCOUNTS / 5
-                            && crash.containsKey("haircuts"),
+                            && !crash.containsKey("haircuts"),
                     crash::toString);
         }
     }

@@ -8,6 +8,7 @@ import org.tallystick.codecs.types.TimeInForce;
 import org.tallystick.codecs.types.TradingPhase;
 import org.tallystick.flow.FlowAction;
 import org.tallystick.flow.FlowRow;
+import org.tallystick.flow.FlowRules;
 import org.tallystick.flow.NameTable;
 
 /**
@@ -31,6 +32,9 @@ final class CrashScript {
 
     /** How far each market maker quotes from the fair price. */
     private static final int[] DISTANCES = {2, 10, 30, 80, 150};
+
+    /** Beyond the house's range, so only a budget reaches this bid. It does not thin out. */
+    private static final int DEEP_DISTANCE = 300;
 
     private static final int MAKERS = DISTANCES.length;
     private static final int FIRST_ROWS = 4 + MAKERS;
@@ -64,6 +68,7 @@ final class CrashScript {
     private final long startNs;
     private final int traders;
     private final int minutes;
+    private final boolean hasDeepBid;
     private final long[] deposits;
 
     /** The position that each trader opens. */
@@ -94,6 +99,7 @@ final class CrashScript {
         this.count = count;
         this.startNs = startNs;
         this.random = random;
+        hasDeepBid = options.rulesVersion() >= FlowRules.SOLVENT;
         minutes = (int) Math.max(LEAST_MINUTES, Math.min(MOST_MINUTES, spare / (2 * ROWS_A_MINUTE)));
         accounts = NameTable.ofAccounts(Stream.concat(
                         IntStream.rangeClosed(1, MAKERS).mapToObj(i -> "MAKER-" + i),
@@ -219,11 +225,15 @@ final class CrashScript {
         long calmLots = allLots / 30 + greatestLots;
         for (int maker = 1; maker <= MAKERS; maker++) {
             long distance = Math.max(1, fairTicks * DISTANCES[maker - 1] / WHOLE);
-            market.limit(
-                    maker,
-                    1 + calmLots * course(2) / WHOLE / (progress() > OPEN_UNTIL ? 4 : 1),
-                    fairTicks - distance,
-                    TimeInForce.DAY);
+            if (maker == MAKERS && hasDeepBid) {
+                market.limit(maker, 1 + calmLots / 2, fairTicks - fairTicks * DEEP_DISTANCE / WHOLE, TimeInForce.DAY);
+            } else {
+                market.limit(
+                        maker,
+                        1 + calmLots * course(2) / WHOLE / (progress() > OPEN_UNTIL ? 4 : 1),
+                        fairTicks - distance,
+                        TimeInForce.DAY);
+            }
             market.limit(maker, -calmLots, fairTicks + distance, TimeInForce.DAY);
         }
     }

@@ -141,6 +141,12 @@ record AskedRow(
         if ("INDEX".equals(action) && event.reason() == RejectReason.UNSUPPORTED) {
             return subject() + ": the index of a FUTURE needs version " + FlowRules.SOLVENT + " of the rules";
         }
+        if ("LIMIT".equals(action) && "instrumentId".equals(event.badField())) {
+            return subject()
+                    + (symbol == null
+                            ? ": this limit needs a symbol"
+                            : ": this limit is not for the kind " + symbol.kindWord());
+        }
         if (terms != null) {
             return textOfTerms(event);
         }

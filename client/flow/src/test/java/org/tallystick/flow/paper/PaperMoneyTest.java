@@ -17,6 +17,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.tallystick.client.EventText;
 import org.tallystick.client.clearing.Position;
 import org.tallystick.client.trading.Trader;
@@ -42,9 +44,12 @@ final class PaperMoneyTest {
                 "time_ns,action,symbol,cl_ord_id,side,type,price,qty,tif,peg_type\n" + rows));
     }
 
-    @Test
+    /** Under version 4, 405.39 are the initial margin of 43 lots at 93. */
+    @ParameterizedTest
+    @CsvSource({"3, 90, 405.39, 0.00 0.00", "4, 47, 0.00, 405.39 399.90"})
     @Tag("slow")
-    void shouldChargeFeesFollowTheMarketAndCloseOut() throws IOException {
+    void shouldChargeFeesFollowTheMarketAndCloseOut(int rules, int lots, BigDecimal forfeited, String left)
+            throws IOException {
         PaperFlow flow =
                 flow("ABC,2,0.01,0,1", """
     2026-01-05 10:00:00,PHASE,ABC,,,CONTINUOUS
@@ -54,7 +59,7 @@ final class PaperMoneyTest {
     2026-01-05 10:00:01,NEW,ABC,4,S,LIMIT,93.00,10
     2026-01-05 10:00:02,WAIT
     """).money(MONEY.fees(-100, 1000).margin(100_000, 50_000));
-        try (PaperExchange paper = PaperExchange.launch(flow)) {
+        try (PaperExchange paper = PaperExchange.launch(flow.rules(rules))) {
             Trader me = paper.trader("ME");
             paper.step(2);
             me.execute(me.order("ABC").buy(50).market()).join();
@@ -71,18 +76,37 @@ final class PaperMoneyTest {
 
             paper.playUntil(Long.MAX_VALUE);
             PaperStatement closed = paper.statement("ME");
-            assertEquals("1000.00 0.00 0.00 4.61", figures(closed.funds().get(0)));
-            assertEquals(List.of(), closed.positions());
+            assertEquals("1000.00 " + left + " 4.61", figures(closed.funds().get(0)));
+            assertEquals(lots == 90, closed.positions().isEmpty());
             assertEquals(
                     List.of(new PaperStatement.CloseOut(
                             EngineTime.parse("2026-01-05T10:00:02Z"),
                             "ABC",
-                            new BigDecimal("90"),
+                            new BigDecimal(lots),
                             new BigDecimal("93.00"),
-                            new BigDecimal("405.39"),
+                            forfeited,
                             "USD")),
                     closed.closeOuts());
-            assertEquals(0, paper.positions("ME").get(0).netQty());
+            assertEquals(90 - lots, paper.positions("ME").get(0).netQty());
+            assertEquals(1000 - lots, paper.feed().book("ABC").bestBid().first().leavesQty(), "the recorded bid stays");
+        }
+    }
+
+    @Test
+    @Tag("slow")
+    void shouldStateADeleveraging() throws IOException {
+        try (PaperExchange paper = PaperExchange.launch(PaperFlow.of(
+                        GOLDEN.resolve("../solvency/example.flow.csv"), GOLDEN.resolve("../solvency/instruments.csv"))
+                .money(MONEY))) {
+            Trader me = paper.trader("ME");
+            paper.step(5);
+            me.place(me.order("NEAR").sell(10).limit(100)).join();
+            paper.playUntil(Long.MAX_VALUE);
+
+            assertEquals(
+                    List.of(new PaperStatement.Deleveraging(9000, "NEAR", new BigDecimal(-3), new BigDecimal(93))),
+                    paper.statement("ME").deleveragings());
+            assertEquals(-7, paper.positions("ME").get(0).netQty());
         }
     }
 

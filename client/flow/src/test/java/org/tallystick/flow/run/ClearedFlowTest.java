@@ -16,6 +16,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.embedded.EmbeddedConfig;
 import org.tallystick.node.Durability;
@@ -23,7 +25,7 @@ import org.tallystick.node.Durability;
 /** The files that a flow with assets leaves, in the engine alone and in a whole exchange. */
 @Timeout(300)
 final class ClearedFlowTest {
-    private static final Path SHARED = Path.of("../../../shared/clearing-cases");
+    private static final Path SHARED = Path.of(System.getProperty("tallystick.cases", "../../../shared"));
     private static final Path GOLDEN = Path.of("src/test/resources/golden/clearing");
     private static final List<String> FILES =
             List.of("balances.csv", "positions.csv", "trades.csv", "refusals.csv", "book.csv");
@@ -36,20 +38,27 @@ final class ClearedFlowTest {
     @TempDir
     private Path folder;
 
-    @Test
+    @ParameterizedTest
+    @CsvSource({"clearing-cases, 3, true", "solvency-cases, 4, false"})
     @Tag("slow")
-    void shouldAgreeWithTheSharedCasesInBothModes() throws IOException {
+    void shouldAgreeWithTheSharedCases(String set, int rules, boolean inBothModes) throws IOException {
+        Path cases = SHARED.resolve(set);
         assumeTrue(
-                Files.isDirectory(SHARED),
-                () -> "the cases are not part of the repository, and " + SHARED + " is missing");
+                Files.isDirectory(cases),
+                () -> "the cases are not part of the repository, and " + cases + " is missing");
         List<Path> flows;
-        try (Stream<Path> all = Files.walk(SHARED)) {
+        try (Stream<Path> all = Files.walk(cases)) {
             flows = all.filter(file -> file.endsWith("flow.csv")).sorted().toList();
         }
 
         assertFalse(flows.isEmpty());
+        RunFixture fixture = new RunFixture(folder).rules(rules);
         for (Path flow : flows) {
-            RunFixture fixture = runBoth(flow, flow.resolveSibling("instruments.csv"));
+            if (inBothModes) {
+                runBoth(fixture, flow, flow.resolveSibling("instruments.csv"));
+            } else {
+                fixture.runEngine(flow, flow.resolveSibling("instruments.csv"), 0);
+            }
             for (String name : List.of("balances.csv", "positions.csv")) {
                 assertEquals(
                         Files.readString(flow.resolveSibling(name)),
@@ -79,7 +88,7 @@ final class ClearedFlowTest {
     """);
         RunFixture fixture = new RunFixture(folder).files(rows.toString(), INSTRUMENTS);
 
-        runBoth(fixture.flow(), fixture.instruments());
+        runBoth(fixture, fixture.flow(), fixture.instruments());
 
         List<String> balances = fixture.engine("balances.csv");
         assertEquals(2502, balances.size());
@@ -150,8 +159,7 @@ final class ClearedFlowTest {
                 .run();
     }
 
-    private RunFixture runBoth(Path flow, Path instruments) throws IOException {
-        RunFixture fixture = new RunFixture(folder);
+    private static void runBoth(RunFixture fixture, Path flow, Path instruments) throws IOException {
         RunSummary engine = fixture.runEngine(flow, instruments, 0);
         RunSummary embedded = fixture.runEmbedded(flow, instruments, 0);
 
@@ -163,6 +171,5 @@ final class ClearedFlowTest {
                     Files.readString(fixture.embeddedFile(name)),
                     () -> flow + ": " + name);
         }
-        return fixture;
     }
 }

@@ -1,5 +1,6 @@
 package org.tallystick.flow.run;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
@@ -14,17 +15,21 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
+import org.tallystick.codecs.MessageLimits;
 import org.tallystick.testing.Golden;
 
 /**
  * The rules of {@code docs/matching-rules.md}, {@code docs/protection.md} and {@code docs/clearing.md} at work, one case a file: {@code name.flow.csv} must do what
  * {@code name.events.txt} says, which begins with the rule in words. The expected files are the specification: with
  * {@code -Dtallystick.golden.update=true} they are written anew, and then every changed line is to be checked by hand.
+ * {@code name.rules-3.txt} says what the flow does under version 3 of the rules. A case of clearing without one does the same under both.
  */
 final class GoldenCasesTest {
     private static final Path ROOT = Path.of("src/test/resources/golden");
     private static final String FLOW = ".flow.csv";
     private static final String EVENTS = ".events.txt";
+    private static final String OLD_EVENTS = ".rules-3.txt";
+    private static final int OLD_RULES = 3;
     private static final String RULE = "## ";
 
     @TempDir
@@ -41,8 +46,11 @@ final class GoldenCasesTest {
 
     @Test
     void shouldHaveAFlowForEveryExpectation() throws IOException {
-        for (Path events : files(EVENTS)) {
-            assertTrue(Files.exists(Path.of(events.toString().replace(EVENTS, FLOW))), () -> "no flow for " + events);
+        for (String ending : List.of(EVENTS, OLD_EVENTS)) {
+            for (Path events : files(ending)) {
+                assertTrue(
+                        Files.exists(Path.of(events.toString().replace(ending, FLOW))), () -> "no flow for " + events);
+            }
         }
     }
 
@@ -60,8 +68,8 @@ final class GoldenCasesTest {
         names.forEach(name -> assertTrue(Files.exists(ROOT.resolve(name + FLOW)), name));
     }
 
-    private List<String> filesOfARun(Path flow, String... names) throws IOException {
-        RunFixture fixture = new RunFixture(folder);
+    private List<String> filesOfARun(Path flow, int rules, String... names) throws IOException {
+        RunFixture fixture = new RunFixture(folder).rules(rules);
         RunSummary summary = fixture.runEngine(flow, flow.resolveSibling("instruments.csv"), 1);
         List<String> lines = new ArrayList<>();
         for (String name : names) {
@@ -78,20 +86,32 @@ final class GoldenCasesTest {
 
     private void run(Path flow) throws IOException {
         Path events = Path.of(flow.toString().replace(FLOW, EVENTS));
+        Path oldEvents = Path.of(flow.toString().replace(FLOW, OLD_EVENTS));
+        Golden.check(events, outcome(flow, events, MessageLimits.MAX_RULES_VERSION));
+        if (Files.exists(oldEvents)) {
+            Golden.check(oldEvents, outcome(flow, oldEvents, OLD_RULES));
+        } else if (flow.getParent().endsWith("clearing")) {
+            assertEquals(Files.readString(events), outcome(flow, events, OLD_RULES), () -> "no " + oldEvents);
+        }
+    }
+
+    private String outcome(Path flow, Path events, int rules) throws IOException {
         List<String> expected =
                 Files.exists(events) ? Files.readAllLines(events, StandardCharsets.US_ASCII) : List.of();
         List<String> found = new ArrayList<>(
                 expected.stream().filter(line -> line.startsWith(RULE)).toList());
         assertTrue(!found.isEmpty(), () -> events + " must begin with the rule, behind \"" + RULE + "\"");
-        found.addAll(GoldenStory.of(flow, flow.resolveSibling("instruments.csv")));
+        found.addAll(GoldenStory.of(flow, flow.resolveSibling("instruments.csv"), rules));
         if (flow.getParent().endsWith("run-files")) {
-            found.addAll(filesOfARun(flow, "trades.csv", "busts.csv", "book.csv", "depth.csv"));
-        } else if (flow.endsWith("clearing/bad-input" + FLOW) || flow.endsWith("clearing/close-out" + FLOW)) {
-            found.addAll(filesOfARun(flow, "trades.csv", "refusals.csv", "balances.csv", "positions.csv"));
-        } else if (flow.getParent().endsWith("clearing")) {
-            found.addAll(filesOfARun(flow, "balances.csv", "positions.csv"));
+            found.addAll(filesOfARun(flow, rules, "trades.csv", "busts.csv", "book.csv", "depth.csv"));
+        } else if (flow.endsWith("clearing/bad-input" + FLOW)
+                || flow.endsWith("solvency/bad-input" + FLOW)
+                || flow.endsWith("clearing/close-out" + FLOW)) {
+            found.addAll(filesOfARun(flow, rules, "trades.csv", "refusals.csv", "balances.csv", "positions.csv"));
+        } else if (flow.getParent().endsWith("clearing") || flow.getParent().endsWith("solvency")) {
+            found.addAll(filesOfARun(flow, rules, "balances.csv", "positions.csv"));
         }
-        Golden.check(events, String.join("\n", found) + "\n");
+        return String.join("\n", found) + "\n";
     }
 
     private static List<Path> files(String ending) throws IOException {

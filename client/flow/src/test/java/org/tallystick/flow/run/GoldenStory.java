@@ -51,17 +51,17 @@ final class GoldenStory implements EventHandler {
 
     private GoldenStory() {}
 
-    static List<String> of(Path flow, Path instrumentsFile) throws IOException {
+    static List<String> of(Path flow, Path instrumentsFile, int rulesVersion) throws IOException {
         GoldenStory story = new GoldenStory();
-        story.run(flow, InstrumentsFile.read(instrumentsFile));
+        story.run(flow, InstrumentsFile.read(instrumentsFile), rulesVersion);
         return story.lines;
     }
 
-    private void run(Path flow, Instruments instruments) throws IOException {
+    private void run(Path flow, Instruments instruments, int rulesVersion) throws IOException {
         List<String> rows = rowsAsText(flow);
         FlowRow row = new FlowRow();
         try (FlowReader reader = FlowReader.open(flow, instruments)) {
-            FlowMarket exchange = new FlowMarket(instruments, reader.accounts(), this);
+            FlowMarket exchange = new FlowMarket(instruments, reader.accounts(), rulesVersion, this);
             market = exchange.replica();
             isTold = true;
             while (next(reader, row, rows)) {

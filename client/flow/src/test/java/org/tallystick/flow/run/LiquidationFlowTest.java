@@ -15,8 +15,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.tallystick.flow.generate.CrashOptions;
 import org.tallystick.flow.generate.FlowGenerator;
 import org.tallystick.flow.report.ClearingReport;
+import org.tallystick.flow.report.Liquidations;
 
 /** The profile {@code liquidation} is a crash, and the page of its run tells of it. */
 class LiquidationFlowTest {
@@ -25,9 +27,11 @@ class LiquidationFlowTest {
 
     @ParameterizedTest
     @CsvSource({"50, 1000, 1", "300, 6000, 2", "1000, 8000, -3"})
-    void shouldUseUpThePoolsAndRecoverWithFewRefusals(int accounts, int rows, long seed) throws IOException {
-        RunFixture fixture = new RunFixture(folder);
-        FlowGenerator.ofLiquidation(accounts, rows, seed).write(fixture.flow());
+    void shouldUseUpThePoolsAndRecoverWithFewRefusalsUnderVersion3(int accounts, int rows, long seed)
+            throws IOException {
+        RunFixture fixture = new RunFixture(folder).rules(3);
+        FlowGenerator.ofLiquidation(new CrashOptions(accounts, 3, BigDecimal.ZERO), rows, seed)
+                .write(fixture.flow());
 
         RunSummary summary = fixture.runEngine(0);
 
@@ -48,6 +52,35 @@ class LiquidationFlowTest {
     }
 
     @Test
+    void shouldDeleverageLessWithABudget() throws IOException {
+        Liquidations without = crash(0);
+        Liquidations with = crash(10_000);
+
+        assertEquals("0.00", without.budgetSpent());
+        BigDecimal spent = new BigDecimal(with.budgetSpent());
+        assertTrue(spent.signum() > 0 && spent.compareTo(BigDecimal.valueOf(10_000)) <= 0, with::toString);
+        assertTrue(Long.parseLong(with.tradedLots()) > Long.parseLong(without.tradedLots()), with + " " + without);
+    }
+
+    private Liquidations crash(int budget) throws IOException {
+        RunFixture fixture = new RunFixture(folder);
+        FlowGenerator.ofLiquidation(new CrashOptions(200, 4, BigDecimal.valueOf(budget)), 4200, 1)
+                .write(fixture.flow());
+
+        RunSummary summary = fixture.runEngine(0);
+
+        assertTrue(summary.rejected() <= summary.rows() / 100, summary.rejectedByReason()::toString);
+        Liquidations sums = summary.liquidations().get("OAK-PERP");
+        List<BigDecimal> shown =
+                figuresAfter(Files.readString(fixture.engineFile(ClearingReport.FILE)), "budget spent</th>");
+        assertEquals(
+                List.of(sums.liquidatedLots(), sums.tradedLots(), sums.deleveragedLots(), "0.00", sums.budgetSpent()),
+                shown.stream().map(BigDecimal::toPlainString).toList());
+        assertEquals(shown.get(0), shown.get(1).add(shown.get(2)), "the house keeps nothing");
+        return sums;
+    }
+
+    @Test
     void shouldSayHowManyRowsTheAccountsNeed() {
         assertEquals(
                 "10000 accounts need at least 30729 rows, not 30728",
@@ -55,10 +88,10 @@ class LiquidationFlowTest {
                         .getMessage());
     }
 
-    /** The example of a future in the manual, with names that are markup. */
+    /** A house that finds no buyer under version 3, with names that are markup. */
     @Test
     void shouldReportWhoPaidToTheLastUnitAndKeepNamesAsText() throws IOException {
-        RunFixture fixture = new RunFixture(folder).files(RunFixture.HEADER + """
+        RunFixture fixture = new RunFixture(folder).rules(3).files(RunFixture.HEADER + """
                 1,PHASE,<i>F,,,,CONTINUOUS,,,
                 2,MARK,<i>F,,,,,,100,
                 3,DEPOSIT,U&D,<script>,,,,,,100

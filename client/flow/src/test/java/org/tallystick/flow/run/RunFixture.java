@@ -20,9 +20,15 @@ final class RunFixture {
             """;
 
     private final Path folder;
+    private int rulesVersion = FlowRun.ANY_RULES;
 
     RunFixture(Path folder) {
         this.folder = folder;
+    }
+
+    RunFixture rules(int version) {
+        rulesVersion = version;
+        return this;
     }
 
     Path flow() {
@@ -62,7 +68,13 @@ final class RunFixture {
 
     RunSummary runEngine(Path flow, Path instruments, int depthLevels) throws IOException {
         return new EngineRunner(
-                        new FlowRun(flow, instruments, folder.resolve("engine"), depthLevels),
+                        new FlowRun(
+                                flow,
+                                instruments,
+                                folder.resolve("engine"),
+                                depthLevels,
+                                FlowProtection.NONE,
+                                rulesVersion),
                         (stage, done, total) -> {})
                 .run();
     }
@@ -74,7 +86,13 @@ final class RunFixture {
 
     RunSummary runEmbedded(Path flow, Path instruments, int depthLevels) throws IOException {
         return new SessionRunner(
-                        new FlowRun(flow, instruments, folder.resolve("embedded"), depthLevels),
+                        new FlowRun(
+                                flow,
+                                instruments,
+                                folder.resolve("embedded"),
+                                depthLevels,
+                                FlowProtection.NONE,
+                                rulesVersion),
                         () -> new EmbeddedAccess(EmbeddedConfig.defaults().durability(Durability.MEMORY)),
                         0,
                         (stage, done, total) -> {})
