@@ -65,6 +65,30 @@ tests:
           - {labels: '{alertname="TallystickBoundNear",shard="0"}', value: 1}
           - {labels: '{alertname="TallystickCalendarRunsOut",shard="0"}', value: 1}
 
+  - name: clearing needs attention, but a held price alerts once and a replayed log not at all
+    interval: 30s
+    input_series:
+      - {series: 'tallystick_derivatives_stale{shard="0",member="0"}', values: 1x40}
+      - {series: 'tallystick_prices_held{shard="0",member="0"}', values: 1x40}
+      - {series: 'tallystick_derivatives_stale{shard="1",member="0"}', values: 1x40}
+      - {series: 'tallystick_prices_held{shard="1",member="0"}', values: 0x40}
+      - {series: 'tallystick_derivatives_unprotected{shard="0",member="0"}', values: 1x40}
+      - {series: 'tallystick_deleveragings_total{shard="0",member="0"}', values: 0x25 3x15}
+      - {series: 'tallystick_deleveragings_total{shard="1",member="0"}', values: 3x20 0x5 3x15}
+      - {series: 'tallystick_deleveragings_total{shard="1",member="1"}', values: 3x40}
+      - {series: 'tallystick_bound_trader_references_ratio{shard="0",member="0"}', values: 0.9x40}
+      - {series: 'tallystick_reference_ranges_forgotten_total{shard="0",member="0"}', values: 0x25 1x15}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 17m
+        exp_samples:
+          - {labels: '{alertname="TallystickPriceHeld",shard="0"}', value: 1}
+          - {labels: '{alertname="TallystickPriceStale",shard="1"}', value: 1}
+          - {labels: '{alertname="TallystickDerivativeUnprotected",shard="0"}', value: 1}
+          - {labels: '{alertname="TallystickDeleveraging",shard="0"}', value: 1}
+          - {labels: '{alertname="TallystickReferencesNearCapacity",shard="0"}', value: 1}
+          - {labels: '{alertname="TallystickReferencesForgotten",shard="0"}', value: 1}
+
   - name: one backup follows, and one stands still
     interval: 30s
     input_series:

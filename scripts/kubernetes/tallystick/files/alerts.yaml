@@ -264,6 +264,36 @@ groups:
         for: 1m
         labels: {severity: warning}
         annotations: {summary: "Many positions were closed out. Check the mark and the pools."}
+      - alert: TallystickDeleveraging
+        expr: min by (namespace, exchange, shard) (increase(tallystick_deleveragings_total[10m])) > 0
+        for: 1m
+        labels: {severity: warning}
+        annotations: {summary: "Traders were deleveraged. Check the depth of the book and the liquidation budget."}
+      - alert: TallystickDerivativeUnprotected
+        expr: min by (namespace, exchange, shard) (tallystick_derivatives_unprotected) > 0
+        for: 15m
+        labels: {severity: warning}
+        annotations: {summary: "Traders can move a derivative's computed mark freely. It needs an index, and version 4 of the rules."}
+      - alert: TallystickPriceStale
+        expr: min by (namespace, exchange, shard) (tallystick_derivatives_stale - tallystick_prices_held) > 0
+        for: 1m
+        labels: {severity: critical}
+        annotations: {summary: "A derivative's outside price is too old, so it accepts only reducing orders. Check the price feed."}
+      - alert: TallystickPriceHeld
+        expr: min by (namespace, exchange, shard) (tallystick_prices_held) > 0
+        for: 30s
+        labels: {severity: critical}
+        annotations: {summary: "The price guard holds a price. Fix the feed, or run 'tally money confirm'."}
+      - alert: TallystickReferencesNearCapacity
+        expr: max by (namespace, exchange, shard) (tallystick_bound_operator_references_ratio > 0.8 or tallystick_bound_trader_references_ratio > 0.8)
+        for: 1m
+        labels: {severity: warning}
+        annotations: {summary: "Payment references take {{ $value | humanizePercentage }} of their capacity. Number payments consecutively."}
+      - alert: TallystickReferencesForgotten
+        expr: min by (namespace, exchange, shard) (increase(tallystick_reference_ranges_forgotten_total[10m])) > 0
+        for: 1m
+        labels: {severity: warning}
+        annotations: {summary: "Old payment references were forgotten, so a repeat would be booked again. The events ReferencesForgotten name them."}
       - alert: TallystickCalendarRunsOut
         expr: min by (namespace, exchange, shard) (tallystick_calendar_left_seconds) < 21 * 86400
         for: 10m

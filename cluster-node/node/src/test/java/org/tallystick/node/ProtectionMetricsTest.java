@@ -105,6 +105,17 @@ class ProtectionMetricsTest {
         assertEquals(2, exchange.count(NodeCounter.BOUND_SESSIONS));
         assertEquals(20, exchange.count(NodeCounter.BOUND_CONNECTIONS));
 
+        exchange.send(() -> session.defineAsset(100, "USD", 0));
+        for (int i = 1; i <= 105; i++) {
+            send(OperatorCommand.of("InsuranceRequest")
+                    .set("instrumentId", 100)
+                    .set("amount", 1)
+                    .set("reference", 2 * i));
+        }
+        await(NodeCounter.BOUND_OPERATOR_REFERENCES, 1);
+        assertEquals(0, exchange.count(NodeCounter.BOUND_TRADER_REFERENCES));
+        assertEquals(0, exchange.count(NodeCounter.REFERENCE_RANGES_FORGOTTEN));
+
         send(ofAccount("BlockRequest"));
         exchange.send(() -> order().buy(1).limit(1).send());
         await(NodeCounter.OWNERS_BLOCKED, 1);
@@ -121,7 +132,7 @@ class ProtectionMetricsTest {
     }
 
     @Test
-    void shouldCountRunsAndCloseOuts() {
+    void shouldCountRunsLiquidationsAndTheStateOfPrices() {
         ClearingTerms terms = ClearingTerms.derivative(
                 ClearingKind.FUTURE, 100, 0, 0, List.of(new ClearingTerms.Tier(0, 100_000, 50_000)));
         exchange.send(() -> session.defineAsset(100, "USD", 0));
@@ -143,5 +154,18 @@ class ProtectionMetricsTest {
 
         await(NodeCounter.CLOSE_OUTS, 1);
         assertEquals(2, exchange.count(NodeCounter.RUNS));
+        await(NodeCounter.DELEVERAGINGS, 1);
+        await(NodeCounter.DERIVATIVES_UNPROTECTED, 1);
+
+        send(OperatorCommand.of("IndexRequest").set("instrumentId", 101).set("price", 94));
+        await(NodeCounter.DERIVATIVES_UNPROTECTED, 0);
+        assertEquals(0, exchange.count(NodeCounter.DERIVATIVES_STALE));
+        send(OperatorCommand.of("PriceGuardRequest").set("instrumentId", 101).set("maxJump", "10"));
+        send(mark.set("price", 9));
+        await(NodeCounter.PRICES_HELD, 1);
+        await(NodeCounter.DERIVATIVES_STALE, 1);
+        send(OperatorCommand.of("FinalPriceRequest").set("instrumentId", 101).set("price", 94));
+        await(NodeCounter.PRICES_HELD, 0);
+        await(NodeCounter.DERIVATIVES_STALE, 0);
     }
 }

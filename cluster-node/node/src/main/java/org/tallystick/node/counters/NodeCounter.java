@@ -56,6 +56,19 @@ public enum NodeCounter {
             "Time to the last step of the calendar that ends first, among those that instruments follow."),
     RUNS(88, "runs_total", "Runs of derivatives: marks, fundings and final prices."),
     CLOSE_OUTS(89, "close_outs_total", "Positions that were closed out."),
+    DELEVERAGINGS(60, "deleveragings_total", "Positions that were deleveraged, in whole or in part."),
+    DERIVATIVES_UNPROTECTED(
+            61,
+            "derivatives_unprotected",
+            "Unexpired derivatives that never had an index; under version 3 of the rules, all."),
+    DERIVATIVES_STALE(62, "derivatives_stale", "Unexpired derivatives with stale prices, held ones included."),
+    PRICES_HELD(63, "prices_held", "Prices that a price guard holds for confirmation."),
+    REFERENCE_RANGES_FORGOTTEN(
+            64, "reference_ranges_forgotten_total", "Ranges of payment references that were evicted."),
+    BOUND_OPERATOR_REFERENCES(
+            65, "bound_operator_references_ratio", "Use of the operators' capacity for payment references.", 4),
+    BOUND_TRADER_REFERENCES(
+            66, "bound_trader_references_ratio", "Use of the traders' capacity for payment references.", 4),
     BOUND_ORDERS(90, "bound_orders_ratio", "Use of the bound on live orders and their earlier ids.", 4),
     BOUND_SESSIONS(91, "bound_sessions_ratio", "Use of the bound on sessions.", 4),
     BOUND_CONNECTIONS(92, "bound_connections_ratio", "Use of the genesis's bound on connections.", 4),

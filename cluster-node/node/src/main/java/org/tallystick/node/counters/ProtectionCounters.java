@@ -9,6 +9,8 @@ import org.tallystick.codecs.types.TradingPhase;
 import org.tallystick.engine.ExchangeEngine;
 import org.tallystick.engine.Genesis;
 import org.tallystick.engine.TradingVenue;
+import org.tallystick.engine.ledger.ClearedInstrument;
+import org.tallystick.engine.ledger.PaymentReferences;
 import org.tallystick.engine.market.Exchange;
 import org.tallystick.engine.market.Instrument;
 import org.tallystick.engine.request.Step;
@@ -22,6 +24,9 @@ final class ProtectionCounters {
     private final Consumer<Instrument> count = this::count;
     private int halted;
     private int inVolatilityAuction;
+    private int unprotected;
+    private int stale;
+    private int held;
     private long mostPegs;
     private long mostTrailingStops;
     private long mostAuctionOrders;
@@ -45,6 +50,11 @@ final class ProtectionCounters {
         counters.accept(NodeCounter.TRADE_BUSTS, exchange.controls().busts());
         counters.accept(NodeCounter.RUNS, exchange.clearing().runs().count());
         counters.accept(NodeCounter.CLOSE_OUTS, exchange.clearing().runs().closeOuts());
+        counters.accept(NodeCounter.DELEVERAGINGS, exchange.clearing().runs().deleveragings());
+        PaymentReferences references = venue.references();
+        counters.accept(NodeCounter.REFERENCE_RANGES_FORGOTTEN, references.forgottenRanges());
+        use(NodeCounter.BOUND_OPERATOR_REFERENCES, references.operatorRanges(), MessageLimits.MAX_REFERENCE_RANGES);
+        use(NodeCounter.BOUND_TRADER_REFERENCES, references.traderRanges(), MessageLimits.MAX_REFERENCE_RANGES);
         use(NodeCounter.BOUND_ORDERS, exchange.openOrders() + exchange.oldNames(), bounds.maxOpenOrders());
         use(NodeCounter.BOUND_SESSIONS, venue.sessions().count(), bounds.maxSessions());
         use(NodeCounter.BOUND_CONNECTIONS, engine.connections().clientCount(), bounds.maxConnections());
@@ -53,6 +63,9 @@ final class ProtectionCounters {
         countInstruments(exchange);
         counters.accept(NodeCounter.INSTRUMENTS_HALTED, halted);
         counters.accept(NodeCounter.INSTRUMENTS_IN_VOLATILITY_AUCTION, inVolatilityAuction);
+        counters.accept(NodeCounter.DERIVATIVES_UNPROTECTED, unprotected);
+        counters.accept(NodeCounter.DERIVATIVES_STALE, stale);
+        counters.accept(NodeCounter.PRICES_HELD, held);
         use(NodeCounter.BOUND_PEGS, mostPegs, bounds.maxWorkPerStep());
         use(NodeCounter.BOUND_TRAILING_STOPS, mostTrailingStops, bounds.maxWorkPerStep());
         use(NodeCounter.BOUND_AUCTION_ORDERS, mostAuctionOrders, bounds.maxAuctionOrders());
@@ -68,6 +81,9 @@ final class ProtectionCounters {
     private void countInstruments(Exchange exchange) {
         halted = 0;
         inVolatilityAuction = 0;
+        unprotected = 0;
+        stale = 0;
+        held = 0;
         mostPegs = 0;
         mostTrailingStops = 0;
         mostAuctionOrders = 0;
@@ -82,6 +98,12 @@ final class ProtectionCounters {
         mostPegs = Math.max(mostPegs, instrument.peggedOrders());
         mostTrailingStops = Math.max(mostTrailingStops, instrument.trailingStops());
         mostAuctionOrders = Math.max(mostAuctionOrders, instrument.auctionOrders());
+        ClearedInstrument cleared = instrument.cleared();
+        if (instrument.isDerivative() && !cleared.prices().isExpired) {
+            unprotected += cleared.isProtected() ? 0 : 1;
+            stale += cleared.guard().isStale() ? 1 : 0;
+            held += cleared.guard().isHolding() ? 1 : 0;
+        }
         if (instrument.calendar() != null) {
             List<Step> steps = instrument.calendar().steps();
             hasCalendar = true;
