@@ -130,6 +130,20 @@ final class BooksCheckTest {
     }
 
     @Test
+    void shouldFindAValueThatNoEnumerationHas() {
+        long seq = eventsOf("MarkSet").get(0);
+        int kind = WireSchema.events().message("MarkSet").field("markKind").offset();
+
+        String found = found(event -> {
+            if (event.seq() == seq) {
+                event.buffer().byteArray()[event.block() + kind] = 99;
+            }
+        });
+
+        assertTrue(found.startsWith("event " + seq + ", MarkSet: it has a value that cannot be"), found);
+    }
+
+    @Test
     void shouldMissAnyPositionMarkOrRunThatIsLeftOut() {
         for (String name : List.of("PositionChanged", "RunSettled", "MarkSet")) {
             eventsOf(name).forEach(seq -> assertTrue(!found(drop(seq)).isEmpty(), name + " " + seq));

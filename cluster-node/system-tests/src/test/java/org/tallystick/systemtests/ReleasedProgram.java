@@ -1,0 +1,99 @@
+package org.tallystick.systemtests;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.io.File;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.tallystick.codecs.JvmFlags;
+import org.tallystick.testing.Polling;
+import org.tallystick.testing.TestJvm;
+
+/** A program of {@code src/test/resources/released}, compiled and run with the client's jars of one release. */
+final class ReleasedProgram implements AutoCloseable {
+    private final Process process;
+    private final PrintStream input;
+    private final List<String> output = new CopyOnWriteArrayList<>();
+    private final List<String> expected = new ArrayList<>();
+
+    ReleasedProgram(String classPath, String name, String... arguments) throws IOException {
+        List<String> flags = new ArrayList<>(JvmFlags.REQUIRED);
+        flags.addAll(List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"));
+        ProcessBuilder builder = TestJvm.bare(flags, classPath, "src/test/resources/released/" + name + ".java");
+        builder.command().addAll(List.of(arguments));
+        process = builder.redirectError(ProcessBuilder.Redirect.INHERIT).start();
+        input = new PrintStream(process.getOutputStream(), true, StandardCharsets.US_ASCII);
+        new Thread(() -> process.inputReader().lines().forEach(output::add), name).start();
+    }
+
+    /**
+     * The class path of a release's client. Its jars are below {@code released-COMMIT} in the folder that {@code
+     * TALLYSTICK_RELEASES} names. Without that variable, they are built from the history.
+     */
+    static String classPath(String commit) throws IOException, InterruptedException {
+        String kept = System.getenv("TALLYSTICK_RELEASES");
+        Path folder =
+                Path.of(kept == null ? "target" : kept, "released-" + commit).toAbsolutePath();
+        if (kept == null && clientJars(folder).size() < 2) {
+            Files.createDirectories(folder);
+            String export = "git -C \"$(git rev-parse --show-toplevel)\" archive " + commit + " | tar -x";
+            assumeTrue(run(folder, export), "this checkout lacks commit " + commit);
+            assertTrue(run(folder, "mvn -B -q -pl client/api -am package -Dmaven.test.skip"), commit + " builds");
+        }
+        assertEquals(2, clientJars(folder).size(), "the jars of the codecs and the client below " + folder);
+        Stream<String> aeron = Stream.of(TestJvm.CLASS_PATH.split(File.pathSeparator))
+                .filter(jar -> jar.matches(".*(aeron-\\w+|agrona)-[\\d.]+jar"));
+        return Stream.concat(clientJars(folder).stream(), aeron).collect(Collectors.joining(File.pathSeparator));
+    }
+
+    private static List<String> clientJars(Path folder) throws IOException {
+        try (Stream<Path> files = Files.isDirectory(folder) ? Files.walk(folder) : Stream.empty()) {
+            return files.map(Path::toString)
+                    .filter(file -> file.matches(".*(codecs|client-api)(-[\\d.]+(-SNAPSHOT)?)?\\.jar"))
+                    .toList();
+        }
+    }
+
+    private static boolean run(Path folder, String command) throws IOException, InterruptedException {
+        Process shell = new ProcessBuilder("sh", "-c", command)
+                .directory(folder.toFile())
+                .redirectErrorStream(true)
+                .start();
+        shell.getInputStream().transferTo(System.err);
+        return shell.waitFor() == 0;
+    }
+
+    ReleasedProgram send(String line) {
+        input.println(line);
+        return this;
+    }
+
+    /** Waits until it has printed exactly these lines since the last call. */
+    void expect(String... lines) {
+        expected.addAll(List.of(lines));
+        Polling.within(Polling.TIMEOUT, () -> output.size() >= expected.size(), Polling::pause);
+        assertEquals(expected, output);
+    }
+
+    /** All that it has printed, as words. */
+    String printed() {
+        return String.join(" ", output);
+    }
+
+    @Override
+    public void close() {
+        // Unlike the process's own method, this lets its output be read to the end.
+        process.toHandle().destroyForcibly();
+        process.onExit().join();
+    }
+}

@@ -1,0 +1,74 @@
+import java.io.BufferedReader;
+import java.io.InputStreamReader;
+import java.nio.file.Path;
+import org.tallystick.client.ConnectionConfig;
+import org.tallystick.client.ConnectionListener;
+import org.tallystick.client.ExchangeConnection;
+import org.tallystick.client.ExchangeSession;
+import org.tallystick.client.SessionConfig;
+import org.tallystick.client.SessionListener;
+import org.tallystick.codecs.entry.ExecutionReportDecoder;
+import org.tallystick.codecs.types.ExecType;
+import org.tallystick.codecs.types.OrdType;
+import org.tallystick.codecs.types.Side;
+import org.tallystick.codecs.types.TimeInForce;
+
+/** Arguments: media driver, ingress, participant, account, key file or nothing. Obeys its input, and prints reports. Compiles with every release. */
+public final class OrderClient implements SessionListener {
+    public static void main(String[] args) throws Exception {
+        ConnectionConfig way = ConnectionConfig.of(args[0], args[1], args[2]);
+        if (!args[4].isEmpty()) {
+            Class<?> key = Class.forName("org.tallystick.client.access.ClientKey");
+            Object own = key.getMethod("read", Path.class).invoke(null, Path.of(args[4]));
+            way = (ConnectionConfig) ConnectionConfig.class.getMethod("key", key).invoke(way, own);
+        }
+        var connection = ExchangeConnection.connect(way, new ConnectionListener() {});
+        SessionConfig config = SessionConfig.of(args[2], "desk").fromReportSeq(1);
+        ExchangeSession session = connection.openSession(config, new OrderClient());
+        BufferedReader input = new BufferedReader(new InputStreamReader(System.in));
+        while (connection.isOpen()) {
+            connection.poll();
+            String[] words = (session.isEstablished() && input.ready() ? input.readLine() : "wait").split(" ");
+            switch (words[0]) {
+                case "wait" -> Thread.sleep(5);
+                case "replay" -> session = connection.openSession(config, new OrderClient());
+                case "list" -> call(call(session, "listing"), "requestPage");
+                case "bundle" -> {
+                    call(connection, "beginBundle");
+                    order(session, args[3], "SELL", "1", "10000", "0");
+                    order(session, args[3], "SELL", "60", "10000", "0");
+                }
+                default -> {
+                    while (order(session, args[3], words) < 0) {
+                        connection.poll();
+                        Thread.sleep(5);
+                    }
+                }
+            }
+        }
+    }
+
+    /** For methods that the oldest release lacks. */
+    private static Object call(Object target, String method) throws Exception {
+        return target.getClass().getMethod(method).invoke(target);
+    }
+
+    /** The words are side, quantity, price and flags. */
+    private static long order(ExchangeSession session, String account, String... words) {
+        return session.newOrder(Integer.parseInt(account), session.nextClientSeq(), 1, Side.valueOf(words[0]), OrdType.LIMIT,
+                TimeInForce.GTC, Long.parseLong(words[2]), Long.parseLong(words[1]), Integer.parseInt(words[3]));
+    }
+
+    @Override
+    public void onExecutionReport(ExecutionReportDecoder report) {
+        // This decodes every field.
+        report.toString();
+        ExecType type = report.execType();
+        System.out.println(type == ExecType.REJECTED ? report.rejectReason() : type == ExecType.CANCELED ? report.cancelReason() : type);
+    }
+
+    @Override
+    public void onDetached() {
+        System.err.println("the client has lost its connection");
+    }
+}

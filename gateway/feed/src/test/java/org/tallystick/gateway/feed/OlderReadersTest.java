@@ -1,0 +1,128 @@
+package org.tallystick.gateway.feed;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.tallystick.client.FrameReader;
+import org.tallystick.client.GenesisParameters;
+import org.tallystick.client.market.ReaderState;
+import org.tallystick.client.transport.ReaderLink;
+import org.tallystick.codecs.clearing.ClearingTerms;
+import org.tallystick.codecs.events.MarkSetDecoder;
+import org.tallystick.codecs.events.MarkSetEncoder;
+import org.tallystick.codecs.events.MessageHeaderDecoder;
+import org.tallystick.codecs.events.MessageHeaderEncoder;
+import org.tallystick.codecs.feed.FeedPacketDecoder;
+import org.tallystick.codecs.feed.NewerEventDecoder;
+import org.tallystick.codecs.feed.OwnRecordEncoder;
+import org.tallystick.codecs.feed.OwnTransactionEncoder;
+import org.tallystick.codecs.feed.ReaderFrame;
+import org.tallystick.codecs.schema.OperatorCommand;
+import org.tallystick.codecs.schema.WireSchema;
+import org.tallystick.codecs.types.ClearingKind;
+import org.tallystick.codecs.types.ClockMode;
+import org.tallystick.codecs.types.MarkKind;
+import org.tallystick.flow.run.EngineSession;
+
+/** What a reader of schema version 2 finds on the public feed and in a participant's view. */
+final class OlderReadersTest {
+    private static final int HEADER = MessageHeaderDecoder.ENCODED_LENGTH;
+
+    private final List<String> items = new ArrayList<>();
+
+    @Test
+    void shouldPublishANewKindOfMarkWithASubstitute() {
+        EngineSession session = publish(4);
+        session.command(
+                OperatorCommand.of("PriceGuardRequest").set("instrumentId", 1).set("maxJump", "10"));
+        price(session, "IndexRequest", 1);
+
+        assertEquals(
+                "RulesUpgraded, AssetDefined, InstrumentDefined, ClearingSet, GIVEN 100, IndexSet, "
+                        + "newer INDEX 109, COMPUTED 109, PriceGuardSet, PriceHeld",
+                String.join(", ", items));
+    }
+
+    @Test
+    void shouldPublishNoNewItemUnderVersion3() {
+        publish(3);
+
+        assertEquals("AssetDefined, InstrumentDefined, ClearingSet, GIVEN 100, IndexSet", String.join(", ", items));
+    }
+
+    private EngineSession publish(int rulesVersion) {
+        ReaderState state = new ReaderState();
+        state.onPacket(this::onPacket);
+        EngineSession session = new EngineSession(new FrameReader(state.feed().input())::onFrame);
+        session.open(GenesisParameters.of(7, ClockMode.FLOW, "OPERATOR").rulesVersion(rulesVersion));
+        session.transactTimeNs(0);
+        session.command(OperatorCommand.of("AssetDefinition")
+                .set("newId", 2)
+                .set("symbol", "USD")
+                .set("decimals", 0));
+        var tiers = List.of(new ClearingTerms.Tier(0, 100_000, 50_000));
+        session.defineClearedInstrument(
+                1, "PERP", "", 0, 1, 0, 1, 1, 100, ClearingTerms.derivative(ClearingKind.PERPETUAL, 2, 0, 0, tiers));
+        price(session, "MarkRequest", 100);
+        price(session, "IndexRequest", 110);
+        return session;
+    }
+
+    private static void price(EngineSession session, String command, long price) {
+        session.command(OperatorCommand.of(command).set("instrumentId", 1).set("price", price));
+    }
+
+    private void onPacket(DirectBuffer packet) {
+        for (int at = HEADER + FeedPacketDecoder.BLOCK_LENGTH; at < packet.capacity(); at += 2 + packet.getChar(at)) {
+            items.add(text(packet, at + 2));
+        }
+    }
+
+    private static String text(DirectBuffer item, int offset) {
+        MessageHeaderDecoder header = new MessageHeaderDecoder().wrap(item, offset);
+        if (header.schemaId() == NewerEventDecoder.SCHEMA_ID) {
+            assertEquals(NewerEventDecoder.TEMPLATE_ID, header.templateId());
+            return "newer " + text(item, offset + HEADER + header.blockLength());
+        }
+        if (header.templateId() != MarkSetDecoder.TEMPLATE_ID) {
+            return WireSchema.events().nameOf(header.templateId());
+        }
+        MarkSetDecoder mark = new MarkSetDecoder().wrapAndApplyHeader(item, offset, header);
+        return mark.markKind() + " " + mark.price();
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"PAST", "TRANSACTION"})
+    void shouldReplaceNewValuesInEveryFrameOfAView(ReaderFrame kind) {
+        ByteBuffer sent = frames(kind, MarkKind.TERMS, MarkKind.FUNDING, MarkKind.UPGRADE);
+
+        new OlderFrames(2).downgrade(sent);
+
+        assertEquals(frames(kind, MarkKind.COMPUTED, MarkKind.FUNDING, MarkKind.COMPUTED), sent);
+    }
+
+    private static ByteBuffer frames(ReaderFrame kind, MarkKind... marks) {
+        int begin = kind == ReaderFrame.PAST ? 0 : OwnTransactionEncoder.BLOCK_LENGTH;
+        int length = OwnRecordEncoder.BLOCK_LENGTH + HEADER + MarkSetEncoder.BLOCK_LENGTH;
+        UnsafeBuffer bytes = new UnsafeBuffer(new byte[begin + length]);
+        if (begin > 0) {
+            new OwnTransactionEncoder().wrap(bytes, 0).recordsLength(length);
+        }
+        int event = new OwnRecordEncoder().wrap(bytes, begin).length(length).limit();
+        ByteBuffer frames = ByteBuffer.allocate(1024);
+        for (MarkKind mark : marks) {
+            new MarkSetEncoder()
+                    .wrapAndApplyHeader(bytes, event, new MessageHeaderEncoder())
+                    .markKind(mark);
+            frames.put(ReaderLink.frame(kind, bytes.byteArray()));
+        }
+        return frames.flip();
+    }
+}
