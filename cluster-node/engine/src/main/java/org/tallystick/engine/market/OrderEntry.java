@@ -82,7 +82,7 @@ final class OrderEntry {
             DarkOrders.resolve(request, instrument);
         }
         int order = live.create(request);
-        if (request.terms.get(Term.DISPLAY_QTY) == request.quantity) {
+        if (request.terms.get(Term.DISPLAY_QTY) >= request.quantity) {
             request.terms.set(Term.DISPLAY_QTY, ABSENT);
         }
         if (isLinked
