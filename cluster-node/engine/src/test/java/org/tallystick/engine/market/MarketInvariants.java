@@ -71,6 +71,8 @@ public final class MarketInvariants {
             checkSide(instrument, outside.get(0), false);
             checkSide(instrument, outside.get(1), true);
             checkSide(instrument, outside.get(2), false);
+            checkSide(instrument, outside.get(3), false);
+            checkSide(instrument, outside.get(4), true);
             new TermsInvariants(exchange, instrument).check();
         }
         if (instrument.phase() == TradingPhase.CONTINUOUS) {

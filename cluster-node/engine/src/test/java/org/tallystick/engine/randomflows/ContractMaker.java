@@ -25,10 +25,14 @@ final class ContractMaker {
     /** The definitions of the cleared instruments by id. */
     final Map<Integer, Fields> contracts = new TreeMap<>();
 
+    /** Whether the flow has so many accounts that the quota of positions matters. */
+    final boolean isCrowded;
+
     private final Dice dice;
     private final OrderMaker orders;
 
-    ContractMaker(Dice dice, OrderMaker orders) {
+    ContractMaker(Dice dice, OrderMaker orders, boolean isCrowded) {
+        this.isCrowded = isCrowded;
         this.dice = dice;
         this.orders = orders;
         int decimals = dice.oneOf(List.of(0, 0, 2, 2, 6, 16));
@@ -100,7 +104,19 @@ final class ContractMaker {
         Fields multiplied = definition.with(
                 "multiplier",
                 dice.percent(4) ? greatest / dice.between(1, 2_000) : dice.oneOf(List.of(1, 1, 1, 3, 25, 1_001)));
-        long step = tickValue(multiplied)
+        return multiplied
+                .with("tiers", tiers(multiplied))
+                .with("markIntervalMs", sometimes(45, dice.oneOf(List.of(1, 250, 250, 500, 1_000, 3_000))))
+                .with("houseRangePpm", houseRange())
+                .with("maxPositions", isCrowded ? 10 : sometimes(25, dice.between(2, 4)));
+    }
+
+    private Object houseRange() {
+        return sometimes(60, dice.percent(25) ? dice.between(0, 1) * (MILLION - 1) : dice.between(0, MILLION / 2));
+    }
+
+    private List<Fields> tiers(Fields definition) {
+        long step = tickValue(definition)
                 .multiply(BigInteger.valueOf(10L * orders.lowestTick + 50))
                 .min(BigInteger.TWO.pow(58))
                 .longValue();
@@ -119,15 +135,14 @@ final class ContractMaker {
                             dice.percent(10) ? initial - 1 : dice.between(Math.max(1, initial / 3), initial - 1)));
             from += dice.between(1, step);
         }
-        return multiplied
-                .with("tiers", tiers)
-                .with("markIntervalMs", sometimes(45, dice.oneOf(List.of(1, 250, 250, 500, 1_000, 3_000))))
-                .with(
-                        "houseRangePpm",
-                        sometimes(
-                                60,
-                                dice.percent(25) ? dice.between(0, 1) * (MILLION - 1) : dice.between(0, MILLION / 2)))
-                .with("maxPositions", sometimes(25, dice.between(2, 4)));
+        return tiers;
+    }
+
+    /** New terms for a derivative, which are seldom wrong. */
+    Fields marginTerms(Fields command, int instrumentId) {
+        return command.with("tiers", dice.percent(8) ? wrongTiers() : tiers(contracts.get(instrumentId)))
+                .with("houseRangePpm", dice.percent(4) ? dice.oneOf(List.of(-1, MILLION)) : houseRange())
+                .with("maxPriceAgeMs", sometimes(50, dice.oneOf(List.of(0, 250, 500, 1_000, 3_000))));
     }
 
     /** The value of a lot at one tick. */

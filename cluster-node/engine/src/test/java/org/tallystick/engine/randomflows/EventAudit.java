@@ -43,10 +43,13 @@ final class EventAudit {
     }
 
     /** Takes the events of one request. */
-    void note(List<Event> events) {
+    void note(List<Event> events, int rulesVersion) {
 
         events.forEach(this::note);
         money.note(events);
+        if (rulesVersion >= 4) {
+            money.checkSolvency();
+        }
         require(live.size() <= terms.maxOpenOrders(), "bound of live orders");
     }
 
@@ -108,7 +111,9 @@ final class EventAudit {
 
     private void restate(Event.OrderState order, RestateReason reason) {
         Account account = account(order.orderId());
-        if (reason == RestateReason.DECREMENTED || reason == RestateReason.OTHER_FILLED) {
+        if (reason == RestateReason.DECREMENTED
+                || reason == RestateReason.OTHER_FILLED
+                || reason == RestateReason.POSITION_REDUCED) {
             withdraw(order, account.open - order.leavesQty());
         } else {
             boolean isCut = reason == RestateReason.ACTIVATED

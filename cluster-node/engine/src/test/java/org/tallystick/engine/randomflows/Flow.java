@@ -1,5 +1,7 @@
 package org.tallystick.engine.randomflows;
 
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.tallystick.codecs.MessageLimits;
@@ -23,6 +25,13 @@ public record Flow(MarketTerms terms, boolean wholeEngine, List<Request> request
     /** The same under the newest rules, unless it begins under the first. */
     public Flow underNewestRules() {
         return terms.rulesVersion() == 1 ? this : with(terms.withRules(MessageLimits.MAX_RULES_VERSION));
+    }
+
+    /** The same with the newest rules in place of version 3, also in its upgrades. */
+    Flow skippingVersion3() {
+        List<Request> others = new ArrayList<>(requests);
+        Collections.replaceAll(others, new Request.Upgrade(3), new Request.Upgrade(MessageLimits.MAX_RULES_VERSION));
+        return (terms.rulesVersion() == 3 ? underNewestRules() : this).with(others);
     }
 
     /** As a reader would write it down. */

@@ -53,38 +53,61 @@ public final class FlowMaker {
     /** The terms without the cleared instruments, which the flow defines itself. */
     private final MarketTerms initial;
 
-    private FlowMaker(long seed, boolean wholeEngine, boolean controlled, boolean hasMoney) {
+    /** Null where the flow never comes to version 4 of the rules. */
+    private final SolvencyMaker solvency;
+
+    /** What a flow has; each includes those before. */
+    private enum Content {
+        ORDERS,
+        CONTROLS,
+        MONEY,
+        COVER
+    }
+
+    private FlowMaker(long seed, boolean wholeEngine, Content content) {
+        boolean controlled = content != Content.ORDERS;
+        boolean hasCover = content == Content.COVER;
+        boolean hasMoney = hasCover || content == Content.MONEY;
         dice = new Dice(seed);
         this.wholeEngine = wholeEngine;
         orders = new OrderMaker(dice, controlled);
         phaseWeight = dice.percent(20) ? 0 : dice.between(5, hasMoney ? 20 : 40);
         auctions = dice.percent(hasMoney ? 10 : 22);
         timerWeight = dice.percent(50) ? 30 : 100;
-        ContractMaker contracts = hasMoney ? new ContractMaker(dice, orders) : null;
-        terms = hasMoney ? cleared(terms(), contracts) : controlled ? controlled(terms()) : terms();
+        ContractMaker contracts = hasMoney ? new ContractMaker(dice, orders, hasCover && dice.percent(6)) : null;
+        terms = hasMoney ? cleared(terms(), contracts, hasCover) : controlled ? controlled(terms()) : terms();
         initial = terms.with(terms.listings().stream()
                 .filter(each -> !hasMoney || !contracts.contracts.containsKey(each.id()))
                 .toList());
         shadow = Comparison.reference(new Flow(initial, wholeEngine, List.of()));
         money = hasMoney ? new MoneyMaker(dice, orders, terms, contracts, shadow) : null;
         controls = controlled ? new ControlMaker(dice, orders, terms, shadow) : null;
+        solvency = hasCover ? new SolvencyMaker(dice, orders, terms, contracts, shadow, money) : null;
     }
 
     /** The flow of a seed. */
     public static Flow make(long seed, int requests, boolean wholeEngine) {
-        FlowMaker maker = new FlowMaker(seed, wholeEngine, false, false);
+        FlowMaker maker = new FlowMaker(seed, wholeEngine, Content.ORDERS);
         return new Flow(maker.terms, wholeEngine, maker.requests(requests));
     }
 
     /** The flow of a seed that also has what version 3 of the rules has added. It is for the whole engine. */
     public static Flow makeControlled(long seed, int requests) {
-        FlowMaker maker = new FlowMaker(~seed, true, true, false);
+        FlowMaker maker = new FlowMaker(~seed, true, Content.CONTROLS);
         return new Flow(maker.terms, true, maker.requests(requests));
     }
 
     /** The flow of a seed that has money as well. It is for the whole engine, and ends with the lists of money. */
     public static Flow makeWithMoney(long seed, int requests) {
-        FlowMaker maker = new FlowMaker(Long.reverse(seed), true, true, true);
+        return withClosingLists(new FlowMaker(Long.reverse(seed), true, Content.MONEY), requests);
+    }
+
+    /** The same with what version 4 of the rules has added. It begins under that version, or upgrades from version 3. */
+    public static Flow makeWithCover(long seed, int requests) {
+        return withClosingLists(new FlowMaker(~Long.reverse(seed), true, Content.COVER), requests);
+    }
+
+    private static Flow withClosingLists(FlowMaker maker, int requests) {
         List<Request> made =
                 new ArrayList<>(maker.requests(requests - MoneyMaker.closing().size()));
         made.addAll(MoneyMaker.closing());
@@ -92,17 +115,17 @@ public final class FlowMaker {
     }
 
     /** The first instrument is cleared, and most others. */
-    private MarketTerms cleared(MarketTerms plain, ContractMaker contracts) {
-        orders.lowestTick = dice.oneOf(List.of(1, 1, 5, 15, 60));
+    private MarketTerms cleared(MarketTerms plain, ContractMaker contracts, boolean hasCover) {
+        orders.lowestTick = dice.oneOf(hasCover ? List.of(1, 5, 15, 40, 60, 150) : List.of(1, 1, 5, 15, 60));
         List<MarketTerms.Listing> listings = new ArrayList<>();
         for (MarketTerms.Listing each : plain.listings()) {
             listings.add(listings.isEmpty() || dice.percent(90) ? contracts.clear(each) : each);
         }
         return new MarketTerms(
                 listings,
-                dice.between(2, 6),
+                contracts.isCrowded ? 12 : dice.between(2, 6),
                 plain.shard(),
-                3,
+                hasCover && dice.percent(55) ? 4 : 3,
                 plain.flowClock(),
                 plain.maxOpenOrders(),
                 plain.maxAuctionOrders(),
@@ -168,6 +191,10 @@ public final class FlowMaker {
             controls.opening().forEach(request -> add(requests, request));
         }
         while (requests.size() < count) {
+            if (solvency != null && dice.percent(10)) {
+                solvency.act(100 * requests.size() / count, request -> add(requests, request));
+                continue;
+            }
             if (money != null && dice.percent(28)) {
                 money.requests(dice.oneOf(terms.listings()), requests.size() > count * 3 / 4)
                         .forEach(request -> add(requests, request));

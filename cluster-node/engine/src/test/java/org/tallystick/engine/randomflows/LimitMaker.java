@@ -84,6 +84,15 @@ final class LimitMaker {
         return command.with("limitValue", value(kind, listing));
     }
 
+    /** Sets or removes a limit on positions. */
+    Fields position(MarketTerms.Listing listing) {
+        Fields command = owner("LimitRequest")
+                .with("limitKind", LimitKind.POSITION)
+                .with("instrumentId", dice.percent(5) ? null : listing.id())
+                .with("limitValue", dice.percent(25) ? null : value(LimitKind.POSITION, listing));
+        return dice.percent(94) ? command : spoiled(command);
+    }
+
     private Fields spoiled(Fields command) {
         return switch (dice.between(0, 4)) {
             case 0 -> command.with("permission", command.has("permission") ? null : Permission.FORBIDDEN);
@@ -102,7 +111,9 @@ final class LimitMaker {
             return GREATEST.longValue();
         }
         boolean isValue = kind.name().endsWith("VALUE");
-        int count = kind.name().startsWith("ORDER") ? 2 : kind.name().startsWith("DAY") ? 40 : 12;
+        int count = kind.name().startsWith("ORDER")
+                ? 2
+                : kind.name().startsWith("DAY") ? 40 : kind == LimitKind.POSITION ? 5 : 12;
         BigInteger units = BigInteger.valueOf(orders.quantity(listing))
                 .multiply(BigInteger.valueOf(isValue ? orders.price(listing) : 1))
                 .multiply(BigInteger.valueOf(dice.between(1, count) * ONE))

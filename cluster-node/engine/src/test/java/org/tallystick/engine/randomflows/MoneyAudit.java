@@ -17,11 +17,14 @@ import org.tallystick.codecs.types.Standing;
 import org.tallystick.codecs.types.TransferKind;
 import org.tallystick.engine.reference.Event;
 import org.tallystick.engine.reference.Fields;
+import org.tallystick.engine.reference.Request;
 import org.tallystick.engine.reference.StatedTerm;
+import org.tallystick.engine.reference.VenueAccess;
 
 /** Keeps the books from the events alone, and checks the invariants of {@code docs/clearing.md} after each request. */
 final class MoneyAudit {
     private static final Set<Standing> NOT_COUNTING = EnumSet.of(Standing.SLEEPING, Standing.ELECTED, Standing.HELD);
+    private static final Position NONE = new Position(ZERO, ZERO);
 
     /** A ledger account. Its owner is an account, the derivative of a pool, or null. */
     private record Place(int assetId, String kind, Integer ownerId) {}
@@ -31,6 +34,8 @@ final class MoneyAudit {
     private final Map<Integer, Integer> decimals = new HashMap<>();
     private final Map<Integer, Fields> instruments = new HashMap<>();
     private final Map<Integer, Fields> clearing = new HashMap<>();
+    private final Map<Integer, List<Fields>> tiers = new HashMap<>();
+    private final Map<Integer, Long> marks = new HashMap<>();
     private final Map<Place, BigInteger> balances = new HashMap<>();
 
     /** What came in less what went out, by asset. */
@@ -39,7 +44,7 @@ final class MoneyAudit {
     /** By instrument and account. */
     private final Map<Integer, Map<Integer, Position>> positions = new HashMap<>();
 
-    /** The live orders of cleared spot as they last stood, and what is open of each. */
+    /** The live orders of cleared instruments as they last stood, and what is open of each. */
     private final Map<Long, Event.OrderState> orders = new HashMap<>();
 
     private final Map<Long, Long> open = new HashMap<>();
@@ -50,10 +55,12 @@ final class MoneyAudit {
             if (event instanceof Event.Told told) {
                 note(told.fields());
             } else if (event instanceof Event.Trade trade) {
+                checkReduces(orders.get(trade.buy().orderId()), trade.quantity());
+                checkReduces(orders.get(trade.sell().orderId()), trade.quantity());
                 open.replace(trade.buy().orderId(), trade.buy().leavesQty());
                 open.replace(trade.sell().orderId(), trade.sell().leavesQty());
             } else if (event instanceof Event.OfOrder changed
-                    && isSpot(changed.order().instrumentId())) {
+                    && clearing.containsKey(changed.order().instrumentId())) {
                 orders.put(changed.order().orderId(), changed.order());
                 open.put(changed.order().orderId(), changed.order().leavesQty());
             }
@@ -66,7 +73,7 @@ final class MoneyAudit {
     }
 
     private boolean isSpot(int instrumentId) {
-        return clearing.containsKey(instrumentId) && clearing.get(instrumentId).has("baseAssetId");
+        return clearing.get(instrumentId).has("baseAssetId");
     }
 
     private void note(Fields event) {
@@ -77,7 +84,10 @@ final class MoneyAudit {
             case "ClearingSet" -> {
                 clearing.put(id, (Fields) event.values().get("clearing"));
                 positions.put(id, new HashMap<>());
+                tiers.put(id, event.group("tiers"));
             }
+            case "MarginTermsSet" -> tiers.put(id, event.group("tiers"));
+            case "MarkSet" -> marks.put(id, event.number("price"));
             case "TransferBooked" -> transfer(event);
             case "PositionChanged" -> change(event);
             case "RunSettled" ->
@@ -140,10 +150,9 @@ final class MoneyAudit {
     }
 
     private void checkPositions() {
-        Position none = new Position(ZERO, ZERO);
         for (Map<Integer, Position> all : positions.values()) {
             require(
-                    all.values().stream().reduce(none, MoneyAudit::sum).equals(none),
+                    all.values().stream().reduce(NONE, MoneyAudit::sum).equals(NONE),
                     "quantities and settled values sum to 0");
         }
     }
@@ -164,7 +173,8 @@ final class MoneyAudit {
         Map<Place, BigInteger> unexplained = new HashMap<>(balances);
         unexplained.keySet().removeIf(place -> !"HOLD".equals(place.kind));
         for (Event.OrderState order : orders.values()) {
-            if (!NOT_COUNTING.contains(order.terms().standing())) {
+            if (isSpot(order.instrumentId())
+                    && !NOT_COUNTING.contains(order.terms().standing())) {
                 int asset = clearing.get(order.instrumentId())
                         .id(order.side() == Side.BUY ? "quoteAssetId" : "baseAssetId");
                 unexplained.merge(
@@ -184,14 +194,83 @@ final class MoneyAudit {
                     .scaleByPowerOfTen(decimals.get(asset))
                     .toBigIntegerExact();
         }
-        long limit = order.ordType() == OrdType.PEGGED ? order.terms().get(StatedTerm.PEG_LIMIT) : order.price();
         BigDecimal withFee = BigDecimal.valueOf(
                         clearing.get(order.instrumentId()).number("takerFeePpm"), 6)
                 .add(BigDecimal.ONE);
-        return new BigDecimal(value(order.instrumentId(), instrument.wide("lotSize"), limit))
+        return new BigDecimal(value(order.instrumentId(), instrument.wide("lotSize"), limit(order)))
                 .multiply(withFee)
                 .setScale(0, RoundingMode.UP)
                 .toBigInteger()
                 .multiply(BigInteger.valueOf(quantity / instrument.number("lotSize")));
+    }
+
+    private static long limit(Event.OrderState order) {
+        return order.ordType() == OrdType.PEGGED ? order.terms().get(StatedTerm.PEG_LIMIT) : order.price();
+    }
+
+    private Position position(int instrumentId, int accountId) {
+        return positions.get(instrumentId).getOrDefault(accountId, NONE);
+    }
+
+    private void checkReduces(Event.OrderState order, long quantity) {
+        if (order != null && (order.flags() & Request.New.REDUCE_ONLY) != 0) {
+            BigInteger position = position(order.instrumentId(), order.accountId()).quantity;
+            require(
+                    (order.side() == Side.BUY ? position.negate() : position).compareTo(BigInteger.valueOf(quantity))
+                            >= 0,
+                    "a reduce-only order is within its position");
+        }
+    }
+
+    /** What version 4 of the rules promises after every request. */
+    void checkSolvency() {
+        Map<Place, BigInteger> needs = new HashMap<>();
+        for (int id : marks.keySet()) {
+            int asset = clearing.get(id).id("quoteAssetId");
+            require(position(id, VenueAccess.HOUSE).quantity.signum() == 0, "the house has no position");
+            Map<Integer, BigInteger> above = lossesAfterStep(id, 1);
+            lossesAfterStep(id, -1)
+                    .forEach((account, below) -> needs.merge(
+                            account == VenueAccess.HOUSE
+                                    ? new Place(asset, "POOL", id)
+                                    : new Place(asset, "CASH", account),
+                            below.max(above.get(account)).max(ZERO),
+                            BigInteger::add));
+        }
+        needs.forEach((place, need) -> require(
+                balances.getOrDefault(place, ZERO).compareTo(need) >= 0,
+                "every account is covered, and the house by its pool"));
+        for (Event.OrderState order : orders.values()) {
+            if (order.terms().standing() != Standing.HELD) {
+                checkReduces(order, open.get(order.orderId()));
+            }
+        }
+    }
+
+    /** By account, if the mark of a derivative moved a step up or down. */
+    private Map<Integer, BigInteger> lossesAfterStep(int id, int direction) {
+        long tick = instruments.get(id).number("tickSize");
+        long rate = tiers.get(id).stream()
+                .mapToLong(tier -> tier.number("maintenancePpm"))
+                .min()
+                .orElseThrow();
+        BigInteger mark = BigInteger.valueOf(marks.get(id) / tick);
+        BigInteger ticks =
+                mark.add(mark.multiply(BigInteger.valueOf(direction * rate)).divide(BigInteger.valueOf(1_000_000)));
+        Map<Integer, BigInteger> losses = new HashMap<>();
+        positions
+                .get(id)
+                .forEach((account, position) -> losses.put(
+                        account, position.settledValue.subtract(value(id, position.quantity.multiply(ticks), tick))));
+        for (Event.OrderState order : orders.values()) {
+            if (order.instrumentId() == id
+                    && !NOT_COUNTING.contains(order.terms().standing())) {
+                BigInteger bought = BigInteger.valueOf(open.get(order.orderId()) * (order.side() == Side.BUY ? 1 : -1));
+                BigInteger dearer = BigInteger.valueOf(limit(order) / tick).subtract(ticks);
+                losses.merge(
+                        order.accountId(), value(id, bought.multiply(dearer).max(ZERO), tick), BigInteger::add);
+            }
+        }
+        return losses;
     }
 }

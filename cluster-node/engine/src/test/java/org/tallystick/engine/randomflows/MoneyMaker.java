@@ -103,7 +103,7 @@ final class MoneyMaker {
         }
     }
 
-    private boolean isDerivative(int instrumentId) {
+    boolean isDerivative(int instrumentId) {
         return contracts.contracts.containsKey(instrumentId)
                 && !contracts.contracts.get(instrumentId).has("baseAssetId");
     }
@@ -112,17 +112,29 @@ final class MoneyMaker {
     Request fit(Request request, MarketTerms.Listing listing) {
         if (request instanceof Request.Linked linked) {
             return new Request.Linked(linked.orders().stream()
-                    .map(order -> fit(order, listing, false))
+                    .map(order -> onMark(fit(order, listing, false)))
                     .toList());
         }
-        return fit((Request.New) request, listing, true);
+        return onMark(fit((Request.New) request, listing, true));
+    }
+
+    private Request.New onMark(Request.New order) {
+        boolean belongs = isDerivative(order.instrumentId())
+                && (order.ordType() == OrdType.STOP || order.ordType() == OrdType.STOP_LIMIT);
+        return shadow.rulesVersion() >= 4 && dice.percent(belongs ? 40 : 1)
+                ? order.flagged(Request.New.ON_MARK)
+                : order;
     }
 
     private Request.New fit(Request.New order, MarketTerms.Listing listing, boolean mayTurn) {
         if (order.ordType() == OrdType.PEGGED && order.price() == null && dice.percent(80)) {
-            return order.at(orders.price(listing));
+            Request.New limited = order.at(orders.price(listing));
+            return shadow.rulesVersion() < 4 ? limited : fit(limited, listing, mayTurn);
         }
-        if (order.canRest() || !isDerivative(listing.id()) || !dice.percent(30)) {
+        boolean isFlat = !isDerivative(listing.id())
+                || shadow.position(order.accountId(), listing.id()).signum() == 0;
+        int share = shadow.rulesVersion() >= 4 && isFlat ? 8 : 30;
+        if (order.canRest() && shadow.rulesVersion() < 4 || !isDerivative(listing.id()) || !dice.percent(share)) {
             return order;
         }
         Side closing = shadow.position(order.accountId(), listing.id()).signum() > 0 ? Side.SELL : Side.BUY;
@@ -136,7 +148,7 @@ final class MoneyMaker {
                 order.timeInForce(),
                 order.price(),
                 order.quantity(),
-                Request.New.REDUCE_ONLY,
+                Request.New.REDUCE_ONLY | (order.canRest() ? order.flags() & Request.New.POST_ONLY : 0),
                 order.terms());
     }
 
@@ -219,16 +231,21 @@ final class MoneyMaker {
         return List.of(withdrawAll(definition.id("quoteAssetId"), account), bust);
     }
 
-    private Request withdrawAll(int asset, int account) {
+    Request withdrawAll(int asset, int account) {
         return operator(payment("WithdrawalRequest", asset, account, shadow.available(account, asset)));
+    }
+
+    /** The accounts with a position in a derivative. */
+    List<Integer> holders(MarketTerms.Listing listing) {
+        return IntStream.rangeClosed(1, terms.accounts())
+                .filter(each -> shadow.position(each, listing.id()).signum() != 0)
+                .boxed()
+                .toList();
     }
 
     /** An account takes out all that it may and offers some of its position before a run, or the mark comes to its liquidation price. */
     private List<Request> distress(MarketTerms.Listing listing) {
-        List<Integer> holders = IntStream.rangeClosed(1, terms.accounts())
-                .filter(each -> shadow.position(each, listing.id()).signum() != 0)
-                .boxed()
-                .toList();
+        List<Integer> holders = holders(listing);
         if (holders.isEmpty()) {
             return trade(listing);
         }
@@ -328,14 +345,14 @@ final class MoneyMaker {
         return referenced.get(referenced.size() - 1);
     }
 
-    private static Fields payment(String message, int asset, int account, BigInteger amount) {
+    static Fields payment(String message, int asset, int account, BigInteger amount) {
         return Fields.of(message)
                 .with("assetId", asset)
                 .with("accountId", account)
                 .with("amount", amount.min(GREATEST).max(GREATEST.negate()));
     }
 
-    private BigInteger amount(int asset) {
+    BigInteger amount(int asset) {
         List<BigInteger> lots = contracts.lotsIn(asset);
         if (lots.isEmpty() || orders.hugeQuantities && dice.percent(60)) {
             return BigInteger.valueOf(dice.between(1, 1L << dice.between(48, 61)));
@@ -344,11 +361,11 @@ final class MoneyMaker {
         return BigInteger.valueOf(dice.between(1, most.longValue()));
     }
 
-    private int account() {
+    int account() {
         return dice.between(1, terms.accounts());
     }
 
-    private Fields about(String message, MarketTerms.Listing listing) {
+    Fields about(String message, MarketTerms.Listing listing) {
         int id = dice.percent(97) ? listing.id() : dice.percent(50) ? 9 : contracts.asset(0);
         return Fields.of(message).with("instrumentId", id);
     }
@@ -358,7 +375,7 @@ final class MoneyMaker {
     }
 
     /** Seldom by somebody who may not. */
-    private Request.Command sent(Fields command) {
+    Request.Command sent(Fields command) {
         return new Request.Command(
                 dice.percent(2) ? dice.between(2, VenueAccess.SESSIONS) : VenueAccess.OPERATOR, command);
     }

@@ -27,6 +27,14 @@ final class MoneyOutcomes {
             IndexRequest UNSUPPORTED NO_REFERENCE_PRICE
             FundingRequest UNSUPPORTED NO_REFERENCE_PRICE NOT_ALLOWED_IN_PHASE
             FinalPriceRequest EXPIRED
+            DepositRequest REFERENCE_TOO_OLD
+            MarkRequest PRICE_JUMP
+            IndexRequest PRICE_JUMP
+            PriceConfirmationRequest NO_HELD_PRICE PRICE_JUMP PRICE_OFF_TICK NOT_AUTHORIZED
+            PriceGuardRequest UNSUPPORTED NOT_AUTHORIZED
+            MarginTermsRequest UNSUPPORTED BAD_TIERS BAD_VALUE NOT_AUTHORIZED
+            LiquidationBudgetRequest UNSUPPORTED BAD_VALUE NOT_AUTHORIZED
+            LimitRequest UNSUPPORTED
             FeeRatesRequest UNKNOWN_PARTICIPANT BAD_VALUE
             TradeBustRequest EXPIRED UNSUPPORTED BOUND_REACHED INSUFFICIENT_FUNDS
             command EXPIRED UNSUPPORTED""";
@@ -34,6 +42,11 @@ final class MoneyOutcomes {
     /** What else is told apart by a reason. */
     private static final String REASONS = """
             cancelled INSUFFICIENT_FUNDS CLOSE_OUT NOT_REDUCING POSITION_BOUND FINAL_PRICE
+            cancelled DELEVERAGED STALE_PRICE POSITION_LIMIT
+            restated POSITION_REDUCED
+            refusal POSITION
+            ListedLimit POSITION
+            LiquidationReport CLOSE_OUT DELEVERAGING
             ListedBalance CASH FEES COMMON_POOL POOL""";
 
     private MoneyOutcomes() {}
@@ -48,6 +61,12 @@ final class MoneyOutcomes {
                 "HaircutApplied",
                 "RunSettled",
                 "ClosedOut",
+                "Deleveraged",
+                "LiquidationEnded",
+                "PriceHeld",
+                "MarginTermsSet",
+                "PriceGuardSet",
+                "LiquidationBudgetSet",
                 "MarginCalled",
                 "ListedAsset",
                 "ListedClearing",
@@ -57,6 +76,9 @@ final class MoneyOutcomes {
                 "order rejected: INSUFFICIENT_FUNDS",
                 "order rejected: NOT_REDUCING",
                 "order rejected: EXPIRED",
+                "order rejected: STALE_PRICE",
+                "change rejected: STALE_PRICE",
+                "change rejected: NOT_REDUCING",
                 "change rejected: INSUFFICIENT_FUNDS",
                 "change rejected: EXPIRED"));
         Stream.of(RareCase.values())

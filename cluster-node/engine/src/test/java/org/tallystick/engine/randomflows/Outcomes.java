@@ -12,6 +12,7 @@ import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.codecs.types.RestateReason;
 import org.tallystick.codecs.types.TradingPhase;
 import org.tallystick.engine.reference.Event;
+import org.tallystick.engine.reference.RareCase;
 import org.tallystick.engine.reference.ReferenceAuction;
 import org.tallystick.engine.reference.ReferenceExchange;
 import org.tallystick.engine.reference.Request;
@@ -276,6 +277,11 @@ final class Outcomes {
         other.counts.forEach((outcome, count) -> counts.merge(outcome, count, Long::sum));
         requests += other.requests;
         drawn.add(other.drawn);
+    }
+
+    /** How many requests reached a case. */
+    long countOf(RareCase reached) {
+        return counts.getOrDefault(ControlOutcomes.name(reached), 0L);
     }
 
     /** Which of some outcomes never occurred. */

@@ -7,6 +7,7 @@ import java.util.Locale;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
+import org.tallystick.engine.reference.RareCase;
 import org.tallystick.engine.undertest.EngineUnderTest;
 import org.tallystick.engine.undertest.ExchangeUnderTest;
 
@@ -55,10 +56,16 @@ class RandomFlowsTest {
                 "%,d random flows, %s with money and every order type: no difference, all invariants%n",
                 FLOWS,
                 ALL_WITH_MONEY ? "all" : "every other one");
+        System.out.printf(
+                Locale.ROOT,
+                "%,d flows upgraded from version 3 with open positions; %,d upgrades met a position of the house, %,d an account without cover%n",
+                outcomes.countOf(RareCase.UPGRADE_WITH_POSITIONS),
+                outcomes.countOf(RareCase.UPGRADE_WITH_HOUSE_POSITION),
+                outcomes.countOf(RareCase.UPGRADE_WITHOUT_COVER));
     }
 
     private void run(long seed) {
-        Flow flow = ALL_WITH_MONEY || seed % 2 == 1 ? FlowMaker.makeWithMoney(seed, REQUESTS) : withoutMoney(seed / 2);
+        Flow flow = ALL_WITH_MONEY || seed % 2 == 1 ? withMoney(seed) : withoutMoney(seed / 2);
         Comparison comparison = comparison(flow.wholeEngine());
         Outcomes counted = new Outcomes();
         if (comparison.run(flow, counted) == null) {
@@ -74,9 +81,14 @@ class RandomFlowsTest {
         }
     }
 
+    private static Flow withMoney(long seed) {
+        return seed % 5 == 0 ? FlowMaker.makeWithMoney(seed, REQUESTS) : FlowMaker.makeWithCover(seed, REQUESTS);
+    }
+
     private static Flow withoutMoney(long seed) {
         if (seed % 2 == 1) {
-            return FlowMaker.makeControlled(seed, REQUESTS);
+            Flow controlled = FlowMaker.makeControlled(seed, REQUESTS);
+            return seed % 3 == 0 ? controlled : controlled.skippingVersion3();
         }
         Flow made = FlowMaker.make(seed / 2, REQUESTS, seed % WHOLE_ENGINE == 0);
         return seed % 3 == 0 ? made : made.underNewestRules();

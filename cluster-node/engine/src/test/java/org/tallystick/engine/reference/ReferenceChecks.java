@@ -71,7 +71,13 @@ final class ReferenceChecks {
     static void checkOrder(ReferenceMarket market, ReferenceInstrument instrument, Request.New order) {
         boolean first = market.rulesVersion == 1;
         refuseIf(
-                order.has(Request.New.REDUCE_ONLY) && (!instrument.isDerivative() || order.canRest()),
+                order.has(Request.New.REDUCE_ONLY)
+                        && (!instrument.isDerivative()
+                                || (market.keepsCover() ? order.has(Request.New.QUOTE) : order.canRest())),
+                RejectReason.UNSUPPORTED);
+        boolean isPlainStop = order.ordType() == OrdType.STOP || order.ordType() == OrdType.STOP_LIMIT;
+        refuseIf(
+                order.has(Request.New.ON_MARK) && !(instrument.isDerivative() && isPlainStop),
                 RejectReason.UNSUPPORTED);
         refuseIf(
                 first

@@ -126,6 +126,10 @@ final class ReferenceClearing {
                     .with("positionCause", busts ? PositionCause.BUST : PositionCause.TRADE);
             changePosition(instrument, buyer, bought, why);
             changePosition(instrument, seller, bought.negate(), why);
+            if (market.keepsCover()) {
+                contract.lastSessions.put(buyer, trade.buy().sessionId());
+                contract.lastSessions.put(seller, trade.sell().sessionId());
+            }
         }
     }
 
@@ -185,6 +189,11 @@ final class ReferenceClearing {
         if (contractOf(trade).isDerivative()) {
             ReferenceMargins margins = ReferenceMargins.of(market, account, asset);
             paid = fee.min(margins.cash().subtract(margins.unsettledLosses()).max(ZERO));
+            if (market.keepsCover() && paid.signum() > 0) {
+                BigInteger most = margins.cashLessStresses().max(ZERO);
+                market.noteIf(most.compareTo(paid) < 0, RareCase.FEE_CUT_BY_STRESS);
+                paid = fee.min(most);
+            }
         }
         if (!paid.equals(fee)) {
             market.note(RareCase.FEE_CUT);
@@ -211,6 +220,7 @@ final class ReferenceClearing {
                 RejectReason.BOUND_REACHED);
         Map<Place, BigInteger> balances = Map.copyOf(market.ledger.balances);
         List<ReferencePosition> positions = List.of(contract.position(buyer), contract.position(seller));
+        Map<Integer, Integer> sessions = Map.copyOf(contract.lastSessions);
         int events = market.events.size();
 
         Fees paid = feesOfTrades.get(trade.tradeId());
@@ -237,6 +247,8 @@ final class ReferenceClearing {
         market.events.subList(events, market.events.size()).clear();
         contract.position(buyer, positions.get(0));
         contract.position(seller, positions.get(1));
+        contract.lastSessions.clear();
+        contract.lastSessions.putAll(sessions);
         market.ledger.balances.clear();
         market.ledger.balances.putAll(balances);
         blameIf(lacksMoney, RejectReason.INSUFFICIENT_FUNDS, "tradeId");

@@ -5,7 +5,9 @@ import static java.math.BigInteger.ZERO;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.math.RoundingMode;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 import org.tallystick.codecs.types.ClearingKind;
@@ -16,8 +18,13 @@ final class ReferenceContract {
     static final BigInteger GREATEST = BigInteger.valueOf(Long.MAX_VALUE);
     private static final int USUAL_MAX_POSITIONS = 131_072;
 
-    /** Its {@code ClearedInstrumentDefinition}. */
-    final Fields terms;
+    /** Its {@code ClearedInstrumentDefinition}, with the latest margin terms. */
+    Fields terms;
+
+    final ReferenceSafeguards safeguards = new ReferenceSafeguards(this);
+
+    /** By account, the session that last traded under version 4. */
+    final Map<Integer, Integer> lastSessions = new HashMap<>();
 
     final ClearingKind kind;
     final int quoteAssetId;
@@ -38,6 +45,9 @@ final class ReferenceContract {
 
     BigInteger difference = ZERO;
 
+    /** The part of that sum which is mark less anchor. */
+    BigInteger tradedDifference = ZERO;
+
     private final BigDecimal valueOfOne;
     private final BigDecimal baseOfOne;
 
@@ -50,6 +60,17 @@ final class ReferenceContract {
                         definition.number("multiplier"), (int) definition.number("multiplierDecimals", 0))
                 .scaleByPowerOfTen(quoteDecimals - qtyDecimals - definition.id("priceDecimals"));
         baseOfOne = BigDecimal.ONE.scaleByPowerOfTen(baseDecimals - qtyDecimals);
+    }
+
+    /** A copy with the mark and the positions, for a trial. */
+    ReferenceContract(ReferenceContract other) {
+        kind = other.kind;
+        quoteAssetId = other.quoteAssetId;
+        terms = other.terms;
+        valueOfOne = other.valueOfOne;
+        baseOfOne = other.baseOfOne;
+        mark = other.mark;
+        positions.putAll(other.positions);
     }
 
     long houseRangePpm() {

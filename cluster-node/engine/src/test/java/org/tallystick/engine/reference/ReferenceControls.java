@@ -19,6 +19,10 @@ record ReferenceControls(ReferenceMarket market, ReferenceQuotes quotes) {
     private static final long REOPENING_SECONDS = 60;
 
     void apply(int sender, Fields command) {
+        blameIf(
+                !market.keepsCover() && "POSITION".equals(command.text("limitKind")),
+                RejectReason.BAD_ENUM,
+                "limitKind");
         switch (command.message()) {
             case "MassQuote" -> quotes.enter(sender, command);
             case "MassCancelRequest" -> market.massCancels.massCancel(sender, command);
@@ -56,6 +60,10 @@ record ReferenceControls(ReferenceMarket market, ReferenceQuotes quotes) {
             case "FeeRatesRequest" -> market.clearing.setRates(command);
             case "MarkRequest" -> market.marks.mark(command);
             case "IndexRequest" -> market.marks.index(command);
+            case "PriceConfirmationRequest" -> market.marks.confirm(command);
+            case "PriceGuardRequest" -> market.marks.setGuard(command);
+            case "MarginTermsRequest" -> market.marks.setTerms(command);
+            case "LiquidationBudgetRequest" -> market.marks.setBudget(command);
             case "FundingRequest" -> market.marks.fund(command);
             case "FinalPriceRequest" -> market.marks.expire(command);
             default -> throw new IllegalArgumentException("the reference does not know " + command);

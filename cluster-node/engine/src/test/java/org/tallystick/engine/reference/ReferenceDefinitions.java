@@ -112,6 +112,10 @@ record ReferenceDefinitions(ReferenceMarket market) {
 
     private static void checkDerivative(Fields command) {
         blameIf(command.number("multiplier") < 1, RejectReason.BAD_VALUE, "multiplier");
+        checkMarginTerms(command);
+    }
+
+    static void checkMarginTerms(Fields command) {
         long range = command.number("houseRangePpm", 0);
         blameIf(range < 0 || range >= MILLION, RejectReason.BAD_VALUE, "houseRangePpm", MILLION - 1);
         blameIf(

@@ -5,7 +5,6 @@ import static org.tallystick.engine.reference.ReferenceInstrument.those;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import org.tallystick.codecs.types.OrdType;
 import org.tallystick.codecs.types.OrderField;
 import org.tallystick.codecs.types.RejectReason;
@@ -35,6 +34,7 @@ record ReferenceEntry(ReferenceMarket market, ReferenceExchange.Access access) {
                     orders.stream().map(ReferenceOrder::copy).toList();
             for (at = 0; at < requests.size(); at++) {
                 checkControls(orders.get(at), asked.subList(0, at));
+                market.funds.check(orders.get(at), null, orders.subList(0, at));
             }
         } catch (ReferenceChecks.FailedCheck failed) {
             for (int i = 0; i < requests.size(); i++) {
@@ -59,12 +59,17 @@ record ReferenceEntry(ReferenceMarket market, ReferenceExchange.Access access) {
     ReferenceOrder acceptQuote(Request.New side) {
         ReferenceOrder order = check(List.of(side), 0);
         checkControls(order, List.of());
+        market.funds.check(order, null, List.of());
         accept(order);
         market.funds.hold(order);
         return order;
     }
 
     private void accept(ReferenceOrder order) {
+        if (order.displayed() == order.open) {
+            order.set(StatedTerm.DISPLAY_QTY, null);
+            order.stand(order.standing);
+        }
         market.lastOrderId++;
         market.limits.takeTokens(order);
         market.add(order);
@@ -90,7 +95,6 @@ record ReferenceEntry(ReferenceMarket market, ReferenceExchange.Access access) {
             market.instrumentOf(order).protection.checkCollar(order);
         }
         market.limits.check(order, null, earlier);
-        market.funds.check(order, null, earlier);
     }
 
     void reject(Request.New request, ReferenceChecks.FailedCheck failed) {
@@ -139,6 +143,11 @@ record ReferenceEntry(ReferenceMarket market, ReferenceExchange.Access access) {
         }
         order.beginValue(instrument);
         checkBounds(instrument, order, all.size());
+        refuseIf(
+                (isHeld || request.isStop())
+                                && !market.shares.allowsUncounted(instrument, order.participantId(), all.size())
+                        || !market.reduceOnly.hasRoom(order, all.size()),
+                RejectReason.BOUND_REACHED);
         refuseIf(order.type == OrdType.DARK, RejectReason.NO_REFERENCE_PRICE);
         refuseIf(
                 order.is(OrdType.TRAILING_STOP) && order.stopPrice() == null && !trailsLater,
@@ -221,9 +230,7 @@ record ReferenceEntry(ReferenceMarket market, ReferenceExchange.Access access) {
 
     /** Gives an order its standing, and the prices that it takes from the market. */
     private static void prepare(ReferenceInstrument instrument, ReferenceOrder order) {
-        if (Objects.equals(order.terms.get(StatedTerm.DISPLAY_QTY), order.open)) {
-            order.set(StatedTerm.DISPLAY_QTY, null);
-        }
+
         order.stand(order.request.isStop() ? Standing.SLEEPING : Standing.ACTIVE);
         if (order.request.isAtOpeningOrClose() || order.is(OrdType.MARKET) && instrument.isCall()) {
             order.stand(order.standingIn(instrument.phase));

@@ -59,7 +59,7 @@ public final class ReferenceExchange {
         if (request instanceof Request.Wait wait) {
             clockNs = wait.untilNs();
         } else if (request instanceof Request.Upgrade upgrade) {
-            market.rulesVersion = Math.max(market.rulesVersion, upgrade.version());
+            upgrade(upgrade.version());
         } else if (!(unknown || request instanceof Request.Restore || request instanceof Request.Repeat)) {
             transact(request);
         }
@@ -78,15 +78,30 @@ public final class ReferenceExchange {
         return market.rareCases;
     }
 
-    private void transact(Request request) {
-        boolean byTimer = request instanceof Request.Timer;
-        boolean statesTime = !byTimer && !(request instanceof Request.StayAway);
+    private void upgrade(int version) {
+        if (version < 4 || market.keepsCover()) {
+            market.rulesVersion = Math.max(market.rulesVersion, version);
+            return;
+        }
+        beginTransaction(false);
+        market.rulesVersion = version;
+        expireDueOrders(false);
+        market.marks.upgrade();
+        new ReferenceSettling(market, false).settle();
+    }
+
+    private void beginTransaction(boolean statesTime) {
         if (statesTime || !market.terms.flowClock()) {
             market.marks.pass(clockNs - market.nowNs);
             market.nowNs = clockNs;
         }
-
         market.limits.beginTransaction();
+    }
+
+    private void transact(Request request) {
+        boolean byTimer = request instanceof Request.Timer;
+        boolean statesTime = !byTimer && !(request instanceof Request.StayAway);
+        beginTransaction(statesTime);
         expireDueOrders(byTimer);
         market.schedules.takeDueSteps(byTimer);
         boolean isList = request instanceof Request.Command command
@@ -130,6 +145,7 @@ public final class ReferenceExchange {
 
     private void apply(Request request) {
         refuseIf(market.rulesVersion == 1 && request.hasNewValue(), RejectReason.BAD_ENUM);
+        refuseIf(!market.keepsCover() && request.hasStopOnMark(), RejectReason.BAD_ENUM);
         if (request instanceof Request.New order) {
             entry.enter(List.of(order));
         } else if (request instanceof Request.Linked linked) {
@@ -204,6 +220,16 @@ public final class ReferenceExchange {
     public Long mark(int instrumentId) {
         ReferenceInstrument instrument = market.instruments.get(instrumentId);
         return instrument == null || instrument.contract == null ? null : instrument.contract.mark;
+    }
+
+    /** The price that the guard of a derivative holds, or null. */
+    public Long heldPrice(int instrumentId) {
+        return market.instruments.get(instrumentId).contract.safeguards.heldPrice;
+    }
+
+    /** Whether the outside prices of a derivative are stale. */
+    public boolean isStale(int instrumentId) {
+        return market.instruments.get(instrumentId).contract.safeguards.isStale(clockNs);
     }
 
     /** The position of an account in a derivative. */

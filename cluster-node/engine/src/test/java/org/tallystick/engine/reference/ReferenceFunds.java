@@ -20,7 +20,7 @@ import org.tallystick.engine.reference.ReferenceLedger.Place;
 
 /** The check of an order against money, and the holds of spot orders: sections 4 and 5 of {@code docs/clearing.md}. */
 record ReferenceFunds(ReferenceMarket market) {
-    private static boolean standsToCount(ReferenceOrder order) {
+    static boolean standsToCount(ReferenceOrder order) {
         return order.standing != Standing.SLEEPING
                 && order.standing != Standing.ELECTED
                 && order.standing != Standing.HELD;
@@ -104,31 +104,67 @@ record ReferenceFunds(ReferenceMarket market) {
         refuseIf(instrument.isDerivative() && instrument.contract.mark == null, RejectReason.NO_REFERENCE_PRICE);
         boolean lacksLimit = order.limit() == null && !isSpotSell(order);
         refuseIf(lacksLimit && (order.is(OrdType.PEGGED) || order.isForOneAuction()), RejectReason.PRICE_MISSING);
+        boolean needsCover = market.keepsCover() && instrument.isDerivative();
+        if (needsCover && replaced != null && market.noteIf(isHarmless(order, replaced), RareCase.HARMLESS_REPLACE)) {
+            return;
+        }
+        if (order.isReduceOnly() && (needsCover ? order.standing != Standing.HELD : standsToCount(order))) {
+            cut(order, replaced == null);
+        }
         if (!standsToCount(order)) {
             return;
         }
-        if (order.request.has(Request.New.REDUCE_ONLY)) {
-            cut(order, instrument.contract.position(order.request.accountId()).quantity());
+        List<ReferenceOrder> others = those(countedOrders(order.request.accountId()), other -> other.id != order.id);
+        others.addAll(those(earlier, this::counts));
+        if (needsCover) {
+            checkExposure(order, replaced, others);
         }
         ReferenceOrder best = instrument.bestAgainst(order.isBuy());
         if (lacksLimit && best == null) {
             market.note(RareCase.MARKET_ORDER_FACES_NOBODY);
             return;
         }
-        refuseIf(!hasRoom(instrument, order.request.accountId()), RejectReason.BOUND_REACHED);
-        List<ReferenceOrder> others = those(countedOrders(order.request.accountId()), other -> other.id != order.id);
-        others.addAll(those(earlier, this::counts));
+        int account = order.request.accountId();
+        refuseIf(
+                !hasRoom(instrument, account) || !market.shares.allowsPosition(instrument, account),
+                RejectReason.BOUND_REACHED);
         if (lacksLimit) {
             takeWorstLimit(order, best.price, others);
-        } else if (replaced == null || !isNoDearer(order, replaced, others)) {
+        } else if (replaced == null || needsCover || !isNoDearer(order, replaced, others)) {
             checkMoney(order, others);
         }
     }
 
-    private void cut(ReferenceOrder order, BigInteger position) {
-        BigInteger opposed = order.isBuy() ? position.negate() : position;
+    private boolean isHarmless(ReferenceOrder order, ReferenceOrder replaced) {
+        return counts(replaced)
+                && order.open <= replaced.open
+                && (order.isBuy() ? order.limit() <= replaced.limit() : order.limit() >= replaced.limit());
+    }
+
+    /** Stale prices and the position limit. */
+    private void checkExposure(ReferenceOrder order, ReferenceOrder replaced, List<ReferenceOrder> others) {
+        ReferenceInstrument derivative = market.instrumentOf(order);
+        ReferenceMargins after = marginsWith(order, others);
+        if (derivative.contract.safeguards.isStale(market.nowNs)) {
+            refuseIf(!after.fits(order), RejectReason.STALE_PRICE);
+            market.note(RareCase.FITS_WHILE_STALE);
+        }
+        ReferenceMargins before = replaced == null
+                ? new ReferenceMargins(market, after.accountId(), after.assetId(), others)
+                : marginsWith(replaced, others);
+        market.limits.checkPosition(order, before.exposure(derivative), after.exposure(derivative));
+    }
+
+    private boolean passesAsReducing(ReferenceOrder order, ReferenceMargins margins) {
+        return margins.reduces(order)
+                && !market.noteIf(market.keepsCover() && !margins.isCovered(), RareCase.REDUCING_ORDER_UNCOVERED);
+    }
+
+    private void cut(ReferenceOrder order, boolean mayBeCut) {
+        BigInteger opposed = market.reduceOnly.opposed(order);
         refuseIf(opposed.signum() <= 0, RejectReason.NOT_REDUCING);
         if (opposed.compareTo(big(order.open)) < 0) {
+            refuseIf(!mayBeCut, RejectReason.NOT_REDUCING);
             market.note(order.request.isStop() ? RareCase.REDUCE_ONLY_STOP_CUT : RareCase.REDUCE_ONLY_CUT);
             order.open = opposed.longValueExact();
         }
@@ -152,7 +188,7 @@ record ReferenceFunds(ReferenceMarket market) {
     private void checkMoney(ReferenceOrder order, List<ReferenceOrder> others) {
         ReferenceMargins margins = marginsWith(order, others);
         BigInteger shortfall = margins.available().negate();
-        if (shortfall.signum() > 0 && margins.reduces(order)) {
+        if (shortfall.signum() > 0 && passesAsReducing(order, margins)) {
             market.note(RareCase.REDUCING_WITHOUT_MONEY);
         } else if (shortfall.signum() > 0) {
             Fields refusal = Fields.of("refusal")
@@ -169,7 +205,7 @@ record ReferenceFunds(ReferenceMarket market) {
         order.price = market.instrumentOf(order).furthestPrice(order.isBuy(), price -> {
             trial.price = price;
             ReferenceMargins margins = marginsWith(trial, others);
-            return margins.available().signum() >= 0 || margins.reduces(trial);
+            return margins.available().signum() >= 0 || passesAsReducing(trial, margins);
         });
         market.note(RareCase.MARKET_ORDER_GOT_LIMIT);
     }
@@ -184,9 +220,11 @@ record ReferenceFunds(ReferenceMarket market) {
             market.note(RareCase.ELECTED_ORDER_FAILED);
             market.cancel(
                     order,
-                    failed.reason == RejectReason.BOUND_REACHED
-                            ? CancelReason.POSITION_BOUND
-                            : CancelReason.valueOf(failed.reason.name()));
+                    switch (failed.reason) {
+                        case BOUND_REACHED -> CancelReason.POSITION_BOUND;
+                        case LIMIT_EXCEEDED -> CancelReason.POSITION_LIMIT;
+                        default -> CancelReason.valueOf(failed.reason.name());
+                    });
             return true;
         }
         order.open = active.open;

@@ -171,14 +171,14 @@ final class ReferenceInstrument {
         return those(outside, order -> order.standing == standing && order.isBuy() == buy);
     }
 
-    /** The sleeping stops, as they would be elected. */
-    List<ReferenceOrder> stops() {
+    /** The sleeping stops on the mark or on the last price, as they would be elected. */
+    List<ReferenceOrder> stops(boolean onMark) {
         List<ReferenceOrder> stops = those(queue(Standing.SLEEPING), ReferenceOrder::awaitsRise);
         stops.sort(Comparator.comparing(ReferenceOrder::stopPrice));
         List<ReferenceOrder> awaitingFall = those(queue(Standing.SLEEPING), stop -> !stop.awaitsRise());
         awaitingFall.sort(Comparator.comparing(ReferenceOrder::stopPrice).reversed());
         stops.addAll(awaitingFall);
-        return stops;
+        return those(stops, stop -> stop.isOnMark() == onMark);
     }
 
     /** One side as an uncross allocates it: market orders, then limits. */
@@ -192,12 +192,13 @@ final class ReferenceInstrument {
     List<ReferenceOrder> placed() {
         List<ReferenceOrder> orders = inOrder(buys);
         orders.addAll(inOrder(sells));
-        orders.addAll(stops());
+        orders.addAll(stops(false));
         for (Standing standing : List.of(Standing.ELECTED, Standing.PARKED, Standing.HELD, Standing.AWAITING_AUCTION)) {
             orders.addAll(queue(standing));
         }
         orders.addAll(queue(Standing.IN_AUCTION, true));
         orders.addAll(queue(Standing.IN_AUCTION, false));
+        orders.addAll(stops(true));
         return orders;
     }
 

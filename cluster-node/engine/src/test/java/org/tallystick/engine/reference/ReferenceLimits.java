@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import org.tallystick.codecs.types.LimitKind;
@@ -20,7 +21,8 @@ final class ReferenceLimits {
     private static final BigInteger ONE = BigInteger.valueOf(ReferenceLimitSet.ONE);
     private static final BigInteger GREATEST = BigInteger.TEN.pow(18);
     private static final long GREATEST_RATE = 1_000_000_000;
-    private static final Set<LimitKind> KINDS = EnumSet.complementOf(EnumSet.of(LimitKind.NULL_VAL));
+    private static final Set<LimitKind> KINDS =
+            EnumSet.complementOf(EnumSet.of(LimitKind.NULL_VAL, LimitKind.POSITION));
 
     private final ReferenceMarket market;
     private final List<ReferenceLimitSet> sets = new ArrayList<>();
@@ -48,6 +50,11 @@ final class ReferenceLimits {
             ReferenceChecks.instrument(market, command);
         }
         LimitKind kind = command.choice("limitKind", LimitKind.class);
+        if (kind == LimitKind.POSITION) {
+            blameIf(instrumentId == null, RejectReason.MISSING_FIELD, "instrumentId");
+            blameIf(!market.instruments.get(instrumentId).isDerivative(), RejectReason.UNSUPPORTED, "instrumentId");
+            blameIf(owner.sessionId() != null, RejectReason.FIELD_NOT_ALLOWED, "targetSessionId");
+        }
         checkFields(command, kind);
         ReferenceLimitSet set = find(owner, instrumentId);
         if (command.has("limitValue") || command.has("permission")) {
@@ -154,6 +161,36 @@ final class ReferenceLimits {
         }
     }
 
+    /** Checks the limit {@code POSITION}, given the exposure of the order's account without and with the order. */
+    void checkPosition(ReferenceOrder order, BigInteger before, BigInteger after) {
+        for (ReferenceOwner owner : ReferenceOwner.of(order.request)) {
+            ReferenceLimitSet set = deciding(owner, LimitKind.POSITION, order);
+            if (set != null) {
+                BigInteger asked = exposure(set, Map.of(order.request.accountId(), after));
+                if (asked.compareTo(set.value(LimitKind.POSITION)) > 0
+                        && !market.noteIf(after.compareTo(before) <= 0, RareCase.POSITION_ABOVE_LIMIT_NOT_RAISED)) {
+                    throw refusal(set, LimitKind.POSITION, set.value(LimitKind.POSITION), asked);
+                }
+            }
+        }
+    }
+
+    /** The sum over the owner's accounts, with what is assumed of some in place of what they have. */
+    private BigInteger exposure(ReferenceLimitSet set, Map<Integer, BigInteger> assumed) {
+        ReferenceInstrument derivative = market.instruments.get(set.instrumentId);
+        BigInteger sum = BigInteger.ZERO;
+        for (int account = 1; account <= market.terms.accounts(); account++) {
+            if (VenueAccess.sessionOf(account) == set.owner.participantId()
+                    && (set.owner.accountId() == null || set.owner.accountId() == account)) {
+                sum = sum.add(assumed.getOrDefault(
+                        account,
+                        ReferenceMargins.of(market, account, derivative.contract.quoteAssetId)
+                                .exposure(derivative)));
+            }
+        }
+        return withFourDecimals(sum, derivative.listing.qtyDecimals());
+    }
+
     /** By how much an order and the earlier ones of its message would raise the use of a limit. */
     private BigInteger added(
             LimitKind kind, ReferenceOrder order, ReferenceOrder replaced, List<ReferenceOrder> earlier) {
@@ -251,6 +288,7 @@ final class ReferenceLimits {
             case DAY_QUANTITY -> open.add(set.today(ReferenceLimitSet.Fill::quantity));
             case DAY_VALUE -> open.add(set.today(ReferenceLimitSet.Fill::value));
             case SHORT_SALES -> open.add(set.netSold);
+            case POSITION -> exposure(set, Map.of());
             default -> open;
         };
     }

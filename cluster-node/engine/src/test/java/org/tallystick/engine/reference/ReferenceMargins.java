@@ -33,7 +33,7 @@ record ReferenceMargins(ReferenceMarket market, int accountId, int assetId, List
         return some.stream().map(figure).reduce(ZERO, BigInteger::add);
     }
 
-    private List<ReferenceOrder> ordersIn(ReferenceInstrument instrument) {
+    List<ReferenceOrder> ordersIn(ReferenceInstrument instrument) {
         return those(orders, order -> order.request.instrumentId() == instrument.id);
     }
 
@@ -71,9 +71,14 @@ record ReferenceMargins(ReferenceMarket market, int accountId, int assetId, List
 
     BigInteger initial(ReferenceInstrument derivative) {
         ReferenceContract contract = derivative.contract;
+        return contract.initial(contract.value(exposure(derivative), contract.mark));
+    }
+
+    /** The greatest position that the orders can lead to. */
+    BigInteger exposure(ReferenceInstrument derivative) {
         BigInteger longest = quantity(derivative).add(open(derivative, true));
         BigInteger shortest = open(derivative, false).subtract(quantity(derivative));
-        return contract.initial(contract.value(longest.max(shortest), contract.mark));
+        return longest.max(shortest);
     }
 
     /** What a quantity would lose against the mark at the limit of an order. */
@@ -115,13 +120,59 @@ record ReferenceMargins(ReferenceMarket market, int accountId, int assetId, List
                 .add(maintenance(derivative));
     }
 
-    /** Whether one of the orders reduces: step 7 of section 5. */
+    private BigInteger lossAt(ReferenceInstrument derivative, BigInteger price) {
+        ReferenceContract contract = derivative.contract;
+        BigInteger loss = contract.position(accountId)
+                .settledValue()
+                .subtract(contract.value(quantity(derivative).multiply(price), 1));
+        for (ReferenceOrder order : ordersIn(derivative)) {
+            BigInteger bought = big(order.isBuy() ? order.open : -order.open);
+            loss = loss.add(contract.value(bought.multiply(big(order.limit()).subtract(price)), 1)
+                    .max(ZERO));
+        }
+        return loss;
+    }
+
+    private BigInteger stress(ReferenceInstrument derivative) {
+        BigInteger mark = big(derivative.contract.mark);
+        BigInteger step = big(derivative.contract.safeguards.step());
+        return lossAt(derivative, mark.subtract(step))
+                .max(lossAt(derivative, mark.add(step)))
+                .max(ZERO);
+    }
+
+    BigInteger cashLessStresses() {
+        return cash().subtract(overDerivatives(this::stress));
+    }
+
+    boolean isCovered() {
+        return cashLessStresses().signum() >= 0;
+    }
+
+    BigInteger spare(ReferenceInstrument derivative) {
+        return cash().subtract(overDerivatives(each -> each.id == derivative.id ? ZERO : stress(each)));
+    }
+
+    /** Whether one of the orders fits the position: step 6 of section 5. */
+    boolean fits(ReferenceOrder order) {
+        List<ReferenceOrder> side =
+                those(ordersIn(market.instrumentOf(order)), other -> other.isBuy() == order.isBuy());
+        BigInteger opposed = market.reduceOnly.opposed(order);
+        return ReferenceInstrument.sum(side).compareTo(opposed) <= 0
+                || market.noteIf(
+                        market.keepsCover()
+                                && opposed.signum() > 0
+                                && side.stream().allMatch(ReferenceOrder::isReduceOnly),
+                        RareCase.FITS_AS_REDUCE_ONLY);
+    }
+
+    /** Whether one of the orders reduces: step 10 of section 5. */
     boolean reduces(ReferenceOrder order) {
         ReferenceInstrument instrument = market.instrumentOf(order);
-        BigInteger opposed = order.isBuy() ? quantity(instrument).negate() : quantity(instrument);
-        if (!instrument.isDerivative() || open(instrument, order.isBuy()).compareTo(opposed) > 0) {
+        if (!instrument.isDerivative() || !fits(order)) {
             return false;
         }
+        BigInteger opposed = market.reduceOnly.opposed(order);
         BigInteger ownLoss = loss(order, big(order.open));
         BigInteger closing = loss(order, opposed)
                 .add(instrument.contract.takerFee(instrument.contract.value(opposed, order.limit())));
@@ -133,7 +184,8 @@ record ReferenceMargins(ReferenceMarket market, int accountId, int assetId, List
     Long liquidationPrice(ReferenceInstrument derivative) {
         BigInteger quantity = quantity(derivative);
         ReferenceContract contract = derivative.contract;
-        BigInteger besides = backing(derivative).add(unsettledLoss(derivative));
+        BigInteger backing = backing(derivative).add(unsettledLoss(derivative));
+        BigInteger besides = market.keepsCover() ? backing.min(spare(derivative)) : backing;
         LongPredicate closesOut = mark -> besides.add(contract.unsettled(accountId, mark))
                         .compareTo(contract.maintenance(contract.value(quantity.abs(), mark)))
                 < 0;

@@ -1,6 +1,7 @@
 package org.tallystick.engine.reference;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -34,6 +35,7 @@ final class ReferenceMarket {
     final ReferenceClearing clearing = new ReferenceClearing(this);
     final ReferenceMarks marks = new ReferenceMarks(this);
     final ReferencePayments payments = new ReferencePayments(this);
+    final ReferenceReduceOnly reduceOnly = new ReferenceReduceOnly(this);
 
     /** The {@code AssetDefined} of each asset. */
     final Map<Integer, Fields> assets = new TreeMap<>();
@@ -65,8 +67,12 @@ final class ReferenceMarket {
     ReferenceMarket copyFor(ReferenceOrder aggressor) {
         ReferenceMarket copy = new ReferenceMarket(terms);
         copy.rulesVersion = rulesVersion;
-        // Money decides nothing while one aggressor trades, so the copy has none.
         copy.instruments.put(instrumentOf(aggressor).id, new ReferenceInstrument(instrumentOf(aggressor).listing));
+        // Money decides nothing while one aggressor trades, so the copy has none. Positions decide about reduce-only
+        // orders.
+        if (instrumentOf(aggressor).isDerivative()) {
+            copy.instrumentOf(aggressor).contract = new ReferenceContract(instrumentOf(aggressor).contract);
+        }
         copy.selfTradeDefaults.putAll(selfTradeDefaults);
         copy.massCancels.blocked.putAll(massCancels.blocked);
         instrumentOf(aggressor).live.forEach(order -> copy.add(order.copy()));
@@ -95,6 +101,19 @@ final class ReferenceMarket {
 
     void note(RareCase reached) {
         rareCases.add(reached);
+    }
+
+    /** Notes a case if it was reached, and answers whether it was. */
+    boolean noteIf(boolean isReached, RareCase rare) {
+        if (isReached) {
+            note(rare);
+        }
+        return isReached;
+    }
+
+    /** Whether version 4 of the rules applies. */
+    boolean keepsCover() {
+        return rulesVersion >= 4;
     }
 
     long stepBudget() {
@@ -160,6 +179,22 @@ final class ReferenceMarket {
         long open = forget(order);
         tell(order, new Event.Cancelled(order.state(), open, reason));
         links.ended(order);
+    }
+
+    /** Cancels by account and order id. */
+    void cancelAll(List<ReferenceOrder> orders, CancelReason reason) {
+        for (ReferenceOrder order : byAccount(orders)) {
+            if (order.open > 0) {
+                cancel(order, reason);
+            }
+        }
+    }
+
+    static List<ReferenceOrder> byAccount(List<ReferenceOrder> orders) {
+        return orders.stream()
+                .sorted(Comparator.comparing((ReferenceOrder order) -> order.request.accountId())
+                        .thenComparing(order -> order.id))
+                .toList();
     }
 
     void expire(ReferenceOrder order) {

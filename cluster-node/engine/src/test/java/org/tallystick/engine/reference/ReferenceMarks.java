@@ -7,9 +7,11 @@ import static org.tallystick.engine.reference.ReferenceContract.big;
 
 import java.math.BigInteger;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Objects;
 import org.tallystick.codecs.types.ClearingKind;
 import org.tallystick.codecs.types.MarkKind;
+import org.tallystick.codecs.types.OutsidePrice;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.codecs.types.TradingPhase;
 
@@ -25,6 +27,10 @@ record ReferenceMarks(ReferenceMarket market) {
             if (contract != null && contract.index != null && instrument.phase == TradingPhase.CONTINUOUS) {
                 contract.difference = contract.difference.add(
                         big(contract.mark - contract.index).multiply(big(timeNs)));
+                if (market.keepsCover()) {
+                    contract.tradedDifference = contract.tradedDifference.add(
+                            big(contract.mark - contract.safeguards.anchor).multiply(big(timeNs)));
+                }
             }
         }
     }
@@ -38,7 +44,7 @@ record ReferenceMarks(ReferenceMarket market) {
                     && instrument.phase == TradingPhase.CONTINUOUS
                     && !instrument.dueOrdersLeft
                     && market.nowNs - contract.lastRunNs >= contract.terms.number("markIntervalMs") * MILLISECOND_NS) {
-                new ReferenceRun(market, instrument, MarkKind.TIMED).run(median(instrument), null, ZERO);
+                new ReferenceRun(market, instrument, MarkKind.TIMED).run(computedMark(instrument), null, ZERO);
                 if (instrument.isCall()) {
                     new ReferenceSettling(market, false).settle();
                 }
@@ -46,7 +52,7 @@ record ReferenceMarks(ReferenceMarket market) {
         }
     }
 
-    private static long median(ReferenceInstrument instrument) {
+    private long computedMark(ReferenceInstrument instrument) {
         long mark = instrument.contract.mark;
         long[] prices = {
             instrument.buys.isEmpty() ? mark : instrument.buys.firstKey(),
@@ -54,7 +60,9 @@ record ReferenceMarks(ReferenceMarket market) {
             Objects.requireNonNullElse(instrument.contract.lastPrice, mark)
         };
         Arrays.sort(prices);
-        return prices[1];
+        long limited = instrument.contract.safeguards.limitedToBand(prices[1]);
+        market.noteIf(limited != prices[1], RareCase.MARK_LIMITED_TO_BAND);
+        return limited;
     }
 
     private ReferenceInstrument derivative(Fields command, boolean mustBePerpetual) {
@@ -76,37 +84,140 @@ record ReferenceMarks(ReferenceMarket market) {
     void mark(Fields command) {
         ReferenceInstrument instrument = derivative(command, false);
         if (command.has("price")) {
-            refuseIf(instrument.contract.mark != null && instrument.isCall(), RejectReason.NOT_ALLOWED_IN_PHASE);
-            new ReferenceRun(market, instrument, MarkKind.GIVEN).run(price(instrument, command), null, ZERO);
+            refuseIf(
+                    !market.keepsCover() && instrument.contract.mark != null && instrument.isCall(),
+                    RejectReason.NOT_ALLOWED_IN_PHASE);
+            guardAndApply(instrument, OutsidePrice.MARK, price(instrument, command));
         } else {
             refuseIf(instrument.phase != TradingPhase.CONTINUOUS, RejectReason.NOT_ALLOWED_IN_PHASE);
             refuseIf(instrument.contract.mark == null, RejectReason.NO_REFERENCE_PRICE);
             refuseIf(instrument.dueOrdersLeft, RejectReason.WORK_PENDING);
-            new ReferenceRun(market, instrument, MarkKind.COMPUTED).run(median(instrument), null, ZERO);
+            new ReferenceRun(market, instrument, MarkKind.COMPUTED).run(computedMark(instrument), null, ZERO);
         }
     }
 
     void index(Fields command) {
-        ReferenceInstrument instrument = derivative(command, true);
+        ReferenceInstrument instrument = derivative(command, !market.keepsCover());
+        refuseIf(instrument.contract.mark == null, RejectReason.NO_REFERENCE_PRICE);
+        guardAndApply(instrument, OutsidePrice.INDEX, price(instrument, command));
+    }
+
+    private void guardAndApply(ReferenceInstrument instrument, OutsidePrice kind, long price) {
+        ReferenceSafeguards safeguards = instrument.contract.safeguards;
+        long allowed = safeguards.limitedToGuard(price, safeguards.anchor);
+        if (allowed != price) {
+            safeguards.heldPrice = price;
+            safeguards.heldKind = kind;
+            market.tell(Fields.of("PriceHeld")
+                    .with("instrumentId", instrument.id)
+                    .with("price", price)
+                    .with("anchorPrice", safeguards.anchor)
+                    .with("heldKind", kind));
+        }
+        blameIf(allowed != price, RejectReason.PRICE_JUMP, "price", allowed);
+        apply(instrument, kind, price);
+    }
+
+    private void apply(ReferenceInstrument instrument, OutsidePrice kind, long price) {
         ReferenceContract contract = instrument.contract;
-        refuseIf(contract.mark == null, RejectReason.NO_REFERENCE_PRICE);
-        long price = price(instrument, command);
+        if (market.keepsCover()) {
+            contract.safeguards.anchor(price, market.nowNs);
+        }
+        if (kind == OutsidePrice.MARK) {
+            new ReferenceRun(market, instrument, MarkKind.GIVEN).run(price, null, ZERO);
+            return;
+        }
         if (contract.index == null) {
             contract.periodStartNs = market.nowNs;
         }
         contract.index = price;
-        market.tell(command.renamed("IndexSet"));
+        market.tell(Fields.of("IndexSet").with("instrumentId", instrument.id).with("price", price));
+        long mark = contract.safeguards.limitedToBand(contract.mark);
+        if (mark != contract.mark) {
+            new ReferenceRun(market, instrument, MarkKind.INDEX).run(mark, null, ZERO);
+        }
+    }
+
+    void confirm(Fields command) {
+        ReferenceInstrument instrument = derivative(command, false);
+        ReferenceSafeguards safeguards = instrument.contract.safeguards;
+        refuseIf(safeguards.heldPrice == null, RejectReason.NO_HELD_PRICE);
+        long price = price(instrument, command);
+        long allowed = safeguards.limitedToGuard(price, safeguards.heldPrice);
+        blameIf(allowed != price, RejectReason.PRICE_JUMP, "price", allowed);
+        market.note(RareCase.PRICE_CONFIRMED);
+        apply(instrument, safeguards.heldKind, price);
+    }
+
+    void setGuard(Fields command) {
+        derivative(command, false).contract.safeguards.maxJump = command.number("maxJump");
+        market.tell(command.renamed("PriceGuardSet"));
+    }
+
+    void setBudget(Fields command) {
+        ReferenceInstrument instrument = derivative(command, false);
+        blameIf(command.number("amount") < 0, RejectReason.BAD_VALUE, "amount", 0L);
+        instrument.contract.safeguards.budget = command.number("amount");
+        market.tell(command.renamed("LiquidationBudgetSet"));
+    }
+
+    void setTerms(Fields command) {
+        ReferenceInstrument instrument = derivative(command, false);
+        ReferenceContract contract = instrument.contract;
+        ReferenceDefinitions.checkMarginTerms(command);
+        for (String term : List.of("tiers", "houseRangePpm", "maxPriceAgeMs")) {
+            contract.terms = contract.terms.with(term, command.values().get(term));
+        }
+        market.tell(command.renamed("MarginTermsSet"));
+        if (contract.mark != null) {
+            new ReferenceRun(market, instrument, MarkKind.TERMS)
+                    .run(contract.safeguards.limitedToBand(contract.mark), null, ZERO);
+        }
+    }
+
+    /** The runs with which version 4 begins: section 13. */
+    void upgrade() {
+        market.reduceOnly.followAll(RareCase.FOLLOWS_POSITION);
+        for (ReferenceInstrument instrument : market.instruments.values()) {
+            ReferenceContract contract = instrument.contract;
+            if (instrument.isDerivative() && contract.mark != null && !contract.expired) {
+                for (int account : market.funds.accountsIn(instrument)) {
+                    market.noteIf(contract.position(account).quantity().signum() != 0, RareCase.UPGRADE_WITH_POSITIONS);
+                    market.noteIf(
+                            !ReferenceMargins.of(market, account, contract.quoteAssetId)
+                                    .isCovered(),
+                            RareCase.UPGRADE_WITHOUT_COVER);
+                }
+                market.noteIf(
+                        contract.position(VenueAccess.HOUSE).quantity().signum() != 0,
+                        RareCase.UPGRADE_WITH_HOUSE_POSITION);
+                contract.safeguards.anchor(contract.mark, market.nowNs);
+                new ReferenceRun(market, instrument, MarkKind.UPGRADE).run(contract.mark, null, ZERO);
+            }
+        }
+    }
+
+    /** The period's sum of mark less index, with the part that traders can move limited. */
+    private BigInteger countedDifference(ReferenceContract contract) {
+        if (!market.keepsCover()) {
+            return contract.difference;
+        }
+        BigInteger most = big(contract.safeguards.step() - contract.safeguards.band())
+                .multiply(big(market.nowNs - contract.periodStartNs));
+        BigInteger counted = contract.tradedDifference.min(most).max(most.negate());
+        market.noteIf(!counted.equals(contract.tradedDifference), RareCase.FUNDING_LIMITED);
+        return contract.difference.subtract(contract.tradedDifference).add(counted);
     }
 
     void fund(Fields command) {
         ReferenceInstrument instrument = derivative(command, true);
         ReferenceContract contract = instrument.contract;
         Long rate = command.number("rate");
-        refuseIf(instrument.isCall(), RejectReason.NOT_ALLOWED_IN_PHASE);
+        refuseIf(!market.keepsCover() && instrument.isCall(), RejectReason.NOT_ALLOWED_IN_PHASE);
         refuseIf(contract.mark == null || rate == null && contract.index == null, RejectReason.NO_REFERENCE_PRICE);
         BigInteger lot = big(instrument.lot);
         BigInteger perLot = rate == null
-                ? contract.value(lot.multiply(contract.difference), 1)
+                ? contract.value(lot.multiply(countedDifference(contract)), 1)
                         .divide(big(Math.max(1, market.nowNs - contract.periodStartNs)))
                 : contract.value(lot, contract.mark).multiply(big(rate)).divide(big(WHOLE_RATE));
         if (rate == null && perLot.signum() != 0) {
@@ -114,6 +225,7 @@ record ReferenceMarks(ReferenceMarket market) {
         }
         contract.periodStartNs = market.nowNs;
         contract.difference = ZERO;
+        contract.tradedDifference = ZERO;
         new ReferenceRun(market, instrument, MarkKind.FUNDING).run(contract.mark, rate, perLot);
     }
 

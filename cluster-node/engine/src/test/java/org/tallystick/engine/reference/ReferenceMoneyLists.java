@@ -32,13 +32,17 @@ record ReferenceMoneyLists(ReferenceMarket market, int participantId) {
         for (ReferenceInstrument instrument : market.instruments.values()) {
             ReferenceContract contract = instrument.contract;
             if (contract != null) {
-                entries.add(contract.shownIn("ListedClearing")
+                Fields entry = contract.shownIn("ListedClearing")
                         .with("markPrice", contract.mark)
                         .with("indexPrice", contract.index)
                         .with("pool", market.ledger.balance(ReferenceLedger.Place.pool(instrument)))
                         .with("ownMakerFeePpm", market.clearing.rate(contract, participantId, "makerFeePpm"))
                         .with("ownTakerFeePpm", market.clearing.rate(contract, participantId, "takerFeePpm"))
-                        .with("expired", contract.expired ? 1 : 0));
+                        .with("expired", contract.expired ? 1 : 0);
+                entries.add(
+                        market.keepsCover() && contract.isDerivative()
+                                ? contract.safeguards.shownIn(entry, market.nowNs)
+                                : entry);
             }
         }
         return entries;

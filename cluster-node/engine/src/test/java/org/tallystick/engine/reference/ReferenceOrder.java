@@ -89,6 +89,14 @@ final class ReferenceOrder {
         return request.ordType() == type;
     }
 
+    boolean isReduceOnly() {
+        return request.has(Request.New.REDUCE_ONLY);
+    }
+
+    boolean isOnMark() {
+        return request.has(Request.New.ON_MARK);
+    }
+
     boolean awaitsRise() {
         return request.isDark() ? type == OrdType.DARK_ABOVE : isBuy();
     }

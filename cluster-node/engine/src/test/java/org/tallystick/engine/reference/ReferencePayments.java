@@ -5,9 +5,11 @@ import static org.tallystick.engine.reference.ReferenceChecks.blameIf;
 import static org.tallystick.engine.reference.ReferenceChecks.refuseIf;
 
 import java.math.BigInteger;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.tallystick.codecs.types.LedgerAccount;
 import org.tallystick.codecs.types.PayoutSource;
 import org.tallystick.codecs.types.RejectReason;
@@ -25,6 +27,9 @@ final class ReferencePayments {
 
     private final ReferenceMarket market;
     private final Map<Reference, Use> used = new LinkedHashMap<>();
+
+    /** Those whose request keys were forgotten under version 4. */
+    private final Set<Reference> tooOld = new HashSet<>();
 
     ReferencePayments(ReferenceMarket market) {
         this.market = market;
@@ -44,6 +49,7 @@ final class ReferencePayments {
                     earlier.command.equals(command) ? RejectReason.DUPLICATE_REQUEST : RejectReason.REQUEST_KEY_REUSED,
                     "reference");
         }
+        blameIf(tooOld.contains(reference), RejectReason.REFERENCE_TOO_OLD, "reference");
         switch (command.message()) {
             case "DepositRequest" -> bookIn(command, cash(command, "accountId"), TransferKind.DEPOSIT);
             case "WithdrawalRequest" -> bookOut(command, cash(command, "accountId"), TransferKind.WITHDRAWAL);
@@ -63,6 +69,9 @@ final class ReferencePayments {
                 .limit(market.terms.maxWorkPerStep())
                 .toList();
         old.forEach(used::remove);
+        if (market.keepsCover()) {
+            tooOld.addAll(old);
+        }
     }
 
     private Place cash(Fields command, String accountField) {
@@ -121,6 +130,7 @@ final class ReferencePayments {
                 ReferenceMargins.of(market, from.accountId(), from.assetId())
                         .available()
                         .max(ZERO);
+            case POOL -> market.ledger.balance(from).subtract(houseLoss(from)).max(ZERO);
             default -> market.ledger.balance(from);
         };
         RejectReason tooMuch =
@@ -132,5 +142,17 @@ final class ReferencePayments {
                 from,
                 to,
                 new Cause(kind, isOfPool ? command.id("instrumentId") : null, command.number("reference")));
+    }
+
+    /** What a payout must leave in a derivative's pool. */
+    private BigInteger houseLoss(Place pool) {
+        ReferenceContract contract = market.instruments.get(pool.ownerId()).contract;
+        if (!market.keepsCover() || contract.mark == null) {
+            return ZERO;
+        }
+        BigInteger loss =
+                contract.unsettled(VenueAccess.HOUSE, contract.mark).negate().max(ZERO);
+        market.noteIf(loss.signum() > 0, RareCase.PAYOUT_LEAVES_HOUSE_LOSS);
+        return loss;
     }
 }

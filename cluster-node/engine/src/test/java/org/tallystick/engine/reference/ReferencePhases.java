@@ -127,7 +127,9 @@ record ReferencePhases(ReferenceMarket market) {
         while (ReferenceAuction.at(instrument, price).volume().signum() > 0) {
             ReferenceOrder buy = instrument.inAuction(true).get(0);
             ReferenceOrder sell = instrument.inAuction(false).get(0);
-            if (!market.links.keepApart(sell, buy)) {
+            if (!market.links.keepApart(sell, buy)
+                    && !market.reduceOnly.ends(buy, RareCase.FOLLOWS_IN_AUCTION)
+                    && !market.reduceOnly.ends(sell, RareCase.FOLLOWS_IN_AUCTION)) {
                 long quantity = trades++ < market.terms.maxFillsPerCommand()
                         ? Math.min(buy.displayed(), sell.displayed())
                         : Math.min(buy.open, sell.open);

@@ -2,12 +2,8 @@ package org.tallystick.engine.reference;
 
 import static java.math.BigInteger.ZERO;
 import static org.tallystick.engine.reference.ReferenceContract.big;
-import static org.tallystick.engine.reference.ReferenceInstrument.those;
 
 import java.math.BigInteger;
-import java.math.RoundingMode;
-import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -15,10 +11,7 @@ import java.util.TreeMap;
 import org.tallystick.codecs.types.CancelReason;
 import org.tallystick.codecs.types.LedgerAccount;
 import org.tallystick.codecs.types.MarkKind;
-import org.tallystick.codecs.types.OrdType;
 import org.tallystick.codecs.types.PositionCause;
-import org.tallystick.codecs.types.Side;
-import org.tallystick.codecs.types.TimeInForce;
 import org.tallystick.codecs.types.TradingPhase;
 import org.tallystick.codecs.types.TransferKind;
 import org.tallystick.engine.reference.ReferenceLedger.Cause;
@@ -51,24 +44,23 @@ final class ReferenceRun {
     void run(long mark, Long rate, BigInteger fundingPerLot) {
         begin(mark, rate, fundingPerLot);
         settle(fundingPerLot);
-        List<Integer> closedOut = new ArrayList<>();
-        for (int account : market.funds.accountsIn(instrument)) {
-            if (closeOut(account)) {
-                closedOut.add(account);
-            }
+        new ReferenceLiquidation(market, instrument).run();
+        market.reduceOnly.followAll(RareCase.FOLLOWS_POSITION);
+        if (market.keepsCover()) {
+            instrument.touch();
         }
-        cancel(those(instrument.live, order -> closedOut.contains(order.request.accountId())), CancelReason.CLOSE_OUT);
-        market.funds.accountsIn(instrument).forEach(this::callForMargin);
-        tradeForHouse();
     }
 
     void expire(long price) {
-        cancel(instrument.live, CancelReason.FINAL_PRICE);
+        market.cancelAll(instrument.live, CancelReason.FINAL_PRICE);
         begin(price, null, ZERO);
         settle(ZERO);
         for (int account : List.copyOf(contract.positions.keySet())) {
             market.clearing.changePosition(
-                    instrument, account, contract.position(account).quantity().negate(), atMark(PositionCause.EXPIRY));
+                    instrument,
+                    account,
+                    contract.position(account).quantity().negate(),
+                    Fields.of("PositionChanged").with("price", price).with("positionCause", PositionCause.EXPIRY));
         }
         market.ledger.move(market.ledger.balance(pool), pool, commonPool, cause.as(TransferKind.POOL_MERGE));
         contract.expired = true;
@@ -91,10 +83,6 @@ final class ReferenceRun {
 
     private Fields event(String message) {
         return Fields.of(message).with("instrumentId", instrument.id);
-    }
-
-    private Fields atMark(PositionCause why) {
-        return Fields.of("PositionChanged").with("price", contract.mark).with("positionCause", why);
     }
 
     private Place cash(int account) {
@@ -120,6 +108,13 @@ final class ReferenceRun {
 
         losses.forEach((account, due) -> {
             BigInteger paid = due.min(market.ledger.balance(cash(account)));
+            if (market.keepsCover()) {
+                BigInteger spare = ReferenceMargins.of(market, account, contract.quoteAssetId)
+                        .spare(instrument)
+                        .max(ZERO);
+                market.noteIf(spare.compareTo(paid) < 0, RareCase.LOSS_LIMITED_TO_SPARE);
+                paid = paid.min(spare);
+            }
             market.ledger.move(paid, cash(account), settlement, cause);
             tellIfShort("LossUnpaid", account, due, paid);
         });
@@ -167,95 +162,5 @@ final class ReferenceRun {
             market.note(RareCase.COMMON_POOL_COVERS);
         }
         return added;
-    }
-
-    private boolean closeOut(int account) {
-        ReferenceMargins margins = ReferenceMargins.of(market, account, contract.quoteAssetId);
-        BigInteger quantity = margins.quantity(instrument);
-        BigInteger backing = margins.backing(instrument);
-        if (quantity.signum() == 0 || backing.compareTo(margins.maintenance(instrument)) >= 0) {
-            return false;
-        }
-        if (!backing.equals(margins.cash())) {
-            market.note(RareCase.CLOSE_OUT_WITH_OTHER_POSITIONS);
-        }
-        market.tell(event("ClosedOut")
-                .with("accountId", account)
-                .with("price", contract.mark)
-                .with("position", quantity)
-                .with("cash", margins.cash())
-                .with("backing", backing)
-                .with("maintenance", margins.maintenance(instrument)));
-        market.clearing.changePosition(instrument, account, quantity.negate(), atMark(PositionCause.CLOSE_OUT));
-        market.clearing.changePosition(instrument, VenueAccess.HOUSE, quantity, atMark(PositionCause.CLOSE_OUT));
-        market.ledger.move(backing.max(ZERO), cash(account), pool, cause.as(TransferKind.CLOSE_OUT));
-        return true;
-    }
-
-    /** By account and order id. */
-    private void cancel(List<ReferenceOrder> orders, CancelReason reason) {
-        List<ReferenceOrder> sorted = new ArrayList<>(orders);
-        sorted.sort(Comparator.comparing((ReferenceOrder order) -> order.request.accountId())
-                .thenComparing(order -> order.id));
-        for (ReferenceOrder order : sorted) {
-            if (order.open > 0) {
-                market.cancel(order, reason);
-            }
-        }
-    }
-
-    private void callForMargin(int account) {
-        ReferenceMargins margins = ReferenceMargins.of(market, account, contract.quoteAssetId);
-        if (margins.available().signum() >= 0) {
-            return;
-        }
-        List<ReferenceOrder> counted = those(margins.orders(), order -> order.request.instrumentId() == instrument.id);
-        List<ReferenceOrder> lost = those(counted, order -> !margins.reduces(order));
-        if (lost.size() < counted.size()) {
-            market.note(RareCase.REDUCING_ORDER_STAYS);
-        }
-        if (!lost.isEmpty()) {
-            market.tell(event("MarginCalled")
-                    .with("accountId", account)
-                    .with("available", margins.available())
-                    .with("orders", lost.size()));
-            cancel(lost, CancelReason.INSUFFICIENT_FUNDS);
-        }
-    }
-
-    private void tradeForHouse() {
-        BigInteger position = contract.position(VenueAccess.HOUSE).quantity();
-        if (position.signum() == 0 || instrument.phase != TradingPhase.CONTINUOUS || instrument.dueOrdersLeft) {
-            return;
-        }
-        boolean buys = position.signum() < 0;
-        BigInteger mark = instrument.ticksOf(contract.mark);
-        BigInteger range =
-                ReferenceContract.share(mark, contract.houseRangePpm(), ReferenceContract.MILLION, RoundingMode.DOWN);
-        BigInteger limit = buys ? mark.add(range).min(instrument.ticksOf(Long.MAX_VALUE)) : mark.subtract(range);
-        long quantity = position.abs()
-                .min(big(Long.MAX_VALUE - Long.MAX_VALUE % instrument.lot))
-                .longValueExact();
-        long id = ++market.lastOrderId;
-        ReferenceOrder order = new ReferenceOrder(
-                id,
-                new Request.New(
-                        VenueAccess.HOUSE,
-                        VenueAccess.HOUSE,
-                        instrument.id,
-                        id,
-                        buys ? Side.BUY : Side.SELL,
-                        OrdType.LIMIT,
-                        TimeInForce.IOC,
-                        instrument.priceOf(limit),
-                        quantity,
-                        0,
-                        StatedTerms.NONE));
-        market.add(order);
-        market.events.add(new Event.Accepted(order.state()));
-        market.trading.place(order);
-        if (order.filled > 0) {
-            market.note(RareCase.HOUSE_TRADED);
-        }
     }
 }

@@ -30,6 +30,7 @@ final class ReferenceSettling {
     }
 
     void settle() {
+        market.reduceOnly.followAll(RareCase.FOLLOWS_POSITION);
         for (ReferenceInstrument instrument : market.instruments.values()) {
             if ((instrument.unsettled || byTimer && !market.terms.flowClock()) && !instrument.dueOrdersLeft) {
                 settle(instrument);
@@ -41,6 +42,7 @@ final class ReferenceSettling {
     private void settle(ReferenceInstrument instrument) {
         if (isTrading(instrument) && work > 0) {
             followPegs(instrument);
+            work -= market.reduceOnly.followAll(RareCase.FOLLOWS_IN_CASCADE);
         }
         do {
             runStops(instrument);
@@ -91,16 +93,24 @@ final class ReferenceSettling {
                 market.restate(order, Standing.ACTIVE, RestateReason.ACTIVATED);
                 work -= market.trading.place(order);
             }
+            work -= market.reduceOnly.followAll(RareCase.FOLLOWS_IN_CASCADE);
             elect(instrument);
         }
     }
 
     private void elect(ReferenceInstrument instrument) {
-        Long last = instrument.lastTradePrice;
-        for (ReferenceOrder stop : instrument.stops()) {
+        elect(instrument, instrument.stops(false), instrument.lastTradePrice);
+        if (instrument.isDerivative()) {
+            elect(instrument, instrument.stops(true), instrument.contract.mark);
+        }
+    }
+
+    private void elect(ReferenceInstrument instrument, List<ReferenceOrder> stops, Long last) {
+        for (ReferenceOrder stop : stops) {
             boolean reached = last != null && (stop.awaitsRise() ? last >= stop.stopPrice() : last <= stop.stopPrice());
             if (reached && isTrading(instrument) && stop.open > 0 && elections > 0) {
                 elections--;
+                market.noteIf(stop.isOnMark(), RareCase.STOP_TRIGGERED_BY_MARK);
                 market.move(stop, Standing.ELECTED, RestateReason.TRIGGERED);
                 market.links.endWith(stop);
             }

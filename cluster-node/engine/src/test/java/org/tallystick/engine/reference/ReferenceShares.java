@@ -1,8 +1,10 @@
 package org.tallystick.engine.reference;
 
 import static org.tallystick.engine.reference.ReferenceChecks.blameIf;
+import static org.tallystick.engine.reference.ReferenceInstrument.those;
 
 import java.util.List;
+import java.util.Set;
 import org.tallystick.codecs.types.RejectReason;
 
 /** The reserve of the common bounds: section 2 of {@code docs/protection.md}. */
@@ -57,6 +59,30 @@ final class ReferenceShares {
             return true;
         }
         return allows(bound, all, own);
+    }
+
+    /** Whether there is room for more orders that do not count. */
+    boolean allowsUncounted(ReferenceInstrument instrument, int participantId, int more) {
+        if (!market.keepsCover() || !instrument.isDerivative()) {
+            return true;
+        }
+        List<ReferenceOrder> uncounted = those(instrument.live, order -> !ReferenceFunds.standsToCount(order));
+        return !market.noteIf(
+                !allows(market.terms.maxAuctionOrders() / 2, uncounted, participantId, more),
+                RareCase.UNCOUNTED_BOUND_REACHED);
+    }
+
+    /** Whether the quota of positions allows an account to have one. */
+    boolean allowsPosition(ReferenceInstrument instrument, int accountId) {
+        Set<Integer> accounts = market.funds.accountsIn(instrument);
+        if (!market.keepsCover() || !instrument.isDerivative() || !accounts.add(accountId)) {
+            return true;
+        }
+        long own = accounts.stream()
+                .filter(each -> VenueAccess.sessionOf(each) == VenueAccess.sessionOf(accountId))
+                .count();
+        return !market.noteIf(
+                !allows(instrument.contract.maxPositions(), accounts.size(), own), RareCase.POSITION_QUOTA_REACHED);
     }
 
     private static long countOf(List<ReferenceOrder> orders, int participantId) {

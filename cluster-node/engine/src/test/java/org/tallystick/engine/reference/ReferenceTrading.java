@@ -29,6 +29,9 @@ final class ReferenceTrading {
     long place(ReferenceOrder order) {
         met = 0;
         stoppedAt = null;
+        if (order.standing == Standing.ACTIVE && market.reduceOnly.ends(order, RareCase.FOLLOWS_ON_ENTRY)) {
+            return 0;
+        }
         ReferenceInstrument instrument = market.instrumentOf(order);
         boolean trades = order.standing == Standing.ACTIVE && instrument.phase == TradingPhase.CONTINUOUS;
         CancelReason reason = trades ? run(order) : null;
@@ -121,6 +124,7 @@ final class ReferenceTrading {
         ReferenceMarket trial = market.copyFor(order);
         ReferenceOrder copy = trial.live.get(order.id);
         boolean withinBound = trial.trading.match(copy, bands) != CancelReason.FILL_LIMIT;
+        market.noteIf(trial.rareCases.contains(RareCase.FOLLOWS_BEFORE_FILL), RareCase.FOLLOWS_IN_TRIAL);
         return copy.filled >= least ? null : withinBound ? tooLittle : CancelReason.FILL_LIMIT;
     }
 
@@ -139,7 +143,8 @@ final class ReferenceTrading {
                 return CancelReason.FILL_LIMIT;
             }
             met++;
-            if (!market.links.keepApart(resting, aggressor)) {
+            if (!market.links.keepApart(resting, aggressor)
+                    && !market.reduceOnly.ends(resting, RareCase.FOLLOWS_BEFORE_FILL)) {
                 meet(aggressor, resting);
             }
         }

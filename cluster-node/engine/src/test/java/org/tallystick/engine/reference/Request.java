@@ -1,6 +1,7 @@
 package org.tallystick.engine.reference;
 
 import java.util.List;
+import java.util.Set;
 import org.tallystick.codecs.types.ChangeKind;
 import org.tallystick.codecs.types.OrdType;
 import org.tallystick.codecs.types.QuantityMeaning;
@@ -21,6 +22,10 @@ public sealed interface Request {
         if (this instanceof Linked linked) {
             return linked.orders().stream().mapToInt(Request::firstRules).reduce(2, Math::max);
         }
+        if (this instanceof Command command
+                && Command.OF_VERSION_4.contains(command.fields().message())) {
+            return 4;
+        }
         boolean isTagged = this instanceof New order && order.terms().has(StatedTerm.CONTINGENCY_TYPE);
         return isTagged || this instanceof Command ? 3 : needsNewMessage() ? 2 : 1;
     }
@@ -28,6 +33,12 @@ public sealed interface Request {
     /** Whether it has a value that version 1 of the rules does not know. */
     default boolean hasNewValue() {
         return false;
+    }
+
+    /** Whether it has the flag that version 4 of the rules has added. */
+    default boolean hasStopOnMark() {
+        return this instanceof New order && order.has(New.ON_MARK)
+                || this instanceof Linked linked && linked.orders().stream().anyMatch(Request::hasStopOnMark);
     }
 
     /** A new order. */
@@ -48,6 +59,7 @@ public sealed interface Request {
         public static final int REDUCE_ONLY = 2;
         public static final int SHORT = 4;
         public static final int QUOTE = 8;
+        public static final int ON_MARK = 16;
 
         public boolean has(int flag) {
             return (flags & flag) != 0;
@@ -110,6 +122,21 @@ public sealed interface Request {
                     quantity,
                     flags,
                     others);
+        }
+
+        public New flagged(int more) {
+            return new New(
+                    sessionId,
+                    accountId,
+                    instrumentId,
+                    clOrdId,
+                    side,
+                    ordType,
+                    timeInForce,
+                    price,
+                    quantity,
+                    flags | more,
+                    terms);
         }
 
         public New at(Long otherPrice) {
@@ -184,8 +211,11 @@ public sealed interface Request {
     /** This version of the rules holds from here on, unless a later one does. */
     record Upgrade(int version) implements Request {}
 
-    /** A message that version 3 of the rules has added, or a request for all pages of one of its lists. */
-    record Command(int sessionId, Fields fields) implements Request {}
+    /** A message that version 3 or 4 of the rules has added, or a request for all pages of one of its lists. */
+    record Command(int sessionId, Fields fields) implements Request {
+        private static final Set<String> OF_VERSION_4 = Set.of(
+                "MarginTermsRequest", "LiquidationBudgetRequest", "PriceGuardRequest", "PriceConfirmationRequest");
+    }
 
     /** Nothing is asked: the clock, which begins at 0 and otherwise stands still, moves on. */
     record Wait(long untilNs) implements Request {}

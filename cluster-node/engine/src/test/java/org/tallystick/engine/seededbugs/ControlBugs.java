@@ -139,8 +139,8 @@ final class ControlBugs {
         bug(bugs, "the entry outlives a leg that was filled")
                 .in(
                         "market/LinkedOrders.java",
-                        "reduce(partner, quantity); } cancel(entry);",
-                        "reduce(partner, quantity); }");
+                        "RestateReason.OTHER_FILLED); } cancel(entry);",
+                        "RestateReason.OTHER_FILLED); }");
         bug(bugs, "a trailing leg ignores its stated stop price")
                 .fromSeed(6)
                 .in("market/TrailingStops.java", "tighter(buy, terms.get(leg, Term.STOP_PRICE), behind)", "behind");

@@ -20,12 +20,14 @@ import org.tallystick.engine.undertest.EngineUnderTest;
 /** The short ways of the market change no byte: a copy of the engine without them has the same events, reports and state. */
 @Tag("slow")
 public class FastPathTest {
-    private static final List<Flow> FLOWS = IntStream.rangeClosed(1, 34)
-            .mapToObj(seed -> seed > 30
-                    ? FlowMaker.makeWithMoney(seed, 500)
-                    : seed % 3 == 0
-                            ? FlowMaker.makeControlled(seed, 500)
-                            : FlowMaker.make(seed, 500, true).underNewestRules())
+    private static final List<Flow> FLOWS = IntStream.rangeClosed(1, 40)
+            .mapToObj(seed -> seed > 34
+                    ? FlowMaker.makeWithCover(seed, 500)
+                    : seed > 30
+                            ? FlowMaker.makeWithMoney(seed, 500)
+                            : seed % 3 == 0
+                                    ? FlowMaker.makeControlled(seed, 500)
+                                    : FlowMaker.make(seed, 500, true).underNewestRules())
             .toList();
     private static final MutantCompiler COMPILER = new MutantCompiler();
     private static final String FREQUENT = "market/FrequentRequests.java";

@@ -1,5 +1,7 @@
 package org.tallystick.engine.seededbugs;
 
+import static org.tallystick.engine.seededbugs.SeededBug.bug;
+
 import java.util.List;
 
 /** Mistakes about money. */
@@ -31,7 +33,7 @@ final class MoneyBugs {
                         "ledger/CountedOrders.java",
                         "orders.ordType(order) == OrdType.PEGGED",
                         "orders.ordType(order) == OrdType.PEGGED && orders.price(order) == Orders.NO_PRICE");
-        bug(bugs, "a withdrawal takes the margin").in("ledger/Payments.java", "from.spare()", "from.cash");
+        bug(bugs, "a withdrawal takes the margin").in("ledger/Payments.java", "from.free()", "from.cash");
         bug(bugs, "a refused payment uses up its reference")
                 .fromSeed(2)
                 .in("ClearingCommands.java", "if (problem == null) { keyed.bodyHash", "if (true) { keyed.bodyHash");
@@ -39,15 +41,15 @@ final class MoneyBugs {
 
     private static void addChecks(List<SeededBug> bugs) {
         bug(bugs, "each order of a pair is checked alone")
-                .in("ledger/FundsCheck.java", "if (order.leg == 0) {", "if (true) {");
+                .in("ledger/FundsCheck.java", "if (order.leg == 0) { earlier[0]", "if (true) { earlier[0]");
         bug(bugs, "a reduce-only order may turn the position")
                 .fromSeed(9)
                 .in("ledger/FundsCheck.java", "order.quantity = Math.min(", "Math.min(");
         bug(bugs, "several orders together reduce more than the position")
                 .in(
                         "ledger/FundsCheck.java",
-                        "sideLots.set(position.counted(isBuy)).add(earlier[order.side]);",
-                        "sideLots.set(lots);");
+                        "findSide(position, isBuy).add(earlier[order.side]);",
+                        "findSide(position, isBuy).set(instrument.lots(order.quantity));");
         bug(bugs, "the limit of a market buy forgets the fee")
                 .fromSeed(3)
                 .in("ledger/FundsCheck.java", "MILLION + contract.terms().takerFeePpm()", "MILLION");
@@ -67,7 +69,7 @@ final class MoneyBugs {
                         "return -Math.min(2 * paidBefore + 1,");
         bug(bugs, "a fee takes the cash that a loss needs")
                 .fromSeed(14)
-                .in("ledger/TradeBookings.java", ".subtract(balance.needs().unsettledLosses);", ";");
+                .in("ledger/TradeBookings.java", ": balance.needs().unsettledLosses);", ": new ExactNumber());");
         bug(bugs, "an own fee rate applies where it is higher")
                 .fromSeed(6)
                 .in("ledger/FeeRates.java", "Math.min(rate, usual)", "isTaker ? Math.min(rate, usual) : rate");
@@ -95,15 +97,18 @@ final class MoneyBugs {
         bug(bugs, "a backing that just meets the maintenance is closed out")
                 .fromSeed(6)
                 .in(
-                        "ledger/Settlement.java",
-                        "each.backing(due).isBelow(each.maintenance)",
-                        "!each.maintenance.isBelow(each.backing(due))");
+                        "ledger/Liquidations.java",
+                        ".isBelow(each.maintenance)",
+                        ".isBelow(other.set(each.maintenance).add(1))");
         bug(bugs, "the backing forgets the other positions")
                 .fromSeed(8)
                 .in("ledger/Position.java", ".subtract(balance.needs().maintenance) .add(maintenance);", ";");
         bug(bugs, "a margin call cancels the orders that reduce")
                 .fromSeed(9)
-                .in("market/DistressedOrders.java", "&& !funds.reduces(instrument.cleared(), order)", "");
+                .in(
+                        "market/DistressedOrders.java",
+                        "&& !funds.reduces(live.instruments().of(order).cleared(), order)",
+                        "");
         bug(bugs, "a run forgets the order loss of pegs")
                 .fromSeed(10)
                 .in("market/DistressedOrders.java", "int order = special.pegs.first();", "int order = Orders.NONE;");
@@ -112,9 +117,6 @@ final class MoneyBugs {
                 .in("ledger/TradeBookings.java", "accountIds[0] != HOUSE && accountIds[1] != HOUSE", "true");
         bug(bugs, "funding accrues outside continuous trading")
                 .fromSeed(16)
-                .in(
-                        "ledger/ClearedInstrument.java",
-                        "isTrading ? prices.mark - prices.index : 0",
-                        "prices.mark - prices.index");
+                .in("ledger/ClearedInstrument.java", "isTrading && isPerpetual()", "isPerpetual()");
     }
 }

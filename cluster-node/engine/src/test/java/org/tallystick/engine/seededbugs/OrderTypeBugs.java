@@ -46,15 +46,12 @@ final class OrderTypeBugs {
                         "book/OrderTerms.java",
                         "set(order, Term.DISPLAYED_QTY, get(",
                         "if (get(order, Term.DISPLAYED_QTY) <= 0) set(order, Term.DISPLAYED_QTY, get(");
-        bug(bugs, "fill-or-kill overlooks hidden quantity").in("market/FillForecast.java", "meetSlices();", "");
+        bug(bugs, "fill-or-kill overlooks hidden quantity").in("market/FillForecast.java", "meetSlices(taker);", "");
     }
 
     private static void addStops(List<SeededBug> bugs) {
         bug(bugs, "stop cascade run once")
-                .in(
-                        "market/Cascades.java",
-                        "RestateReason.ACTIVATED); elect(instrument);",
-                        "RestateReason.ACTIVATED);");
+                .in("market/Cascades.java", "followPositions(); elect(instrument);", "followPositions();");
         bug(bugs, "stops elected in a call phase")
                 .in(
                         "market/Cascades.java",
@@ -64,10 +61,7 @@ final class OrderTypeBugs {
         bug(bugs, "elections without a bound").fromSeed(11).in("market/Cascades.java", "electionsLeft--;", "");
         bug(bugs, "sell stops elected before buy stops")
                 .fromSeed(11)
-                .in(
-                        "book/TriggerBook.java",
-                        "stops.asks().isReachedBy(lastPrice)",
-                        "!stops.bids().isReachedBy(lastPrice)");
+                .in("book/TriggerBook.java", "among.asks().isReachedBy(price)", "!among.bids().isReachedBy(price)");
         bug(bugs, "trailing stop that loosens")
                 .in("market/TrailingStops.java", "buy ? Math.min(stop, other) : Math.max(stop, other)", "other");
         bug(bugs, "trailing stop follows the last price, not the best")

@@ -15,7 +15,8 @@ final class SeededBug {
     enum Needs {
         ORDERS,
         CONTROLS,
-        MONEY
+        MONEY,
+        COVER
     }
 
     final String name;
@@ -52,6 +53,7 @@ final class SeededBug {
         OrderTypeBugs.addTo(bugs);
         ControlBugs.addTo(bugs);
         MoneyBugs.addTo(bugs);
+        SolvencyBugs.addTo(bugs);
         return bugs;
     }
 

@@ -51,9 +51,14 @@ class SeededBugsTest {
     private final Flows flows = new Flows(seed -> FlowMaker.make(seed, REQUESTS, seed % 2 == 0));
 
     private final Map<SeededBug.Needs, Flows> byNeeds = Map.of(
-            SeededBug.Needs.ORDERS, flows,
-            SeededBug.Needs.CONTROLS, new Flows(seed -> FlowMaker.makeControlled(seed, REQUESTS)),
-            SeededBug.Needs.MONEY, new Flows(seed -> FlowMaker.makeWithMoney(seed, REQUESTS)));
+            SeededBug.Needs.ORDERS,
+            flows,
+            SeededBug.Needs.CONTROLS,
+            new Flows(seed -> FlowMaker.makeControlled(seed, REQUESTS)),
+            SeededBug.Needs.MONEY,
+            new Flows(seed -> FlowMaker.makeWithMoney(seed, REQUESTS)),
+            SeededBug.Needs.COVER,
+            new Flows(seed -> FlowMaker.makeWithCover(seed, REQUESTS)));
 
     @Test
     void shouldFindEveryBug() {

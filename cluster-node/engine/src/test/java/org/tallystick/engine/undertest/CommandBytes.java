@@ -206,7 +206,7 @@ final class CommandBytes {
             RulesUpgradeEncoder message = new RulesUpgradeEncoder().wrapAndApplyHeader(buffer, 0, header);
             return message(OPERATOR, message.rulesVersion(rulesVersion).encodedLength());
         }
-        schemaVersion = Math.max(rulesVersion - 1, request.firstRules() == 3 ? TaggedTerms.VERSION : 0);
+        schemaVersion = Math.max(rulesVersion - 1, request.firstRules() >= 3 ? request.firstRules() - 1 : 0);
         if (rulesVersion < request.firstRules()) {
             // A message that is not known takes no number of its session.
             long[] before = clientSeqs.clone();
@@ -356,6 +356,7 @@ final class CommandBytes {
     private static void write(Request.New order, OrderFlagsEncoder to) {
         to.clear()
                 .quote(order.has(Request.New.QUOTE))
+                .onMark(order.has(Request.New.ON_MARK))
                 .postOnly(order.has(Request.New.POST_ONLY))
                 .reduceOnly(order.has(Request.New.REDUCE_ONLY))
                 .shortSale(order.has(Request.New.SHORT));

@@ -51,6 +51,10 @@ final class ControlReports {
             cursor = end.number("lastPage") == 1 ? null : (Fields) end.values().get("cursor");
         } else if (COMPARED.contains(message.name())) {
             reports.add(new Event.Reported(sessionId, WireFields.read(message, report, 0)));
+        } else if ("LiquidationReport".equals(message.name())) {
+            // The reference does not number its events.
+            reports.add(new Event.Reported(
+                    sessionId, WireFields.read(message, report, 0).with("eventSeq", null)));
         } else if ("ExecutionReport".equals(message.name())) {
             Fields fee = WireFields.read("fee", FEE, report, 0);
             if (fee != null && fee.number("fee", 0) != 0) {

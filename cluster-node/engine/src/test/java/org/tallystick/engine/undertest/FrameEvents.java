@@ -64,6 +64,13 @@ final class FrameEvents {
             "HaircutApplied",
             "RunSettled",
             "ClosedOut",
+            "Deleveraged",
+            "LiquidationEnded",
+            "PriceHeld",
+            "MarginTermsSet",
+            "PriceGuardSet",
+            "LiquidationBudgetSet",
+            "ReferencesForgotten",
             "MarginCalled");
 
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();

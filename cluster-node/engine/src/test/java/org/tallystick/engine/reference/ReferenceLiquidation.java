@@ -1,0 +1,301 @@
+package org.tallystick.engine.reference;
+
+import static java.math.BigInteger.ZERO;
+import static org.tallystick.engine.reference.ReferenceContract.MILLION;
+import static org.tallystick.engine.reference.ReferenceContract.big;
+import static org.tallystick.engine.reference.ReferenceContract.share;
+import static org.tallystick.engine.reference.ReferenceInstrument.those;
+
+import java.math.BigInteger;
+import java.math.RoundingMode;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import org.tallystick.codecs.types.CancelReason;
+import org.tallystick.codecs.types.LedgerAccount;
+import org.tallystick.codecs.types.OrdType;
+import org.tallystick.codecs.types.PositionCause;
+import org.tallystick.codecs.types.Side;
+import org.tallystick.codecs.types.TimeInForce;
+import org.tallystick.codecs.types.TradingPhase;
+import org.tallystick.codecs.types.TransferKind;
+import org.tallystick.engine.reference.ReferenceLedger.Cause;
+import org.tallystick.engine.reference.ReferenceLedger.Place;
+
+/** Steps 3 to 6 of one run: section 8 of {@code docs/clearing.md}. */
+final class ReferenceLiquidation {
+    private final ReferenceMarket market;
+    private final ReferenceInstrument instrument;
+    private final ReferenceContract contract;
+    private final ReferenceSafeguards safeguards;
+    private final Place pool;
+    private final Place commonPool;
+    private BigInteger charges = ZERO;
+
+    ReferenceLiquidation(ReferenceMarket market, ReferenceInstrument instrument) {
+        this.market = market;
+        this.instrument = instrument;
+        contract = instrument.contract;
+        safeguards = contract.safeguards;
+        pool = Place.pool(instrument);
+        commonPool = Place.of(contract.quoteAssetId, LedgerAccount.COMMON_POOL);
+    }
+
+    void run() {
+        List<Integer> liquidated = new ArrayList<>();
+        for (int account : market.funds.accountsIn(instrument)) {
+            if (liquidate(account)) {
+                liquidated.add(account);
+            }
+        }
+        cancelOrdersOf(liquidated, CancelReason.CLOSE_OUT);
+        market.funds.accountsIn(instrument).forEach(this::callForMargin);
+        if (market.keepsCover()) {
+            market.funds.accountsIn(instrument).forEach(this::callForCover);
+        }
+        if (quantity(VenueAccess.HOUSE).signum() == 0) {
+            market.noteIf(market.keepsCover() && !liquidated.isEmpty(), RareCase.LIQUIDATIONS_CANCEL_OUT);
+        } else if (market.keepsCover()) {
+            closeHouse();
+        } else {
+            tradeForHouse(worsened(
+                    share(instrument.ticksOf(contract.mark), contract.houseRangePpm(), MILLION, RoundingMode.DOWN)));
+        }
+    }
+
+    private BigInteger quantity(int account) {
+        return contract.position(account).quantity();
+    }
+
+    private ReferenceMargins margins(int account) {
+        return ReferenceMargins.of(market, account, contract.quoteAssetId);
+    }
+
+    private Fields event(String message, Integer account) {
+        return Fields.of(message).with("instrumentId", instrument.id).with("accountId", account);
+    }
+
+    private void cancelOrdersOf(List<Integer> accounts, CancelReason reason) {
+        market.cancelAll(those(instrument.live, order -> accounts.contains(order.request.accountId())), reason);
+    }
+
+    private boolean liquidate(int account) {
+        if (quantity(account).signum() == 0) {
+            return false;
+        }
+        ReferenceMargins margins = margins(account);
+        BigInteger backing = margins.backing(instrument);
+        BigInteger money = market.keepsCover() ? backing.min(margins.spare(instrument)) : backing;
+        if (money.compareTo(margins.maintenance(instrument)) >= 0) {
+            return false;
+        }
+        market.noteIf(!backing.equals(margins.cash()), RareCase.CLOSE_OUT_WITH_OTHER_POSITIONS);
+        market.noteIf(!backing.equals(money), RareCase.LIQUIDATED_BY_SPARE);
+        Fields event = event("ClosedOut", account)
+                .with("price", contract.mark)
+                .with("position", quantity(account))
+                .with("cash", margins.cash())
+                .with("backing", money)
+                .with("maintenance", margins.maintenance(instrument));
+        BigInteger closed = quantity(account);
+        BigInteger charge = backing.max(ZERO);
+        if (market.keepsCover()) {
+            closed = leastToClose(closed.abs(), money).multiply(big(closed.signum()));
+            BigInteger due = contract.value(closed.abs(), safeguards.range());
+            charge = due.min(margins.spare(instrument).max(ZERO));
+            market.noteIf(!closed.equals(quantity(account)), RareCase.LIQUIDATED_IN_PART);
+            market.noteIf(!charge.equals(due), RareCase.CHARGE_CUT);
+            event = event.with("closed", closed).with("charge", charge).with("sessionId", sessionOf(account));
+        }
+        moveToHouse(event, closed, PositionCause.CLOSE_OUT);
+        market.ledger.move(
+                charge,
+                Place.cash(contract.quoteAssetId, account),
+                pool,
+                new Cause(TransferKind.CLOSE_OUT, instrument.id, null));
+        charges = charges.add(charge);
+        return true;
+    }
+
+    /** Each further lot frees more margin than it costs, so halving finds the fewest. */
+    private BigInteger leastToClose(BigInteger size, BigInteger money) {
+        BigInteger lot = big(instrument.lot);
+        BigInteger tooFew = ZERO;
+        BigInteger enough = size.divide(lot);
+        while (enough.subtract(tooFew).compareTo(BigInteger.ONE) > 0) {
+            BigInteger lots = enough.add(tooFew).shiftRight(1);
+            BigInteger left = money.subtract(contract.value(lots.multiply(lot), safeguards.range()));
+            if (left.compareTo(contract.initial(contract.value(size.subtract(lots.multiply(lot)), contract.mark)))
+                    >= 0) {
+                enough = lots;
+            } else {
+                tooFew = lots;
+            }
+        }
+        return enough.multiply(lot);
+    }
+
+    private int sessionOf(int account) {
+        market.noteIf(!contract.lastSessions.containsKey(account), RareCase.REPORT_TO_HIGHEST_SESSION);
+        return contract.lastSessions.getOrDefault(
+                account,
+                VenueAccess.sessionOf(account) == VenueAccess.TRADER ? VenueAccess.SESSIONS : VenueAccess.OPERATOR);
+    }
+
+    /** The event has the account, the price and the session to report to. */
+    private void moveToHouse(Fields event, BigInteger closed, PositionCause cause) {
+        int account = event.id("accountId");
+        Fields why = event.as("PositionChanged", "price").with("positionCause", cause);
+        market.tell(event);
+        market.clearing.changePosition(instrument, account, closed.negate(), why);
+        market.clearing.changePosition(instrument, VenueAccess.HOUSE, closed, why);
+        if (event.has("sessionId")) {
+            market.report(
+                    event.id("sessionId"),
+                    event.as("LiquidationReport", "instrumentId", "accountId", "price")
+                            .with("charge", event.number("charge", 0))
+                            .with("positionCause", cause)
+                            .with("change", closed.negate())
+                            .with("position", quantity(account)));
+        }
+    }
+
+    private void callForMargin(int account) {
+        ReferenceMargins margins = margins(account);
+        if (margins.available().signum() < 0) {
+            call(
+                    margins,
+                    those(
+                            margins.ordersIn(instrument),
+                            order -> !market.noteIf(margins.reduces(order), RareCase.REDUCING_ORDER_STAYS)));
+        }
+    }
+
+    private void callForCover(int account) {
+        ReferenceMargins margins = margins(account);
+        if (market.noteIf(
+                !margins.ordersIn(instrument).isEmpty() && !margins.isCovered(), RareCase.SECOND_MARGIN_CALL)) {
+            call(margins, margins.ordersIn(instrument));
+        }
+    }
+
+    private void call(ReferenceMargins margins, List<ReferenceOrder> lost) {
+        if (!lost.isEmpty()) {
+            market.tell(event("MarginCalled", margins.accountId())
+                    .with("available", margins.available())
+                    .with("orders", lost.size()));
+            market.cancelAll(lost, CancelReason.INSUFFICIENT_FUNDS);
+        }
+    }
+
+    /** The mark, so many ticks worse for the house, as far as prices go. */
+    private long worsened(BigInteger ticks) {
+        BigInteger move = quantity(VenueAccess.HOUSE).signum() < 0 ? ticks : ticks.negate();
+        return instrument.priceOf(instrument
+                .ticksOf(contract.mark)
+                .add(move)
+                .max(BigInteger.ONE)
+                .min(instrument.ticksOf(Long.MAX_VALUE)));
+    }
+
+    private void closeHouse() {
+        BigInteger position = quantity(VenueAccess.HOUSE);
+        BigInteger perTick = contract.value(position.abs(), instrument.tick);
+        BigInteger ticks = charges.divide(perTick).min(instrument.ticksOf(safeguards.range()));
+        long price = worsened(ticks);
+        tradeForHouse(worsened(ticks.add(usableBudget().divide(perTick))));
+        BigInteger left = quantity(VenueAccess.HOUSE);
+        deleverage(price);
+        BigInteger loss = contract.unsettled(VenueAccess.HOUSE, contract.mark).negate();
+        long spent = loss.subtract(charges).max(ZERO).longValueExact();
+        if (market.noteIf(spent > 0, RareCase.BUDGET_SPENT)) {
+            safeguards.spend(spent, market.nowNs);
+        }
+        market.ledger.move(
+                loss.subtract(market.ledger.balance(pool)).max(ZERO),
+                commonPool,
+                pool,
+                new Cause(TransferKind.BUDGET, instrument.id, null));
+        market.tell(event("LiquidationEnded", null)
+                .with("price", price)
+                .with("position", position)
+                .with("deleveraged", left)
+                .with("charges", charges)
+                .with("spent", spent)
+                .with("spentToday", safeguards.spentToday(market.nowNs)));
+    }
+
+    private BigInteger usableBudget() {
+        BigInteger left = big(Math.max(0, safeguards.budget - safeguards.spentToday(market.nowNs)));
+        BigInteger pools = market.ledger
+                .balance(pool)
+                .add(market.ledger.balance(commonPool))
+                .subtract(charges);
+        market.noteIf(pools.compareTo(left) < 0, RareCase.BUDGET_LIMITED_BY_POOLS);
+        market.noteIf(!safeguards.spent.isEmpty() && safeguards.spentToday(market.nowNs) == 0, RareCase.BUDGET_RENEWED);
+        return left.min(pools);
+    }
+
+    private void deleverage(long price) {
+        List<Integer> deleveraged = new ArrayList<>();
+        while (quantity(VenueAccess.HOUSE).signum() != 0) {
+            BigInteger wanted = quantity(VenueAccess.HOUSE).negate();
+            List<Integer> opposite = market.funds.accountsIn(instrument).stream()
+                    .filter(each -> quantity(each).signum() == wanted.signum())
+                    .toList();
+            int account = Collections.min(opposite, this::compareSparePerLot);
+            market.noteIf(account != opposite.get(0), RareCase.DELEVERAGED_BEFORE_LOWER_ID);
+            BigInteger closed = wanted.signum() > 0 ? wanted.min(quantity(account)) : wanted.max(quantity(account));
+            moveToHouse(
+                    event("Deleveraged", account)
+                            .with("price", price)
+                            .with("markPrice", contract.mark)
+                            .with("position", quantity(account))
+                            .with("closed", closed)
+                            .with("spare", margins(account).spare(instrument))
+                            .with("sessionId", sessionOf(account)),
+                    closed,
+                    PositionCause.DELEVERAGING);
+            deleveraged.add(account);
+        }
+        cancelOrdersOf(deleveraged, CancelReason.DELEVERAGED);
+    }
+
+    private int compareSparePerLot(int one, int other) {
+        int bySpare = margins(one)
+                .spare(instrument)
+                .multiply(quantity(other).abs())
+                .compareTo(
+                        margins(other).spare(instrument).multiply(quantity(one).abs()));
+        return bySpare == 0 ? Integer.compare(one, other) : bySpare;
+    }
+
+    private void tradeForHouse(long limit) {
+        if (instrument.phase != TradingPhase.CONTINUOUS || instrument.dueOrdersLeft) {
+            return;
+        }
+        BigInteger position = quantity(VenueAccess.HOUSE);
+        long quantity = position.abs()
+                .min(big(Long.MAX_VALUE - Long.MAX_VALUE % instrument.lot))
+                .longValueExact();
+        long id = ++market.lastOrderId;
+        ReferenceOrder order = new ReferenceOrder(
+                id,
+                new Request.New(
+                        VenueAccess.HOUSE,
+                        VenueAccess.HOUSE,
+                        instrument.id,
+                        id,
+                        position.signum() < 0 ? Side.BUY : Side.SELL,
+                        OrdType.LIMIT,
+                        TimeInForce.IOC,
+                        limit,
+                        quantity,
+                        0,
+                        StatedTerms.NONE));
+        market.add(order);
+        market.events.add(new Event.Accepted(order.state()));
+        market.trading.place(order);
+        market.noteIf(order.filled > 0, RareCase.HOUSE_TRADED);
+    }
+}

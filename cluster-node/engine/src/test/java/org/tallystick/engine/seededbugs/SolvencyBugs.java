@@ -1,0 +1,80 @@
+package org.tallystick.engine.seededbugs;
+
+import static org.tallystick.engine.seededbugs.SeededBug.bug;
+
+import java.util.List;
+
+/** Mistakes about what version 4 of the rules has added. */
+final class SolvencyBugs {
+    private SolvencyBugs() {}
+
+    static void addTo(List<SeededBug> bugs) {
+        addChecks(bugs);
+        addPrices(bugs);
+        addRuns(bugs);
+    }
+
+    private static SeededBug bug(List<SeededBug> bugs, String name) {
+        SeededBug bug = SeededBug.bug(bugs, name);
+        bug.needs = SeededBug.Needs.COVER;
+        return bug;
+    }
+
+    private static void addChecks(List<SeededBug> bugs) {
+        bug(bugs, "a reducing order needs no cover")
+                .in("ledger/FundsCheck.java", "&& distance <= coveredDistance(order, instrument, position)", "");
+        bug(bugs, "a more aggressive replace of a sell is not checked")
+                .in("ledger/FundsCheck.java", "rise <= 0 : rise >= 0", "rise <= 0 : true");
+        bug(bugs, "a fee takes the cash that the stress needs")
+                .in("ledger/TradeBookings.java", "? balance.needs().stresses", "? balance.needs().unsettledLosses");
+        bug(bugs, "a participant's position limit is not checked")
+                .in("ledger/FundsCheck.java", "exceeds(Scope.PARTICIPANT, order, instrument)", "false");
+        bug(bugs, "positions have no quota")
+                .in("ledger/Ledger.java", "if (!keepsCover) { return hasRoom(", "if (true) { return hasRoom(");
+        bug(bugs, "a payout takes what the house has lost").in("ledger/Payments.java", "from.cash - owed", "from.cash");
+        bug(bugs, "a resting reduce-only order trades beyond its position")
+                .in("market/Executions.java", "|| !links.followPosition(maker)", "");
+        bug(bugs, "fill-or-kill forgets that a position shrinks")
+                .in("market/FillForecast.java", "reduceOnly.foresee(maker, search, quantity);", "");
+        bug(bugs, "an entry outlives its reduce-only legs")
+                .in(
+                        "market/LinkedOrders.java",
+                        "CancelReason.NOT_REDUCING); cancel(entry);",
+                        "CancelReason.NOT_REDUCING);");
+    }
+
+    private static void addPrices(List<SeededBug> bugs) {
+        bug(bugs, "a computed mark leaves the band")
+                .in("market/Runs.java", "cleared.withinBand(Math.max(", "(Math.max(");
+        bug(bugs, "a price of just the greatest age is stale")
+                .in("ledger/PriceGuard.java", "nowNs - anchorNs >", "nowNs - anchorNs >=");
+        bug(bugs, "a confirmed mark becomes an index")
+                .in("market/Runs.java", "guard.heldKind, price", "OutsidePrice.INDEX, price");
+        bug(bugs, "a trade triggers a stop on the mark")
+                .in("book/TriggerBook.java", "firstReached(markStops, mark)", "firstReached(markStops, lastPrice)");
+        bug(bugs, "funding counts all of a mark in a wider band")
+                .in("ledger/ClearedInstrument.java", ".atMost(scratch).atLeast(scratch.negate())", "");
+    }
+
+    private static void addRuns(List<SeededBug> bugs) {
+        bug(bugs, "a loser pays with the cover of another derivative")
+                .in("ledger/Settlement.java", "each.spare(scratch)", "scratch.set(each.balance.cash)");
+        bug(bugs, "a partial liquidation forgets its charge")
+                .in(
+                        "ledger/Liquidations.java",
+                        "findFewestLots(instrument, position, range);",
+                        "findFewestLots(instrument, position, 0);");
+        bug(bugs, "an uncovered account keeps its reducing orders")
+                .in("market/DistressedOrders.java", "call(instrument, ofCalled);", "");
+        bug(bugs, "the richest short is deleveraged first").in("ledger/Liquidations.java", "* first.lots.signum()", "");
+        bug(bugs, "the budget does not renew")
+                .in("ledger/LiquidationBudget.java", "nowNs / DAY_NS == day ? spent : 0", "spent");
+        bug(bugs, "what was spent of the budget is lost in the snapshot")
+                .in("snapshot/LedgerRecords.java", "budget.spent = record.spent();", "");
+        bug(bugs, "the upgrade forgets the stress of later derivatives")
+                .in(
+                        "market/Runs.java",
+                        "Settlement.recount(instrument.cleared()); distressed.countLosses(instrument);",
+                        "");
+    }
+}
