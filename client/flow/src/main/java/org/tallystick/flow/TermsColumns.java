@@ -112,7 +112,9 @@ public final class TermsColumns {
             throws FlowFormatException {
         long number = rows.decimal(text, decimals);
         if (number == DecimalText.NOT_A_NUMBER) {
-            throw rows.unexpected(column(header), TIERS.equals(header) ? TIER_FORM : "a whole number");
+            throw rows.unexpected(
+                    column(header),
+                    TIERS.equals(header) ? TIER_FORM + ", with the decimal mark of the file" : "a whole number");
         }
         String field = RowRefusal.field(header, text);
         if (number == DecimalText.TOO_MANY_DECIMALS) {

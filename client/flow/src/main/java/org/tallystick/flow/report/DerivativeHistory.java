@@ -149,7 +149,9 @@ final class DerivativeHistory {
     }
 
     void beginFlow() {
-        totals.forEach(total -> total.beforeFlow = total.sum.toBigInteger());
+        for (Total total : totals) {
+            total.beforeFlow = total.sum.toBigInteger();
+        }
     }
 
     /** Since the flow began; null if it had neither a liquidation nor a haircut. */

@@ -40,8 +40,9 @@ import org.tallystick.flow.generate.FlowProfile;
 final class AllTypesFlowTest {
     private static final int SEEDS = Integer.getInteger("tallystick.seeds", 8);
 
-    /** A seed keeps its rows, so the profile has nothing that came with version 3 of the rules. */
-    private static final String NOT_GENERATED = "VOLATILITY_AUCTION|REOPENING_AUCTION|ORO|BRACKET_ORO|OTO|OTHER_FILLED";
+    /** A seed keeps its rows, so the profile has nothing that came with version 3 of the rules or later. */
+    private static final String NOT_GENERATED =
+            "VOLATILITY_AUCTION|REOPENING_AUCTION|ORO|BRACKET_ORO|OTO|OTHER_FILLED|POSITION_REDUCED";
 
     @TempDir
     private Path folder;
