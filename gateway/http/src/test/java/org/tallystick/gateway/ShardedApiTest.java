@@ -241,7 +241,9 @@ class ShardedApiTest {
         assertEquals("XYZ", column(user.get("/positions?after=5:0").ok().get("positions"), "ticker"));
         assertTrue(user.get("/orders/open").header("Tally-Seq").matches("0:\\d+,5:\\d+"));
 
-        assertTrue(user.text("GET", "/assets/all?format=csv").body().matches("(?s)assetID,[^\n]*,shard\n1,ABC,.*"));
+        assertTrue(user.text("GET", "/assets/all?format=csv")
+                .body()
+                .matches("(?s)assetID,[^\n]*,funding.fundingPerLot,shard,[^\n]*\n1,ABC,.*"));
         HttpResponse<String> csv = user.text("GET", "/fills?format=csv&limit=2");
         assertTrue(csv.body().matches("seq,.*,shard\\n.*,0\\n.*,5\\n"), csv.body());
         assertTrue(csv.headers().firstValue("Tally-Next").orElseThrow().matches("0:\\d+,5:\\d+"));

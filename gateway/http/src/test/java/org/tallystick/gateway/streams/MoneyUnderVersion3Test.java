@@ -5,12 +5,22 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.tallystick.client.BlockingClient;
+import org.tallystick.client.ConnectionListener;
+import org.tallystick.client.SessionConfig;
+import org.tallystick.client.SessionListener;
 import org.tallystick.gateway.Gateway;
 import org.tallystick.gateway.GatewayConfig;
+import org.tallystick.gateway.GatewayFixture;
 import org.tallystick.node.local.TestPorts;
+import org.tallystick.testing.Polling;
 
 /** What differs at an exchange that has not been upgraded to version 4 of the rules. */
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 final class MoneyUnderVersion3Test extends MoneyFixture {
     MoneyUnderVersion3Test() {
         super(3);
@@ -94,8 +104,10 @@ final class MoneyUnderVersion3Test extends MoneyFixture {
         assertEquals("UNSUPPORTED", ann.post(asset + PREVIEW, resting).text("error/code"));
     }
 
+    /** It comes last, because it upgrades the exchange. */
     @Test
-    void shouldCallEveryDerivativeUnprotectedAndAskForAnUpgrade() {
+    @Order(Integer.MAX_VALUE)
+    void shouldCallEveryDerivativeUnprotectedUntilTheUpgrade() {
         String upgrade = "400 UNSUPPORTED_RULES";
         assertEquals(
                 upgrade + " clearing.maxPriceAgeMs",
@@ -112,5 +124,19 @@ final class MoneyUnderVersion3Test extends MoneyFixture {
                 ann.post(asset + MAKE, "{'side':'buy','type':'stop','qty':1,'stopPrice':110,'onMark':true}")
                         .error());
         assertEquals(upgrade + " limit", limitAnnsPosition(1).error());
+
+        Watcher watcher = watch(null, "marks " + ticker);
+        try (BlockingClient<IllegalStateException> client = new BlockingClient<>(
+                fixture.admin().connect("", new ConnectionListener() {}),
+                fixture.admin().idleStrategy()::idle,
+                Polling.TIMEOUT,
+                IllegalStateException::new)) {
+            client.attach(SessionConfig.of(GatewayFixture.OPERATOR, "upgrade"), new SessionListener() {});
+            client.send(() -> client.connection().sendRulesUpgrade(4));
+            assertEquals(
+                    "false 100 UPGRADE",
+                    Watcher.fields(List.of(watcher.await("update")), "unprotected anchor markKind"));
+        }
+        limitAnnsPosition(1).ok();
     }
 }
