@@ -1,6 +1,6 @@
 // What the views need to know about money and positions. The exchange computes balances and margins.
 
-import { abs, divide, multiply, round, sign } from "./decimal.js";
+import { abs, add, divide, multiply, round, sign } from "./decimal.js";
 import { state } from "./state.js";
 import { grouped, money } from "./words.js";
 
@@ -40,12 +40,27 @@ export const marginedIn = (asset) =>
 /** "long 2.5" */
 export const sizeText = ({ qty }) => `${sign(qty) > 0 ? "long" : "short"} ${grouped(abs(qty))}`;
 
+const isPartial = ({ remainingQty }) => sign(remainingQty) !== 0;
+
+/** "Your long 10" or "7 of your long 10" */
+const closedText = (event) =>
+  `${isPartial(event) ? `${grouped(abs(event.qty))} of your` : "Your"} ${sizeText({ qty: add(event.qty, event.remainingQty) })}`;
+
+const restText = (event) =>
+  `${isPartial(event) ? `That left you ${sizeText({ qty: event.remainingQty })}. ` : ""}Any orders of the account in ${event.ticker} were cancelled, stops too`;
+
 const MARGIN_EVENTS = {
   CLOSE_OUT: (event, amount) => [
-    "Position closed out",
-    `Your ${sizeText(event)} went to the house at the mark of ${event.price}. ` +
-      `Its backing of ${amount("backing")} was below the maintenance margin of ${amount("maintenanceMargin")}` +
-      (sign(event.backing) > 0 ? ", and went to the insurance pool" : ""),
+    isPartial(event) ? "Position partly liquidated" : "Position liquidated",
+    `${closedText(event)} was closed at the mark of ${event.price}. ` +
+      `The collateral of ${amount("backing")} was below the maintenance margin of ${amount("maintenanceMargin")}. ` +
+      (sign(event.charge) > 0 ? `You paid ${amount("charge")} to the insurance pool. ` : "") +
+      restText(event),
+  ],
+  DELEVERAGING: (event) => [
+    isPartial(event) ? "Position partly deleveraged" : "Position deleveraged",
+    `${closedText(event)} was closed at ${event.price} without a fee, against liquidated positions that the book did not take. ` +
+      `The mark was ${event.mark}. ${restText(event)}`,
   ],
   MARGIN_CALL: ({ orders }, amount) => [
     "Orders cancelled for margin",
@@ -56,12 +71,12 @@ const MARGIN_EVENTS = {
     `You were due ${amount("due")}, and got ${amount("paid")}. The losers and the insurance pools had no more`,
   ],
   LOSS_UNPAID: (_, amount) => [
-    "Loss above your cash",
+    "Loss not paid in full",
     `You owed ${amount("due")}, and paid ${amount("paid")}. No debt remains`,
   ],
 };
 
-/** The `subject` and the `text` of a close-out, a margin call, a haircut or an unpaid loss. */
+/** The `subject` and the `text` of a liquidation, deleveraging, a margin call, a haircut or an unpaid loss. */
 export function marginNews(event) {
   const [title, text] = MARGIN_EVENTS[event.event](event, (field) => money(event[field], event.currency));
   const account = ownAccounts().length > 1 ? `, account ${accountName(event.accountID)}` : "";

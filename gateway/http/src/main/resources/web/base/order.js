@@ -1,7 +1,7 @@
 // What the views need to know about an order, sent or still in the ticket.
 
 import { compare } from "./decimal.js";
-import { state } from "./state.js";
+import { hasSafeguards, state } from "./state.js";
 import { TAGGED_TERMS } from "./tagged-terms.js";
 import { dateAndClock, grouped, reasonText, refusalFigures, words } from "./words.js";
 
@@ -50,9 +50,14 @@ export function waitingField(order) {
 
 export const waitingPrice = (order) => order[waitingField(order)];
 
+const becomesMarket = ({ type }) => ["MARKET", "STOP", "TRAILING_STOP"].includes(type);
+
+/** In a derivative. Older rules allow it only for orders that cannot rest. */
+export const mayReduceOnly = (order) =>
+  hasSafeguards() || becomesMarket(order) || ["IOC", "FOK"].includes(order.timeInForce);
+
 /** A cleared market order gets as its limit the worst price that its account can pay. The trader never chose that. */
-const hasOwnLimit = ({ type, assetID }) =>
-  !["MARKET", "STOP", "TRAILING_STOP"].includes(type) || !state.assets.get(assetID)?.clearing;
+const hasOwnLimit = (order) => !becomesMarket(order) || !state.assets.get(order.assetID)?.clearing;
 
 /** "Buy 100 ABC at 10.05" */
 export function describe(order, ticker = order.ticker ?? "") {
@@ -86,6 +91,7 @@ export function terms(order) {
     order.note,
     order.postOnly && "post-only",
     order.reduceOnly && "reduce-only",
+    order.onMark && "on the mark",
     order.shortSale && "short",
     order.quote && "quote",
     order.displayQty && `shows ${grouped(order.displayQty)}`,

@@ -84,6 +84,9 @@ export const mayCancel = () => may("trade") || may("risk");
 /** Whether the exchange's rules have limits, bands and the link "one reduces the other". */
 export const hasControls = () => state.session.rulesVersion >= 3;
 
+/** Whether they hold marks near the index, and let reduce-only orders rest. */
+export const hasSafeguards = () => state.session.rulesVersion >= 4;
+
 export const commandNamed = (name) =>
   isRecorded() ? undefined : state.session.user?.commands.find((command) => command.name === name);
 

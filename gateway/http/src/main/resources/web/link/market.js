@@ -10,7 +10,20 @@ import { problem } from "./messages.js";
 import { subscribe } from "./socket.js";
 
 const KEPT_TRADES = 50;
-const QUOTE = ["phase", "last", "bid", "ask", "open", "high", "low", "volume", "previousClose"];
+const QUOTE = [
+  "phase",
+  "last",
+  "bid",
+  "ask",
+  "open",
+  "high",
+  "low",
+  "volume",
+  "previousClose",
+  "mark",
+  "unprotected",
+  "stale",
+];
 
 let tickers = new Map();
 let loadingFor;

@@ -11,6 +11,8 @@ const WITH_THE_ENTRY = ["ACCEPTED", "ENTRY_FILLED", "ACTIVATED"];
 
 function eventText(event, { standing, openQty }) {
   if (event === "OTHER_FILLED") return `Reduced to ${grouped(openQty)}: its linked order traded`;
+  if (event === "POSITION_REDUCED")
+    return `Reduced to ${grouped(openQty)}: it is reduce-only, and follows your position`;
   return event === "ACTIVATED" && standing === "IN_AUCTION" ? "Takes part in the auction" : words(event);
 }
 

@@ -1,8 +1,10 @@
 // What a trader should know before an order goes out. The exchange has the last word.
 // An error stops the order, a warning needs a confirmation, a note only informs.
 
-import { abs, add, compare, multiply, percentFrom } from "../base/decimal.js";
-import { hasControls, isCall, ordersOf, state } from "../base/state.js";
+import { abs, add, compare, multiply, percentFrom, sign } from "../base/decimal.js";
+import { isDerivative, marginedIn, sizeText } from "../base/money.js";
+import { legName, mayReduceOnly } from "../base/order.js";
+import { hasControls, hasSafeguards, isCall, ordersOf, state } from "../base/state.js";
 import { grouped, words } from "../base/words.js";
 
 const FAR_PERCENT = "5";
@@ -12,6 +14,8 @@ const warning = (text) => ({ level: "warning", text });
 const note = (text) => ({ level: "note", text });
 
 const isBuy = (order) => order.side === "BUY";
+
+const accountOf = (order) => order.account ?? state.session.user?.accounts[0]?.accountID;
 
 /** Whether the first price is at or above the second for a buy, at or below it for a sell. */
 const reaches = (order, a, b) => Boolean(a && b) && compare(a, b) * (isBuy(order) ? 1 : -1) >= 0;
@@ -38,10 +42,10 @@ function* ofPhase(order, { phase, ticker }) {
 function* ofTerms(order) {
   if (order.displayQty && compare(order.displayQty, order.qty) > 0) yield error("The slice is above the quantity.");
   if (order.minQty && compare(order.minQty, order.qty) > 0) yield error("The minimum fill is above the quantity.");
-  const canRest = ({ type, timeInForce }) =>
-    !["MARKET", "STOP", "TRAILING_STOP"].includes(type) && !["IOC", "FOK"].includes(timeInForce);
-  if (order.reduceOnly && [order, order.oco ?? order].some(canRest)) {
-    yield error("Reduce-only is for orders that cannot rest: market, stop, immediate or cancel, fill or kill.");
+  if (order.reduceOnly && ![order, order.oco ?? order].every(mayReduceOnly)) {
+    yield error(
+      "Until this exchange is upgraded, reduce-only is for orders that cannot rest: market, stop, immediate or cancel, fill or kill.",
+    );
   }
   if (Date.parse(order.expireTime) <= Date.parse(state.time)) yield error("That time has passed at the exchange.");
 }
@@ -88,8 +92,9 @@ function* ofMatching(order, asset) {
 function* ofPrices(order, asset) {
   const far = distance(order.limit, asset);
   if (far) yield warning(`The price ${order.limit} is ${far}.`);
-  if (reaches(order, asset.last, order.stopPrice)) {
-    yield warning(`The last price ${asset.last} has reached the stop ${order.stopPrice}: it triggers at once.`);
+  const [watched, price] = order.onMark ? ["mark", asset.mark] : ["last price", asset.last];
+  if (reaches(order, price, order.stopPrice)) {
+    yield warning(`The ${watched} ${price} has reached the stop ${order.stopPrice}: it triggers at once.`);
   }
   if (!order.triggerPrice) return;
   const limit = add(order.triggerPrice, multiply(order.priceOffset ?? "0", asset.tickSize));
@@ -115,6 +120,20 @@ function* ofLinks(order, asset) {
   if (reaches(order, stopLoss?.stopPrice, entry)) yield finding(`The stop-loss triggers with a fill at ${entry}.`);
 }
 
+function* ofLegs(order, asset) {
+  const legs = isDerivative(asset) ? [order.takeProfit, order.stopLoss].filter(Boolean) : [];
+  for (const leg of legs.filter(({ reduceOnly }) => !reduceOnly)) {
+    yield note(`This exchange cannot make the ${legName(leg)} reduce-only. Cancel it if you close the position.`);
+  }
+  const opposes = ({ accountID, qty }) => accountID === accountOf(order) && sign(qty) === (isBuy(order) ? -1 : 1);
+  const opposite = legs.length > 0 && hasSafeguards() && marginedIn(asset).find(opposes);
+  if (opposite) {
+    yield warning(
+      `You are ${sizeText(opposite)}, and the legs are reduce-only. A fill that does not reverse your position ends the bracket.`,
+    );
+  }
+}
+
 function* ofCollar(order, asset) {
   const edge = asset === state.asset && state.protection?.[isBuy(order) ? "upperCollar" : "lowerCollar"];
   if (order.type !== "LIMIT" || !edge || reaches(order, edge, order.limit)) return;
@@ -123,7 +142,7 @@ function* ofCollar(order, asset) {
 
 /** Only the exchange knows through which session the order will come, so it judges the blocks of sessions. */
 function* ofBlocks(order, { shard }) {
-  const account = order.account ?? state.session.user?.accounts[0]?.accountID;
+  const account = accountOf(order);
   const block = state.blocks
     .filter((each) => each.shard === shard)
     .find(({ accountID = account, sessionID }) => accountID === account && !sessionID);
@@ -137,7 +156,7 @@ function* ofBlocks(order, { shard }) {
 export function check(order, asset) {
   const blocks = [...ofBlocks(order, asset)];
   if (blocks.length > 0) return blocks;
-  return [ofPhase, ofTerms, ofCollar, ofPrices, ofMatching, ofLinks].flatMap((rule) => [...rule(order, asset)]);
+  return [ofPhase, ofTerms, ofCollar, ofPrices, ofMatching, ofLinks, ofLegs].flatMap((rule) => [...rule(order, asset)]);
 }
 
 /** Warnings about new prices of an open order. A slip of the hand must not trade unasked. */
@@ -145,7 +164,9 @@ export function checkMove(order, prices, asset) {
   if (order.standing === "HELD") return [];
   const dark = { DARK_ABOVE: "AT_OR_ABOVE", DARK_BELOW: "AT_OR_BELOW" }[order.type];
   const moved = dark ? { limit: prices.limit, triggerPrice: prices.stopPrice } : prices;
-  const found = [...ofPrices({ side: order.side, direction: dark ?? order.direction, ...moved }, asset)];
+  const found = [
+    ...ofPrices({ side: order.side, onMark: order.onMark, direction: dark ?? order.direction, ...moved }, asset),
+  ];
   const best = isBuy(order) ? asset.ask : asset.bid;
   const canTrade = order.standing === "ACTIVE" && order.type !== "PEGGED" && asset.phase === "CONTINUOUS";
   if (canTrade && reaches(order, prices.limit, best)) found.push(warning(`At ${prices.limit} it would trade at once.`));

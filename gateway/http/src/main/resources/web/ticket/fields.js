@@ -1,6 +1,7 @@
 // The fields of the ticket, when each applies, and the order that they make.
 
 import { accountChoices, isDerivative } from "../base/money.js";
+import { mayReduceOnly } from "../base/order.js";
 import { hasControls, state } from "../base/state.js";
 import { TAGGED_TERMS } from "../base/tagged-terms.js";
 import { readTime, words } from "../base/words.js";
@@ -135,6 +136,9 @@ export const MORE_FIELDS = [
   ...TAGGED_TERMS.filter(({ name }) => name !== "contingencyType").map(tagged),
 ];
 
+/** A leg that outlived its position would open the opposite one. */
+const closing = (leg) => (isDerivative(state.asset) && mayReduceOnly(leg) ? { ...leg, reduceOnly: true } : leg);
+
 /** The body of the request, from the values of the fields that apply. */
 export function toOrder(values) {
   const { link, otherSide, otherType, otherQty, otherStop, otherLimit, ...unpaired } = values;
@@ -163,14 +167,9 @@ export function toOrder(values) {
     // The position stays after the entry's time in force, so its protection does too.
     const leg = { side: side === "BUY" ? "SELL" : "BUY", qty: order.qty, timeInForce: "GTC" };
     const type = lossType ?? (lossLimit ? "STOP_LIMIT" : "STOP");
-    order.takeProfit = profit && { ...leg, type: "LIMIT", limit: profit };
-    order.stopLoss = (loss || lossType) && {
-      ...leg,
-      type,
-      stopPrice: loss,
-      limit: lossLimit,
-      trailOffset: lossDistance,
-    };
+    order.takeProfit = profit && closing({ ...leg, type: "LIMIT", limit: profit });
+    order.stopLoss =
+      (loss || lossType) && closing({ ...leg, type, stopPrice: loss, limit: lossLimit, trailOffset: lossDistance });
   }
   return order;
 }

@@ -71,7 +71,7 @@ export function showPreview(values, order) {
   byId("preview-error").hidden = !preview.error || !byId("refusal").hidden;
   setText(byId("preview-error"), preview.error?.message);
   if (!clearing) return;
-  setText(byId("clearing-terms"), termsText(clearing));
+  setText(byId("clearing-terms"), termsText(state.marks.clearing ?? clearing));
   showFigures(values, order, preview);
   if (answered?.key !== wanted?.key) load();
 }

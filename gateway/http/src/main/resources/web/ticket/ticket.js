@@ -245,6 +245,19 @@ onOwnerLeaving(() => {
 });
 follow(["owner"], suggestPrice);
 draw(
-  ["asset", "assets", "book", "orders", "session", "link", "shards", "protection", "blocks", "balances", "preview"],
+  [
+    "asset",
+    "assets",
+    "book",
+    "orders",
+    "session",
+    "link",
+    "shards",
+    "protection",
+    "blocks",
+    "balances",
+    "marks",
+    "preview",
+  ],
   render,
 );

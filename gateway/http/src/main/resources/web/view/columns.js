@@ -73,7 +73,7 @@ function causeOf({ kind, amount, otherAccountID, tradeID, orderID, reference }) 
   const other = otherAccountID && `${sign(amount) < 0 ? "to" : "from"} account ${accountName(otherAccountID)}`;
   const run = {
     FUNDING: "funding, with what was unsettled",
-    CLOSE_OUT: "backing to the insurance pool",
+    CLOSE_OUT: "liquidation charge, to the insurance pool",
   }[kind];
   return [
     run,

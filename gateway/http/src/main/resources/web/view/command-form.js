@@ -3,7 +3,7 @@
 import { element } from "../base/dom.js";
 import { isDerivative } from "../base/money.js";
 import { hasShards } from "../base/shards.js";
-import { state } from "../base/state.js";
+import { hasSafeguards, state } from "../base/state.js";
 import { clock, readTime, words } from "../base/words.js";
 import { assetPath, request } from "../link/http.js";
 import { loadLimits } from "../link/limits.js";
@@ -23,7 +23,17 @@ const KINDS = {
   RATE: "rate",
 };
 const ASSET_PATH = "/assets/{assetID}";
-const OF_DERIVATIVES = ["MARK", "INDEX", "FUNDING", "FINAL_PRICE", "INSURANCE", "PAYOUT"];
+const OF_DERIVATIVES = [
+  "MARK",
+  "INDEX",
+  "FUNDING",
+  "FINAL_PRICE",
+  "INSURANCE",
+  "PAYOUT",
+  "LIQUIDATION_BUDGET",
+  "PRICE_GUARD",
+  "PRICE_CONFIRMATION",
+];
 // These take a currency in place of an instrument.
 const OF_POOLS = ["INSURANCE", "PAYOUT"];
 
@@ -49,7 +59,11 @@ const DRASTIC = {
   PAYOUT: ({ amount, source, assetID, currency = assetID }) =>
     `${amount} from the ${source.toLowerCase()} of ${currency} leaves the exchange.`,
   MARK: ({ assetID, price = "a computed mark" }) =>
-    `All positions in ${assetID} are settled at ${price}. Those that then lack margin are closed out.`,
+    `All positions in ${assetID} are settled at ${price}. Those that then lack margin are liquidated.`,
+  INDEX: ({ assetID, price }) =>
+    hasSafeguards() && `The mark of ${assetID} is held near ${price}. Positions that then lack margin are liquidated.`,
+  PRICE_CONFIRMATION: ({ assetID, price }) =>
+    `${assetID} takes the price ${price} despite its guard. Positions that then lack margin are liquidated.`,
   FINAL_PRICE: ({ assetID, price }) =>
     `${assetID} is settled at ${price} and closed for ever. All its orders and positions end.`,
 };
@@ -104,11 +118,12 @@ function createField(name, parameter, assetOf) {
 }
 
 /** The bounds of an order's quantity do not hold here, and the exchange judges a zero. */
-function faultOfField(input, symbol) {
+function faultOfField(name, input, symbol) {
   const asset = assetNamed(symbol);
   const text = textOf(input);
   if (!text) return input.optional ? undefined : `${input.label} is missing.`;
   if (input.kind === "amount") {
+    if (name === "LIQUIDATION_BUDGET" && /^0(\.0+)?$/.test(text)) return undefined;
     const currency = currencyNamed(asset?.clearing?.currency ?? symbol);
     return currency ? amountFault(input.label, text, currency) : `${input.label} needs a currency.`;
   }
@@ -156,7 +171,7 @@ export async function askCommand(definition, presets = {}) {
     title: words(name),
     body: [element("p", {}, `${description}.`), ...inputs.map(({ row }) => row)],
     yes: "Send",
-    faultOf: () => inputs.map((input) => faultOfField(input, symbol?.control.value)).find(Boolean),
+    faultOf: () => inputs.map((input) => faultOfField(name, input, symbol?.control.value)).find(Boolean),
   });
   if (!isAgreed) return;
   const sent = (input) => (input.kind === "time" ? readTime(textOf(input)) : textOf(input));

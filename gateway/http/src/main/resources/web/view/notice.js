@@ -1,4 +1,4 @@
-// The notice of a close-out, a margin call or a haircut. It stays until the trader dismisses it, also after a reload.
+// The notice of a liquidation, deleveraging, a margin call or a haircut. It stays until the trader dismisses it, also after a reload.
 
 import { byId, setText } from "../base/dom.js";
 import { marginNews } from "../base/money.js";
@@ -17,8 +17,8 @@ const storageName = () => `dismissed.${state.session.user.participant}`;
 
 const redraw = draw(["marginEvents"], () => {
   const unread = state.marginEvents.filter((event) => event.seq > (dismissed[placeOf(event)] ?? 0));
-  // Every run may bring a haircut. It must not hide a close-out.
-  const shown = unread.findLast(({ event }) => event === "CLOSE_OUT") ?? unread.at(-1);
+  // Every run may bring a haircut. It must not hide the loss of a position.
+  const shown = unread.findLast(({ event }) => ["CLOSE_OUT", "DELEVERAGING"].includes(event)) ?? unread.at(-1);
   byId("notice").hidden = !shown;
   if (!shown) return;
   const { subject, text } = marginNews(shown);

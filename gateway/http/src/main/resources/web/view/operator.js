@@ -76,8 +76,13 @@ const otherCommands = () =>
     ? []
     : state.session.user.commands.filter(({ name }) => !HAVE_BUTTONS.includes(name));
 
-/** The form of the protection replaces all settings, so it begins with the present ones. */
-const presetsOf = ({ name }) => (name === "PROTECTION" ? state.protection : undefined);
+/** A form that replaces settings begins with the present ones. */
+const presetsOf = ({ name }) =>
+  ({
+    PROTECTION: state.protection,
+    PRICE_GUARD: { maxJump: state.marks.maxJump },
+    LIQUIDATION_BUDGET: { amount: state.marks.budget },
+  })[name];
 
 const chooser = byId("operator-command");
 byId("operator-open").onclick = () => {

@@ -4,7 +4,7 @@ import { abs, divide, multiply, percentFrom, sign } from "../base/decimal.js";
 import { byId, element, setText } from "../base/dom.js";
 import { isDerivative, tradeValue } from "../base/money.js";
 import { phaseOf } from "../base/shards.js";
-import { draw, isCall, state } from "../base/state.js";
+import { draw, hasSafeguards, isCall, state } from "../base/state.js";
 import { dateAndClock, grouped, money, signed, toneOfNumber, toneOfPhase, words } from "../base/words.js";
 
 /** The change since the previous close; on the first day, since the open. */
@@ -37,6 +37,25 @@ function fundingText({ fundingPerLot, price }, asset) {
 
 const fundingTitle = ({ fundingPerLot, time }) =>
   `${sign(fundingPerLot) < 0 ? "Shorts" : "Longs"} paid this funding at ${dateAndClock(time)} UTC`;
+
+function staleText({ heldPrice, heldKind, anchor, anchorTime }) {
+  const cause = heldPrice
+    ? `the ${heldKind.toLowerCase()} ${heldPrice} is too far from ${anchor}, and awaits an operator`
+    : `the last outside price is from ${dateAndClock(anchorTime)} UTC`;
+  return `Stale prices: ${cause}. Only orders that reduce a position are accepted.`;
+}
+
+const unprotectedText = () =>
+  `Unprotected: ${hasSafeguards() ? "without an index" : "until the exchange is upgraded"}, other traders can move a computed mark freely.`;
+
+draw(["marks", "session"], () => {
+  const { stale, unprotected } = state.marks;
+  byId("safeguards").hidden = !stale && !unprotected;
+  setText(
+    byId("safeguards"),
+    [stale && staleText(state.marks), unprotected && unprotectedText()].filter(Boolean).join(" "),
+  );
+});
 
 draw(["asset", "marks"], () => {
   const { asset } = state;

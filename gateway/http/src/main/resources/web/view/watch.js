@@ -44,8 +44,10 @@ function createRow(asset) {
     pin.ariaPressed = String(pinned.has(asset.ticker));
     setText(pin, pinned.has(asset.ticker) ? "★" : "☆");
     setText(last, asset.last ?? "–");
-    setText(detail, (isTrading && asset.name) || words(phase));
-    detail.className = isTrading ? "muted" : toneOfPhase(phase);
+    const risks = ["stale", "unprotected"].filter((risk) => asset[risk]);
+    const status = words([...(isTrading ? [] : [phase]), ...risks].join(", "));
+    setText(detail, status || asset.name || words(phase));
+    detail.className = isTrading ? (status ? "warn" : "muted") : toneOfPhase(phase);
     showChange(change, asset);
   };
   return { node: element("div", { className: "watched" }, pin, pick), update };

@@ -71,11 +71,79 @@ class ClearedTradingTest extends InBrowser {
                 .shows("#ask", "Sell 50 " + ticker + " market, reduce-only")
                 .click("#ask-yes");
         page.counts(".position-line", 0).wasTold("Sold 50 at 9.95. Fee 1.25 " + currency);
-        page.fill("reduceOnly").shows("#checks", "Reduce-only is for orders that cannot rest");
+        page.fill("reduceOnly").shows("#preview-error", "no position that the order would reduce");
         page.expectFailedRequests()
                 .send("type=MARKET")
                 .shows("#refusal", "Refused")
                 .hasOrders(0);
+    }
+
+    @Test
+    void shouldEndTheLegsOfABracketWhenItsPositionIsClosed() {
+        page.click("#more-title")
+                .send("qty=2 limit=10.05 link=BRACKET profit=10.40 loss=9.95")
+                .hasOrders(2);
+        page.shows("#orders", "reduce-only, take-profit").shows("#orders", "reduce-only, stop-loss");
+        floor.order("BOB", ticker, "buy", 2, "10.00");
+        page.click("#tab-positions")
+                .shows("#positions", "+2 10.05")
+                .press(Keys.ESCAPE, "p", Keys.DELETE)
+                .click("#ask-yes");
+        page.wasTold("Sold 2 at 10.00")
+                .wasTold("found no opposite position")
+                .click("#tab-orders")
+                .hasOrders(0);
+
+        // This trade would trigger the stop-loss, and Bob's bid would fill it.
+        String other = floor.newTrader();
+        deposit(other, currency, "100");
+        floor.order(other, ticker, "sell", 1, "9.95");
+        assertEquals("0", floor.client(trader).get("/positions").text("positions/0/qty"));
+    }
+
+    @Test
+    void shouldMakeOnlyAMarketStopReduceOnlyUnderVersion3() {
+        assertEquals("false true false false", page.run("""
+            return Promise.all([import('/base/state.js'), import('/ticket/fields.js')]).then(([{state}, {toOrder}]) => {
+              state.session.rulesVersion = 3;
+              const bracket = {side: 'BUY', type: 'MARKET', qty: '2', link: 'BRACKET', profit: '11', loss: '9'};
+              return [bracket, {...bracket, lossLimit: '8'}].map(toOrder)
+                .flatMap((order) => [order.takeProfit, order.stopLoss]).map((leg) => 'reduceOnly' in leg).join(' ');
+            })"""));
+    }
+
+    @Test
+    void shouldShowSafeguardsAPartialLiquidationAndDeleveraging() {
+        page.shows("#safeguards", "Unprotected: without an index").shows("#watch [aria-current=true]", "Unprotected");
+        String seller = floor.newTrader();
+        deposit(seller, currency, "1000");
+        floor.command("/orders/massCancel", "{'participant':'BOB','assetID':'" + ticker + "'}");
+        floor.order(seller, ticker, "sell", 80, "10.05");
+        page.send("qty=80 limit=10.05")
+                .click("#sell")
+                .send("limit=10.40 reduceOnly")
+                .hasOrders(1);
+        operate("index", "{'price':10}");
+        operate("terms", "{'houseRangePpm':10000,'tiers':[{'fromValue':0,'initialPpm':80000,'maintenancePpm':50000}]}");
+        page.counts("#safeguards[hidden]", 1).shows("#clearing-terms", "initial 8%");
+        operate("priceGuard", "{'maxJump':5}");
+        assertEquals(
+                409,
+                floor.client("OPERATOR")
+                        .post("/assets/" + ticker + "/admin/mark", "{'price':9.2}")
+                        .status());
+        page.shows("#safeguards", "Stale prices: the mark 9.20 is too far from 10.00");
+
+        operate("confirmPrice", "{'price':9.2}");
+        // 29.99 less 0.09 for each of 45 lots covers the 25.76 that the rest needs.
+        page.shows("#notice", "45 of your long 80 was closed at the mark of 9.20")
+                .shows("#notice", "You paid 4.05 " + currency + " to the insurance pool. That left you long 35")
+                .wasTold("your position was liquidated");
+        page.counts(".position-line", 2).shows("#lines", "Long 35");
+
+        page.visit("about:blank");
+        floor.order("BOB", ticker, "sell", 1, "10.05");
+        floor.page(0, seller, ticker).shows("#notice", "45 of your short 80 was closed at 9.11 without a fee");
     }
 
     @Test
@@ -99,14 +167,16 @@ class ClearedTradingTest extends InBrowser {
         operate("mark", "{'price':'9.70'}");
         page.shows("#notice", "Orders cancelled for margin").hasOrders(0);
         operate("mark", "{'price':'9.20'}");
-        page.shows("#notice", "Your long 80 went to the house at the mark of 9.20")
+        // 29.99 less 0.46 for each of 80 lots leaves no margin for any rest.
+        page.shows("#notice", "Your long 80 was closed at the mark of 9.20")
+                .shows("#notice", "You paid 29.99")
                 .counts(".position-line", 0);
         page.reload()
-                .shows("#notice", "Position closed out")
+                .shows("#notice", "Position liquidated")
                 .click("#notice-more")
                 .shows("#messages", "Orders cancelled for margin");
         page.click("#notice-dismiss").counts("#notice[hidden]", 1);
-        page.reload().shows("#messages", "Position closed out").drawn().counts("#notice[hidden]", 1);
+        page.reload().shows("#messages", "Position liquidated").drawn().counts("#notice[hidden]", 1);
     }
 
     @Test
@@ -141,6 +211,7 @@ class ClearedTradingTest extends InBrowser {
                 .type("#command-amount", "7" + Keys.ENTER)
                 .wasTold(currency + " 7 Done");
         open("FUNDING").type("#command-rate", "-0.002" + Keys.ENTER).shows("#marks", "-0.2000%");
+        open("LIQUIDATION_BUDGET").type("#command-amount", "0" + Keys.ENTER).wasTold(ticker + " 0 Done");
         open("FINAL_PRICE")
                 .type("#command-price", "11" + Keys.ENTER)
                 .shows("#ask", "closed for ever")

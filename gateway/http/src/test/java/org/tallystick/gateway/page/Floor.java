@@ -76,7 +76,7 @@ final class Floor implements AutoCloseable {
         return fixture.exchange().developmentKey().pem();
     }
 
-    private WebClient client(String user) {
+    WebClient client(String user) {
         return new WebClient(gateways[running].address()).bearing(token(user));
     }
 
