@@ -3,12 +3,19 @@
 import os
 import random
 import socket
+import subprocess
 import time
 from pathlib import Path
 
 ROOT = Path(__file__).resolve().parents[3]
 TALLY = os.environ.setdefault("TALLY", str(ROOT / "scripts/tally"))
 PATIENCE = 120
+
+
+def tally(*arguments, stdin=None):
+    run = subprocess.run([TALLY, *map(str, arguments)], input=stdin, capture_output=True, text=True)
+    assert run.returncode == 0, run.stdout + run.stderr
+    return run.stdout
 
 
 def wait_until(condition):

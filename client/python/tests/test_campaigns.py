@@ -14,16 +14,10 @@ from decimal import Decimal
 
 import httpx
 import pytest
-from conftest import PATIENCE, TALLY, free_port, wait_until
+from conftest import PATIENCE, TALLY, free_port, tally, wait_until
 from tallystick import Backtest, Client, Refused
 
 pytestmark = pytest.mark.campaign
-
-
-def tally(*arguments, stdin=None):
-    run = subprocess.run([TALLY, *map(str, arguments)], input=stdin, capture_output=True, text=True)
-    assert run.returncode == 0, run.stdout + run.stderr
-    return run.stdout
 
 
 class Gateway:

@@ -5,8 +5,8 @@ from decimal import Decimal
 
 import httpx
 import pytest
-from conftest import PATIENCE, free_port, wait_until
-from tallystick import Backtest, BacktestFailed, Client, Refused
+from conftest import PATIENCE, free_port, tally, wait_until
+from tallystick import Backtest, BacktestFailed, Client, Refused, Tier
 
 INSTRUMENTS = """\
 symbol,kind,price_decimals,tick_size,qty_decimals,lot_size,quote_asset,base_asset,maker_fee_ppm,taker_fee_ppm,initial_ppm,maintenance_ppm
@@ -16,14 +16,18 @@ ABC,SPOT,2,0.01,0,1,,,,,,
 MANY,SPOT,2,0.01,0,1,,,,,,
 ETH/USD,SPOT,0,1,0,1,USD,ETH,0,10000,,
 FUT,FUTURE,0,1,0,1,USD,,-1000,2000,100000,50000
+EUR,ASSET,,,2,,,,,,,
+GAP,FUTURE,0,1,0,1,EUR,,0,0,100000,50000
 """
 MANY_TRADES = 2500
+OLD_DEPOSIT = "2026-01-05 09:00,DEPOSIT,EUR,,,,,100000,77"
 FLOW = [
     "time_ns,action,symbol,cl_ord_id,side,type,price,qty",
-    *(f"2026-01-05 09:00,PHASE,{symbol},,,CONTINUOUS,," for symbol in ("ABC", "MANY", "ETH/USD", "FUT")),
+    *(f"2026-01-05 09:00,PHASE,{symbol},,,CONTINUOUS,," for symbol in ("ABC", "MANY", "ETH/USD", "FUT", "GAP")),
     "2026-01-05 09:00,DEPOSIT,USD,,,,,100000",
     "2026-01-05 09:00,DEPOSIT,ETH,,,,,100",
     "2026-01-05 09:00,MARK,FUT,,,,100,",
+    "2026-01-05 09:00,MARK,GAP,,,,100,",
     "2026-01-05 09:00,NEW,ABC,1,S,LIMIT,10.00,1000",
     "2026-01-05 09:00,NEW,ABC,2,B,LIMIT,10.00,1",
     "2026-01-05 09:00,NEW,ABC,3,B,LIMIT,9.90,1000",
@@ -41,8 +45,16 @@ FLOW = [
 def test(tmp_path_factory):
     folder = tmp_path_factory.mktemp("flow")
     (folder / "instruments.csv").write_text(INSTRUMENTS)
-    (folder / "day.csv").write_text("\n".join(FLOW) + "\n")
-    with Backtest(folder / "day.csv", cash=10_000, start="2026-01-08", options=[f"--port={free_port()}"]) as backtest:
+    (folder / "day.csv").write_text(
+        "\n".join([FLOW[0] + ",reference", OLD_DEPOSIT, *(row + "," for row in FLOW[1:]), ""])
+    )
+    with Backtest(
+        folder / "day.csv",
+        cash={"USD": 10_000, "EUR": 100},
+        currency="USD",
+        start="2026-01-08",
+        options=[f"--port={free_port()}"],
+    ) as backtest:
         yield backtest
 
 
@@ -169,7 +181,70 @@ def test_steps_and_counts_profit_and_fees(test, me):
     assert (result.fees, result.currency, result.curve[-1]) == (3, "USD", steps[-1])
     assert result.max_drawdown == 33 - before.profit
     assert {position.ticker: position.qty for position in me.positions()}["FUT"] == steps[-1].positions["FUT"] == 10
-    assert {balance.currency: balance.balance for balance in me.balances()} == {"USD": 10_000 - 400 - 33, "ETH": 2}
+    assert {balance.currency: balance.balance for balance in me.balances() if balance.currency != "EUR"} == {
+        "USD": 10_000 - 400 - 33,
+        "ETH": 2,
+    }
     assert sum(entry.amount for entry in me.statement("USD", holds=False)) == 10_000 - 400 - 33
     assert [mark.price for mark in me.marks("FUT")] == [100, 97]
     me.close_position("FUT", worst_price=90)
+
+
+@pytest.fixture(scope="module")
+def operator(test):
+    token = tally("gateway", "token", "new", "FLOW", "--roles=view,trade,money,risk", "--cluster", test.cluster)
+    with Client(test.url, token) as client:
+        yield client
+
+
+def test_says_that_an_old_reference_was_booked(operator):
+    before = operator.get("/admin/books")["currencies"]
+    with pytest.raises(Refused, match=r"REFERENCE_TOO_OLD: .* 77 was booked before") as repeated:
+        operator.post("/admin/insure", currency="EUR", amount=1, reference=77)
+
+    assert (repeated.value.status, repeated.value.field) == (409, "reference")
+    assert operator.get("/admin/books")["currencies"] == before
+
+
+def test_guards_a_derivative_and_reports_a_liquidation(me, operator):
+    tiers = (
+        Tier(initial_ppm=100_000, maintenance_ppm=50_000),
+        Tier(from_value=Decimal(5000), initial_ppm=200_000, maintenance_ppm=80_000),
+    )
+    asset = operator.set_margin_terms("GAP", tiers, house_range_ppm=20_000, max_price_age_ms=60_000)
+    assert (asset.clearing.tiers, asset.clearing.max_price_age_ms, asset.unprotected, asset.stale) == (
+        tiers,
+        60_000,
+        True,
+        True,
+    )
+    operator.set_index("GAP", 100)
+    operator.set_price_guard("GAP", 2.5)
+    operator.set_budget("GAP", 5)
+    operator.set_position_limit("GAP", "FLOW", 10)
+    with pytest.raises(Refused, match="LIMIT_EXCEEDED"):
+        operator.sell("GAP", 11, limit=100)
+    operator.sell("GAP", 10, limit=100)
+    (stop,) = me.buy("GAP", 10, limit=100, stop_loss={"stop_price": 80, "reduce_only": True, "on_mark": True}).linked
+    assert (stop.reduce_only, stop.on_mark) == (True, True)
+
+    with pytest.raises(Refused, match="PRICE_JUMP"):
+        operator.set_mark("GAP", 94)
+    listed = me.assets().to_pandas().set_index("ticker").loc["GAP"]
+    assert list(listed[["unprotected", "stale", "anchor", "held_price", "max_jump", "budget"]]) == [
+        False,
+        True,
+        100,
+        94,
+        2.5,
+        5,
+    ]
+    with me.watch_margin_events() as stream:
+        operator.confirm_price("GAP", 94)
+        (mine,) = stream.poll(PATIENCE)
+        assert stream._history(0, mine.seq) == [mine.raw]
+
+    (theirs,) = operator.margin_events("GAP")
+    assert (mine.event, mine.signed_qty, mine.remaining_qty, mine.charge) == ("CLOSE_OUT", -7, 3, 7)
+    assert (theirs.event, theirs.signed_qty, theirs.remaining_qty, theirs.price) == ("DELEVERAGING", 7, -3, 93)
+    assert me.margin_events() == [mine]

@@ -4,7 +4,22 @@ from .backtest import Backtest, Result, Step
 from .client import Client
 from .errors import BacktestFailed, HistoryLost, OutcomeUnknown, Refused, TallystickError, Unavailable
 from .live_book import LiveBook
-from .models import Asset, Balance, Book, Candle, Clearing, Fill, Level, Mark, Order, Position, StatementEntry, Trade
+from .models import (
+    Asset,
+    Balance,
+    Book,
+    Candle,
+    Clearing,
+    Fill,
+    Level,
+    MarginEvent,
+    Mark,
+    Order,
+    Position,
+    StatementEntry,
+    Tier,
+    Trade,
+)
 from .orders import Leg, Quote, Terms
 from .rows import Rows
 from .streams import Stream
@@ -24,6 +39,7 @@ __all__ = [
     "Leg",
     "Level",
     "LiveBook",
+    "MarginEvent",
     "Mark",
     "Order",
     "OutcomeUnknown",
@@ -38,6 +54,7 @@ __all__ = [
     "Subscription",
     "TallystickError",
     "Terms",
+    "Tier",
     "Trade",
     "Unavailable",
 ]

@@ -9,10 +9,10 @@ from collections.abc import Callable, Mapping, Sequence
 from typing import TYPE_CHECKING, Any
 
 from .gateways import Gateways
-from .models import Order
+from .models import Asset, Order, Tier, field_types
 from .orders import Quote, Side, Terms, order_fields
 from .reader import Reader, order_name, segment
-from .values import Number, to_json
+from .values import Number, to_decimal, to_json
 
 if TYPE_CHECKING:
     from typing_extensions import Unpack
@@ -157,6 +157,56 @@ class Client(Reader):
         """Closes a position in a derivative, or `qty` of it, with a market order."""
         fields = {"qty": qty, "worst_price": worst_price, "account": account, "client_order_id": client_order_id}
         return Order.from_json(self.post(f"/assets/{segment(ticker)}/positions/close", **self._named(fields)))
+
+    def set_mark(self, ticker: str, price: Number, *, request_id: str | None = None) -> None:
+        """Gives a derivative's mark; role money. After Refused with PRICE_JUMP, see `confirm_price`."""
+        self._operate(ticker, "mark", request_id, price=to_decimal(price))
+
+    def set_index(self, ticker: str, price: Number, *, request_id: str | None = None) -> None:
+        """Gives its index price; role money. After Refused with PRICE_JUMP, see `confirm_price`."""
+        self._operate(ticker, "index", request_id, price=price)
+
+    def set_price_guard(self, ticker: str, max_jump: Number | None, *, request_id: str | None = None) -> None:
+        """Holds an index or mark that jumps by more than so many percent; role market or money. None removes it."""
+        self._operate(ticker, "priceGuard", request_id, max_jump=max_jump)
+
+    def confirm_price(self, ticker: str, price: Number, *, request_id: str | None = None) -> None:
+        """Applies the price that the guard holds, or one near it; role money."""
+        self._operate(ticker, "confirmPrice", request_id, price=price)
+
+    def set_budget(self, ticker: str, amount: Number, *, request_id: str | None = None) -> None:
+        """Sets what the insurance fund may spend on liquidation orders in a UTC day; role money."""
+        self._operate(ticker, "budget", request_id, amount=amount)
+
+    def set_margin_terms(
+        self,
+        ticker: str,
+        tiers: Sequence[Tier],
+        *,
+        house_range_ppm: int | None,
+        max_price_age_ms: int | None,
+        request_id: str | None = None,
+    ) -> Asset:
+        """Replaces all three terms, and None removes one; role money. Higher margins can liquidate at once."""
+        listed = [{name: getattr(tier, name) for name in field_types(Tier)} for tier in tiers]
+        fields = {"tiers": listed, "house_range_ppm": house_range_ppm, "max_price_age_ms": max_price_age_ms}
+        return Asset.from_json(self._operate(ticker, "terms", request_id, **fields))
+
+    def set_position_limit(
+        self,
+        ticker: str,
+        participant: str,
+        qty: Number | None,
+        *,
+        account: str | None = None,
+        request_id: str | None = None,
+    ) -> None:
+        """Bounds the position of a participant or one account, with its orders; role risk. None removes the limit."""
+        fields = {"asset_id": ticker, "participant": participant, "account": account, "value": qty}
+        self.post("/admin/limit", request_id=request_id, limit="position", **fields)
+
+    def _operate(self, ticker: str, command: str, request_id: str | None, **fields: Any) -> Any:
+        return self.post(f"/assets/{segment(ticker)}/admin/{command}", request_id=request_id, **fields)
 
     def close(self) -> None:
         """Closes the connections. Orders stay in the market, and books and streams have their own `close`."""

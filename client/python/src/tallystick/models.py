@@ -59,6 +59,15 @@ def _reader(hint: Any) -> Callable[[Any], Any]:
 
 
 @dataclass(frozen=True, kw_only=True)
+class Tier(Model):
+    """The margin rates, in parts per million, of the part of a position's value from `from_value` to the next tier."""
+
+    from_value: Decimal = Decimal(0)
+    initial_ppm: int
+    maintenance_ppm: int
+
+
+@dataclass(frozen=True, kw_only=True)
 class Clearing(Model):
     kind: str
     currency: str
@@ -66,11 +75,14 @@ class Clearing(Model):
     multiplier: Decimal = Decimal(1)
     maker_fee_ppm: int = 0
     taker_fee_ppm: int = 0
+    tiers: tuple[Tier, ...] = ()
+    house_range_ppm: int | None = None
+    max_price_age_ms: int | None = None
 
 
 @dataclass(frozen=True, kw_only=True)
 class Asset(Model):
-    """An instrument, with its prices at the time of the request."""
+    """An instrument, with its prices at the time of the request. Only a derivative has the fields from `index` on."""
 
     asset_id: int
     ticker: str
@@ -84,6 +96,15 @@ class Asset(Model):
     ask: Decimal | None = None
     mark: Decimal | None = None
     clearing: Clearing | None = None
+    index: Decimal | None = None
+    unprotected: bool = False
+    stale: bool = False
+    anchor: Decimal | None = None
+    anchor_time: datetime | None = None
+    held_price: Decimal | None = None
+    held_kind: str | None = None
+    max_jump: Decimal | None = None
+    budget: Decimal | None = None
 
     def round_price(self, price: Number, rounding: str = ROUND_HALF_EVEN) -> Decimal:
         """Returns a multiple of the tick, by default the nearest."""
@@ -155,6 +176,8 @@ class Order(Model):
     reason: str | None = None
     standing: str | None = None
     created: datetime | None = None
+    reduce_only: bool = False
+    on_mark: bool = False
     fills: tuple[Fill, ...] = ()
     linked: tuple[Order, ...] = ()
 
@@ -210,6 +233,37 @@ class Mark(Model):
     price: Decimal
     rate: Decimal | None = None
     funding_per_lot: Decimal | None = None
+
+
+@dataclass(frozen=True, kw_only=True)
+class MarginEvent(Model):
+    """A CLOSE_OUT (liquidation), DELEVERAGING, MARGIN_CALL, HAIRCUT or LOSS_UNPAID.
+
+    The first two close `qty` of a position without a fill, and leave `remaining_qty`. Both are negative for a short.
+    """
+
+    time: datetime
+    seq: int
+    event: str
+    account_id: int
+    ticker: str
+    currency: str
+    price: Decimal | None = None
+    qty: Decimal | None = None
+    remaining_qty: Decimal | None = None
+    charge: Decimal | None = None
+    mark: Decimal | None = None
+    backing: Decimal | None = None
+    maintenance_margin: Decimal | None = None
+    available: Decimal | None = None
+    orders: int | None = None
+    due: Decimal | None = None
+    paid: Decimal | None = None
+
+    @property
+    def signed_qty(self) -> Decimal:
+        """What it adds to the position, as with a fill."""
+        return Decimal(0) if self.qty is None else self.qty.copy_negate()
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -25,6 +25,7 @@ class _CommonTerms(TypedDict, total=False):
     display_qty: Number
     post_only: bool
     reduce_only: bool
+    on_mark: bool
     trail_offset: int
     trail_unit: Literal["ticks", "basis_points"]
     peg_type: Literal["bid", "ask", "mid"]

@@ -11,7 +11,21 @@ from urllib.parse import quote
 from .errors import HistoryLost, Refused
 from .gateways import Gateways
 from .live_book import LiveBook
-from .models import Asset, Balance, Book, Candle, Fill, Level, M, Mark, Order, Position, StatementEntry, Trade
+from .models import (
+    Asset,
+    Balance,
+    Book,
+    Candle,
+    Fill,
+    Level,
+    M,
+    MarginEvent,
+    Mark,
+    Order,
+    Position,
+    StatementEntry,
+    Trade,
+)
 from .rows import Rows
 from .streams import Items, Stream
 from .subscription import Subscription
@@ -133,6 +147,18 @@ class Reader:
         query = {"currency": currency, "account": account, "holds": holds}
         return self._past(StatementEntry, "/statement", "entries", start, end, last, **query)
 
+    def margin_events(
+        self,
+        ticker: str | None = None,
+        *,
+        account: str | int | None = None,
+        start: Time | None = None,
+        end: Time | None = None,
+        last: int | None = None,
+    ) -> Rows[MarginEvent]:
+        """Liquidations, deleveraging, margin calls, haircuts and unpaid losses of your accounts."""
+        return self._past(MarginEvent, "/margin/events", "events", start, end, last, asset=ticker, account=account)
+
     def _past(
         self,
         kind: type[M],
@@ -198,20 +224,24 @@ class Reader:
         """Returns everybody's trades in an asset from now on, or those after an event."""
         return self._watch(Trade, f"/assets/{segment(ticker)}/data/trades", "trades", after, asset=ticker)
 
+    def watch_margin_events(self, *, after: int | None = None, shard: int | None = None) -> Stream[MarginEvent]:
+        """Returns your margin events, as `watch_fills` returns your fills."""
+        return self._watch(MarginEvent, "/margin/events", "margin", after, **to_json({"shard": shard}))
+
     def _watch(self, kind: type[M], path: str, channel: str, after: int | None, **request: Any) -> Stream[M]:
+        field, busted = ("events", None) if channel == "margin" else (channel, True)
+
         def history(after: int, last: int) -> Items:
             query = {"after": after, "before": last + 1, "limit": _PAGE_ROWS, "shard": request.get("shard")}
-            rows, is_whole = self._forward(path, channel, busted=True, **query)
+            rows, is_whole = self._forward(path, field, busted=busted, **query)
             if not is_whole:
-                raise HistoryLost(f"the gateway no longer keeps the {channel} after event {after}")
+                raise HistoryLost(f"the gateway no longer keeps the {field} after event {after}")
             return rows
 
         start = self._newest_event(**request) if after is None else after
         # An event number of an earlier run may be from before a restore. Without a history, the gateway checks that.
         known = self._gateways.history if after is None else None
-        return Stream(
-            kind, channel, Subscription(self._gateways, {"channel": channel, **request}, start, known), history
-        )
+        return Stream(kind, field, Subscription(self._gateways, {"channel": channel, **request}, start, known), history)
 
     def _newest_event(self, asset: str | None = None, shard: int | None = None) -> int:
         """Each shard counts its own events."""

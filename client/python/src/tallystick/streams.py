@@ -1,4 +1,4 @@
-"""Fills and trades as they happen: each once, and in their order."""
+"""Fills, trades and margin events as they happen: each once, and in their order."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ Items = list[dict[str, Any]]
 
 
 class Stream(Generic[M]):
-    """Fills or trades, without loss or repetition. What a gateway no longer has in memory comes from its history.
+    """Fills, trades or margin events, without loss or repetition. What a gateway has forgotten comes from its history.
 
     A bust comes as its trade once more, with `busted` set. For one thread at a time.
     """
