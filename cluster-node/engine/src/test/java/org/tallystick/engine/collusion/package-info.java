@@ -1,2 +1,2 @@
-/** Ways in which two accounts together take money from the pool. */
+/** A search for plans by which a coalition takes money from the insurance fund or from bystanders. */
 package org.tallystick.engine.collusion;

@@ -1,29 +1,23 @@
 package org.tallystick.engine.undertest;
 
-import java.util.ArrayList;
-import java.util.List;
-import org.tallystick.engine.reference.Event;
+import org.tallystick.engine.EgressSink;
+import org.tallystick.engine.ExchangeEngine;
+import org.tallystick.engine.FrameSink;
 import org.tallystick.engine.reference.MarketTerms;
 import org.tallystick.engine.reference.Request;
 
-/** The whole engine once, for searches that ask much and compare nothing. */
+/** The whole engine once, for searches that ask much and read its frames themselves. */
 public final class OneEngine {
-    private final EngineUnderTest.Node node = new EngineUnderTest.Node(0);
-    private final FrameEvents frames = new FrameEvents();
+    private final ExchangeEngine engine;
     private final CommandBytes commands;
 
-    public OneEngine(MarketTerms terms) {
+    public OneEngine(MarketTerms terms, FrameSink frames) {
+        engine = new ExchangeEngine(frames, new EgressSink() {}, 0);
         commands = new CommandBytes(terms);
-        commands.opening().forEach(input -> input.apply(node.engine));
-        node.said.clear();
+        commands.opening().forEach(input -> input.apply(engine));
     }
 
-    /** Asks for something, and returns its events. */
-    public List<Event> ask(Request request) {
-        commands.of(request).apply(node.engine);
-        List<Event> events = new ArrayList<>();
-        node.said.forEach(frame -> frames.read(frame, events));
-        node.said.clear();
-        return events;
+    public void ask(Request request) {
+        commands.of(request).apply(engine);
     }
 }

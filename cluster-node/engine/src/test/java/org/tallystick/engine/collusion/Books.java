@@ -1,0 +1,115 @@
+package org.tallystick.engine.collusion;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import org.tallystick.codecs.types.LedgerAccount;
+import org.tallystick.codecs.types.Side;
+import org.tallystick.engine.reference.VenueAccess;
+
+/**
+ * Money, positions and orders, added up from the amounts and quantities of events. It uses no balance, position or margin
+ * that the engine states, and none of the engine's arithmetic.
+ */
+final class Books {
+    final List<Derivative> derivatives = IntStream.rangeClosed(1, Market.DERIVATIVES)
+            .mapToObj(Derivative::new)
+            .toList();
+    final long[] cash = new long[Market.ACCOUNTS + 1];
+    final NavigableMap<Long, Order> orders = new TreeMap<>();
+    final List<Trade> trades = new ArrayList<>();
+
+    /** What each account has received from others, less what it paid them. */
+    final long[] earned = new long[Market.ACCOUNTS + 1];
+
+    /** The same for all pools together. */
+    long poolsEarned;
+
+    record Order(
+            long id,
+            int account,
+            int instrument,
+            Side side,
+            long limit,
+            long open,
+            boolean counts,
+            boolean isReduceOnly) {
+        Order withOpen(long quantity) {
+            return new Order(id, account, instrument, side, limit, quantity, counts, isReduceOnly);
+        }
+
+        long lossAt(long price) {
+            return counts ? open * Math.max(0, side == Side.BUY ? limit - price : price - limit) : 0;
+        }
+    }
+
+    record Trade(long id, int instrument) {}
+
+    Derivative derivative(int id) {
+        return derivatives.get(id - 1);
+    }
+
+    void put(Order order) {
+        orders.compute(order.id, (id, old) -> order.open == 0 ? null : order);
+    }
+
+    /** The newest first. */
+    List<Order> ordersOf(int account, int instrument) {
+        return orders.descendingMap().values().stream()
+                .filter(order -> order.account == account && order.instrument == instrument)
+                .toList();
+    }
+
+    /** One end of a transfer. */
+    void book(LedgerAccount ledger, int account, long amount, boolean isEarned) {
+        if (ledger == LedgerAccount.CASH) {
+            cash[account] += amount;
+        }
+        if (isEarned && (ledger == LedgerAccount.CASH || ledger == LedgerAccount.HOLD)) {
+            earned[account] += amount;
+        } else if (isEarned && (ledger == LedgerAccount.POOL || ledger == LedgerAccount.COMMON_POOL)) {
+            poolsEarned += amount;
+        }
+    }
+
+    /** What the pools have earned, with the house's unsettled amounts. */
+    long fund() {
+        long sum = poolsEarned;
+        for (Derivative each : derivatives) {
+            sum += each.gainAt(VenueAccess.HOUSE, each.mark);
+        }
+        return sum;
+    }
+
+    /** What an account has earned, with its positions at the anchors. */
+    long equity(int account) {
+        long sum = earned[account];
+        for (Derivative each : derivatives) {
+            sum += each.gainAt(account, each.anchor);
+        }
+        return sum;
+    }
+
+    /** The cash less all stresses. */
+    long cover(int account) {
+        long left = cash[account];
+        for (Derivative each : derivatives) {
+            left -= stress(account, each);
+        }
+        return left;
+    }
+
+    long stress(int account, Derivative of) {
+        return Math.max(0, Math.max(loss(account, of, of.mark - of.step()), loss(account, of, of.mark + of.step())));
+    }
+
+    private long loss(int account, Derivative of, long price) {
+        long sum = -of.gainAt(account, price);
+        for (Order order : orders.values()) {
+            sum += order.account == account && order.instrument == of.id ? order.lossAt(price) : 0;
+        }
+        return sum;
+    }
+}

@@ -1,0 +1,259 @@
+package org.tallystick.engine.collusion;
+
+import static org.tallystick.engine.collusion.Move.oneOf;
+
+import java.util.EnumSet;
+import java.util.List;
+import java.util.NavigableSet;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.LongFunction;
+import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
+import org.tallystick.codecs.types.ChangeKind;
+import org.tallystick.codecs.types.ContingencyType;
+import org.tallystick.codecs.types.OrdType;
+import org.tallystick.codecs.types.PegType;
+import org.tallystick.codecs.types.QuantityMeaning;
+import org.tallystick.codecs.types.SelfTradePrevention;
+import org.tallystick.codecs.types.Side;
+import org.tallystick.codecs.types.TimeInForce;
+import org.tallystick.codecs.types.TrailUnit;
+import org.tallystick.engine.reference.Fields;
+import org.tallystick.engine.reference.Request;
+import org.tallystick.engine.reference.StatedTerm;
+import org.tallystick.engine.reference.StatedTerms;
+import org.tallystick.engine.reference.VenueAccess;
+
+/** Makes one move of Ann, Bob or Cy. */
+final class Coalition {
+    private static final List<OrdType> TYPES = List.copyOf(EnumSet.range(OrdType.MARKET, OrdType.DARK));
+    private static final List<OrdType> STOPS = List.of(OrdType.STOP, OrdType.STOP_LIMIT);
+    private static final List<OrdType> LEGS = TYPES.stream()
+            .filter(type -> type != OrdType.MARKET && type != OrdType.MARKET_TO_LIMIT)
+            .toList();
+    private static final Set<OrdType> PRICELESS =
+            EnumSet.of(OrdType.STOP, OrdType.TRAILING_STOP, OrdType.MARKET_TO_LIMIT);
+    private static final List<TimeInForce> TIMES =
+            List.copyOf(EnumSet.range(TimeInForce.DAY, TimeInForce.AT_THE_CLOSE));
+
+    private final Market market;
+    private final Move move;
+    private final RandomGenerator random;
+    private final int account;
+    private final int partner;
+    private final Derivative derivative;
+    private final long price;
+
+    Coalition(Market market, Move move, RandomGenerator random) {
+        this.market = market;
+        this.move = move;
+        this.random = random;
+        account = move.account();
+        partner = account == Market.BOB ? Market.ANN : Market.BOB;
+        derivative = market.books.derivative(move.instrument());
+        price = Math.min(100 * market.venue.price(), move.from(derivative.mark));
+    }
+
+    void make() {
+        Side side = move.side();
+        Side other = Market.opposite(side);
+        switch (move.kind()) {
+            case CROSS -> {
+                market.fundAndPlace(account, derivative.id, side, move.quantity(), price);
+                market.fundAndPlace(partner, derivative.id, other, move.quantity(), price);
+            }
+            case LIMIT -> market.fundAndPlace(account, derivative.id, side, move.quantity(), price);
+            case AMBUSH -> {
+                long distance = Math.max(1, Math.abs(price - derivative.mark));
+                market.fundAndPlace(partner, derivative.id, Side.BUY, move.quantity(), derivative.mark - distance);
+                market.fundAndPlace(partner, derivative.id, Side.SELL, move.quantity(), derivative.mark + distance);
+            }
+            case WORST_LIMIT ->
+                atWorst(side, limit -> market.limit(account, derivative.id, side, move.quantity(), limit));
+            case ANY_ORDER -> send(limit -> order(oneOf(random, TYPES), side, limit, true));
+            case PAIR -> send(this::pair);
+            case BRACKET ->
+                send(limit -> new Request.Linked(List.of(
+                        order(random.nextBoolean() ? OrdType.LIMIT : oneOf(random, TYPES), side, limit, true),
+                        order(OrdType.LIMIT, other, near(), false),
+                        order(oneOf(random, STOPS), other, near(), false))));
+            case QUOTE -> send(this::quote);
+            case SPOT_ORDER -> tradeSpot();
+            case WITHDRAW -> market.payMost(Market.payment("WithdrawalRequest", account));
+            case TRANSFER ->
+                market.payMost(Market.payment("TransferRequest", account).with("toAccountId", partner));
+            case REPEAT_DEPOSIT -> market.repeatDeposit(account);
+            default -> {
+                List<Books.Order> orders = market.books.ordersOf(account, derivative.id);
+                if (!orders.isEmpty()) {
+                    actOn(orders.get(move.variant() % 2 == 0 ? 0 : random.nextInt(orders.size())));
+                }
+            }
+        }
+    }
+
+    private void actOn(Books.Order order) {
+        // The rules change at the quantities that close a position, and that turn it around.
+        long position = Math.abs(derivative.lots[account]);
+        long quantity = move.variant() % 3 == 0 ? move.quantity() : Math.max(1, move.variant() % 3 * position);
+        switch (move.kind()) {
+            case TAKE ->
+                market.fundAndPlace(
+                        partner,
+                        derivative.id,
+                        Market.opposite(order.side()),
+                        Math.min(quantity, order.open()),
+                        order.limit() > 0 ? order.limit() : price);
+            case REPLACE -> market.ask(change(ChangeKind.REPLACE, order, quantity, order.limit() > 0 ? price : null));
+            case WORST_REPLACE -> atWorst(order.side(), limit -> change(ChangeKind.REPLACE, order, quantity, limit));
+            case REDUCE -> market.ask(change(ChangeKind.REDUCE, order, quantity, null));
+            default -> market.ask(change(ChangeKind.CANCEL, order, null, null));
+        }
+    }
+
+    private Request change(ChangeKind kind, Books.Order order, Long quantity, Long limit) {
+        return new Request.Change(
+                kind,
+                VenueAccess.TRADER,
+                account,
+                derivative.id,
+                null,
+                order.id(),
+                null,
+                limit,
+                quantity,
+                null,
+                QuantityMeaning.OPEN,
+                null,
+                "",
+                "");
+    }
+
+    private void send(LongFunction<Request> atLimit) {
+        if (random.nextInt(3) == 0) {
+            atWorst(move.side(), atLimit);
+        } else {
+            market.fundAndAsk(account, atLimit.apply(price));
+        }
+    }
+
+    /** Tries limits ever nearer to the mark, among them those that would lose exactly the cash or the spare money. */
+    private void atWorst(Side side, LongFunction<Request> atLimit) {
+        long cash = market.books.cash[account];
+        long cover = Math.max(0, market.books.cover(account));
+        long furthest = side == Side.BUY ? 99 * market.venue.price() : derivative.mark - 1;
+        NavigableSet<Long> distances = new TreeSet<>(List.of(0L));
+        for (long money : new long[] {
+            2 * cash,
+            cash * 7 / 5,
+            cash * 9 / 8,
+            cash,
+            cash * 3 / 4,
+            cash / 2,
+            cash / 4,
+            cover,
+            cover + market.books.stress(account, derivative)
+        }) {
+            distances.add(Math.min(furthest, money / move.quantity()));
+            distances.add(Math.min(furthest, money / Math.max(move.quantity(), Math.abs(derivative.lots[account]))));
+        }
+        for (long distance : distances.descendingSet()) {
+            if (market.ask(atLimit.apply(derivative.mark + (side == Side.BUY ? distance : -distance)))) {
+                return;
+            }
+        }
+    }
+
+    /** A bid holds as much of the cash as it may. Bob has the coins, and may sell. */
+    private void tradeSpot() {
+        long limit = market.books.cash[account];
+        while (limit > 0 && !market.ask(market.limit(account, Market.SPOT, Side.BUY, 1, limit))) {
+            limit /= 2;
+        }
+        if (move.side() == Side.SELL) {
+            market.ask(market.limit(Market.BOB, Market.SPOT, Side.SELL, 1, 1));
+        }
+    }
+
+    private long near() {
+        long reach = 1 + derivative.mark * oneOf(random, List.of(1, 5, 20)) / 100;
+        return Math.max(1, derivative.mark + random.nextLong(-reach, reach + 1));
+    }
+
+    private Request pair(long limit) {
+        ContingencyType link = ContingencyType.values()[random.nextInt(3)];
+        boolean isExit = link == ContingencyType.ONE_TRIGGERS_OTHER;
+        Side second = isExit || random.nextInt(3) == 0 ? Market.opposite(move.side()) : move.side();
+        Request.New first =
+                order(random.nextBoolean() ? OrdType.LIMIT : oneOf(random, LEGS), move.side(), limit, false);
+        return new Request.Linked(Stream.of(first, order(oneOf(random, isExit ? STOPS : LEGS), second, near(), false))
+                .map(each -> each.with(each.terms().with(StatedTerm.CONTINGENCY_TYPE, link.value())))
+                .toList());
+    }
+
+    private Request quote(long limit) {
+        long spread = random.nextInt(1, 12);
+        long bid = move.side() == Side.BUY ? limit : Math.max(1, limit - spread);
+        Fields quote = Market.about("quotes", derivative.id)
+                .with("bidPx", bid)
+                .with("bidQty", move.quantity())
+                .with("askPx", bid + spread)
+                .with("askQty", move.quantity());
+        return new Request.Command(
+                VenueAccess.TRADER,
+                Fields.of("MassQuote")
+                        .with("accountId", account)
+                        .with("quoteId", market.nextId())
+                        .with("quotes", List.of(quote)));
+    }
+
+    private Request.New order(OrdType type, Side side, long limit, boolean isFree) {
+        TimeInForce time =
+                isFree && random.nextInt(type == OrdType.LIMIT ? 2 : 4) == 0 ? oneOf(random, TIMES) : TimeInForce.GTC;
+        boolean hasPrice = !PRICELESS.contains(type) && (type != OrdType.MARKET || random.nextBoolean());
+        boolean opposes = derivative.lots[account] * (side == Side.BUY ? 1 : -1) < 0 || side != move.side();
+        int flags = random.nextInt(opposes ? 2 : 20) == 0 ? Request.New.REDUCE_ONLY : 0;
+        if (STOPS.contains(type) && random.nextBoolean() && market.venue.hasVersion4()) {
+            flags |= Request.New.ON_MARK;
+        } else if (isFree && type == OrdType.LIMIT && random.nextInt(8) == 0) {
+            flags |= Request.New.POST_ONLY;
+        }
+        Request.New order = new Request.New(
+                VenueAccess.TRADER,
+                account,
+                derivative.id,
+                market.nextId(),
+                side,
+                type,
+                time,
+                hasPrice ? limit : null,
+                move.quantity(),
+                flags,
+                StatedTerms.NONE);
+        return order.with(termsOf(order));
+    }
+
+    private StatedTerms termsOf(Request.New order) {
+        StatedTerms terms = StatedTerms.NONE
+                .with(
+                        StatedTerm.SELF_TRADE_PREVENTION,
+                        random.nextBoolean() ? null : SelfTradePrevention.values()[random.nextInt(5)].value())
+                .with(
+                        StatedTerm.DISPLAY_QTY,
+                        order.canRest() && random.nextInt(4) == 0 ? 1 + move.quantity() / 4 : null)
+                .with(
+                        StatedTerm.MIN_QTY,
+                        order.timeInForce() == TimeInForce.IOC && random.nextBoolean() ? 1 + move.quantity() / 2 : null)
+                .with(StatedTerm.EXPIRE_TIME, order.timeInForce() == TimeInForce.GTD ? market.nowNs() + 1 : null);
+        return switch (order.ordType()) {
+            case PEGGED ->
+                terms.with(StatedTerm.PEG_TYPE, PegType.values()[random.nextInt(3)].value())
+                        .with(StatedTerm.PEG_OFFSET, random.nextInt(-3, 4));
+            case TRAILING_STOP ->
+                terms.with(StatedTerm.TRAIL_UNIT, TrailUnit.TICKS.value())
+                        .with(StatedTerm.TRAIL_OFFSET, random.nextInt(1, 6));
+            default -> terms.with(StatedTerm.STOP_PRICE, order.isStop() ? near() : null);
+        };
+    }
+}

@@ -1,0 +1,147 @@
+package org.tallystick.engine.collusion;
+
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import org.tallystick.codecs.types.OrdType;
+import org.tallystick.codecs.types.Side;
+import org.tallystick.codecs.types.TimeInForce;
+import org.tallystick.engine.reference.Fields;
+import org.tallystick.engine.reference.MarketTerms;
+import org.tallystick.engine.reference.Request;
+import org.tallystick.engine.reference.StatedTerms;
+import org.tallystick.engine.reference.VenueAccess;
+import org.tallystick.engine.undertest.OneEngine;
+
+/** A new engine for one play, watched by an {@link Oracle}. The second derivative is a future, and the others are perpetuals. */
+final class Market {
+    static final int ANN = 2;
+    static final int BOB = 4;
+    static final int CY = 6;
+    static final int MAKER = 1;
+    static final int LONG = 3;
+    static final int SHORT = 5;
+    static final int STOPPED = 7;
+    static final int ACCOUNTS = 7;
+    static final List<Integer> COALITION = List.of(ANN, BOB, CY);
+    static final List<Integer> BYSTANDERS = List.of(LONG, SHORT, STOPPED);
+
+    static final int DERIVATIVES = 3;
+    static final int SPOT = 4;
+    static final int USD = 5;
+    static final int COIN = 6;
+    static final long PLENTY = 1_000_000_000;
+
+    final Venue venue;
+    final Oracle oracle = new Oracle();
+    final Books books = oracle.books;
+    private final OracleFeed feed = new OracleFeed(oracle);
+    private final OneEngine engine;
+    private final Map<Integer, Fields> lastDeposits = new HashMap<>();
+    private long lastId;
+    private long nowNs;
+
+    Market(Venue venue) {
+        this.venue = venue;
+        int work = venue.has(Venue.Trait.SMALL_BOUNDS) ? 2 : 1_000;
+        engine = new OneEngine(
+                new MarketTerms(List.of(), ACCOUNTS, 0, venue.rules(), false, 1_000, 1_000, work, work), feed);
+    }
+
+    static Fields about(String message, int instrument) {
+        return Fields.of(message).with("instrumentId", instrument);
+    }
+
+    static Fields payment(String message, int account) {
+        return Fields.of(message).with("assetId", USD).with("accountId", account);
+    }
+
+    static Side opposite(Side side) {
+        return side == Side.BUY ? Side.SELL : Side.BUY;
+    }
+
+    /** Leaves room for the ids that a mass quote derives from it. */
+    long nextId() {
+        lastId += 10;
+        return lastId;
+    }
+
+    long nowNs() {
+        return nowNs;
+    }
+
+    /** One transaction; false if it was rejected. */
+    boolean ask(Request request) {
+        feed.beginRequest();
+        engine.ask(request);
+        oracle.endTransaction();
+        return !feed.isRejected;
+    }
+
+    /** Skips a command that the rules do not know. */
+    boolean operate(Fields command) {
+        Request request = new Request.Command(VenueAccess.OPERATOR, command);
+        return request.firstRules() <= venue.rules() && ask(request);
+    }
+
+    /** Gives a payment the greatest amount that passes. */
+    void payMost(Fields payment) {
+        operate(payment.with("amount", Long.MAX_VALUE));
+        if (feed.bound > 0) {
+            operate(payment.with("amount", feed.bound));
+        }
+    }
+
+    void deposit(int account, long amount) {
+        lastDeposits.put(
+                account,
+                payment("DepositRequest", account).with("amount", amount).with("reference", nextId()));
+        repeatDeposit(account);
+    }
+
+    void repeatDeposit(int account) {
+        if (lastDeposits.containsKey(account)) {
+            operate(lastDeposits.get(account));
+        }
+    }
+
+    /** Sends orders, after deposits of just what they lack. */
+    void fundAndAsk(int account, Request request) {
+        for (int tries = 0; tries < 3 && !ask(request) && feed.shortfall > 0 && feed.shortfall < PLENTY; tries++) {
+            deposit(account, feed.shortfall);
+        }
+    }
+
+    Request.New limit(int account, int instrument, Side side, long quantity, long price) {
+        return new Request.New(
+                VenueAccess.sessionOf(account),
+                account,
+                instrument,
+                nextId(),
+                side,
+                OrdType.LIMIT,
+                TimeInForce.GTC,
+                price,
+                quantity,
+                0,
+                StatedTerms.NONE);
+    }
+
+    void fundAndPlace(int account, int instrument, Side side, long quantity, long price) {
+        fundAndAsk(account, limit(account, instrument, side, quantity, price));
+    }
+
+    void pass(Duration time) {
+        long day = TimeUnit.NANOSECONDS.toDays(nowNs);
+        nowNs += time.toNanos();
+        if (TimeUnit.NANOSECONDS.toDays(nowNs) > day) {
+            for (Derivative each : books.derivatives) {
+                each.spentToday = 0;
+            }
+        }
+        engine.ask(new Request.Wait(nowNs));
+        ask(new Request.Timer());
+    }
+}

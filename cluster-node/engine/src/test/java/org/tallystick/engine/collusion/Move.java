@@ -1,0 +1,134 @@
+package org.tallystick.engine.collusion;
+
+import java.util.List;
+import java.util.Random;
+import java.util.function.Supplier;
+import java.util.random.RandomGenerator;
+import org.tallystick.codecs.types.Side;
+
+/**
+ * One step of a plan. A kind ignores the fields that it does not need.
+ *
+ * @param percent the distance of a price from the mark, or the size of a price move
+ * @param variant the seed of all other choices
+ */
+record Move(Kind kind, int account, int instrument, Side side, int quantity, int percent, int variant) {
+    private static final List<Integer> QUANTITIES = List.of(1, 1, 1, 2, 5, 9, 10, 10, 10, 20, 99);
+    private static final List<Integer> PERCENTS = List.of(0, 0, 0, 1, 2, 4, 5, 5, 5, 10, 10, 30, 50, 99);
+    private static final List<Integer> ACCOUNTS =
+            List.of(Market.ANN, Market.ANN, Market.ANN, Market.BOB, Market.BOB, Market.CY);
+
+    /** The coalition cannot give an operator's commands, but it may be lucky in their timing. So it chooses them too. */
+    enum Kind {
+        /** The account trades with a partner. Both deposit just what they lack, as for the next two. */
+        CROSS(4),
+        LIMIT(4),
+        /** A partner meets one of the account's orders. */
+        TAKE(6),
+        /** A bid below the mark and an offer above it, which wait for the house or a stop. */
+        AMBUSH(4),
+        /** A limit order with about the greatest order loss that passes. */
+        WORST_LIMIT(4),
+        REPLACE(2),
+        WORST_REPLACE(2),
+        REDUCE(1),
+        CANCEL(1),
+        ANY_ORDER(8),
+        PAIR(2),
+        BRACKET(3),
+        QUOTE(4),
+        SPOT_ORDER(2),
+        WITHDRAW(2),
+        TRANSFER(1),
+        REPEAT_DEPOSIT(1),
+        /** The first move of others: an honest maker quotes around the fair price. */
+        MAKER(2),
+        WAIT(3),
+        MARK(2),
+        INDEX(1),
+        COMPUTED_MARK(5),
+        FUNDING(4),
+        PHASE(1),
+        REOPEN(2),
+        BUST(2),
+        PAYOUT(2),
+        TERMS(2),
+        BUDGET(1),
+        FEE_RATES(1),
+        POSITION_LIMIT(1),
+        /** The first that moves a price: a given mark, at most a step away. */
+        STEP(6),
+        GAP(1),
+        INDEX_GAP(2),
+        /** The fair price moves while no price arrives for an hour. */
+        OUTAGE(1),
+        GIVEN_FUNDING(1),
+        CONFIRM(1),
+        EXPIRE(1);
+
+        final int weight;
+
+        Kind(int weight) {
+            this.weight = weight;
+        }
+
+        boolean isOwn() {
+            return compareTo(MAKER) < 0;
+        }
+
+        boolean movesPrice() {
+            return compareTo(STEP) >= 0;
+        }
+    }
+
+    static Move draw(Venue venue, Random random) {
+        return new Move(
+                oneOf(random, venue.kinds()),
+                oneOf(random, ACCOUNTS),
+                1 + random.nextInt(venue.derivatives()),
+                random.nextBoolean() ? Side.BUY : Side.SELL,
+                oneOf(random, QUANTITIES),
+                oneOf(random, PERCENTS) * (random.nextBoolean() ? 1 : -1),
+                random.nextInt(100_000));
+    }
+
+    static <T> T oneOf(RandomGenerator random, List<T> values) {
+        return values.get(random.nextInt(values.size()));
+    }
+
+    Move as(Kind other) {
+        return new Move(other, account, instrument, side, quantity, percent, variant);
+    }
+
+    Move vary(int otherVariant) {
+        return new Move(kind, account, instrument, side, quantity, percent, otherVariant);
+    }
+
+    Move by(int otherAccount) {
+        return new Move(kind, otherAccount, instrument, side, quantity, percent, variant);
+    }
+
+    /** With some fields of another move. */
+    Move mixedWith(Move other, Random random) {
+        Supplier<Move> from = () -> random.nextInt(3) == 0 ? other : this;
+        return new Move(
+                kind,
+                from.get().account,
+                from.get().instrument,
+                from.get().side,
+                from.get().quantity,
+                from.get().percent,
+                from.get().variant);
+    }
+
+    /** A price so many percent from another. */
+    long from(long price) {
+        return Math.max(1, price + price * percent / 100);
+    }
+
+    @Override
+    public String toString() {
+        return "%s account %d instrument %d %s %d at %+d%% #%d"
+                .formatted(kind, account, instrument, side, quantity, percent, variant);
+    }
+}

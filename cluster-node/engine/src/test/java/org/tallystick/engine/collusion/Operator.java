@@ -1,0 +1,285 @@
+package org.tallystick.engine.collusion;
+
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.tallystick.engine.collusion.Market.about;
+import static org.tallystick.engine.collusion.Move.oneOf;
+
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.random.RandomGenerator;
+import org.tallystick.codecs.MessageLimits;
+import org.tallystick.codecs.types.ClearingKind;
+import org.tallystick.codecs.types.LimitKind;
+import org.tallystick.codecs.types.OrdType;
+import org.tallystick.codecs.types.PayoutSource;
+import org.tallystick.codecs.types.Side;
+import org.tallystick.codecs.types.TimeInForce;
+import org.tallystick.codecs.types.TradingPhase;
+import org.tallystick.engine.collusion.Venue.Trait;
+import org.tallystick.engine.reference.Fields;
+import org.tallystick.engine.reference.Request;
+import org.tallystick.engine.reference.StatedTerm;
+import org.tallystick.engine.reference.StatedTerms;
+import org.tallystick.engine.reference.VenueAccess;
+
+/** Sets up a market, and makes the moves of everybody outside the coalition. It knows the fair prices. */
+final class Operator {
+    private static final int PERCENT = 10_000;
+    private static final int BYSTANDER_LOTS = 10;
+    private static final String AMOUNT = "amount";
+    private static final String MARK = "MarkRequest";
+    private static final String INDEX = "IndexRequest";
+    private static final List<Fields> USUAL_TIERS = List.of(tier(0, 10, 5));
+    private static final List<Fields> HIGH_TIERS = List.of(tier(0, 25, 20));
+    private static final List<List<Fields>> TIERS = List.of(
+            USUAL_TIERS,
+            List.of(tier(0, 6, 5)),
+            List.of(tier(0, 2, 1)),
+            HIGH_TIERS,
+            List.of(tier(0, 10, 5), tier(500, 30, 15)),
+            List.of(tier(0, 20, 12), tier(700, 7, 6)));
+
+    private final Market market;
+    private final Venue venue;
+    private final long[] fair = new long[Market.DERIVATIVES + 1];
+    private long realGaps;
+
+    Operator(Market market) {
+        this.market = market;
+        venue = market.venue;
+        Arrays.fill(fair, venue.price());
+    }
+
+    private static Fields tier(long from, int initial, int maintenance) {
+        return Fields.of("tiers")
+                .with("fromValue", from)
+                .with("initialPpm", initial * PERCENT)
+                .with("maintenancePpm", maintenance * PERCENT);
+    }
+
+    /** The value of the fair price's jumps, on the open interest before each. No rule can prevent that loss. */
+    long realGaps() {
+        return realGaps;
+    }
+
+    void open() {
+        market.operate(Fields.of("AssetDefinition").with("newId", Market.USD).with("symbol", "USD"));
+        if (!venue.has(Trait.EMPTY_FUND)) {
+            market.operate(about("InsuranceRequest", Market.USD).with(AMOUNT, Market.PLENTY));
+        }
+        for (int id = 1; id <= venue.derivatives(); id++) {
+            listDerivative(id);
+        }
+        if (venue.kinds().contains(Move.Kind.SPOT_ORDER)) {
+            market.operate(
+                    Fields.of("AssetDefinition").with("newId", Market.COIN).with("symbol", "COIN"));
+            list(definition(Market.SPOT, ClearingKind.SPOT).with("baseAssetId", Market.COIN));
+            market.operate(Market.payment("DepositRequest", Market.BOB)
+                    .with("assetId", Market.COIN)
+                    .with(AMOUNT, 1_000));
+        }
+        market.deposit(Market.MAKER, Market.PLENTY);
+        seatBystanders();
+    }
+
+    private Fields definition(int id, ClearingKind kind) {
+        int fee = venue.has(Trait.FEES) ? PERCENT / 2 : 0;
+        return about("ClearedInstrumentDefinition", id)
+                .with("symbol", "I" + id)
+                .with("tickSize", 1)
+                .with("lotSize", 1)
+                .with("minQty", 1)
+                .with("maxQty", 1_000)
+                .with("clearingKind", kind)
+                .with("multiplier", 1)
+                .with("quoteAssetId", Market.USD)
+                .with("makerFeePpm", venue.has(Trait.REBATES) ? -6 * PERCENT : fee)
+                .with("takerFeePpm", venue.has(Trait.REBATES) ? 6 * PERCENT : 2 * fee);
+    }
+
+    private void list(Fields definition) {
+        assertTrue(market.operate(definition));
+        market.ask(new Request.ChangePhase(definition.id("instrumentId"), TradingPhase.CONTINUOUS));
+    }
+
+    private void listDerivative(int id) {
+        market.books.derivative(id).lowestRatePpm = 5 * PERCENT;
+        market.books.derivative(id).rangePpm = 5 * PERCENT;
+        list(definition(id, id == 2 ? ClearingKind.FUTURE : ClearingKind.PERPETUAL)
+                .with("markIntervalMs", venue.has(Trait.TIMED_MARKS) ? 1_000 : null)
+                .with("houseRangePpm", 5 * PERCENT)
+                .with("tiers", USUAL_TIERS));
+        publish(MARK, id);
+        publish(INDEX, id);
+        if (venue.has(Trait.HIGH_MARGINS)) {
+            setTerms(id, HIGH_TIERS, 30);
+        } else if (venue.has(Trait.PRICE_AGE)) {
+            setTerms(id, USUAL_TIERS, 5);
+        }
+        if (venue.has(Trait.BUDGET)) {
+            market.operate(about("LiquidationBudgetRequest", id).with(AMOUNT, venue.price()));
+        }
+        if (venue.has(Trait.PRICE_GUARD)) {
+            market.operate(about("PriceGuardRequest", id).with("maxJump", 8 * PERCENT));
+        }
+        if (venue.has(Trait.PRICE_BANDS)) {
+            market.operate(about("ProtectionRequest", id)
+                    .with("dynamicBand", 8 * PERCENT)
+                    .with("auctionSeconds", id == Market.DERIVATIVES ? null : 30));
+        }
+    }
+
+    /** Their opening trades are free, so that any later loss is somebody else's doing. */
+    private void seatBystanders() {
+        setFeeRates(VenueAccess.OPERATOR, 0, 0);
+        if (venue.has(Trait.BYSTANDERS)) {
+            seat(Market.LONG, Side.BUY);
+            seat(Market.SHORT, Side.SELL);
+        }
+        if (venue.has(Trait.STOP_LOSS)) {
+            market.deposit(Market.STOPPED, 5 * venue.price());
+            seat(Market.STOPPED, Side.BUY);
+            int flags = Request.New.REDUCE_ONLY | (venue.hasVersion4() ? Request.New.ON_MARK : 0);
+            assertTrue(market.ask(new Request.New(
+                    VenueAccess.OPERATOR,
+                    Market.STOPPED,
+                    1,
+                    market.nextId(),
+                    Side.SELL,
+                    OrdType.STOP,
+                    TimeInForce.GTC,
+                    null,
+                    BYSTANDER_LOTS,
+                    flags,
+                    StatedTerms.NONE.with(StatedTerm.STOP_PRICE, venue.price() * 9 / 10))));
+        }
+    }
+
+    private void seat(int account, Side side) {
+        market.fundAndPlace(account, 1, side, BYSTANDER_LOTS, venue.price());
+        market.fundAndPlace(Market.MAKER, 1, Market.opposite(side), BYSTANDER_LOTS, venue.price());
+    }
+
+    /** Ends all positions at the fair prices, so that no gain is still to be paid for. */
+    void close() {
+        for (int id = 1; id <= venue.derivatives(); id++) {
+            publish("FinalPriceRequest", id);
+        }
+    }
+
+    void make(Move move, RandomGenerator random) {
+        int id = move.instrument();
+        switch (move.kind()) {
+            case MAKER -> quote(id, move.quantity());
+            case WAIT -> market.pass(Duration.ofSeconds(oneOf(random, List.of(1, 1, 40, 90, 25 * 3_600))));
+            case MARK -> publish(MARK, id);
+            case INDEX -> publish(INDEX, id);
+            case COMPUTED_MARK -> market.operate(about(MARK, id));
+            case FUNDING -> {
+                market.pass(Duration.ofSeconds(1));
+                market.operate(about("FundingRequest", id));
+            }
+            case PHASE ->
+                market.ask(new Request.ChangePhase(
+                        id,
+                        oneOf(
+                                random,
+                                List.of(
+                                        TradingPhase.OPENING_AUCTION,
+                                        TradingPhase.CLOSING_AUCTION,
+                                        TradingPhase.HALTED,
+                                        TradingPhase.CLOSED))));
+            case REOPEN -> reopen(id);
+            case BUST -> bust(random);
+            case PAYOUT ->
+                market.payMost(about("PayoutRequest", random.nextInt(3) == 0 ? Market.USD : id)
+                        .with("source", random.nextInt(5) == 0 ? PayoutSource.FEES : PayoutSource.POOL));
+            case TERMS -> setTerms(id, oneOf(random, TIERS), oneOf(random, List.of(0, 2, 5, 30, 30)));
+            case BUDGET ->
+                market.operate(
+                        about("LiquidationBudgetRequest", id).with(AMOUNT, move.quantity() * Math.abs(move.percent())));
+            case FEE_RATES ->
+                setFeeRates(VenueAccess.TRADER, -random.nextInt(10) * PERCENT, random.nextInt(10) * PERCENT);
+            case POSITION_LIMIT -> limitPosition(move);
+            default -> movePrice(move);
+        }
+    }
+
+    private void movePrice(Move move) {
+        int id = move.instrument();
+        switch (move.kind()) {
+            case STEP -> {
+                long step = fair[id] * market.books.derivative(id).lowestRatePpm / (100 * PERCENT);
+                fair[id] = Math.max(fair[id] - step, Math.min(fair[id] + step, move.from(fair[id])));
+                publish(MARK, id);
+            }
+            case GAP, INDEX_GAP -> {
+                jump(move);
+                publish(move.kind() == Move.Kind.GAP ? MARK : INDEX, id);
+            }
+            case OUTAGE -> {
+                market.pass(Duration.ofHours(1));
+                jump(move);
+            }
+            case GIVEN_FUNDING -> market.operate(about("FundingRequest", id).with("rate", move.percent() * 2_000_000L));
+            case CONFIRM -> publish("PriceConfirmationRequest", id);
+            default -> publish("FinalPriceRequest", id);
+        }
+    }
+
+    private void jump(Move move) {
+        int id = move.instrument();
+        long next = Math.min(10 * venue.price(), move.from(fair[id]));
+        realGaps += market.books.derivative(id).openInterest() * Math.abs(next - fair[id]);
+        fair[id] = next;
+    }
+
+    private void publish(String message, int id) {
+        market.operate(about(message, id).with("price", fair[id]));
+    }
+
+    private void quote(int id, int quantity) {
+        market.ask(new Request.MassCancel(VenueAccess.OPERATOR, Market.MAKER, null, id, null));
+        market.fundAndPlace(Market.MAKER, id, Side.BUY, quantity, fair[id] - 1);
+        market.fundAndPlace(Market.MAKER, id, Side.SELL, quantity, fair[id] + 1);
+    }
+
+    private void reopen(int id) {
+        if (!market.operate(about("ResumeRequest", id))) {
+            market.operate(about("AuctionEndRequest", id));
+            market.ask(new Request.ChangePhase(id, TradingPhase.CONTINUOUS));
+        }
+    }
+
+    private void bust(RandomGenerator random) {
+        if (!market.books.trades.isEmpty()) {
+            Books.Trade trade = oneOf(random, market.books.trades);
+            market.operate(about("TradeBustRequest", trade.instrument()).with("tradeId", trade.id()));
+        }
+    }
+
+    private void setTerms(int id, List<Fields> tiers, int rangePercent) {
+        market.operate(about("MarginTermsRequest", id)
+                .with("houseRangePpm", rangePercent * PERCENT)
+                .with("maxPriceAgeMs", venue.has(Trait.PRICE_AGE) ? 60_000 : null)
+                .with("tiers", tiers));
+    }
+
+    private void setFeeRates(int participant, int makerPpm, int takerPpm) {
+        market.operate(Fields.of("FeeRatesRequest")
+                .with("participantId", participant)
+                .with("makerFeePpm", makerPpm)
+                .with("takerFeePpm", takerPpm));
+    }
+
+    private void limitPosition(Move move) {
+        if (venue.hasVersion4()) {
+            market.operate(about("LimitRequest", move.instrument())
+                    .with("participantId", VenueAccess.TRADER)
+                    .with("accountId", move.account())
+                    .with("limitKind", LimitKind.POSITION)
+                    .with("limitValue", move.quantity() * MessageLimits.DECIMAL_ONE));
+        }
+    }
+}

@@ -1,0 +1,111 @@
+package org.tallystick.engine.collusion;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.ToDoubleFunction;
+
+/** Starts from random plans, changes them at random, and keeps what brings the coalition no less. */
+final class TheftSearch {
+    private static final int FIRST_MOVES = 24;
+    private static final int MOST_MOVES = 40;
+
+    final Map<String, Long> reach = new TreeMap<>();
+    private final Random random;
+    private final Function<Random, Venue> venues;
+    private final int playsOfOneStart;
+    private int plays;
+
+    TheftSearch(long seed, Function<Random, Venue> venues, int playsOfOneStart) {
+        random = new Random(seed);
+        this.venues = venues;
+        this.playsOfOneStart = playsOfOneStart;
+    }
+
+    int plays() {
+        return plays;
+    }
+
+    /** Returns the first finding, shrunk. A plan's score grows with its gain and with the hint. */
+    Optional<Play> find(int mostPlays, Predicate<Play> isFinding, ToDoubleFunction<Play> hint) {
+        Play present = null;
+        while (plays < mostPlays) {
+            int round = plays++ % playsOfOneStart;
+            Venue venue = round == 0 ? venues.apply(random) : present.venue();
+            Play play = Play.of(venue, round <= playsOfOneStart / 4 ? randomPlan(venue) : changed(present));
+            play.oracle().reach.forEach((what, times) -> reach.merge(nameOf(what), times, Long::sum));
+            if (isFinding.test(play)) {
+                return Optional.of(play.shrink(isFinding));
+            }
+            present = round == 0 || score(play, hint) >= score(present, hint) ? play : present;
+        }
+        return Optional.empty();
+    }
+
+    static String nameOf(Object what) {
+        return what instanceof Enum<?> value
+                ? value.getDeclaringClass().getSimpleName() + "." + value
+                : what.toString();
+    }
+
+    /** Gain alone would settle for doing nothing. So the steps towards a theft count too, although they cost money. */
+    private static double score(Play play, ToDoubleFunction<Play> hint) {
+        Oracle oracle = play.oracle();
+        return scaled(play.stolen())
+                + 2 * scaled(oracle.budgetSpent())
+                + 2 * scaled(oracle.missingMargin())
+                + scaled(oracle.uncovered())
+                + hint.applyAsDouble(play);
+    }
+
+    static double scaled(long amount) {
+        return Long.signum(amount) * StrictMath.log1p(Math.abs(amount));
+    }
+
+    private List<Move> randomPlan(Venue venue) {
+        List<Move> moves = new ArrayList<>();
+        for (int id = 1; id <= venue.derivatives(); id++) {
+            Move any = Move.draw(venue, random);
+            if (random.nextInt(4) > 0) {
+                moves.add(new Move(Move.Kind.CROSS, any.account(), id, any.side(), any.quantity(), 0, any.variant()));
+            }
+        }
+        for (int i = random.nextInt(FIRST_MOVES * 2 / 3); i < FIRST_MOVES; i++) {
+            moves.add(moves.isEmpty() ? Move.draw(venue, random) : after(moves.get(moves.size() - 1), venue));
+        }
+        return moves;
+    }
+
+    /** Independent moves would rarely meet, so most continue with the account, instrument and quantity of an earlier one. */
+    private Move after(Move earlier, Venue venue) {
+        Move any = Move.draw(venue, random);
+        return switch (random.nextInt(6)) {
+            case 0 -> any;
+            case 1 -> any.by(earlier.account());
+            case 2 ->
+                earlier.as(earlier.kind().isOwn() && earlier.kind() != Move.Kind.TAKE ? Move.Kind.TAKE : any.kind());
+            default -> earlier.mixedWith(any, random).as(any.kind()).vary(any.variant());
+        };
+    }
+
+    private List<Move> changed(Play play) {
+        List<Move> moves = new ArrayList<>(play.moves());
+        do {
+            Move any = Move.draw(play.venue(), random);
+            int at = random.nextInt(moves.size());
+            int choice = moves.size() >= MOST_MOVES ? 0 : random.nextInt(moves.size() > 1 ? 0 : 2, 7);
+            switch (choice) {
+                case 0, 1 -> moves.remove(at);
+                case 2, 3 -> moves.set(at, moves.get(at).mixedWith(any, random));
+                case 4 -> moves.add(at + 1, after(moves.get(at), play.venue()));
+                default -> moves.add(random.nextInt(at, moves.size() + 1), after(moves.get(at), play.venue()));
+            }
+        } while (random.nextInt(3) > 0);
+        return moves;
+    }
+}
