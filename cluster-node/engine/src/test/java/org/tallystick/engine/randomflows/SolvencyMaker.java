@@ -123,7 +123,7 @@ final class SolvencyMaker {
             case 1 -> setBudget();
             case 2 -> setGuard();
             case 3 -> send(limits.position(listing));
-            case 4 -> send(about("PriceConfirmationRequest").with("price", orders.price(listing)));
+            case 4 -> sendRare(about("PriceConfirmationRequest").with("price", orders.price(listing)));
             case 5 -> send(about("IndexRequest").with("price", orders.price(listing)));
             case 6 -> repeatNextDay();
             default -> send(Fields.of("ListRequest").with("list", ListKind.CLEARING));
@@ -164,7 +164,11 @@ final class SolvencyMaker {
 
     private void setGuard() {
         List<Integer> jumps = List.of(1, 25_000, 100_000, 333_333, 1_000_000);
-        Fields command = about("PriceGuardRequest").with("maxJump", dice.percent(20) ? null : dice.oneOf(jumps));
+        sendRare(about("PriceGuardRequest").with("maxJump", dice.percent(20) ? null : dice.oneOf(jumps)));
+    }
+
+    /** A rare command comes more often from somebody who may not give it. */
+    private void sendRare(Fields command) {
         flow.accept(new Request.Command(dice.percent(8) ? traderSession : VenueAccess.OPERATOR, command));
     }
 
