@@ -149,6 +149,9 @@ final class LimitCommands {
             int instrumentId = symbol == null
                     ? Owner.NO_ID
                     : directory().instrument(symbol).id();
+            if (kind == LimitKind.POSITION) {
+                new SafeguardRequests(desk(), directory().instrument(instrumentId)).derivative();
+            }
             Supplier<Optional<Limit>> present = () -> desk()
                     .list(
                             ListKind.LIMITS,

@@ -165,6 +165,7 @@ final class MoneyCommandsTest {
                         "instrument add ETH-EUR --base ETH --quote EUR --maker-fee -0.1 --taker-fee 1",
                         "sell 5 ETH-EUR at 10 --as MAKER")
                 .done();
+        seat.type("participant limit SAM position 3 --symbol ETH-EUR").fails(FAILED, "not a future or a perpetual");
         seat.type("buy 2 ETH-EUR at 10 --as SAM --preview").says("20.20 EUR", "79.80 EUR");
         seat.type("buy 10 ETH-EUR at 10 --as SAM --preview").fails(FAILED, "lacks 1.00 EUR");
         seat.type("sell 1 ETH-EUR at 11 --as SAM").fails(FAILED, "lacks 1.000000 ETH");

@@ -49,8 +49,15 @@ final class OlderExchangeTest {
             Typed.alone(run).done();
             seat.type("participant add ALICE", "instrument add XYZ", "buy 140 ABC at 10.05 until 2d --as ALICE")
                     .says("until 2026-01-07T10:30:01Z", "bought 100 at 10.05");
+            String deposit = "money deposit USD ALICE 5 --reference 7";
+            seat.type("money asset USD 2", deposit).done();
             Typed.alone(run).done();
             seat.type("status 2 --as ALICE").says("bought 40 at 10.05", "filled");
+
+            Files.writeString(flow, Files.readString(flow).replace("1767609001", "1767909001"));
+            Typed.alone(run).done();
+            seat.type(deposit).fails(1, "reference 7 was booked before");
+            assertEquals("5.00", seat.type("account balances --as ALICE --json").text("/balances/0/balance"));
         }
     }
 
