@@ -20,6 +20,7 @@ import org.tallystick.codecs.events.GenesisAppliedDecoder;
 import org.tallystick.codecs.events.MessageHeaderDecoder;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.embedded.RemoteExchange;
+import org.tallystick.embedded.ShardFile;
 import org.tallystick.node.local.ClusterStatus;
 import org.tallystick.node.local.LocalCluster;
 import org.tallystick.node.local.NodeStatus;
@@ -113,7 +114,7 @@ final class ClusterUpgradeCommand extends TallyCommand implements ConnectionList
                     ? answerFrom(members.open(cluster))
                     : answerFrom(LocalCluster.open(cluster.cluster()).glance(), true);
             if (answer == null) {
-                ask(cluster.way());
+                ask(cluster);
             }
             return tell();
         });
@@ -122,17 +123,19 @@ final class ClusterUpgradeCommand extends TallyCommand implements ConnectionList
     /** A member that tells no status may still be ready, behind a firewall. Then only the exchange knows. */
     private RejectReason answerFrom(NamedMembers named) {
         ClusterStatus status = named.look();
-        if (operator == null) {
-            operator = named.cluster()
-                    .identity()
-                    .map(RemoteCluster.Identity::operator)
-                    .orElse(null);
-        }
+        learnOperator(named.cluster());
         silent = status.nodes().stream()
                 .filter(node -> node.state() == NodeStatus.State.UNREACHABLE)
                 .map(NodeStatus::id)
                 .toList();
         return status.nodes().stream().allMatch(NodeStatus::isRunning) ? answerFrom(status, false) : null;
+    }
+
+    /** The members know the operator of the genesis even after its event was purged. */
+    private void learnOperator(RemoteCluster asked) {
+        if (operator == null) {
+            operator = asked.identity().map(RemoteCluster.Identity::operator).orElse(null);
+        }
     }
 
     private int tell() {
@@ -175,9 +178,17 @@ final class ClusterUpgradeCommand extends TallyCommand implements ConnectionList
         return isEmpty ? RejectReason.NO_GENESIS : null;
     }
 
-    private void ask(RemoteExchange.Builder way) {
+    private void ask(ShardFile.Entry cluster) {
+        RemoteExchange.Builder way = cluster.way();
         ClientKey key = members.key();
         try (RemoteExchange exchange = (key == null ? way : way.key(key)).open()) {
+            if (operator == null && cluster.cluster() != null) {
+                RemoteCluster nodes = new RemoteCluster(
+                        LocalCluster.open(cluster.cluster()).members(),
+                        exchange.connectionConfig("").key());
+                nodes.look();
+                learnOperator(nodes);
+            }
             if (operator == null) {
                 findOperator(exchange.eventStreamConfig(), exchange.idleStrategy());
             }

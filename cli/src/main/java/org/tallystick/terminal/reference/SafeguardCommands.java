@@ -11,6 +11,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** The commands of {@code tally money} that change the safeguards of a live derivative, and show the result. */
+@SuppressWarnings("PMD.MissingStaticMethodInNonInstantiatableClass") // It holds nested commands only.
 public final class SafeguardCommands {
     private SafeguardCommands() {}
 
