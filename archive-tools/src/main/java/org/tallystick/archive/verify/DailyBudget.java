@@ -5,10 +5,13 @@ import org.tallystick.codecs.snapshot.SafeguardsRecordDecoder;
 
 /** What the insurance fund may spend on the liquidation orders of one derivative, and what it has spent. */
 final class DailyBudget {
-    long amount;
-
+    private long amount;
     private long day;
     private long spent;
+
+    void set(long perDay) {
+        amount = perDay;
+    }
 
     void restore(SafeguardsRecordDecoder saved) {
         amount = Math.max(0, saved.budget());

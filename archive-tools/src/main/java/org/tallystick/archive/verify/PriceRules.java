@@ -14,9 +14,6 @@ final class PriceRules {
     /** False again after expiry. */
     boolean hasIndex;
 
-    /** In parts per million; negative without a guard. */
-    long maxJump = -1;
-
     /** Negative without a check. */
     int maxPriceAgeMs = -1;
 
@@ -26,8 +23,15 @@ final class PriceRules {
     private long held = Valuation.NONE;
     private OutsidePrice heldKind;
 
+    /** In parts per million; negative without a guard. */
+    private long maxJump = -1;
+
     PriceRules(Valuation valuation) {
         this.valuation = valuation;
+    }
+
+    void guard(long maxJumpPpm) {
+        maxJump = maxJumpPpm;
     }
 
     void restore(SafeguardsRecordDecoder saved) {

@@ -128,8 +128,8 @@ final class Solvency {
             case DeleveragedDecoder.TEMPLATE_ID -> derivative(event).runs.onDeleveraged(event);
             case LiquidationEndedDecoder.TEMPLATE_ID -> derivative(event).runs.onLiquidationEnded(event);
             case LiquidationBudgetSetDecoder.TEMPLATE_ID ->
-                derivative(event).runs.budget.amount = event.number("amount");
-            case PriceGuardSetDecoder.TEMPLATE_ID -> derivative(event).prices.maxJump = event.number("maxJump");
+                derivative(event).runs.budget.set(event.number("amount"));
+            case PriceGuardSetDecoder.TEMPLATE_ID -> derivative(event).prices.guard(event.number("maxJump"));
             case PriceHeldDecoder.TEMPLATE_ID ->
                 derivative(event).prices.onHeld(new PriceHeldDecoder().wrapAndApplyHeader(buffer, offset, header));
             case MarginTermsSetDecoder.TEMPLATE_ID ->

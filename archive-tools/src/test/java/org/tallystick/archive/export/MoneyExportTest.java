@@ -124,8 +124,10 @@ final class MoneyExportTest {
                 Statement statement = connection.createStatement()) {
             statement.execute("UPDATE haircuts SET due_units = '7' WHERE account_id = 11");
             statement.execute("UPDATE deleveragings SET spare_units = '8' WHERE instrument_id = 21");
+            statement.execute("UPDATE forgotten_references SET last_reference = 9");
         }
         String found = differences(node, address).toString();
+        assertTrue(found.contains("last_reference is 9 in the store"), found);
         assertTrue(
                 found.contains("due_units is 7 in the store") && found.contains("spare_units is 8 in the store"),
                 found);

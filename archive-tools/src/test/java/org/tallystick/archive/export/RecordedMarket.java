@@ -21,6 +21,7 @@ import org.tallystick.client.SessionConfig;
 import org.tallystick.client.SessionListener;
 import org.tallystick.client.protection.ScheduledStep;
 import org.tallystick.codecs.clearing.ClearingTerms;
+import org.tallystick.codecs.clearing.MarginTerms;
 import org.tallystick.codecs.entry.GenesisAckDecoder;
 import org.tallystick.codecs.events.BlockEndedDecoder;
 import org.tallystick.codecs.schema.OperatorCommand;
@@ -137,10 +138,23 @@ public final class RecordedMarket implements ConnectionListener, SessionListener
             protect(connection, operator);
             for (int i = 1; withMoney && i <= 4; i++) {
                 crash(connection, operator, 100 + i, 200 + i);
+                safeguard(connection, operator, 100 + i);
             }
             send(connection, operator, operator::hash);
             await(connection, () -> operator.unacknowledged() == 0);
             awaitBlock(connection);
+        }
+    }
+
+    /** New terms, a budget, and a guard that holds a price. */
+    private void safeguard(ExchangeConnection connection, ExchangeSession operator, int id) {
+        MarginTerms terms = new MarginTerms(List.of(new ClearingTerms.Tier(0, 200_000, 100_000)), 10_000, 5_000);
+        send(connection, operator, () -> operator.marginTerms(id, terms));
+        for (OperatorCommand command : List.of(
+                OperatorCommand.of("LiquidationBudgetRequest").set("amount", 50),
+                OperatorCommand.of("PriceGuardRequest").set("maxJump", "10"),
+                OperatorCommand.of("IndexRequest").set("price", 1_000))) {
+            send(connection, operator, () -> operator.command(command.set("instrumentId", id)));
         }
     }
 

@@ -15,10 +15,11 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.EnumMap;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -46,6 +47,9 @@ import org.tallystick.archive.table.ExportTable;
 final class StoreCheckTest {
     private static final ExportOptions OPTIONS =
             new ExportOptions(ExportTable.OF_EVENTS, TimeUnit.MINUTES.toNanos(1), 3);
+
+    /** The recording is too short to forget references; {@code MoneyExportTest} damages that table. */
+    private static final Set<ExportTable> FILLED = EnumSet.complementOf(EnumSet.of(ExportTable.FORGOTTEN_REFERENCES));
 
     @TempDir
     private static Path shared;
@@ -138,9 +142,9 @@ final class StoreCheckTest {
     }
 
     private void assertFoundAfter(Function<ExportTable, String> damage, String what) throws SQLException {
-        run(Arrays.stream(ExportTable.values()).map(damage).toArray(String[]::new));
+        run(FILLED.stream().map(damage).toArray(String[]::new));
         CheckReport report = check();
-        for (ExportTable table : ExportTable.values()) {
+        for (ExportTable table : FILLED) {
             assertNames(report, table, what);
         }
     }
@@ -149,7 +153,7 @@ final class StoreCheckTest {
     void shouldFindAnAlteredColumnWhicheverItIs() throws SQLException {
         Map<ExportTable, List<String>> altered = new EnumMap<>(ExportTable.class);
         try (Connection connection = DriverManager.getConnection("jdbc:duckdb:" + file)) {
-            for (ExportTable table : ExportTable.values()) {
+            for (ExportTable table : FILLED) {
                 altered.put(table, alter(connection, table));
             }
         }
@@ -290,7 +294,7 @@ final class StoreCheckTest {
 
         List<String> removed = new ArrayList<>();
         List<String> altered = new ArrayList<>();
-        for (ExportTable table : ExportTable.values()) {
+        for (ExportTable table : FILLED) {
             String name = table.tableName();
             removed.add("DELETE FROM " + name + " WHERE seq = (SELECT max(seq) FROM " + name + ")");
             altered.add("UPDATE " + name + " SET log_position = 1 WHERE ctid = (SELECT max(ctid) FROM " + name + ")");
@@ -301,7 +305,7 @@ final class StoreCheckTest {
         assertFoundInEveryTable(address, List.of(), "engine_time in microseconds is ");
 
         List<String> doubled = new ArrayList<>();
-        for (ExportTable table : ExportTable.values()) {
+        for (ExportTable table : FILLED) {
             String name = table.tableName();
             doubled.add("DROP INDEX " + name + "_key");
             if (table.id() != null) {
@@ -321,7 +325,7 @@ final class StoreCheckTest {
             }
         }
         CheckReport report = check(address);
-        for (ExportTable table : ExportTable.values()) {
+        for (ExportTable table : FILLED) {
             assertNames(report, table, what);
         }
     }
