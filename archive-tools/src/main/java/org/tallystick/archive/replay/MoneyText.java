@@ -108,7 +108,7 @@ public record MoneyText(Names names) {
                         : " max_jump=" + DecimalText.toShortString(guard.maxJump, FieldKind.DECIMALS) + "%")
                 + (guard.isHolding() ? " held=" + price(instrument, guard.held) : "")
                 + (budget == 0 ? "" : " budget=" + amount(instrument.id(), budget))
-                + (guard.isStale() ? " STALE" : "");
+                + (guard.isStale() && !instrument.prices().isExpired ? " STALE" : "");
     }
 
     private String anchor(ClearedInstrument instrument) {
