@@ -90,6 +90,9 @@ final class SolvencyMaker {
     }
 
     private void upgrade(boolean hasMark) {
+        if (hasMark) {
+            holdLaterDerivatives();
+        }
         if (hasMark && dice.percent(60)) {
             int account = holder();
             if (dice.percent(65)) {
@@ -101,6 +104,29 @@ final class SolvencyMaker {
         restoreSometimes();
         flow.accept(new Request.Upgrade(4));
         restoreSometimes();
+    }
+
+    /** The upgrade's first run must know the stresses in derivatives that have not had theirs. */
+    private void holdLaterDerivatives() {
+        MarketTerms.Listing first = listing;
+        for (MarketTerms.Listing later : terms.listings()) {
+            if (later.id() > first.id() && shadow.mark(later.id()) != null) {
+                listing = later;
+                reopen();
+                for (int account = 1; account <= terms.accounts(); account++) {
+                    flow.accept(
+                            limit(funded(account), account % 2 == 0 ? Side.BUY : Side.SELL, mark(), listing.minQty()));
+                }
+                listing = first;
+                reopen();
+                liquidate(holder());
+            }
+        }
+    }
+
+    private void reopen() {
+        beginCall();
+        send(about("AuctionEndRequest"));
     }
 
     private void askTooEarly() {
@@ -132,8 +158,7 @@ final class SolvencyMaker {
 
     private void play() {
         if (shadow.phase(listing.id()) != TradingPhase.CONTINUOUS && dice.percent(80)) {
-            beginCall();
-            send(about("AuctionEndRequest"));
+            reopen();
         }
         if (dice.percent(25)) {
             clearBook();

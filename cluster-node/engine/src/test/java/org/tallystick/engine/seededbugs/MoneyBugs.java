@@ -36,7 +36,7 @@ final class MoneyBugs {
         bug(bugs, "a withdrawal takes the margin").in("ledger/Payments.java", "from.free()", "from.cash");
         bug(bugs, "a refused payment uses up its reference")
                 .fromSeed(2)
-                .in("ClearingCommands.java", "if (problem == null) { keyed.bodyHash", "if (true) { keyed.bodyHash");
+                .in("ClearingCommands.java", "if (problem == null && !hasKey) {", "if (!hasKey) {");
     }
 
     private static void addChecks(List<SeededBug> bugs) {

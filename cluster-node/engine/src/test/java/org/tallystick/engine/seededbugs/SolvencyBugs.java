@@ -22,19 +22,26 @@ final class SolvencyBugs {
 
     private static void addChecks(List<SeededBug> bugs) {
         bug(bugs, "a reducing order needs no cover")
+                .fromSeed(25)
                 .in("ledger/FundsCheck.java", "&& distance <= coveredDistance(order, instrument, position)", "");
         bug(bugs, "a more aggressive replace of a sell is not checked")
+                .fromSeed(33)
                 .in("ledger/FundsCheck.java", "rise <= 0 : rise >= 0", "rise <= 0 : true");
         bug(bugs, "a fee takes the cash that the stress needs")
+                .fromSeed(65)
                 .in("ledger/TradeBookings.java", "? balance.needs().stresses", "? balance.needs().unsettledLosses");
         bug(bugs, "a participant's position limit is not checked")
+                .fromSeed(27)
                 .in("ledger/FundsCheck.java", "exceeds(Scope.PARTICIPANT, order, instrument)", "false");
         bug(bugs, "positions have no quota")
+                .fromSeed(56)
                 .in("ledger/Ledger.java", "if (!keepsCover) { return hasRoom(", "if (true) { return hasRoom(");
         bug(bugs, "a payout takes what the house has lost").in("ledger/Payments.java", "from.cash - owed", "from.cash");
         bug(bugs, "a resting reduce-only order trades beyond its position")
+                .fromSeed(3)
                 .in("market/Executions.java", "|| !links.followPosition(maker)", "");
         bug(bugs, "fill-or-kill forgets that a position shrinks")
+                .fromSeed(27)
                 .in("market/FillForecast.java", "reduceOnly.foresee(maker, search, quantity);", "");
         bug(bugs, "an entry outlives its reduce-only legs")
                 .in(
@@ -47,17 +54,21 @@ final class SolvencyBugs {
         bug(bugs, "a computed mark leaves the band")
                 .in("market/Runs.java", "cleared.withinBand(Math.max(", "(Math.max(");
         bug(bugs, "a price of just the greatest age is stale")
+                .fromSeed(3)
                 .in("ledger/PriceGuard.java", "nowNs - anchorNs >", "nowNs - anchorNs >=");
         bug(bugs, "a confirmed mark becomes an index")
+                .fromSeed(5)
                 .in("market/Runs.java", "guard.heldKind, price", "OutsidePrice.INDEX, price");
         bug(bugs, "a trade triggers a stop on the mark")
                 .in("book/TriggerBook.java", "firstReached(markStops, mark)", "firstReached(markStops, lastPrice)");
         bug(bugs, "funding counts all of a mark in a wider band")
+                .fromSeed(26)
                 .in("ledger/ClearedInstrument.java", ".atMost(scratch).atLeast(scratch.negate())", "");
     }
 
     private static void addRuns(List<SeededBug> bugs) {
         bug(bugs, "a loser pays with the cover of another derivative")
+                .fromSeed(27)
                 .in("ledger/Settlement.java", "each.spare(scratch)", "scratch.set(each.balance.cash)");
         bug(bugs, "a partial liquidation forgets its charge")
                 .in(
@@ -65,13 +76,19 @@ final class SolvencyBugs {
                         "findFewestLots(instrument, position, range);",
                         "findFewestLots(instrument, position, 0);");
         bug(bugs, "an uncovered account keeps its reducing orders")
+                .fromSeed(23)
                 .in("market/DistressedOrders.java", "call(instrument, ofCalled);", "");
-        bug(bugs, "the richest short is deleveraged first").in("ledger/Liquidations.java", "* first.lots.signum()", "");
+        bug(bugs, "the richest short is deleveraged first")
+                .fromSeed(6)
+                .in("ledger/Liquidations.java", "* first.lots.signum()", "");
         bug(bugs, "the budget does not renew")
+                .fromSeed(45)
                 .in("ledger/LiquidationBudget.java", "nowNs / DAY_NS == day ? spent : 0", "spent");
         bug(bugs, "what was spent of the budget is lost in the snapshot")
+                .fromSeed(8)
                 .in("snapshot/LedgerRecords.java", "budget.spent = record.spent();", "");
         bug(bugs, "the upgrade forgets the stress of later derivatives")
+                .fromSeed(98)
                 .in(
                         "market/Runs.java",
                         "Settlement.recount(instrument.cleared()); distressed.countLosses(instrument);",
