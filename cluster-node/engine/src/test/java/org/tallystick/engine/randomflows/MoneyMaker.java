@@ -23,6 +23,7 @@ import org.tallystick.engine.reference.VenueAccess;
  */
 final class MoneyMaker {
     private static final BigInteger GREATEST = BigInteger.valueOf(Long.MAX_VALUE);
+    private static final long DAY_NS = 24 * 3_600 * 4 * ControlMaker.BEAT_NS;
     private static final List<ListKind> LISTS =
             List.of(ListKind.BALANCES, ListKind.POSITIONS, ListKind.CLEARING, ListKind.ASSETS);
 
@@ -330,6 +331,15 @@ final class MoneyMaker {
                         .with("amount", dice.percent(60) ? dice.between(1, 3) : amount)
                         .with("source", dice.percent(50) ? PayoutSource.FEES : PayoutSource.POOL));
         };
+    }
+
+    /** A deposit comes again just when its request key is forgotten, or just before. */
+    List<Request> repeatNextDay(int asset) {
+        Fields deposit =
+                payment("DepositRequest", asset, account(), BigInteger.ONE).with("reference", dice.between(1, 12));
+        Request first = sent(deposit);
+        orders.nowNs += DAY_NS - dice.weighted(80, 20);
+        return List.of(first, new Request.Wait(orders.nowNs), sent(deposit));
     }
 
     /** Gives a few payments one of few references, or repeats one that has had one. */

@@ -25,8 +25,6 @@ import org.tallystick.engine.reference.VenueAccess;
  * request is sent before the next is made, so that it can build on what happened.
  */
 final class SolvencyMaker {
-    private static final long DAY_NS = 24 * 3_600 * 4 * ControlMaker.BEAT_NS;
-
     private final Dice dice;
     private final OrderMaker orders;
     private final MarketTerms terms;
@@ -151,7 +149,7 @@ final class SolvencyMaker {
             case 3 -> send(limits.position(listing));
             case 4 -> sendRare(about("PriceConfirmationRequest").with("price", orders.price(listing)));
             case 5 -> send(about("IndexRequest").with("price", orders.price(listing)));
-            case 6 -> repeatNextDay();
+            case 6 -> money.repeatNextDay(asset()).forEach(flow);
             default -> send(Fields.of("ListRequest").with("list", ListKind.CLEARING));
         }
     }
@@ -204,14 +202,6 @@ final class SolvencyMaker {
                         dice.percent(15)
                                 ? dice.oneOf(List.of(-1L, 0L, Long.MAX_VALUE))
                                 : money.amount(asset()).shiftRight(dice.between(0, 6))));
-    }
-
-    private void repeatNextDay() {
-        Fields deposit = MoneyMaker.payment("DepositRequest", asset(), money.account(), BigInteger.ONE)
-                .with("reference", dice.between(1, 12));
-        send(deposit);
-        pass(DAY_NS - dice.weighted(80, 20));
-        send(deposit);
     }
 
     /** The mark comes to a liquidation price or beyond, and the house may find an order there. */

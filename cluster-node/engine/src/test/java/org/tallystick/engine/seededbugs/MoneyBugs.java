@@ -1,7 +1,5 @@
 package org.tallystick.engine.seededbugs;
 
-import static org.tallystick.engine.seededbugs.SeededBug.bug;
-
 import java.util.List;
 
 /** Mistakes about money. */
