@@ -74,6 +74,15 @@ public final class SavedMarket {
         return hash;
     }
 
+    /** The same for version 8 of the tables. Their rows read alike, as tables, columns and words were only appended since. */
+    private static long settingsOfVersion8(int window) {
+        return window * 4_459_200_974_472_359_681L - 5_759_890_073_546_340_038L;
+    }
+
+    private static boolean isReadable(Head head, int window) {
+        return head.settings == settings(window) || head.settings == settingsOfVersion8(window);
+    }
+
     /** {@return the saved market, which the exchange has yet to confirm; null where there is none that can be read} */
     public MarketState load(int window) {
         try {
@@ -101,7 +110,7 @@ public final class SavedMarket {
         if (crc.getValue() != in.getLong(bytes.length - Long.BYTES)) {
             throw new IllegalArgumentException("it does not match its checksum");
         }
-        if (head.settings != settings(window)) {
+        if (!isReadable(head, window)) {
             throw new IllegalArgumentException("it is of another release, or has windows of another size");
         }
         return new MarketState(window, MarketModel.load(window, new StateInput(in)));
@@ -124,7 +133,7 @@ public final class SavedMarket {
         try {
             Head present = head();
             if (present != null
-                    && present.settings == settings
+                    && isReadable(present, market.window())
                     && (present.afterSeq < market.start().afterSeq()
                             || isBehind
                                     && present.afterSeq == market.start().afterSeq()

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.fail;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,6 +20,7 @@ import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
+import java.util.zip.CRC32;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.archive.store.RowStore;
@@ -150,6 +152,27 @@ final class MarketFromStateTest {
                 "-, -, " + isStale,
                 Watcher.fields(
                         snapshot(server.market, ChannelKind.TICKER, ELM, null).get("tickers"), "stale"));
+    }
+
+    @Test
+    void shouldOpenASavedMarketOfTheEarlierTables() throws Exception {
+        SavedMarket saved = new SavedMarket(folder, log::add);
+        Path file = folder.resolve("market.state");
+        try (StreamServer server = new StreamServer(busyDay(), WINDOW, SocketLimits.DEFAULT)) {
+            saved.save(server.market);
+            ByteBuffer bytes = ByteBuffer.wrap(Files.readAllBytes(file));
+            assertEquals(
+                    -2_041_543_777_672_583_333L,
+                    bytes.getLong(Long.BYTES),
+                    "the tables have changed: SavedMarket must still read the files of every release");
+
+            int end = bytes.putLong(Long.BYTES, 3_834_828_961_073_847_910L).capacity() - Long.BYTES;
+            CRC32 crc = new CRC32();
+            crc.update(bytes.array(), 0, end);
+            Files.write(file, bytes.putLong(end, crc.getValue()).array());
+            assertEquals(server.market.seq(), saved.load(WINDOW).seq());
+            assertNull(saved.load(WINDOW + 1));
+        }
     }
 
     @Test
