@@ -169,7 +169,7 @@ class Backtest:
         times = [to_time(state["row_time"]), end, self._curve[-1].time if self._curve else None]
         own = {
             key: [row for row in state.get(key, ()) if row["account"] == self._account]
-            for key in ("positions", "balances", "margins", "close_outs")
+            for key in ("positions", "balances", "margins", "close_outs", "deleveragings")
         }
         positions = dict.fromkeys(self._clearing, Decimal(0))
         with localcontext() as context:
