@@ -567,14 +567,14 @@
         <field name="assetId" id="5806" type="Id"/>
         <field name="accountId" id="1" type="Id"/>
         <field name="amount" id="5807" type="Amount"/>
-        <field name="reference" id="5808" type="OptionalClOrdId" description="A number of the sender that makes the command safe to repeat for 24 hours"/>
+        <field name="reference" id="5808" type="OptionalClOrdId" description="A number of the sender that makes the command safe to repeat; under version 3 of the rules, only for 24 hours"/>
     </sbe:message>
     <sbe:message name="WithdrawalRequest" id="118" sinceVersion="2" description="Book available money of an account to outside">
         <field name="header" id="5000" type="commandHeader"/>
         <field name="assetId" id="5806" type="Id"/>
         <field name="accountId" id="1" type="Id"/>
         <field name="amount" id="5807" type="Amount"/>
-        <field name="reference" id="5808" type="OptionalClOrdId" description="A number of the sender that makes the command safe to repeat for 24 hours"/>
+        <field name="reference" id="5808" type="OptionalClOrdId" description="A number of the sender that makes the command safe to repeat; under version 3 of the rules, only for 24 hours"/>
     </sbe:message>
     <sbe:message name="TransferRequest" id="119" sinceVersion="2" description="Operator, or the participant itself: move available money between two accounts of one participant">
         <field name="header" id="5000" type="commandHeader"/>
@@ -582,20 +582,20 @@
         <field name="accountId" id="1" type="Id" description="The account that pays"/>
         <field name="toAccountId" id="5809" type="Id" description="The account that receives"/>
         <field name="amount" id="5807" type="Amount"/>
-        <field name="reference" id="5808" type="OptionalClOrdId" description="A number of the sender that makes the command safe to repeat for 24 hours"/>
+        <field name="reference" id="5808" type="OptionalClOrdId" description="A number of the sender that makes the command safe to repeat; under version 3 of the rules, only for 24 hours"/>
     </sbe:message>
     <sbe:message name="InsuranceRequest" id="120" sinceVersion="2" description="Book money from outside into a pool">
         <field name="header" id="5000" type="commandHeader"/>
         <field name="instrumentId" id="48" type="Id" description="A derivative for its pool, or an asset for the common pool"/>
         <field name="amount" id="5807" type="Amount"/>
-        <field name="reference" id="5808" type="OptionalClOrdId" description="A number of the sender that makes the command safe to repeat for 24 hours"/>
+        <field name="reference" id="5808" type="OptionalClOrdId" description="A number of the sender that makes the command safe to repeat; under version 3 of the rules, only for 24 hours"/>
     </sbe:message>
     <sbe:message name="PayoutRequest" id="121" sinceVersion="2" description="Book fees or pool money to outside">
         <field name="header" id="5000" type="commandHeader"/>
         <field name="instrumentId" id="48" type="Id" description="An asset for its fees or the common pool, or a derivative for its pool"/>
         <field name="source" id="5810" type="PayoutSource" description="Which money"/>
         <field name="amount" id="5807" type="Amount"/>
-        <field name="reference" id="5808" type="OptionalClOrdId" description="A number of the sender that makes the command safe to repeat for 24 hours"/>
+        <field name="reference" id="5808" type="OptionalClOrdId" description="A number of the sender that makes the command safe to repeat; under version 3 of the rules, only for 24 hours"/>
     </sbe:message>
     <sbe:message name="MarkRequest" id="122" sinceVersion="2" description="Set the mark of a derivative, and start a run">
         <field name="header" id="5000" type="commandHeader"/>
@@ -631,7 +631,7 @@
         <field name="amount" id="5807" type="Amount"/>
         <field name="toShard" id="5950" type="ShardNumber" description="The shard that receives"/>
         <field name="toAccountId" id="5809" type="OptionalId" description="The account that receives there; the same one if left out"/>
-        <field name="reference" id="5808" type="OptionalClOrdId" description="A number of the sender that makes the command safe to repeat for 24 hours"/>
+        <field name="reference" id="5808" type="OptionalClOrdId" description="A number of the sender that makes the command safe to repeat; under version 3 of the rules, only for 24 hours"/>
     </sbe:message>
 
     <sbe:message name="ShardLinkRequest" id="131" sinceVersion="2" description="Relay: name the cluster that is another shard. Money moves only between linked shards">

@@ -80,7 +80,7 @@ public final class Treasury<E extends Exception> {
      * @param asset     its symbol
      * @param accountId that receives
      * @param amount    positive
-     * @param reference makes it safe to repeat for 24 hours; or {@link #NO_REFERENCE}
+     * @param reference makes it safe to repeat (under version 3 of the rules, for 24 hours); or {@link #NO_REFERENCE}
      * @return false where this reference was booked before
      * @throws E where the outcome is not known
      */
@@ -95,7 +95,7 @@ public final class Treasury<E extends Exception> {
      * @param asset     its symbol
      * @param accountId that pays
      * @param amount    positive
-     * @param reference makes it safe to repeat for 24 hours; or {@link #NO_REFERENCE}
+     * @param reference makes it safe to repeat (under version 3 of the rules, for 24 hours); or {@link #NO_REFERENCE}
      * @return false where this reference was booked before
      * @throws E where the outcome is not known
      */
@@ -115,7 +115,7 @@ public final class Treasury<E extends Exception> {
      * @param fromAccountId that pays
      * @param toAccountId   that receives
      * @param amount        positive
-     * @param reference     makes it safe to repeat for 24 hours; or {@link #NO_REFERENCE}
+     * @param reference     makes it safe to repeat (under version 3 of the rules, for 24 hours); or {@link #NO_REFERENCE}
      * @return false where this reference was booked before
      * @throws E where the outcome is not known
      */
@@ -131,7 +131,7 @@ public final class Treasury<E extends Exception> {
      *
      * @param symbol    of a derivative for its pool, or of an asset for the common pool
      * @param amount    positive
-     * @param reference makes it safe to repeat for 24 hours; or {@link #NO_REFERENCE}
+     * @param reference makes it safe to repeat (under version 3 of the rules, for 24 hours); or {@link #NO_REFERENCE}
      * @return false where this reference was booked before
      * @throws E where the outcome is not known
      */
@@ -145,7 +145,7 @@ public final class Treasury<E extends Exception> {
      * @param source    the fees or a pool
      * @param symbol    of an asset for its fees or its common pool, or of a derivative for its pool
      * @param amount    positive
-     * @param reference makes it safe to repeat for 24 hours; or {@link #NO_REFERENCE}
+     * @param reference makes it safe to repeat (under version 3 of the rules, for 24 hours); or {@link #NO_REFERENCE}
      * @return false where this reference was booked before
      * @throws E where the outcome is not known
      */

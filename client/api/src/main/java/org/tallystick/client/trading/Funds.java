@@ -111,7 +111,7 @@ public final class Funds {
 
     /**
      * Moves available money to another account of the participant. Wait for it before an order that needs the money. With a
-     * reference other than {@link Treasury#NO_REFERENCE}, it is safe to repeat for 24 hours; a repetition completes with false.
+     * reference other than {@link Treasury#NO_REFERENCE}, it is safe to repeat (under version 3 of the rules, for 24 hours); a repetition within 24 hours completes with false.
      */
     public CompletableFuture<Boolean> transfer(String asset, Funds to, BigDecimal amount, long reference) {
         if (!venue.equals(to.venue)) {
