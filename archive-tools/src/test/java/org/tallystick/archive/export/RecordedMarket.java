@@ -194,6 +194,14 @@ public final class RecordedMarket implements ConnectionListener, SessionListener
                 () -> operator.command(OperatorCommand.of("MarkRequest")
                         .set("instrumentId", id)
                         .set("price", 80)));
+        // Deleveraging has left no position.
+        for (Side side : List.of(Side.SELL, Side.BUY)) {
+            int account = 3 * id + (side == Side.SELL ? 0 : 2);
+            send(
+                    connection,
+                    operator,
+                    () -> operator.newOrder(account, 2, id, side, OrdType.LIMIT, TimeInForce.DAY, 80, 1, 0));
+        }
     }
 
     /** Gives each table of protection some rows. */
