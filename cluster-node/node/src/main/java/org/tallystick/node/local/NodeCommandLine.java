@@ -12,13 +12,15 @@ import org.tallystick.node.driver.KnownSenders;
 
 /** The command that runs a node in a JVM like this one's, in a session of its own. */
 final class NodeCommandLine {
+    /** One thread that collects, on a machine whose cores the nodes need themselves. Most of the heap is for the state. */
+    private static final List<String> COLLECTOR = List.of("-XX:+UseSerialGC", "-XX:NewRatio=4");
+
     /**
-     * One thread that collects, on a machine whose cores the nodes need themselves. No stop of all threads once a second
+     * No stop of all threads once a second
      * for want of a reason. No pause by a write of statistics to a file, which would also stay after a kill. Less
      * inlining, since every election makes the compiler begin again. Large arrays where no young collection copies them.
      */
     private static final List<String> FLAGS = List.of(
-            "-XX:+UseSerialGC",
             "-XX:+PerfDisableSharedMem",
             "-XX:+UnlockDiagnosticVMOptions",
             "-XX:GuaranteedSafepointInterval=0",
@@ -52,9 +54,10 @@ final class NodeCommandLine {
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.addAll(JvmFlags.REQUIRED);
         command.add(KnownSenders.FLAG);
-        command.addAll(FLAGS.stream()
-                .filter(flag -> !isCollector(flag) || flags.stream().noneMatch(NodeCommandLine::isCollector))
-                .toList());
+        if (flags.stream().noneMatch(NodeCommandLine::isCollector)) {
+            command.addAll(COLLECTOR);
+        }
+        command.addAll(FLAGS);
         if (hasHugePagesOnRequest()) {
             command.add("-XX:+UseTransparentHugePages");
         }

@@ -55,11 +55,11 @@ public record MemoryLimits(long heap, long oldGeneration, long direct, long mach
     }
 
     /**
-     * The {@code -Xmx} that holds all bounds of a genesis, in whole MiB. The state must fit the old generation, which
-     * the serial and the parallel collector give two thirds of the heap. Other collectors need that third as free room.
+     * The {@code -Xmx} that holds all bounds of a genesis, in whole MiB. The state must fit the old generation, and takes at
+     * most three quarters of the heap. A collector without a fixed old generation needs a third as free space.
      */
     public long heapFor(Genesis genesis) {
-        double heapForAByte = Math.max(1.5, (double) heap / oldGeneration);
+        double heapForAByte = Math.max(oldGeneration < heap * 0.9 ? 4.0 / 3 : 1.5, (double) heap / oldGeneration);
         return (long) Math.ceil((MemoryNeed.of(genesis) + NODE_BYTES) * heapForAByte / MIB) * MIB;
     }
 }

@@ -33,7 +33,7 @@ class MemoryWatchTest {
     private boolean isHeapTight = true;
 
     private static MemoryLimits limits(long heap) {
-        return new MemoryLimits(heap, heap - heap / 3, heap, 64 * GIB);
+        return new MemoryLimits(heap, heap - heap / 5, heap, 64 * GIB);
     }
 
     private MemoryWatch ofOwnProcess(long heap) {
@@ -91,7 +91,7 @@ class MemoryWatchTest {
     @Test
     void shouldAskForMoreIfTheOldGenerationIsSmall() {
         Genesis genesis = begin(DEFAULTS);
-        long usual = limits(4 * GIB).heapFor(genesis);
+        long usual = new MemoryLimits(3 * GIB, 2 * GIB, GIB, GIB).heapFor(genesis);
         assertEquals(usual, new MemoryLimits(4 * GIB, 4 * GIB, GIB, GIB).heapFor(genesis));
         assertEquals(2.0 * usual, new MemoryLimits(3 * GIB, GIB, GIB, GIB).heapFor(genesis), 2 * MIB);
     }
