@@ -1,6 +1,5 @@
 package org.tallystick.client.transport;
 
-import org.tallystick.codecs.StatedSchema;
 import io.aeron.Aeron;
 import io.aeron.Publication;
 import io.aeron.cluster.client.AeronCluster;
@@ -18,6 +17,7 @@ import org.tallystick.client.ConnectionConfig;
 import org.tallystick.client.ExchangeSession;
 import org.tallystick.client.access.AccessRefusedException;
 import org.tallystick.codecs.MessageLimits;
+import org.tallystick.codecs.StatedSchema;
 import org.tallystick.codecs.types.RejectReason;
 
 /** A link over Aeron Cluster, which follows the leader and is made anew where it breaks. */

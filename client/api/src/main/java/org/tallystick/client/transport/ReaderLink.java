@@ -1,6 +1,5 @@
 package org.tallystick.client.transport;
 
-import org.tallystick.codecs.Rules;
 import io.aeron.exceptions.AeronException;
 import java.io.EOFException;
 import java.io.IOException;
@@ -15,6 +14,7 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.tallystick.client.EventStreamConfig;
 import org.tallystick.client.access.AccessRefusedException;
+import org.tallystick.codecs.Rules;
 import org.tallystick.codecs.feed.ReaderFrame;
 import org.tallystick.codecs.feed.ReaderPrefixDecoder;
 import org.tallystick.codecs.feed.ReaderRequestEncoder;

@@ -1,6 +1,5 @@
 package org.tallystick.node.service;
 
-import org.tallystick.codecs.schema.MessageVersions;
 import io.aeron.ExclusivePublication;
 import io.aeron.Image;
 import io.aeron.archive.client.AeronArchive;
@@ -17,6 +16,7 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.tallystick.codecs.CommandValidator;
 import org.tallystick.codecs.Rules;
+import org.tallystick.codecs.schema.MessageVersions;
 import org.tallystick.codecs.schema.WireSchema;
 import org.tallystick.engine.ExchangeEngine;
 import org.tallystick.node.FailStop;

@@ -29,7 +29,8 @@ final class OlderFrames {
         bytes.wrap(frames);
         int at = frames.position();
         while (at < frames.limit()) {
-            int body = prefix.wrap(bytes, at, ReaderPrefixDecoder.BLOCK_LENGTH, 0).limit();
+            int body =
+                    prefix.wrap(bytes, at, ReaderPrefixDecoder.BLOCK_LENGTH, 0).limit();
             at = body + prefix.length();
             if (prefix.kind() == ReaderFrame.PAST) {
                 downgradeRecords(body, at);
