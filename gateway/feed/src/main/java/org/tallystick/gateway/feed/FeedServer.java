@@ -43,7 +43,7 @@ public final class FeedServer implements AutoCloseable {
         this.config = config;
         this.folder = folder;
         this.listener = listener;
-        readers = new Readers(config);
+        readers = new Readers(config, folder.oldestSeq().isPresent());
         logins = new Logins(listener, readers, mostLogins);
         accepting = Readers.thread(logins, "feed-logins");
     }

@@ -172,6 +172,14 @@ final class Login {
         return ReaderSession.isForWholeState(request);
     }
 
+    /**
+     * Whether the request waits for a feed that is starting. Only a feed has a participant's view. A purge and a gateway ask
+     * just once, so they wait for a saved state. A program that wants the market reads the events instead, or asks again.
+     */
+    private boolean isWorthWaiting() {
+        return !wantsAll() || readers.isRestarted && request.kind() != ReaderRequestKind.MARKET_STATE;
+    }
+
     private boolean hasWaitedAMoment() {
         return System.nanoTime() - stepNs >= MOMENT_NS;
     }
@@ -179,8 +187,7 @@ final class Login {
     private void awaitMarket() throws IOException {
         market = readers.market();
         if (market == null || market.checkedSeq() == 0) {
-            // A reader that wants the whole state can do without it.
-            if (wantsAll() && hasWaitedAMoment()) {
+            if (!isWorthWaiting() && hasWaitedAMoment()) {
                 end("it has read no event of the exchange yet");
             }
         } else if (key == null || readers.config.isOpen()) {
@@ -214,7 +221,7 @@ final class Login {
                 entry != null || key == null || readers.isTrusted(key) || readers.config.isOpen() && wantsAll();
         if (!isProved) {
             refuse(RejectReason.BAD_SIGNATURE);
-        } else if (!isSettled && !market.isCaughtUp() && !wantsAll()) {
+        } else if (!isSettled && !market.isCaughtUp() && isWorthWaiting()) {
             stepNs = System.nanoTime();
         } else if (isSettled || hasWaitedAMoment()) {
             decide(entry);

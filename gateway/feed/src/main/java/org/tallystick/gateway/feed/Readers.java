@@ -39,6 +39,9 @@ final class Readers implements AutoCloseable {
 
     final FeedConfig config;
 
+    /** Whether the process found a saved state in its folder. */
+    final boolean isRestarted;
+
     private final Set<ReaderSession> admitted = ConcurrentHashMap.newKeySet();
     private final Set<VerifyingKey> trusted;
     private final Map<Integer, ReentrantLock> searches = new ConcurrentHashMap<>();
@@ -47,8 +50,9 @@ final class Readers implements AutoCloseable {
 
     private volatile ServedMarket market;
 
-    Readers(FeedConfig config) {
+    Readers(FeedConfig config, boolean isRestarted) {
         this.config = config;
+        this.isRestarted = isRestarted;
         trusted = new HashSet<>(config.bootstrapKeys());
         ClientKey own = config.exchange().eventStreamConfig().key();
         if (own != null) {

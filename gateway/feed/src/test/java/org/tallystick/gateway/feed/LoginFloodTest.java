@@ -15,7 +15,9 @@ import java.net.Socket;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.agrona.CloseHelper;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -35,13 +37,16 @@ import org.tallystick.embedded.EmbeddedConfig;
 import org.tallystick.embedded.EmbeddedExchange;
 import org.tallystick.node.Durability;
 
-/** One client floods a feed process, and another logs in. */
+/** A client logs in to a feed process that another floods, or that is still starting. */
 @Tag("slow")
 class LoginFloodTest {
     private static final int ROOM = 64;
     private static final int ALICE = 0;
     private static final int BOB = 1;
     private static final String ADDRESS = Venue.freeAddress();
+
+    @TempDir
+    private static Path folder;
 
     private static EmbeddedExchange embedded;
     private static Venue venue;
@@ -64,12 +69,15 @@ class LoginFloodTest {
         }
 
         Client ask() throws IOException {
-            ReaderRequestEncoder request = ReaderLink.request(ReaderRequestKind.FOLLOW);
-            send(
+            assertEquals(ReaderFrame.CHALLENGE, request(ReaderRequestKind.FOLLOW).receive());
+            return this;
+        }
+
+        Client request(ReaderRequestKind kind) throws IOException {
+            ReaderRequestEncoder request = ReaderLink.request(kind);
+            return send(
                     ReaderFrame.REQUEST,
                     request.publicKey(key.publicKey().hex()).buffer().byteArray());
-            assertEquals(ReaderFrame.CHALLENGE, receive());
-            return this;
         }
 
         Client sign() throws IOException {
@@ -81,13 +89,18 @@ class LoginFloodTest {
             return this;
         }
 
-        ReaderFrame receive() throws IOException {
+        ReaderFrame next() throws IOException {
             DataInputStream in = new DataInputStream(socket.getInputStream());
+            int length = Integer.reverseBytes(in.readInt());
+            ReaderFrame kind = ReaderFrame.get(in.readByte());
+            content = in.readNBytes(length);
+            return kind;
+        }
+
+        ReaderFrame receive() throws IOException {
             ReaderFrame kind;
             do {
-                int length = Integer.reverseBytes(in.readInt());
-                kind = ReaderFrame.get(in.readByte());
-                content = in.readNBytes(length);
+                kind = next();
             } while (kind == ReaderFrame.WAIT);
             return kind;
         }
@@ -99,12 +112,20 @@ class LoginFloodTest {
     }
 
     @BeforeAll
-    static void start(@TempDir Path folder) {
+    static void start() {
         embedded = EmbeddedExchange.launch(EmbeddedConfig.defaults().durability(Durability.MEMORY));
         venue = new Venue(embedded.withKey(embedded.developmentKey()), 1);
+        launch(line -> {});
+        awaitReady();
+    }
+
+    private static void launch(Consumer<String> log) {
         FeedConfig.Builder config =
                 FeedConfig.of(venue.exchange, folder, ADDRESS).channel("aeron:ipc?term-length=1m");
-        server = FeedServer.launch(config.log(line -> {}).build(), ROOM);
+        server = FeedServer.launch(config.log(log).build(), ROOM);
+    }
+
+    private static void awaitReady() {
         server.ready().orTimeout(Venue.TIMEOUT.toSeconds(), TimeUnit.SECONDS).join();
     }
 
@@ -120,6 +141,32 @@ class LoginFloodTest {
 
     private static void assumeSeveralAddresses() {
         assumeTrue(OS.LINUX.isCurrentOs(), "only Linux answers at all loopback addresses");
+    }
+
+    @Test
+    void shouldKeepAPurgeAndAGatewayWaitingWhileItLoadsItsSavedState() throws IOException {
+        server.close();
+        CompletableFuture<Void> loaded = new CompletableFuture<>();
+        // The feed's thread logs its first line before it connects to the exchange.
+        launch(line -> loaded.join());
+        List<Client> waiting = new ArrayList<>();
+        try {
+            waiting.add(new Client(1, embedded.developmentKey()).request(ReaderRequestKind.OLDEST_STATE));
+            waiting.add(new Client(1, embedded.developmentKey()).request(ReaderRequestKind.READER_STATE));
+            Client program = new Client(1, embedded.developmentKey()).request(ReaderRequestKind.MARKET_STATE);
+
+            assertEquals(ReaderFrame.UNAVAILABLE, program.receive());
+            for (Client each : waiting) {
+                assertEquals(List.of(ReaderFrame.WAIT, ReaderFrame.WAIT), List.of(each.next(), each.next()));
+            }
+        } finally {
+            loaded.complete(null);
+            awaitReady();
+        }
+        for (Client each : waiting) {
+            assertEquals(ReaderFrame.CHALLENGE, each.receive());
+            assertEquals(ReaderFrame.STATE, each.sign().receive());
+        }
     }
 
     @Test
