@@ -3,7 +3,7 @@ package org.tallystick.perf;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 
 /** A book that executes {@link BookOperations}, and hashes the trades that it made. */
-interface BenchedBook {
+public interface BenchedBook {
     /** Executes the operations {@code from} to {@code to - 1}. */
     void apply(BookOperations operations, int from, int to);
 

@@ -2,6 +2,8 @@ package org.tallystick.perf;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.lang.management.CompilationMXBean;
+import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -11,10 +13,6 @@ import java.util.Map;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.HdrHistogram.Histogram;
-import org.tallystick.codecs.MessageLimits;
-import org.tallystick.codecs.types.ClearingKind;
-import org.tallystick.flow.InstrumentSpec;
-import org.tallystick.flow.Instruments;
 import org.tallystick.perf.report.Units;
 import org.tallystick.perf.rig.BenchNotes;
 import org.tallystick.perf.rig.Spread;
@@ -24,7 +22,10 @@ import org.tallystick.perf.rig.Spread;
  * Collectors that work for the peer in threads of their own are not charged to it.
  */
 final class BookComparison {
-    private static final int WARM_UP_ROUNDS = 3;
+    private static final int MOST_WARM_UP_ROUNDS = 10;
+
+    /** The compilers rest if they work for less than this share of a round. */
+    private static final double RESTING_SHARE = 0.1;
 
     /** Operations of a turn: so few that all meet the machine at one speed, so many that filling the caches costs little. */
     private static final int TURN = 100_000;
@@ -34,54 +35,13 @@ final class BookComparison {
     private static final String[] KIND_NAMES = {"buy", "sell", "IOC buy", "IOC sell", "cancel", "move", "reduce"};
 
     private final String name;
-    private final Instruments instruments;
+    private final Purpose purpose;
     private final BookOperations operations;
     private final int count;
     private final int rounds;
-    private final Terms terms;
+    private final BookTerms terms;
 
     private final List<Subject> subjects;
-
-    /** What can be compared. */
-    enum Contender {
-        MARKET("market", "our market"),
-        ENGINE("engine", "the whole engine"),
-        PEER("exchange-core", "exchange-core's book"),
-        CLEARED_MARKET("cleared-market", "our market with cleared spot"),
-        CLEARED_ENGINE("cleared-engine", "the whole engine with cleared spot"),
-        MARKET_3("market-rules-3", "our market under version 3"),
-        ENGINE_3("engine-rules-3", "the whole engine under version 3"),
-        PERPETUAL_MARKET("market", "our market"),
-        PERPETUAL_ENGINE("engine", "the whole engine");
-
-        static final List<Contender> ALL = List.of(MARKET, ENGINE, PEER);
-
-        /** Those that tell what clearing costs. */
-        static final List<Contender> CLEARING = List.of(MARKET, CLEARED_MARKET, ENGINE, CLEARED_ENGINE);
-        /** Those that tell what cover costs. */
-        static final List<Contender> PERPETUAL = List.of(MARKET_3, PERPETUAL_MARKET, ENGINE_3, PERPETUAL_ENGINE);
-        /** Those that tell what the depth of a book costs. */
-        static final List<Contender> BOOKS = List.of(MARKET, PEER);
-
-        private final String label;
-        private final String title;
-
-        Contender(String label, String title) {
-            this.label = label;
-            this.title = title;
-        }
-
-        /** The one that its ratio is to. */
-        private Contender base() {
-            return switch (this) {
-                case CLEARED_MARKET -> MARKET;
-                case CLEARED_ENGINE -> ENGINE;
-                case PERPETUAL_MARKET -> MARKET_3;
-                case PERPETUAL_ENGINE -> ENGINE_3;
-                default -> PEER;
-            };
-        }
-    }
 
     /** What is done with the result of a comparison. */
     enum Purpose {
@@ -96,9 +56,6 @@ final class BookComparison {
         /** Compares the newest rules with version 3 on a perpetual. */
         PERPETUAL
     }
-
-    /** How the operations reach the contenders. Only the whole engine has limits; exchange-core has no bundles. */
-    record Terms(Purpose purpose, int accounts, boolean isProtected, int bundleSize) {}
 
     /** A contender and its measurements. */
     private static final class Subject {
@@ -122,61 +79,29 @@ final class BookComparison {
     /** Compares on a stream of this name. */
     BookComparison(
             String name,
-            Instruments instruments,
+            Purpose purpose,
             BookOperations operations,
             int rounds,
             List<Contender> contenders,
-            Terms terms) {
+            BookTerms terms,
+            IsolatedBooks books) {
         this.terms = terms;
 
         this.name = name;
-        this.instruments = instruments;
+        this.purpose = purpose;
         this.operations = operations;
         this.rounds = rounds;
         count = operations.count() - operations.buildCount();
         subjects = contenders.stream()
-                .map(each -> new Subject(each, factory(each)))
+                .map(each -> new Subject(each, books.factory(each, operations, terms)))
                 .toList();
-    }
-
-    private Supplier<BenchedBook> factory(Contender contender) {
-        return switch (contender) {
-            case MARKET, CLEARED_MARKET, MARKET_3, PERPETUAL_MARKET -> () -> market(contender);
-            case ENGINE, CLEARED_ENGINE, ENGINE_3, PERPETUAL_ENGINE -> {
-                WholeEngine.CommandTape tape = new WholeEngine.CommandTape(
-                        instruments, operations, terms.isProtected(), funding(contender), terms.bundleSize());
-                yield () -> new WholeEngine(tape);
-            }
-            case PEER -> () -> new ExchangeCoreBook(instruments.count());
-        };
-    }
-
-    private BenchFunding funding(Contender contender) {
-        if (Contender.PERPETUAL.contains(contender)) {
-            int lastBid = operations.buildCount() - 1;
-            while (operations.kind(lastBid) != BookOperations.BUY) {
-                lastBid--;
-            }
-            int version = contender.base() == Contender.PEER ? 3 : MessageLimits.MAX_RULES_VERSION;
-            return new BenchFunding(terms.accounts(), ClearingKind.PERPETUAL, version, operations.price(lastBid));
-        }
-        return new BenchFunding(terms.accounts(), contender.base() != Contender.PEER);
-    }
-
-    private MarketBook market(Contender contender) {
-        InstrumentSpec each = instruments.get(0);
-        return new MarketBook(instruments.count(), each.tickSize(), each.lotSize(), funding(contender))
-                .inBundlesOf(terms.bundleSize());
     }
 
     /** Measures, notes the figures, and returns them with whether all made the same trades in the same order. */
     ObjectNode run(BenchNotes notes) {
         List<Subject> order = new ArrayList<>(subjects);
-        // Series come behind a profile, which has warmed the code up.
-        int warmUpRounds = isOnProfile() || terms.purpose() == Purpose.CLEARING || terms.purpose() == Purpose.PERPETUAL
-                ? Math.min(WARM_UP_ROUNDS, rounds)
-                : 1;
-        for (int i = -warmUpRounds; i < rounds; i++) {
+        int warmUpRounds = warmUp();
+        for (int i = 0; i < rounds; i++) {
             measure(order, i);
             Collections.reverse(order);
         }
@@ -189,6 +114,7 @@ final class BookComparison {
                 .put("same_trades", subjects.stream().allMatch(first::isSameTrades))
                 .put("trades", first.trades.count())
                 .put("digest", Long.toHexString(first.trades.value()))
+                .put("warm_up_rounds", warmUpRounds)
                 .put("resting", resting())
                 .put("mix", mix());
         for (Subject subject : subjects) {
@@ -205,8 +131,24 @@ final class BookComparison {
         return details;
     }
 
+    /** Runs rounds until the compilers rest, and returns their number. A short run has a short warm-up. */
+    private int warmUp() {
+        CompilationMXBean compilers = ManagementFactory.getCompilationMXBean();
+        int most = compilers == null ? 0 : Math.min(MOST_WARM_UP_ROUNDS, 2 * rounds - 1);
+        for (int done = 1; done <= most; done++) {
+            long beganNs = System.nanoTime();
+            long compiledMs = compilers.getTotalCompilationTime();
+            measure(subjects, -1);
+            double compilingNs = 1e6 * (compilers.getTotalCompilationTime() - compiledMs);
+            if (compilingNs < RESTING_SHARE * (System.nanoTime() - beganNs)) {
+                return done;
+            }
+        }
+        return most;
+    }
+
     private boolean isOnProfile() {
-        return terms.purpose() == Purpose.PROFILE;
+        return purpose == Purpose.PROFILE;
     }
 
     private void note(BenchNotes notes, Subject subject, ObjectNode details) {
@@ -219,7 +161,7 @@ final class BookComparison {
         if (!ratios.isEmpty() && subject.contender != Contender.PEER) {
             details.put(label.replace('-', '_') + "_ratio", EngineBenchmark.decimal(ratio));
         }
-        if (terms.purpose() == Purpose.JUDGED_STEP && subject.contender == Contender.MARKET) {
+        if (purpose == Purpose.JUDGED_STEP && subject.contender == Contender.MARKET) {
             ratios.forEach(notes.figure(title + " to exchange-core's, " + name, "ratio")::add);
         }
         if (isOnProfile()) {
@@ -235,7 +177,7 @@ final class BookComparison {
             }
         }
         if (subject.contender.base() != Contender.PEER) {
-            String base = terms.purpose() == Purpose.PERPETUAL ? " to version 3, " : " to the same without, ";
+            String base = purpose == Purpose.PERPETUAL ? " to version 3, " : " to the same without, ";
             ratios.forEach(notes.figure(title + base + name, "ratio")::add);
         }
         cost.cpuNs.forEach(notes.figure("an operation of " + title + ", " + name, "ns")::add);
@@ -311,7 +253,8 @@ final class BookComparison {
     }
 
     private int resting() {
-        MarketBook last = market(Contender.MARKET);
+        MarketBook last = new MarketBook(
+                terms.instruments(), terms.tickSize(), terms.lotSize(), new BenchFunding(terms.accounts(), false));
         last.apply(operations, 0, operations.count());
         return last.exchange.openOrders();
     }

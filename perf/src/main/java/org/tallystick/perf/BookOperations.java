@@ -8,22 +8,22 @@ import org.agrona.collections.Long2LongHashMap;
  * A stream of operations that every book of the comparison executes with the same meaning, in flat arrays made before
  * anything is measured. The first {@link #buildCount} of them build the book.
  */
-final class BookOperations {
+public final class BookOperations {
     // Kinds of operation. Prices and quantities are in the smallest units of the instrument.
     /** A limit order to buy that may rest: id, price, quantity. */
-    static final byte BUY = 0;
+    public static final byte BUY = 0;
     /** A limit order to sell that may rest: id, price, quantity. */
-    static final byte SELL = 1;
+    public static final byte SELL = 1;
     /** An immediate-or-cancel order to buy: id, price, quantity. */
-    static final byte IOC_BUY = 2;
+    public static final byte IOC_BUY = 2;
     /** An immediate-or-cancel order to sell: id, price, quantity. */
-    static final byte IOC_SELL = 3;
+    public static final byte IOC_SELL = 3;
     /** Cancels an order: id. */
-    static final byte CANCEL = 4;
+    public static final byte CANCEL = 4;
     /** Gives an order another price, where it goes to the back of the queue and trades if it can: id, price. */
-    static final byte MOVE = 5;
+    public static final byte MOVE = 5;
     /** Takes a quantity off an order, which keeps its place: id, quantity. */
-    static final byte REDUCE = 6;
+    public static final byte REDUCE = 6;
 
     static final int KINDS = 7;
 
@@ -36,22 +36,22 @@ final class BookOperations {
     private int count;
     private int buildCount;
 
-    static boolean isPlace(byte kind) {
+    public static boolean isPlace(byte kind) {
         return kind <= IOC_SELL;
     }
 
     /** Of a placed order. */
-    static boolean isBuy(byte kind) {
+    public static boolean isBuy(byte kind) {
         return side(kind) == 0;
     }
 
     /** Of a placed order: 0 for a buy, 1 for a sell. */
-    static int side(byte kind) {
+    public static int side(byte kind) {
         return kind & 1;
     }
 
     /** Of a placed order. */
-    static boolean isImmediate(byte kind) {
+    public static boolean isImmediate(byte kind) {
         return kind >= IOC_BUY;
     }
 
@@ -98,37 +98,37 @@ final class BookOperations {
         buildCount = count;
     }
 
-    int count() {
+    public int count() {
         return count;
     }
 
-    int buildCount() {
+    public int buildCount() {
         return buildCount;
     }
 
-    byte kind(int index) {
+    public byte kind(int index) {
         return kinds[index];
     }
 
     /** Number of the instrument, from 1. */
-    int instrument(int index) {
+    public int instrument(int index) {
         return instruments[index];
     }
 
     /** The account, from 1. */
-    int account(int index) {
+    public int account(int index) {
         return accounts[index];
     }
 
-    long id(int index) {
+    public long id(int index) {
         return ids[index];
     }
 
-    long price(int index) {
+    public long price(int index) {
         return prices[index];
     }
 
-    long quantity(int index) {
+    public long quantity(int index) {
         return quantities[index];
     }
 

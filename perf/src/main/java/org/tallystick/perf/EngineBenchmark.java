@@ -8,9 +8,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import org.tallystick.codecs.MessageLimits;
+import org.tallystick.flow.InstrumentSpec;
 import org.tallystick.flow.generate.FlowGenerator;
 import org.tallystick.flow.generate.FlowProfile;
-import org.tallystick.perf.BookComparison.Contender;
 import org.tallystick.perf.BookComparison.Purpose;
 import org.tallystick.perf.rig.BenchNotes;
 import org.tallystick.perf.rig.Benchmark;
@@ -76,6 +76,7 @@ public record EngineBenchmark(
         notes.remark(
                 "accounts: %,d; the whole engine gets up to %d commands at once, and single ones for service times",
                 accounts, bundleSize);
+        notes.remark("each row has its own compiled code; market and exchange-core get one operation at a time");
         if (isProtected) {
             notes.remark("the whole engine has every limit, collar, bands and a schedule set");
         }
@@ -88,13 +89,14 @@ public record EngineBenchmark(
                 .put("accounts", accounts)
                 .put("bundle", bundleSize)
                 .put("java", Runtime.version().toString());
+        IsolatedBooks books = new IsolatedBooks();
         ObjectNode byProfile = details.putObject("profiles");
         for (FlowProfile profile : profiles) {
             listener.onProgress("comparing books", "profiles", byProfile.size(), profiles.size());
             FlowGenerator flow = new FlowGenerator(profile, Long.MAX_VALUE, seed);
             long wanted = StreamMaker.resting(profile);
             byProfile.set(
-                    profile.label(), compare(profile.label(), flow, wanted, Purpose.PROFILE, Contender.ALL, notes));
+                    profile.label(), compare(profile.label(), flow, wanted, Purpose.PROFILE, Contender.ALL, books, notes));
         }
         if (!profiles.isEmpty()) {
             FlowProfile first = profiles.contains(FlowProfile.EQUITY) ? FlowProfile.EQUITY : profiles.get(0);
@@ -104,17 +106,17 @@ public record EngineBenchmark(
         ObjectNode byResting = details.putObject("by_resting");
         for (long size : resting) {
             listener.onProgress("filling a book", "sizes", byResting.size(), resting.size());
-            byResting.set("" + size, series("%,d resting orders", size, 1, size, Contender.BOOKS, notes));
+            byResting.set("" + size, series("%,d resting orders", size, 1, size, Contender.BOOKS, books, notes));
         }
         ObjectNode byInstruments = details.putObject("by_instruments");
         for (long size : instruments) {
             listener.onProgress("adding instruments", "sizes", byInstruments.size(), instruments.size());
             String name = size == 1 ? "%d instrument" : "%,d instruments";
-            byInstruments.set("" + size, series(name, size, size, RESTING_IN_EACH, Contender.ALL, notes));
+            byInstruments.set("" + size, series(name, size, size, RESTING_IN_EACH, Contender.ALL, books, notes));
         }
         ObjectNode cleared = details.putObject("cleared");
         if (clearedAccounts > 0) {
-            compareClearing(cleared, notes, listener);
+            compareClearing(cleared, books, notes, listener);
         }
         if (hasPerpetual) {
             listener.onProgress("trading a perpetual", "profiles", 0, 1);
@@ -128,6 +130,7 @@ public record EngineBenchmark(
                             StreamMaker.resting(FlowProfile.EQUITY),
                             Purpose.PERPETUAL,
                             Contender.PERPETUAL,
+                            books,
                             notes));
         }
         List<String> doubts = new ArrayList<>();
@@ -140,8 +143,7 @@ public record EngineBenchmark(
         notes.doubt(doubts);
     }
 
-    /** It comes last, so that the code of the other rows is compiled without having seen money. */
-    private void compareClearing(ObjectNode byProfile, BenchNotes notes, Listener listener) {
+    private void compareClearing(ObjectNode byProfile, IsolatedBooks books, BenchNotes notes, Listener listener) {
         notes.remark("a cleared row's ratio is to the row above it; the pipeline's time is that of all its threads");
         for (FlowProfile profile : profiles) {
             listener.onProgress("clearing", "profiles", byProfile.size(), profiles.size());
@@ -154,17 +156,18 @@ public record EngineBenchmark(
                             StreamMaker.resting(profile),
                             Purpose.CLEARING,
                             Contender.CLEARING,
+                            books,
                             notes));
         }
     }
 
     private ObjectNode series(
-            String name, long size, long markets, long restingInEach, List<Contender> contenders, BenchNotes notes) {
+            String name, long size, long markets, long restingInEach, List<Contender> contenders, IsolatedBooks books, BenchNotes notes) {
         FlowGenerator flow = FlowGenerator.ofMarkets((int) markets, (int) restingInEach, seed);
         // Books keep about their size; not all have reached it at the same moment.
         long wanted = markets * restingInEach * 19 / 20;
         Purpose purpose = markets == JUDGED_INSTRUMENTS ? Purpose.JUDGED_STEP : Purpose.STEP;
-        return compare(String.format(Locale.ROOT, name, size), flow, wanted, purpose, contenders, notes);
+        return compare(String.format(Locale.ROOT, name, size), flow, wanted, purpose, contenders, books, notes);
     }
 
     private ObjectNode compare(
@@ -173,6 +176,7 @@ public record EngineBenchmark(
             long wanted,
             Purpose purpose,
             List<Contender> contenders,
+            IsolatedBooks books,
             BenchNotes notes) {
         notes.sample();
         BookOperations stream = StreamMaker.make(flow, wanted, operations);
@@ -181,10 +185,19 @@ public record EngineBenchmark(
             stream.spreadOver(owners);
         }
         int times = purpose == Purpose.STEP ? Math.min(rounds, ROUNDS_OF_SERIES) : rounds;
-        BookComparison.Terms terms = new BookComparison.Terms(purpose, owners, isProtected, bundleSize);
-        ObjectNode details = new BookComparison(name, flow.instruments(), stream, times, contenders, terms).run(notes);
+        InstrumentSpec each = flow.instruments().get(0);
+        BookTerms terms = new BookTerms(
+                flow.instruments().count(),
+                each.priceDecimals(),
+                each.tickSize(),
+                each.qtyDecimals(),
+                each.lotSize(),
+                owners,
+                isProtected,
+                bundleSize);
+        ObjectNode details = new BookComparison(name, purpose, stream, times, contenders, terms, books).run(notes);
         if (purpose == Purpose.CLEARING) {
-            new PipelineComparison(flow.instruments(), stream, terms).run(name, rounds, notes, details);
+            new PipelineComparison(stream, terms, books).run(name, rounds, notes, details);
         }
         return details;
     }

@@ -15,7 +15,6 @@ import org.tallystick.engine.book.Orders;
 import org.tallystick.engine.market.Clearing;
 import org.tallystick.engine.market.Exchange;
 import org.tallystick.engine.market.MarketEvents;
-import org.tallystick.engine.market.Prefetch;
 import org.tallystick.engine.request.InstrumentDefinition;
 import org.tallystick.engine.request.NewOrder;
 import org.tallystick.engine.request.OrderChange;
@@ -38,8 +37,6 @@ final class MarketBook implements BenchedBook, AccountOwners {
     private final NewOrder[] bySide = NewOrder.bySide();
     private final OrderChange change = new OrderChange();
     private final BenchFunding funding;
-
-    private int bundleCount = 1;
 
     MarketBook(long tickSize, long lotSize) {
         this(1, tickSize, lotSize);
@@ -129,41 +126,6 @@ final class MarketBook implements BenchedBook, AccountOwners {
 
     @Override
     public void apply(BookOperations operations, int from, int to) {
-        for (int first = from; first < to; first += bundleCount) {
-            int end = Math.min(to, first + bundleCount);
-            if (end - first > 1 && exchange.prefetch().isWorthwhile()) {
-                prefetch(operations, first, end);
-            }
-            applyBundle(operations, first, end);
-        }
-    }
-
-    /** Reads ahead as the engine does for a bundle. */
-    private void prefetch(BookOperations operations, int from, int to) {
-        Prefetch prefetch = exchange.prefetch();
-        for (int i = from; i < to; i++) {
-            byte kind = operations.kind(i);
-            if (BookOperations.isPlace(kind)) {
-                prefetch.enter(
-                        operations.account(i),
-                        operations.id(i),
-                        operations.instrument(i),
-                        BookOperations.side(kind),
-                        operations.price(i));
-            } else {
-                prefetch.change(operations.account(i), operations.id(i));
-            }
-        }
-        prefetch.run();
-    }
-
-    /** Takes so many operations at a time, as the engine takes a bundle. */
-    MarketBook inBundlesOf(int count) {
-        bundleCount = count;
-        return this;
-    }
-
-    private void applyBundle(BookOperations operations, int from, int to) {
         for (int i = from; i < to; i++) {
             long id = operations.id(i);
             change.origClOrdId = id;

@@ -7,8 +7,8 @@ import java.lang.management.ThreadMXBean;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Supplier;
 import java.util.function.ToDoubleFunction;
-import org.tallystick.flow.Instruments;
 import org.tallystick.perf.report.Units;
 import org.tallystick.perf.rig.BenchNotes;
 import org.tallystick.perf.rig.Spread;
@@ -24,32 +24,35 @@ final class PipelineComparison {
     private final int instruments;
     private final int accounts;
     private final BookOperations operations;
-    private final WholeEngine.CommandTape tape;
+    private final Supplier<BenchedBook> engines;
 
     /** What an operation took in one round: wall time, and processor time of all threads. */
     private record Turn(double wallNs, double cpuNs) {}
 
-    PipelineComparison(Instruments instruments, BookOperations operations, BookComparison.Terms terms) {
-        this.instruments = instruments.count();
+    PipelineComparison(BookOperations operations, BookTerms terms, IsolatedBooks books) {
         this.operations = operations;
+        instruments = terms.instruments();
         accounts = terms.accounts();
-        tape = new WholeEngine.CommandTape(
-                instruments, operations, terms.isProtected(), new BenchFunding(accounts, true), terms.bundleSize());
+        engines = books.factory(Contender.CLEARED_ENGINE, operations, terms);
     }
 
     /** Measures, notes the figures, and adds them to the details of a {@link BookComparison} on the same operations. */
     void run(String name, int rounds, BenchNotes notes, ObjectNode details) {
+        // Service times came last, and their single commands made the compilers discard code.
+        for (int i = 0; i < Math.min(TRIALS, rounds - 1); i++) {
+            measure(engines.get());
+        }
         CoreWaitStrategy waiting = fasterWaiting(details);
         List<Turn> ours = new ArrayList<>();
         List<Turn> theirs = new ArrayList<>();
         List<Double> ratios = new ArrayList<>();
         for (int round = 0; round < rounds; round++) {
             if (round % 2 == 0) {
-                ours.add(measure(new WholeEngine(tape)));
+                ours.add(measure(engines.get()));
                 theirs.add(measurePipeline(waiting, details));
             } else {
                 theirs.add(measurePipeline(waiting, details));
-                ours.add(measure(new WholeEngine(tape)));
+                ours.add(measure(engines.get()));
             }
             ratios.add(theirs.get(round).wallNs() / ours.get(round).wallNs());
         }

@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.Function;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -85,6 +86,21 @@ final class EngineBenchmarkTest {
         BenchReport.read(dir).writeTo(dir.resolve("report"));
         String page = Files.readString(dir.resolve("report").resolve(BenchReport.PAGE));
         assertEquals(1 + 2, page.split("<polyline ").length, "no line each for market and peer");
+    }
+
+    @Test
+    void shouldGiveEachContenderItsOwnClassesAndKeepThem() {
+        IsolatedBooks books = new IsolatedBooks();
+        BookTerms terms = new BookTerms(1, 2, 1, 0, 1, 2, false, 1);
+        Function<Contender, Class<?>> classOf = contender ->
+                books.factory(contender, new BookOperations(), terms).get().getClass();
+
+        Class<?> market = classOf.apply(Contender.MARKET);
+
+        assertEquals(MarketBook.class.getName(), market.getName());
+        assertNotEquals(MarketBook.class, market);
+        assertNotEquals(classOf.apply(Contender.CLEARED_MARKET), market);
+        assertEquals(classOf.apply(Contender.MARKET), market);
     }
 
     @Test

@@ -106,7 +106,7 @@ final class EngineCommands {
                 names = "--bundle",
                 paramLabel = "N",
                 description =
-                        "Most commands that market and engine get in one bundle; 1: single messages; default: ${DEFAULT-VALUE}.")
+                        "Most commands that the whole engine gets in one bundle; 1: single messages; default: ${DEFAULT-VALUE}.")
         private int bundleSize = MessageLimits.MAX_BUNDLE_COUNT;
 
         @Override
