@@ -23,7 +23,6 @@ import org.tallystick.perf.mix.Mix;
 import org.tallystick.perf.rig.Access;
 import org.tallystick.perf.rig.Peer;
 import org.tallystick.perf.rig.PeerLostException;
-import org.tallystick.perf.rig.WallClock;
 
 /** A client of the exchange, whose sessions send in turn; the first report to the sender answers a message. */
 public final class ExchangeClient implements Peer {
@@ -31,7 +30,6 @@ public final class ExchangeClient implements Peer {
     private final Lane[] lanes;
     private final MarketClient client;
     final IdleStrategy idle;
-    private final WallClock clock = WallClock.now();
     private Answers answers;
     private long firstOfMix;
     private boolean isBundling = true;
@@ -145,7 +143,6 @@ public final class ExchangeClient implements Peer {
             // The next poll ends the bundle, so it holds what is due together.
             client.connection().beginBundle();
         }
-        lane.session.transactTimeNs(clock.epochNs(dueNs));
         if (lane.sender.send(firstOfMix + number) < 0) {
             return false;
         }

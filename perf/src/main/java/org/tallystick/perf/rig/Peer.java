@@ -9,7 +9,7 @@ public interface Peer extends AutoCloseable {
     void begin(Answers answers, long count);
 
     /**
-     * Sends the next message, which carries the time when it was due, by {@link System#nanoTime}. Returns false where it
+     * Sends the next message, which was due at this {@link System#nanoTime}. Returns false where it
      * was not taken: then it is to be sent again after a {@link #poll}.
      */
     boolean send(long number, long dueNs);
