@@ -8,11 +8,14 @@ import org.agrona.BitUtil;
  *
  * <p>A frame is a {@code FrameHeader} message (schema {@code events.xml}) and then its events. Each event is a prefix of
  * {@value #EVENT_PREFIX_LENGTH} bytes ({@code EventPrefix} of the schema: its length in bytes, prefix included;
- * its topic; a zero byte), an SBE message header and the message.
+ * its topic; its step), an SBE message header and the message.
  */
 public final class EventStreamFormat {
-    /** Version of the frame format. */
+    /** Format of a frame that holds events of one transaction. */
     public static final int FORMAT = 1;
+
+    /** Format of a frame that holds two or more whole transactions of one session; see {@link FrameSplitter}. */
+    public static final int JOINED_FORMAT = 2;
 
     /** Aeron stream id of the event stream. */
     public static final int STREAM_ID = 7110;
@@ -43,6 +46,12 @@ public final class EventStreamFormat {
 
     /** Offset of the event's topic in its prefix. */
     public static final int EVENT_TOPIC_OFFSET = 2;
+
+    /**
+     * Offset of the event's step in its prefix. In a joined frame, a step above 0 begins a transaction whose
+     * {@code clientSeq} and log position are so much greater than those of the one before. All other events have 0.
+     */
+    public static final int EVENT_STEP_OFFSET = 3;
 
     private static final int FRAME_ALIGNMENT = 32;
     private static final int AERON_HEADER_LENGTH = 32;

@@ -6,9 +6,11 @@ import org.agrona.ExpandableArrayBuffer;
 import org.tallystick.client.EventHandler;
 import org.tallystick.client.FrameReader;
 import org.tallystick.codecs.events.FrameHeaderDecoder;
-import org.tallystick.codecs.events.MessageHeaderDecoder;
 
-/** The whole transactions that one node has given and that are not sealed yet, as the bytes of their frames. */
+/**
+ * The whole transactions that one node has given and that are not sealed yet, as the bytes of their frames. Those of a
+ * joined frame count as one.
+ */
 final class Transactions implements EventHandler {
     /** No more is read while so many bytes wait. It fits a processor's cache. */
     private static final int ENOUGH = 128 << 10;
@@ -19,14 +21,12 @@ final class Transactions implements EventHandler {
     private static final int FRAMES = NEXT_SEQ + Long.BYTES;
 
     private final ExpandableArrayBuffer bytes = new ExpandableArrayBuffer(2 * ENOUGH);
-    private final FrameHeaderDecoder header = new FrameHeaderDecoder();
     private int head;
 
     /** Where the whole transactions end, and the unfinished one begins. */
     private int tail;
 
     private int end = FRAMES;
-    private long nextFrameSeq;
     private long nextSeq;
     private boolean isAtCommit;
 
@@ -35,21 +35,19 @@ final class Transactions implements EventHandler {
         head = 0;
         tail = 0;
         end = FRAMES;
-        nextFrameSeq = seq;
         nextSeq = seq;
         isAtCommit = false;
     }
 
     @Override
-    public void onEvent(long seq, int topic, int templateId, DirectBuffer frame, int offset, int length) {
-        if (seq >= nextFrameSeq) {
-            header.wrap(frame, MessageHeaderDecoder.ENCODED_LENGTH, FrameHeaderDecoder.BLOCK_LENGTH, 0);
-            nextFrameSeq = seq + header.count();
-            bytes.putInt(end, frame.capacity());
-            bytes.putBytes(end + Integer.BYTES, frame, 0, frame.capacity());
-            end += Integer.BYTES + frame.capacity();
-        }
+    public void onRecordedFrame(DirectBuffer frame) {
+        bytes.putInt(end, frame.capacity());
+        bytes.putBytes(end + Integer.BYTES, frame, 0, frame.capacity());
+        end += Integer.BYTES + frame.capacity();
     }
+
+    @Override
+    public void onEvent(long seq, int topic, int templateId, DirectBuffer frame, int offset, int length) {}
 
     @Override
     public void onCommit(FrameHeaderDecoder last) {

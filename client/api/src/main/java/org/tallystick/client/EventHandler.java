@@ -6,6 +6,14 @@ import org.tallystick.codecs.events.FrameHeaderDecoder;
 /** Takes the events of an exchange, in order, each once. What is handed over is valid during the call only. */
 public interface EventHandler {
     /**
+     * A frame as it was recorded, before any of its events. Only a handler that copies the stream needs it: the other
+     * methods get a joined frame {@linkplain org.tallystick.codecs.FrameSplitter split} into one for each command.
+     *
+     * @param frame which fills the buffer; its running hash is checked
+     */
+    default void onRecordedFrame(DirectBuffer frame) {}
+
+    /**
      * A transaction begins: what one command, or one firing of the timer, did.
      *
      * @param header its position in the log, its times and its cause
@@ -18,7 +26,8 @@ public interface EventHandler {
      * @param seq        its number, without gaps
      * @param topic      what it is about, a value of the schema's {@code Topic}
      * @param templateId of its message in the schema of events
-     * @param buffer     holding the event; the readers of the event stream pass its whole frame
+     * @param buffer     holding the event; the readers of the event stream pass its whole frame, or its
+     *                   transaction's part of a joined frame, with a header of its own
      * @param offset     of its SBE message header
      * @param length     in bytes, header included
      */
@@ -34,7 +43,7 @@ public interface EventHandler {
     /**
      * A place between two transactions was reached: everything before it has been given. A consumer that stores this with
      * what it made of the events, in one transaction of its own, gets each event exactly once over all its lives. Called by
-     * {@link EventStreamReader} behind {@link #onCommit}.
+     * {@link EventStreamReader} behind {@link #onCommit}; for the transactions of a joined frame, behind the last.
      *
      * @param checkpoint where a later reader may continue, on whichever node
      */

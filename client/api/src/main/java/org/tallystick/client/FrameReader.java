@@ -8,13 +8,15 @@ import java.nio.ByteOrder;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.tallystick.codecs.EventStreamFormat;
+import org.tallystick.codecs.FrameSplitter;
 import org.tallystick.codecs.Xxh64;
 import org.tallystick.codecs.events.FrameHeaderDecoder;
 import org.tallystick.codecs.events.MessageHeaderDecoder;
 
 /**
  * Takes frames of the event stream apart, wherever they come from. Checks that no event is missing or twice, that each
- * lies within its frame, and that the running hash is that of the events.
+ * lies within its frame, and that the running hash is that of the events. A joined frame is handed over as one
+ * transaction for each command.
  */
 public final class FrameReader {
     /** Bits of all topics. */
@@ -26,6 +28,8 @@ public final class FrameReader {
     private final UnsafeBuffer frame = new UnsafeBuffer(0, 0);
     private final MessageHeaderDecoder messageHeader = new MessageHeaderDecoder();
     private final FrameHeaderDecoder header = new FrameHeaderDecoder();
+    private final FrameSplitter parts = new FrameSplitter();
+    private final FrameHeaderDecoder partHeader = new FrameHeaderDecoder();
     private long topics = ALL_TOPICS;
     private long firstWanted = 1;
     private long nextSeq = 1;
@@ -151,6 +155,27 @@ public final class FrameReader {
         frame.wrap(buffer, offset, length);
         int events = readHeader(length);
         checkRunningHash(events, length - events);
+        boolean isJoined = header.format() == EventStreamFormat.JOINED_FORMAT;
+        if (isJoined && parts.wrap(frame, 0, length).damage() != null) {
+            throw wrong(parts.damage());
+        }
+        if (isJoined && isInTransaction) {
+            throw wrong("a joined frame inside a transaction");
+        }
+        if (nextSeq + header.count() > firstWanted) {
+            handler.onRecordedFrame(frame);
+        }
+        if (isJoined) {
+            while (parts.hasNext()) {
+                DirectBuffer part = parts.next();
+                read(partHeader.wrap(part, HEADER_LENGTH, events - HEADER_LENGTH, header.actingVersion()), events);
+            }
+        } else {
+            read(header, events);
+        }
+    }
+
+    private void read(FrameHeaderDecoder header, int events) {
         boolean isWanted = nextSeq + header.count() > firstWanted;
         if (header.flags().firstOfTransaction() || isWanted && !isInTransaction) {
             isInTransaction = true;
@@ -158,7 +183,7 @@ public final class FrameReader {
                 handler.onBegin(header);
             }
         }
-        readEvents(events, length);
+        readEvents(header.buffer(), events, header.count());
         runningHash = header.runningHash();
         logTimeNs = header.logTime();
         isUnchecked = false;
@@ -191,21 +216,25 @@ public final class FrameReader {
             throw wrong("no frame header");
         }
         header.wrap(frame, HEADER_LENGTH, messageHeader.blockLength(), messageHeader.version());
-        if (header.format() != EventStreamFormat.FORMAT) {
+        if (header.format() != EventStreamFormat.FORMAT && header.format() != EventStreamFormat.JOINED_FORMAT) {
             throw wrong("frame format " + header.format() + " is unknown");
         }
         return HEADER_LENGTH + messageHeader.blockLength();
     }
 
-    private void readEvents(int begin, int end) {
+    private void readEvents(DirectBuffer frame, int begin, int count) {
+        int end = frame.capacity();
         int at = begin;
-        for (int i = 0, count = header.count(); i < count; i++) {
+        for (int i = 0; i < count; i++) {
             if (end - at < EVENT_PREFIX_LENGTH + HEADER_LENGTH) {
                 throw wrong("the frame ends at " + end + ", in the prefix of an event");
             }
             int length = frame.getShort(at + EVENT_LENGTH_OFFSET, ByteOrder.LITTLE_ENDIAN) & 0xFFFF;
             if (length < EVENT_PREFIX_LENGTH + HEADER_LENGTH || length > end - at) {
                 throw wrong("an event of " + length + " bytes, where the frame has " + (end - at));
+            }
+            if (frame.getByte(at + EventStreamFormat.EVENT_STEP_OFFSET) != 0) {
+                throw wrong("an event with a step in a frame that is not joined");
             }
             int topic = frame.getByte(at + EVENT_TOPIC_OFFSET) & 0xFF;
             long seq = nextSeq++;

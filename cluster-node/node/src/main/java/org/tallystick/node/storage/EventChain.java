@@ -4,6 +4,7 @@ import io.aeron.logbuffer.FrameDescriptor;
 import java.nio.ByteOrder;
 import org.agrona.DirectBuffer;
 import org.tallystick.codecs.EventStreamFormat;
+import org.tallystick.codecs.FrameSplitter;
 import org.tallystick.codecs.Xxh64;
 import org.tallystick.codecs.events.FrameHeaderDecoder;
 import org.tallystick.codecs.events.MessageHeaderDecoder;
@@ -17,6 +18,7 @@ public final class EventChain {
 
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final FrameHeaderDecoder frame = new FrameHeaderDecoder();
+    private final FrameSplitter parts = new FrameSplitter();
     private boolean isAnchored;
     private long eventSeq;
     private long runningHash;
@@ -52,8 +54,9 @@ public final class EventChain {
             return "it is no event frame (schema " + header.schemaId() + ", template " + header.templateId() + ")";
         }
         frame.wrap(buffer, offset + MessageHeaderDecoder.ENCODED_LENGTH, header.blockLength(), header.version());
-        if (frame.format() != EventStreamFormat.FORMAT) {
-            return "its format is " + frame.format() + ", this release knows " + EventStreamFormat.FORMAT;
+        if (frame.format() != EventStreamFormat.FORMAT && frame.format() != EventStreamFormat.JOINED_FORMAT) {
+            return "its format is " + frame.format() + ", this release knows " + EventStreamFormat.FORMAT + " and "
+                    + EventStreamFormat.JOINED_FORMAT;
         }
         if (isAnchored) {
             if (frame.firstSeq() != eventSeq + 1) {
@@ -65,10 +68,13 @@ public final class EventChain {
                         + Long.toHexString(hash);
             }
         }
+        if (parts.wrap(buffer, offset, length).damage() != null) {
+            return "it is " + parts.damage();
+        }
         isAnchored = true;
         eventSeq = frame.firstSeq() + frame.count() - 1;
         runningHash = frame.runningHash();
-        logPosition = frame.logPosition();
+        logPosition = parts.lastLogPosition();
         return null;
     }
 
@@ -111,13 +117,13 @@ public final class EventChain {
                         FrameHeaderDecoder.SCHEMA_VERSION);
     }
 
-    /** Log position of a frame's command; 0 where it is too short to say. */
+    /** Log position of a frame's first command; 0 where it is too short to say. */
     static long logPosition(Frames frames) {
         boolean hasHeader = frames.dataLength() >= EVENTS_OFFSET;
         return hasHeader ? header(frames.buffer(), frames.dataOffset()).logPosition() : 0;
     }
 
-    /** Log position of the last frame's command, 0 before the first. */
+    /** Log position of the last frame's last command, 0 before the first. */
     public long logPosition() {
         return logPosition;
     }
