@@ -17,6 +17,12 @@ public final class EventStreamFormat {
     /** Format of a frame that holds two or more whole transactions of one session; see {@link FrameSplitter}. */
     public static final int JOINED_FORMAT = 2;
 
+    /**
+     * Template id in the SBE header of a joined frame, whose block is that of {@code FrameHeader}. It stops readers that do
+     * not look at the format.
+     */
+    public static final int JOINED_TEMPLATE_ID = 3;
+
     /** Aeron stream id of the event stream. */
     public static final int STREAM_ID = 7110;
 

@@ -18,6 +18,7 @@ import org.tallystick.codecs.events.MessageHeaderDecoder;
  */
 public final class FrameSplitter {
     private static final int SBE_HEADER = MessageHeaderDecoder.ENCODED_LENGTH;
+    private static final int TEMPLATE = MessageHeaderDecoder.templateIdEncodingOffset();
     private static final int LEAST_EVENT = EVENT_PREFIX_LENGTH + SBE_HEADER;
 
     private final UnsafeBuffer whole = new UnsafeBuffer(0, 0);
@@ -39,6 +40,17 @@ public final class FrameSplitter {
     }
 
     /**
+     * {@return whether an SBE header is that of a frame, joined or not}
+     *
+     * @param sbe at the begin of the frame
+     */
+    public static boolean isFrame(MessageHeaderDecoder sbe) {
+        return sbe.schemaId() == FrameHeaderDecoder.SCHEMA_ID
+                && (sbe.templateId() == FrameHeaderDecoder.TEMPLATE_ID
+                        || sbe.templateId() == EventStreamFormat.JOINED_TEMPLATE_ID);
+    }
+
+    /**
      * Goes before the first part of a frame. A {@linkplain #damage damaged} one is not split.
      *
      * @param buffer holding the frame, which is not changed
@@ -50,7 +62,8 @@ public final class FrameSplitter {
         whole.wrap(buffer, offset, length);
         header.wrap(whole, SBE_HEADER, FrameHeaderDecoder.BLOCK_LENGTH, FrameHeaderDecoder.SCHEMA_VERSION);
         isJoined = length >= SBE_HEADER + FrameHeaderDecoder.BLOCK_LENGTH
-                && header.format() == EventStreamFormat.JOINED_FORMAT;
+                && (header.format() == EventStreamFormat.JOINED_FORMAT
+                        || uint16(TEMPLATE) == EventStreamFormat.JOINED_TEMPLATE_ID);
         damage = isJoined ? check(length) : null;
         isJoined &= damage == null;
         at = isJoined ? eventsOffset : 0;
@@ -92,6 +105,7 @@ public final class FrameSplitter {
         whole.getBytes(begin, partBytes, eventsOffset, at - begin);
         partBytes[eventsOffset + EVENT_STEP_OFFSET] = 0;
         part.wrap(partBytes, 0, eventsOffset + at - begin);
+        part.putShort(TEMPLATE, (short) FrameHeaderDecoder.TEMPLATE_ID, ByteOrder.LITTLE_ENDIAN);
         stepsBefore += step(begin);
         partHeader
                 .firstSeq(header.firstSeq() + eventsBefore)
@@ -103,7 +117,23 @@ public final class FrameSplitter {
         return part;
     }
 
+    /**
+     * Passes over the parts before an event.
+     *
+     * @param seq its number
+     * @return whether the frame is joined, and its next part now begins with that event
+     */
+    public boolean skipTo(long seq) {
+        while (isJoined && hasNext() && header.firstSeq() + eventsBefore < seq) {
+            next();
+        }
+        return isJoined && hasNext() && header.firstSeq() + eventsBefore == seq;
+    }
+
     private String check(int length) {
+        if (header.format() != EventStreamFormat.JOINED_FORMAT) {
+            return "a joined frame of template " + uint16(TEMPLATE) + " and format " + header.format();
+        }
         int blockLength = uint16(MessageHeaderDecoder.blockLengthEncodingOffset());
         if (length > partBytes.length || blockLength < FrameHeaderDecoder.BLOCK_LENGTH) {
             return "a joined frame of " + length + " bytes, with a header of " + blockLength;

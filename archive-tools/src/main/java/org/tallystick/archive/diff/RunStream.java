@@ -2,6 +2,7 @@ package org.tallystick.archive.diff;
 
 import org.tallystick.archive.replay.EventFrame;
 import org.tallystick.archive.replay.FrameLines;
+import org.tallystick.codecs.FrameSplitter;
 import org.tallystick.codecs.events.FrameHeaderDecoder;
 import org.tallystick.codecs.events.TradeDecoder;
 import org.tallystick.node.storage.Frames;
@@ -14,6 +15,7 @@ final class RunStream implements AutoCloseable {
     private final String name;
     private final Frames frames;
     private final EventFrame frame = new EventFrame();
+    private final FrameSplitter parts = new FrameSplitter();
     private long events;
     private long trades;
     private String damage;
@@ -35,13 +37,8 @@ final class RunStream implements AutoCloseable {
 
     private boolean read(RunTransaction into) {
         boolean isFirst = true;
-        while (damage == null && frames.next()) {
-            frame.wrap(frames.buffer(), frames.dataOffset(), frames.dataLength());
-            if (!frame.hasHeader()) {
-                damage = "a frame of " + frames.dataLength() + " bytes at " + frames.position();
-                return false;
-            }
-            FrameHeaderDecoder header = frame.header();
+        while (damage == null && (parts.hasNext() || nextFrame())) {
+            FrameHeaderDecoder header = frame.wrap(parts.next()).header();
             if (isFirst) {
                 into.begin(header);
                 isFirst = false;
@@ -57,6 +54,19 @@ final class RunStream implements AutoCloseable {
             }
         }
         return false;
+    }
+
+    private boolean nextFrame() {
+        if (!frames.next()) {
+            return false;
+        }
+        parts.wrap(frames.buffer(), frames.dataOffset(), frames.dataLength());
+        if (frames.dataLength() < EventFrame.EVENTS_OFFSET) {
+            damage = "a frame of " + frames.dataLength() + " bytes at " + frames.position();
+        } else if (parts.damage() != null) {
+            damage = parts.damage() + " at " + frames.position();
+        }
+        return damage == null;
     }
 
     /** Position of the event stream behind what was read. */

@@ -9,7 +9,10 @@ import org.agrona.DirectBuffer;
 import org.tallystick.codecs.events.FrameHeaderDecoder;
 import org.tallystick.codecs.events.MessageHeaderDecoder;
 
-/** The header and the events of a frame of the event stream. Checks only that they lie within the frame. */
+/**
+ * The header and the events of a frame of the event stream. Checks only that they lie within the frame. Whoever needs the
+ * causes of events splits a joined frame first.
+ */
 public final class EventFrame {
     /** Where the events begin in a frame, bytes. */
     public static final int EVENTS_OFFSET = MessageHeaderDecoder.ENCODED_LENGTH + FrameHeaderDecoder.BLOCK_LENGTH;
@@ -40,6 +43,11 @@ public final class EventFrame {
             seq = header.firstSeq() - 1;
         }
         return this;
+    }
+
+    /** The same for a frame that fills its buffer. */
+    public EventFrame wrap(DirectBuffer frame) {
+        return wrap(frame, 0, frame.capacity());
     }
 
     public boolean hasHeader() {

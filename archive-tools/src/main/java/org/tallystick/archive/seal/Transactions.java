@@ -6,6 +6,7 @@ import org.agrona.ExpandableArrayBuffer;
 import org.tallystick.client.EventHandler;
 import org.tallystick.client.FrameReader;
 import org.tallystick.codecs.events.FrameHeaderDecoder;
+import org.tallystick.codecs.events.MessageHeaderDecoder;
 
 /**
  * The whole transactions that one node has given and that are not sealed yet, as the bytes of their frames. Those of a
@@ -21,12 +22,14 @@ final class Transactions implements EventHandler {
     private static final int FRAMES = NEXT_SEQ + Long.BYTES;
 
     private final ExpandableArrayBuffer bytes = new ExpandableArrayBuffer(2 * ENOUGH);
+    private final FrameHeaderDecoder header = new FrameHeaderDecoder();
     private int head;
 
     /** Where the whole transactions end, and the unfinished one begins. */
     private int tail;
 
     private int end = FRAMES;
+    private long nextFrameSeq;
     private long nextSeq;
     private boolean isAtCommit;
 
@@ -41,6 +44,8 @@ final class Transactions implements EventHandler {
 
     @Override
     public void onRecordedFrame(DirectBuffer frame) {
+        header.wrap(frame, MessageHeaderDecoder.ENCODED_LENGTH, FrameHeaderDecoder.BLOCK_LENGTH, 0);
+        nextFrameSeq = header.firstSeq() + header.count();
         bytes.putInt(end, frame.capacity());
         bytes.putBytes(end + Integer.BYTES, frame, 0, frame.capacity());
         end += Integer.BYTES + frame.capacity();
@@ -54,10 +59,10 @@ final class Transactions implements EventHandler {
         isAtCommit = true;
     }
 
-    /** Does nothing within a transaction. */
+    /** Does nothing within a transaction or a frame. */
     @Override
     public void onCheckpointAt(long position, long seq, long runningHash) {
-        if (isAtCommit) {
+        if (isAtCommit && seq == nextFrameSeq) {
             isAtCommit = false;
             bytes.putInt(tail, end - tail);
             bytes.putLong(tail + POSITION, position);

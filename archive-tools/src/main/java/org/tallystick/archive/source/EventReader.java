@@ -2,11 +2,13 @@ package org.tallystick.archive.source;
 
 import java.util.function.LongPredicate;
 import java.util.function.Predicate;
+import org.agrona.DirectBuffer;
 import org.tallystick.archive.feed.RecordedStream;
 import org.tallystick.client.EventHandler;
 import org.tallystick.client.EventStreamConfig.Checkpoint;
 import org.tallystick.client.EventStreamException;
 import org.tallystick.client.FrameReader;
+import org.tallystick.codecs.FrameSplitter;
 import org.tallystick.codecs.events.FrameHeaderDecoder;
 import org.tallystick.codecs.events.MessageHeaderDecoder;
 import org.tallystick.codecs.schema.Names;
@@ -14,7 +16,10 @@ import org.tallystick.node.storage.Frames;
 import org.tallystick.node.storage.Recording;
 import org.tallystick.node.storage.StorageException;
 
-/** Reads the recorded event stream of a node from any place. Checks event numbers and running hash as a client does. */
+/**
+ * Reads the recorded event stream of a node from any place. Checks event numbers and running hash as a client does. Each
+ * transaction of a joined frame counts as a frame, in reading and in seeking.
+ */
 public final class EventReader implements RecordedStream.Reader {
     /** No frame was seen. */
     public static final long UNKNOWN = -1;
@@ -25,6 +30,7 @@ public final class EventReader implements RecordedStream.Reader {
     private final Recording recording;
     private final FrameReader reader;
     private final FrameHeaderDecoder header = new FrameHeaderDecoder();
+    private final FrameSplitter parts = new FrameSplitter();
     private Frames frames;
     private String damage;
     private long logPositionBefore;
@@ -121,11 +127,14 @@ public final class EventReader implements RecordedStream.Reader {
 
     @Override
     public boolean next() {
-        if (damage != null || !frames.next()) {
+        if (damage != null || !reader.hasPart() && !frames.next()) {
             return false;
         }
         try {
-            reader.onFrame(frames.buffer(), frames.dataOffset(), frames.dataLength());
+            if (!reader.hasPart()) {
+                reader.open(frames.buffer(), frames.dataOffset(), frames.dataLength());
+            }
+            reader.readPart();
             logTimeNs = header(frames).logTime();
             return true;
         } catch (EventStreamException e) {
@@ -139,8 +148,9 @@ public final class EventReader implements RecordedStream.Reader {
         return logTimeNs;
     }
 
+    /** Behind the last frame; inside a joined frame, where that begins. */
     public long position() {
-        return frames.end();
+        return reader.hasPart() ? frames.position() : frames.end();
     }
 
     public long nextSeq() {
@@ -215,7 +225,13 @@ public final class EventReader implements RecordedStream.Reader {
             return false;
         }
         try (Frames first = node.frames(recording, begin, begin + recording.mtuLength())) {
-            return first.next() && isBefore.test(header(first));
+            // All of the frame, so that the scan knows the running hash before the place.
+            if (!first.next()) {
+                return false;
+            }
+            logPositionBehind = UNKNOWN;
+            pass(first, isBefore);
+            return logPositionBehind == UNKNOWN;
         }
     }
 
@@ -223,17 +239,17 @@ public final class EventReader implements RecordedStream.Reader {
         long at = begin;
         long nextSeq = 1;
         long hash = 0;
+        int partsBefore = 0;
         logPositionBefore = 0;
         logTimeNs = 0;
         logPositionBehind = UNKNOWN;
         try (Frames scan = node.frames(recording, begin, Long.MAX_VALUE)) {
             while (scan.next()) {
-                if (!isBefore.test(header(scan))) {
-                    logPositionBehind = header.logPosition();
+                int passed = pass(scan, isBefore);
+                if (logPositionBehind != UNKNOWN) {
+                    partsBefore = passed;
                     break;
                 }
-                logPositionBefore = header.logPosition();
-                logTimeNs = header.logTime();
                 nextSeq = header.firstSeq() + header.count();
                 hash = header.runningHash();
                 at = scan.end();
@@ -247,16 +263,46 @@ public final class EventReader implements RecordedStream.Reader {
             reader.continueAt(nextSeq, hash);
         }
         damage = null;
+        reader.from(Long.MAX_VALUE);
+        while (partsBefore > 0 && next()) {
+            partsBefore--;
+        }
+        reader.from(1);
     }
 
-    private FrameHeaderDecoder header(Frames at) {
+    /** Passes the parts of a frame that lie before the place, and returns their count. */
+    private int pass(Frames at, Predicate<FrameHeaderDecoder> isBefore) {
+        checkLength(at);
+        parts.wrap(at.buffer(), at.dataOffset(), at.dataLength());
+        int passed = 0;
+        while (parts.hasNext()) {
+            if (!isBefore.test(header(parts.next(), 0))) {
+                logPositionBehind = header.logPosition();
+                break;
+            }
+            logPositionBefore = header.logPosition();
+            logTimeNs = header.logTime();
+            passed++;
+        }
+        return passed;
+    }
+
+    private void checkLength(Frames at) {
         if (at.dataLength() < MessageHeaderDecoder.ENCODED_LENGTH + FrameHeaderDecoder.BLOCK_LENGTH) {
             throw new StorageException("the event stream of " + node.name() + " has a frame of " + at.dataLength()
                     + " bytes at " + at.position());
         }
+    }
+
+    private FrameHeaderDecoder header(Frames at) {
+        checkLength(at);
+        return header(at.buffer(), at.dataOffset());
+    }
+
+    private FrameHeaderDecoder header(DirectBuffer buffer, int offset) {
         return header.wrap(
-                at.buffer(),
-                at.dataOffset() + MessageHeaderDecoder.ENCODED_LENGTH,
+                buffer,
+                offset + MessageHeaderDecoder.ENCODED_LENGTH,
                 FrameHeaderDecoder.BLOCK_LENGTH,
                 FrameHeaderDecoder.SCHEMA_VERSION);
     }

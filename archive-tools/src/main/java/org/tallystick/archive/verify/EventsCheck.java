@@ -8,6 +8,7 @@ import org.agrona.DirectBuffer;
 import org.tallystick.archive.replay.EventFrame;
 import org.tallystick.archive.source.Text;
 import org.tallystick.archive.verify.Finding.Place;
+import org.tallystick.codecs.FrameSplitter;
 import org.tallystick.codecs.Xxh64;
 import org.tallystick.codecs.events.BlockEndedDecoder;
 import org.tallystick.codecs.events.FrameHeaderDecoder;
@@ -44,6 +45,7 @@ final class EventsCheck {
     private Frames at;
     private final EventFrame frame = new EventFrame();
     private final MessageHeaderDecoder eventHeader = new MessageHeaderDecoder();
+    private final FrameSplitter parts = new FrameSplitter();
     private EventChain chain;
     private EventChain otherwise;
     private Transaction last;
@@ -107,7 +109,10 @@ final class EventsCheck {
         checkTransaction();
         readEvents(isAnchored ? before.runningHash() : null);
         events += frame.header().count();
-        books.onFrame(frame.wrap(at.buffer(), at.dataOffset(), at.dataLength()), this::place);
+        parts.wrap(at.buffer(), at.dataOffset(), at.dataLength());
+        while (parts.hasNext()) {
+            books.onFrame(frame.wrap(parts.next()), this::place);
+        }
     }
 
     private void forget() {
@@ -172,7 +177,7 @@ final class EventsCheck {
             }
         }
         last = new Transaction(
-                header.logPosition(), header.engineTime(), header.flags().lastOfTransaction());
+                chain.logPosition(), header.engineTime(), header.flags().lastOfTransaction());
     }
 
     /** The hash before the frame is null where it is not known. */

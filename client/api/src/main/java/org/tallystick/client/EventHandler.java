@@ -9,7 +9,7 @@ public interface EventHandler {
      * A frame as it was recorded, before any of its events. Only a handler that copies the stream needs it: the other
      * methods get a joined frame {@linkplain org.tallystick.codecs.FrameSplitter split} into one for each command.
      *
-     * @param frame which fills the buffer; its running hash is checked
+     * @param frame which fills the buffer
      */
     default void onRecordedFrame(DirectBuffer frame) {}
 
@@ -43,7 +43,7 @@ public interface EventHandler {
     /**
      * A place between two transactions was reached: everything before it has been given. A consumer that stores this with
      * what it made of the events, in one transaction of its own, gets each event exactly once over all its lives. Called by
-     * {@link EventStreamReader} behind {@link #onCommit}; for the transactions of a joined frame, behind the last.
+     * {@link EventStreamReader} behind {@link #onCommit}.
      *
      * @param checkpoint where a later reader may continue, on whichever node
      */
@@ -52,7 +52,7 @@ public interface EventHandler {
     /**
      * The same place in its parts. A handler that must not allocate overrides this one.
      *
-     * @param position    archive position behind the last frame
+     * @param position    archive position behind the last frame; inside a joined frame, where that begins
      * @param nextSeq     number of the next event
      * @param runningHash of the last frame
      */

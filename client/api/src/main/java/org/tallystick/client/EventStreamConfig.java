@@ -409,7 +409,8 @@ public record EventStreamConfig(
 
     /**
      * A place between two transactions of an event stream, the same on every node. A consumer keeps it with what it made
-     * of the events, in one transaction.
+     * of the events, in one transaction. A place inside a joined frame has the position at which that frame begins, and
+     * its running hash.
      *
      * @param position    archive position behind the last frame
      * @param nextSeq     number of the next event

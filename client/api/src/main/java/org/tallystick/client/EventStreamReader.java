@@ -72,7 +72,6 @@ public final class EventStreamReader implements AutoCloseable {
     private EventSearch search;
     private FrameProbe probe;
     private ArchiveReplay replay;
-    private long untilSeq = Long.MAX_VALUE;
     private long attemptNs;
     private long delayNs = MIN_DELAY_NS;
     private int lostInARow;
@@ -135,6 +134,9 @@ public final class EventStreamReader implements AutoCloseable {
         }
         long nowNs = System.nanoTime();
         try {
+            if (chain.isInFrame()) {
+                return readRest();
+            }
             return client.hasDied(nowNs) ? onDriverDied(nowNs) : work(nowNs);
         } catch (AeronException e) {
             if (failure != null) {
@@ -388,6 +390,16 @@ public final class EventStreamReader implements AutoCloseable {
         return fragments;
     }
 
+    private int readRest() {
+        try {
+            chain.readRest();
+            return 1;
+        } catch (RuntimeException e) {
+            failure = e;
+            throw e;
+        }
+    }
+
     private Action onFragment(DirectBuffer buffer, int offset, int length, Header header) {
         try {
             if (!chain.onFrame(buffer, offset, length, header.position())) {
@@ -397,7 +409,7 @@ public final class EventStreamReader implements AutoCloseable {
             failure = e;
             throw e;
         }
-        return chain.nextSeq() > untilSeq ? Action.BREAK : Action.CONTINUE;
+        return chain.nextSeq() > chain.untilSeq ? Action.BREAK : Action.CONTINUE;
     }
 
     /** The node is of no use now: the next one is tried, after a delay where all of them were. */
@@ -440,14 +452,14 @@ public final class EventStreamReader implements AutoCloseable {
      */
     public boolean pollUntil(long seq, Duration timeout) {
         long deadlineNs = System.nanoTime() + timeout.toNanos();
-        untilSeq = seq;
+        chain.untilSeq = seq;
         try {
             while (chain.nextSeq() <= seq && System.nanoTime() - deadlineNs < 0) {
                 config.idle().idle(poll());
             }
             return chain.nextSeq() > seq;
         } finally {
-            untilSeq = Long.MAX_VALUE;
+            chain.untilSeq = Long.MAX_VALUE;
         }
     }
 
@@ -461,6 +473,7 @@ public final class EventStreamReader implements AutoCloseable {
         return failure == null
                 && state == State.READING
                 && chain.isChecked()
+                && !chain.isInFrame()
                 && chain.position() >= recording.endPosition();
     }
 

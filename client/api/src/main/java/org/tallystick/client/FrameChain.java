@@ -4,6 +4,7 @@ import java.util.concurrent.TimeUnit;
 import org.agrona.DirectBuffer;
 import org.tallystick.client.EventStreamConfig.Checkpoint;
 import org.tallystick.client.transport.RecordedStream;
+import org.tallystick.codecs.EventStreamFormat;
 
 /** Where a reader stands in the stream, and that the frames of one node go on where those of another ended. */
 final class FrameChain {
@@ -16,6 +17,12 @@ final class FrameChain {
     private long checkpointHash;
     private long position;
     private long lastFrameBegin;
+
+    /** What the last frame takes of the stream, without the padding before it. */
+    private int lastFrameBytes;
+
+    /** A joined frame is read up to the transaction of this event. */
+    long untilSeq = Long.MAX_VALUE;
 
     /** Where the first frame that was read ends. */
     private long firstPosition;
@@ -81,7 +88,7 @@ final class FrameChain {
         isToAdopt = outcome == EventSearch.Outcome.AT_EARLIER_FRAME;
         if (outcome == EventSearch.Outcome.AT_BEGINNING) {
             frames.continueAt(1, 0);
-        } else if (outcome == EventSearch.Outcome.AT_OLDEST_FRAME && isHashToCheck) {
+        } else if (outcome == EventSearch.Outcome.AT_OLDEST_FRAME && isHashToCheck && oldestSeq == start.nextSeq()) {
             frames.continueAt(oldestSeq, start.runningHash());
         } else if (outcome == EventSearch.Outcome.AT_OLDEST_FRAME) {
             frames.continueUnchecked(oldestSeq);
@@ -201,37 +208,62 @@ final class FrameChain {
             frames.adopt(buffer, offset, length);
             isToAdopt = false;
         } else {
-            if (!hasRead && isPlaced && frames.firstSeqOf(buffer, offset, length) != frames.nextSeq()) {
+            if (!hasRead && isPlaced && frames.firstSeqOf(buffer, offset, length) != frames.nextSeq() && !holdsStart()) {
                 searchInstead();
                 return false;
             }
-            if (isHashToCheck && frames.firstSeqOf(buffer, offset, length) + frames.count() > start.nextSeq()) {
+            if (isHashToCheck
+                    && frames.firstSeqOf(buffer, offset, length) + frames.count() > start.nextSeq()
+                    && !holdsStart()) {
                 // The checkpoint would lie within this frame, whose later events must not reach the handler.
                 throw notOfCheckpoint();
             }
-            read(buffer, offset, length);
+            open(buffer, offset, length);
+            frames.readPart();
         }
         latestTimeNs = hasRead ? Math.max(latestTimeNs, frames.logTimeNs()) : frames.logTimeNs();
         firstPosition = hasRead ? firstPosition : positionBehind;
         lastFrameBegin = position;
+        lastFrameBytes = EventStreamFormat.alignedLength(length);
         position = positionBehind;
         isPlaced = true;
         hasRead = true;
         isFirstOfReplay = false;
+        onPartRead();
+        readRest();
+        return true;
+    }
+
+    private boolean holdsStart() {
+        return frames.hasInside(start.nextSeq(), start.runningHash());
+    }
+
+    /** Whether it has stopped inside a joined frame. The rest is to be read before anything else is asked of it. */
+    boolean isInFrame() {
+        return frames.hasPart();
+    }
+
+    void readRest() {
+        while (frames.hasPart() && frames.nextSeq() <= untilSeq) {
+            frames.readPart();
+            onPartRead();
+        }
+    }
+
+    private void onPartRead() {
         checkHashOnceThere();
         if (frames.isAtCommit() && frames.nextSeq() > wantedSeq) {
-            checkpointPosition = position;
+            checkpointPosition = isInFrame() ? position - lastFrameBytes : position;
             checkpointSeq = frames.nextSeq();
             checkpointHash = frames.runningHash();
             handler.onCheckpointAt(checkpointPosition, checkpointSeq, checkpointHash);
         }
-        return true;
     }
 
-    private void read(DirectBuffer buffer, int offset, int length) {
+    private void open(DirectBuffer buffer, int offset, int length) {
         boolean continuesEvents = hasRead || start.isHashKnown() && frames.nextSeq() > 1;
         if (!isFirstOfReplay || !continuesEvents) {
-            frames.onFrame(buffer, offset, length);
+            frames.open(buffer, offset, length);
             return;
         }
         try {
@@ -240,7 +272,7 @@ final class FrameChain {
             throw new ContradictingNodesException("at position " + position + " " + node + " does not go on where "
                     + (hasRead ? nodeBefore : "the checkpoint") + " ended: " + e.getMessage());
         }
-        frames.onFrame(buffer, offset, length);
+        frames.open(buffer, offset, length);
     }
 
     private void checkHashOnceThere() {

@@ -6,6 +6,7 @@ import static org.tallystick.codecs.EventStreamFormat.EVENT_TOPIC_OFFSET;
 
 import java.nio.ByteOrder;
 import org.agrona.DirectBuffer;
+import org.agrona.ExpandableArrayBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.tallystick.codecs.EventStreamFormat;
 import org.tallystick.codecs.FrameSplitter;
@@ -30,6 +31,7 @@ public final class FrameReader {
     private final FrameHeaderDecoder header = new FrameHeaderDecoder();
     private final FrameSplitter parts = new FrameSplitter();
     private final FrameHeaderDecoder partHeader = new FrameHeaderDecoder();
+    private final ExpandableArrayBuffer joined = new ExpandableArrayBuffer();
     private long topics = ALL_TOPICS;
     private long firstWanted = 1;
     private long nextSeq = 1;
@@ -37,6 +39,8 @@ public final class FrameReader {
     private long logTimeNs;
     private boolean isInTransaction;
     private boolean isUnchecked;
+    private boolean hasPart;
+    private int eventsOffset;
 
     /**
      * A reader that begins with the first event ever.
@@ -70,7 +74,8 @@ public final class FrameReader {
     }
 
     /**
-     * Continues behind a frame that was read before.
+     * Continues behind a frame that was read before. If the place is inside a joined frame, that frame is the next; its
+     * running hash is then compared, and not computed again.
      *
      * @param nextSeq     number of the next event
      * @param runningHash of the last frame read
@@ -81,6 +86,7 @@ public final class FrameReader {
         this.runningHash = runningHash;
         this.isInTransaction = false;
         this.isUnchecked = false;
+        this.hasPart = false;
         return this;
     }
 
@@ -123,9 +129,18 @@ public final class FrameReader {
 
     /** Checks that a frame is the next one, as {@link #onFrame} does, and reads nothing. */
     void check(DirectBuffer buffer, int offset, int length) {
-        frame.wrap(buffer, offset, length);
-        int events = readHeader(length);
-        checkRunningHash(events, length - events);
+        if (firstSeqOf(buffer, offset, length) == nextSeq) {
+            checkRunningHash(eventsOffset, length - eventsOffset);
+        } else if (!hasInside(nextSeq, runningHash)) {
+            throw wrong("a frame that begins with event " + header.firstSeq());
+        }
+    }
+
+    /** Whether a checkpoint lies between two transactions of the frame that was last looked at. */
+    boolean hasInside(long seq, long hash) {
+        return header.firstSeq() < seq
+                && header.runningHash() == hash
+                && parts.wrap(frame, 0, frame.capacity()).skipTo(seq);
     }
 
     /** {@return the number of the next event, from 1} */
@@ -152,30 +167,58 @@ public final class FrameReader {
      * @throws EventStreamException where the bytes are not what an exchange writes
      */
     public void onFrame(DirectBuffer buffer, int offset, int length) {
-        frame.wrap(buffer, offset, length);
-        int events = readHeader(length);
-        checkRunningHash(events, length - events);
-        boolean isJoined = header.format() == EventStreamFormat.JOINED_FORMAT;
-        if (isJoined && parts.wrap(frame, 0, length).damage() != null) {
-            throw wrong(parts.damage());
-        }
-        if (isJoined && isInTransaction) {
-            throw wrong("a joined frame inside a transaction");
-        }
-        if (nextSeq + header.count() > firstWanted) {
-            handler.onRecordedFrame(frame);
-        }
-        if (isJoined) {
-            while (parts.hasNext()) {
-                DirectBuffer part = parts.next();
-                read(partHeader.wrap(part, HEADER_LENGTH, events - HEADER_LENGTH, header.actingVersion()), events);
-            }
-        } else {
-            read(header, events);
+        open(buffer, offset, length);
+        while (hasPart) {
+            readPart();
         }
     }
 
-    private void read(FrameHeaderDecoder header, int events) {
+    /**
+     * Checks a frame, for a caller that reads it with {@link #readPart} and may stop between two transactions.
+     *
+     * @param buffer holding the frame; it must not change until the first part is read
+     * @param offset of its first byte
+     * @param length in bytes
+     * @throws EventStreamException where the bytes are not what an exchange writes
+     */
+    public void open(DirectBuffer buffer, int offset, int length) {
+        check(buffer, offset, length);
+        if (header.format() == EventStreamFormat.JOINED_FORMAT) {
+            joined.putBytes(0, buffer, offset, length);
+            frame.wrap(joined, 0, length);
+            if (parts.wrap(frame, 0, length).damage() != null || isInTransaction) {
+                throw wrong(isInTransaction ? "a joined frame inside a transaction" : parts.damage());
+            }
+            parts.skipTo(nextSeq);
+        }
+        if (header.firstSeq() + header.count() > firstWanted) {
+            handler.onRecordedFrame(frame);
+        }
+        hasPart = true;
+    }
+
+    /** {@return whether the frame that was opened is not read to its end} */
+    public boolean hasPart() {
+        return hasPart;
+    }
+
+    /**
+     * Reads the next transaction of a joined frame, or all of another frame; only after {@link #hasPart}.
+     *
+     * @throws EventStreamException where the bytes are not what an exchange writes
+     */
+    public void readPart() {
+        if (header.format() == EventStreamFormat.JOINED_FORMAT) {
+            partHeader.wrap(parts.next(), HEADER_LENGTH, eventsOffset - HEADER_LENGTH, header.actingVersion());
+            hasPart = parts.hasNext();
+            read(partHeader);
+        } else {
+            hasPart = false;
+            read(header);
+        }
+    }
+
+    private void read(FrameHeaderDecoder header) {
         boolean isWanted = nextSeq + header.count() > firstWanted;
         if (header.flags().firstOfTransaction() || isWanted && !isInTransaction) {
             isInTransaction = true;
@@ -183,7 +226,7 @@ public final class FrameReader {
                 handler.onBegin(header);
             }
         }
-        readEvents(header.buffer(), events, header.count());
+        readEvents(header.buffer(), eventsOffset, header.count());
         runningHash = header.runningHash();
         logTimeNs = header.logTime();
         isUnchecked = false;
@@ -195,22 +238,12 @@ public final class FrameReader {
         }
     }
 
-    /** Reads the header, which has to be the next; returns where the events begin. */
-    private int readHeader(int length) {
-        int events = decodeHeader(length);
-        if (header.firstSeq() != nextSeq) {
-            throw wrong("a frame that begins with event " + header.firstSeq());
-        }
-        return events;
-    }
-
-    private int decodeHeader(int length) {
+    private void decodeHeader(int length) {
         if (length < HEADER_LENGTH + FrameHeaderDecoder.BLOCK_LENGTH) {
             throw wrong("a frame of " + length + " bytes");
         }
         messageHeader.wrap(frame, 0);
-        if (messageHeader.schemaId() != FrameHeaderDecoder.SCHEMA_ID
-                || messageHeader.templateId() != FrameHeaderDecoder.TEMPLATE_ID
+        if (!FrameSplitter.isFrame(messageHeader)
                 || messageHeader.blockLength() < FrameHeaderDecoder.BLOCK_LENGTH
                 || HEADER_LENGTH + messageHeader.blockLength() > length) {
             throw wrong("no frame header");
@@ -219,7 +252,7 @@ public final class FrameReader {
         if (header.format() != EventStreamFormat.FORMAT && header.format() != EventStreamFormat.JOINED_FORMAT) {
             throw wrong("frame format " + header.format() + " is unknown");
         }
-        return HEADER_LENGTH + messageHeader.blockLength();
+        eventsOffset = HEADER_LENGTH + messageHeader.blockLength();
     }
 
     private void readEvents(DirectBuffer frame, int begin, int count) {

@@ -48,7 +48,6 @@ final class EventPublication implements FrameSink, AutoCloseable {
     private final long recordingId;
     private final int recordingCounterId;
     private final long recordedEnd;
-    private final MessageHeaderDecoder messageHeader = new MessageHeaderDecoder();
     private final FrameHeaderDecoder frameHeader = new FrameHeaderDecoder();
 
     /** Frames that the present transaction has given. */
@@ -116,7 +115,8 @@ final class EventPublication implements FrameSink, AutoCloseable {
      * thread, and a leader that sends no heartbeats causes an election.
      */
     private void giveWay(DirectBuffer frame, int offset) {
-        if (frameHeader.wrapAndApplyHeader(frame, offset, messageHeader).flags().lastOfTransaction()) {
+        frameHeader.wrap(frame, offset + MessageHeaderDecoder.ENCODED_LENGTH, FrameHeaderDecoder.BLOCK_LENGTH, 0);
+        if (frameHeader.flags().lastOfTransaction()) {
             frames = 0;
         } else if (++frames % FRAMES_A_TURN == 0) {
             giveWay();

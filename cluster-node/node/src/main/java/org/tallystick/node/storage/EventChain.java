@@ -48,9 +48,7 @@ public final class EventChain {
             return "it has " + length + " bytes, its header alone has " + EVENTS_OFFSET;
         }
         header.wrap(buffer, offset);
-        if (header.schemaId() != FrameHeaderDecoder.SCHEMA_ID
-                || header.templateId() != FrameHeaderDecoder.TEMPLATE_ID
-                || header.blockLength() != FrameHeaderDecoder.BLOCK_LENGTH) {
+        if (!FrameSplitter.isFrame(header) || header.blockLength() != FrameHeaderDecoder.BLOCK_LENGTH) {
             return "it is no event frame (schema " + header.schemaId() + ", template " + header.templateId() + ")";
         }
         frame.wrap(buffer, offset + MessageHeaderDecoder.ENCODED_LENGTH, header.blockLength(), header.version());
