@@ -571,6 +571,10 @@
         <validValue name="INDEX">1</validValue>
         <validValue name="MARK">2</validValue>
     </enum>
+    <enum name="FrameJoining" encodingType="uint8" description="Whether the commands of one CommandRows share a frame">
+        <validValue name="ON">1</validValue>
+        <validValue name="OFF">2</validValue>
+    </enum>
     <enum name="PayoutSource" encodingType="uint8" description="Which money of the exchange is taken out">
         <validValue name="FEES">1</validValue>
         <validValue name="POOL" description="Of a derivative, or the common pool of an asset">2</validValue>

@@ -40,7 +40,7 @@
     </types>
 
     <!-- The frame: this message, then `count` events, each behind an event prefix (docs/protocol.md). -->
-    <sbe:message name="FrameHeader" id="1" description="Begins every frame; a frame holds whole events of one transaction">
+    <sbe:message name="FrameHeader" id="1" description="Begins every frame; a frame holds whole events of one transaction, and a joined frame several whole transactions">
         <field name="firstSeq" id="1" type="Sequence" description="Sequence number of the first event in the frame"/>
         <field name="logPosition" id="2" type="LogPosition" description="Log position of the command"/>
         <field name="logTime" id="3" type="TimeNs" description="Log timestamp of the command"/>
@@ -52,13 +52,13 @@
         <field name="count" id="9" type="uint16" description="Events in this frame, 1 or more"/>
         <field name="causeKind" id="10" type="CauseKind"/>
         <field name="flags" id="11" type="FrameFlags"/>
-        <field name="format" id="12" type="uint8" description="Format of the frame, 1"/>
+        <field name="format" id="12" type="uint8" description="Format of the frame: 1, or 2 for a joined frame"/>
     </sbe:message>
 
     <sbe:message name="EventPrefix" id="2" description="Stands in front of each event's SBE header; it has no SBE header itself">
         <field name="length" id="1" type="uint16" description="Length of the event in bytes, this prefix included"/>
         <field name="topic" id="2" type="Topic"/>
-        <field name="reserved" id="3" type="uint8" description="0"/>
+        <field name="reserved" id="3" type="uint8" description="0. In a joined frame, more than 0 begins the transaction of the command that came so many later"/>
     </sbe:message>
 
     <!-- Topic ORDERS -->
@@ -516,6 +516,9 @@
     <sbe:message name="SharesSet" id="74" sinceVersion="2" description="The reserve of the common bounds">
         <field name="reservePercent" id="5642" type="Decimal"/>
         <field name="guaranteedPercent" id="5643" type="Decimal"/>
+    </sbe:message>
+    <sbe:message name="FrameJoiningSet" id="75" sinceVersion="3" description="Whether later frames may be joined">
+        <field name="joining" id="6209" type="FrameJoining"/>
     </sbe:message>
 
     <!-- Topic BLOCKS -->

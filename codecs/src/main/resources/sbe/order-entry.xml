@@ -51,6 +51,23 @@
             <ref name="selfTradePrevention" type="SelfTradePrevention" description="May be null: the default of the participant"/>
             <ref name="clOrdText" type="ClOrdText"/>
         </composite>
+        <enum name="RowKind" encodingType="uint8" description="The command that a row stands for">
+            <validValue name="BUY" description="NewOrderSingle with a limit">1</validValue>
+            <validValue name="SELL" description="NewOrderSingle with a limit">2</validValue>
+            <validValue name="CANCEL" description="OrderCancelRequest">3</validValue>
+            <validValue name="REPLACE" description="OrderCancelReplaceRequest that keeps the order's name">4</validValue>
+            <validValue name="REDUCE" description="OrderReduceRequest">5</validValue>
+        </enum>
+        <set name="RowOptions" encodingType="uint8" description="The first five are for BUY and SELL, which are DAY orders without one of the first three">
+            <choice name="goodTillCancel">0</choice>
+            <choice name="immediateOrCancel">1</choice>
+            <choice name="fillOrKill">2</choice>
+            <choice name="postOnly">3</choice>
+            <choice name="shortSale">4</choice>
+            <choice name="byOrderId" description="The id is the exchange's order id">5</choice>
+            <choice name="totalQuantity" description="REPLACE only: the quantity means TOTAL, not OPEN">6</choice>
+            <choice name="changeRequest" description="The command is an OrderChangeRequest of this kind">7</choice>
+        </set>
     </types>
 
     <!-- Session layer (after FIXP): not sequenced. -->
@@ -86,6 +103,7 @@
         <field name="oldestReportSeq" id="5004" type="Sequence"/>
         <field name="sessionId" id="5005" type="Id"/>
         <field name="maxBundleCount" id="5600" type="uint8" presence="optional" sinceVersion="2" description="Most messages of a Bundle; absent where the exchange takes none"/>
+        <field name="maxRowCount" id="6200" type="uint8" presence="optional" sinceVersion="3" description="Most rows of a CommandRows; absent where the exchange takes none"/>
     </sbe:message>
     <sbe:message name="EstablishmentReject" id="6" description="Exchange: no (FIXP EstablishmentReject)">
         <field name="attachId" id="5001" type="Sequence"/>
@@ -440,6 +458,20 @@
     <sbe:message name="Bundle" id="52" sinceVersion="2" description="Both directions, not sequenced: messages that travel together. They follow this block, packed as docs/protocol.md says">
         <field name="count" id="5601" type="uint8" description="Messages that follow, 1 to 64"/>
     </sbe:message>
+    <sbe:message name="CommandRows" id="53" sinceVersion="3" description="Consecutive plain commands of one session, without a transactTime. Each row is applied as the message that it stands for">
+        <field name="token" id="6201" type="int64" description="Random token of the attachment"/>
+        <field name="firstClientSeq" id="6202" type="Sequence" description="Of the first row; each further row has the next"/>
+        <field name="sessionId" id="5005" type="Id"/>
+        <group name="rows" id="6203" dimensionType="groupSizeEncoding" description="1 to 30">
+            <field name="rowKind" id="6204" type="RowKind"/>
+            <field name="options" id="6205" type="RowOptions"/>
+            <field name="rowInstrumentId" id="6206" type="uint16"/>
+            <field name="accountId" id="1" type="Id"/>
+            <field name="id" id="6207" type="int64" description="The client order id of a new order, or the id of the order to change"/>
+            <field name="price" id="44" type="OptionalPrice" description="Absent for CANCEL and REDUCE"/>
+            <field name="quantity" id="6208" type="OptionalQuantity" description="Absent for CANCEL"/>
+        </group>
+    </sbe:message>
 
     <!-- Protection and limits: sequenced, answered by AdminReport. -->
     <sbe:message name="AuctionEndRequest" id="100" sinceVersion="2" description="Uncross, and begin the next phase in the same transaction">
@@ -700,6 +732,10 @@
         <field name="header" id="5000" type="commandHeader"/>
         <field name="instrumentId" id="48" type="Id"/>
         <field name="price" id="44" type="Price" description="The rejected price, or a newer one within the guard's rate of it"/>
+    </sbe:message>
+    <sbe:message name="FrameJoiningRequest" id="139" sinceVersion="3" description="Set whether the commands of one CommandRows share a frame of the event stream">
+        <field name="header" id="5000" type="commandHeader"/>
+        <field name="joining" id="6209" type="FrameJoining" description="Whether frames are joined. Readers of the event stream from before version 4 of the rules stop at a joined frame"/>
     </sbe:message>
 
     <!-- Reports: sequenced, kept in the session's ring. -->

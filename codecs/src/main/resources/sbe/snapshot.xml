@@ -224,6 +224,9 @@
             <field name="lastUsed" id="6018" type="TimeNs"/>
         </group>
     </sbe:message>
+    <sbe:message name="FrameJoiningRecord" id="73" sinceVersion="3" description="Only where joining is off">
+        <field name="joining" id="6209" type="FrameJoining"/>
+    </sbe:message>
     <sbe:message name="BlockHashesRecord" id="12" description="Hashes of a block that members stated; in order of block">
         <field name="block" id="1" type="Sequence"/>
         <field name="memberCount" id="2" type="int32"/>

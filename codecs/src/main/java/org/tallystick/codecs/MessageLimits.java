@@ -13,6 +13,9 @@ public final class MessageLimits {
     /** Most messages of a bundle. Packed, a bundle is no longer than any other message of a client. */
     public static final int MAX_BUNDLE_COUNT = 64;
 
+    /** Most rows of one {@code CommandRows}. */
+    public static final int MAX_ROW_COUNT = 30;
+
     /** Greatest number of entries in a repeating group. Of long entries, such as quotes, a message holds fewer. */
     public static final int MAX_GROUP_ENTRIES = 100;
 

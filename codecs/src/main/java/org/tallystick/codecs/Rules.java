@@ -38,7 +38,9 @@ public record Rules(int version) {
         /** Every account stays covered, liquidation is partial and ends in deleveraging, and reduce-only orders may rest. */
         SOLVENCY(4),
         /** The reference of a payment is kept after its answer is forgotten. */
-        LASTING_REFERENCES(4);
+        LASTING_REFERENCES(4),
+        /** Plain commands may travel as rows, whose events may share a frame. */
+        ROWS(4);
 
         private final int since;
 

@@ -132,6 +132,7 @@ final class SampleMessages {
                 command("LiquidationBudgetRequest", "instrumentId=3 amount=500"),
                 command("PriceGuardRequest", "instrumentId=3 maxJump=12.5"),
                 command("PriceConfirmationRequest", "instrumentId=3 price=64"),
+                command("FrameJoiningRequest", "joining=off"),
                 sample("MarginTermsRequest", new MarginTermsRequestEncoder(), (m, b) -> {
                     header(m.wrapAndApplyHeader(b, 0, HEADER).header());
                     m.instrumentId(3).houseRangePpm(20_000).maxPriceAgeMs(5000);

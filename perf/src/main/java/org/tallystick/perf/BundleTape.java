@@ -3,7 +3,7 @@ package org.tallystick.perf;
 import org.agrona.DirectBuffer;
 import org.agrona.ExpandableDirectByteBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
-import org.tallystick.codecs.bundle.BundleWriter;
+import org.tallystick.codecs.bundle.CommandBundler;
 
 /** Commands as the log of a loaded node holds them: in bundles, packed before anything is measured. */
 final class BundleTape {
@@ -16,11 +16,11 @@ final class BundleTape {
      * Packs so many commands into each entry, or as many as fit. Command {@code i} lies between {@code commandOffsets[i]} and
      * the next offset. Each of the rising {@code ends} is the number of a command that no entry reaches across.
      */
-    BundleTape(DirectBuffer commands, int[] commandOffsets, int bundleSize, int... ends) {
+    BundleTape(DirectBuffer commands, int[] commandOffsets, int bundleSize, boolean hasRows, int... ends) {
         commandEnds = new int[ends[ends.length - 1]];
         offsets = new int[commandEnds.length + 1];
         ExpandableDirectByteBuffer packed = new ExpandableDirectByteBuffer();
-        BundleWriter bundle = new BundleWriter();
+        CommandBundler bundle = new CommandBundler().rows(hasRows);
         int next = 0;
         for (int end : ends) {
             while (next < end) {

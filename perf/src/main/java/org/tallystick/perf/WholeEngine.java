@@ -14,6 +14,7 @@ import org.tallystick.client.FrameReader;
 import org.tallystick.client.GenesisParameters;
 import org.tallystick.client.protection.ScheduledStep;
 import org.tallystick.codecs.MessageLimits;
+import org.tallystick.codecs.Rules;
 import org.tallystick.codecs.clearing.ClearingTerms;
 import org.tallystick.codecs.entry.CommandHeaderEncoder;
 import org.tallystick.codecs.events.MessageHeaderDecoder;
@@ -180,7 +181,13 @@ final class WholeEngine implements BenchedBook {
                 add(operations, i);
             }
             bundles = new BundleTape(
-                    bytes, offsets, bundleSize, definitions, definitions + operations.buildCount(), count);
+                    bytes,
+                    offsets,
+                    bundleSize,
+                    new Rules(funding.rulesVersion()).has(Rules.Feature.ROWS),
+                    definitions,
+                    definitions + operations.buildCount(),
+                    count);
         }
 
         private void clear(Instruments instruments) {

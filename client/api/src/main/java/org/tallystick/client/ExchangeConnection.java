@@ -298,7 +298,8 @@ public final class ExchangeConnection implements AutoCloseable {
         }
 
         @Override
-        public void onBundlesTaken(boolean areTaken) {
+        public void onBundlesTaken(boolean areTaken, boolean areRowsTaken) {
+            sender.areRowsTaken(areRowsTaken);
             sender.areTaken(areTaken);
         }
 

@@ -338,7 +338,9 @@ final class SessionDialog {
         isConnectionLost = false;
         reports.onAttaching();
         progress();
-        connection.onBundlesTaken(ack.maxBundleCount() != EstablishmentAckDecoder.maxBundleCountNullValue());
+        connection.onBundlesTaken(
+                ack.maxBundleCount() != EstablishmentAckDecoder.maxBundleCountNullValue(),
+                ack.maxRowCount() != EstablishmentAckDecoder.maxRowCountNullValue());
         connection.onEstablished(this);
         reports.onLostBelow(ack.oldestReportSeq());
         if (isFirst) {

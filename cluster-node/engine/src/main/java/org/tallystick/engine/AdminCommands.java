@@ -4,6 +4,7 @@ import org.agrona.DirectBuffer;
 import org.tallystick.codecs.MessageLimits;
 import org.tallystick.codecs.entry.AccountDefinitionDecoder;
 import org.tallystick.codecs.entry.AuctionIndicativeRequestDecoder;
+import org.tallystick.codecs.entry.FrameJoiningRequestDecoder;
 import org.tallystick.codecs.entry.HashRequestDecoder;
 import org.tallystick.codecs.entry.InstrumentDefinitionDecoder;
 import org.tallystick.codecs.entry.KeyListRequestDecoder;
@@ -14,6 +15,7 @@ import org.tallystick.codecs.entry.SelfTradeDefaultRequestDecoder;
 import org.tallystick.codecs.entry.SessionRemovalRequestDecoder;
 import org.tallystick.codecs.entry.TradingPhaseRequestDecoder;
 import org.tallystick.codecs.entry.UncrossRequestDecoder;
+import org.tallystick.codecs.types.FrameJoining;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.engine.event.EventSink;
 import org.tallystick.engine.market.Exchange;
@@ -130,6 +132,10 @@ final class AdminCommands {
                 entityId = selfTradeDefault.participantId();
                 reason = isAllowed || entityId == session.participantId() ? setSelfTradeDefault(entityId) : reason;
             }
+            case FrameJoiningRequestDecoder.TEMPLATE_ID ->
+                reason = isAllowed
+                        ? joinFrames(new FrameJoiningRequestDecoder().wrap(buffer, body, blockLength, version))
+                        : reason;
             default -> reason = RejectReason.UNKNOWN_TEMPLATE;
         }
         if (reason == RejectReason.NONE) {
@@ -137,6 +143,12 @@ final class AdminCommands {
         } else {
             events.commandRejected(session.id(), templateId, entityId, reason);
         }
+    }
+
+    private RejectReason joinFrames(FrameJoiningRequestDecoder request) {
+        engine.venue().sessions().joinFrames(request.joining() == FrameJoining.ON);
+        events.frameJoiningSet(request.joining());
+        return RejectReason.NONE;
     }
 
     private boolean hasRole(Session session, int role) {

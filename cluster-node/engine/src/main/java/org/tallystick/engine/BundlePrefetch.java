@@ -4,6 +4,8 @@ import static java.nio.ByteOrder.LITTLE_ENDIAN;
 
 import org.agrona.DirectBuffer;
 import org.tallystick.codecs.bundle.BundleReader;
+import org.tallystick.codecs.bundle.RowReader;
+import org.tallystick.codecs.bundle.RowShape;
 import org.tallystick.codecs.entry.MessageHeaderDecoder;
 import org.tallystick.codecs.entry.NewOrderSingleDecoder;
 import org.tallystick.codecs.entry.OrderCancelRequestDecoder;
@@ -25,6 +27,26 @@ final class BundlePrefetch {
         for (int i = 0; i < bundle.count(); i++) {
             if (bundle.length(i) >= LEAST_LENGTH) {
                 tell(bundle.buffer(), bundle.offset(i) + BLOCK, prefetch);
+            }
+        }
+        prefetch.run();
+    }
+
+    static void run(RowReader rows, Prefetch prefetch) {
+        if (!prefetch.isWorthwhile()) {
+            return;
+        }
+        for (int row = 0; row < rows.count(); row++) {
+            RowShape shape = rows.shape(row);
+            if (shape.isNewOrder()) {
+                prefetch.enter(
+                        rows.accountId(row),
+                        rows.id(row),
+                        rows.instrumentId(row),
+                        shape.kind().ordinal(),
+                        rows.price(row));
+            } else {
+                prefetch.change(rows.accountId(row), rows.id(row));
             }
         }
         prefetch.run();

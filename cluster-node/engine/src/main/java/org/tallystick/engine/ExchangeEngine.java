@@ -7,8 +7,10 @@ import org.tallystick.codecs.CommandValidator;
 import org.tallystick.codecs.Rules;
 import org.tallystick.codecs.TaggedTerms;
 import org.tallystick.codecs.bundle.BundleReader;
+import org.tallystick.codecs.bundle.RowReader;
 import org.tallystick.codecs.entry.BlockHashDecoder;
 import org.tallystick.codecs.entry.BundleDecoder;
+import org.tallystick.codecs.entry.CommandRowsDecoder;
 import org.tallystick.codecs.entry.GenesisDecoder;
 import org.tallystick.codecs.entry.MessageHeaderDecoder;
 import org.tallystick.codecs.entry.RulesUpgradeDecoder;
@@ -56,6 +58,7 @@ public final class ExchangeEngine {
     private final CommandValidator newest = new CommandValidator();
     private final ClusterMessages cluster = new ClusterMessages(connections);
     private final BundleReader bundle = new BundleReader();
+    private final RowReader rows = new RowReader();
     private final SessionReplies replies;
     private final FrameEncoder events;
     private final Blocks blocks;
@@ -69,7 +72,9 @@ public final class ExchangeEngine {
     private KeyCommands keys;
     private CommandDispatcher dispatcher;
     private KeyedCommands keyed;
+    private RowCommands rowCommands;
     private boolean takesBundles;
+    private boolean takesRows;
 
     private long engineTimeNs;
     private long dueEventSeq;
@@ -126,12 +131,16 @@ public final class ExchangeEngine {
     }
 
     /**
-     * One message of a client; nothing outside its range of the buffer is read. Each message of a bundle is a transaction of
+     * One message of a client; nothing outside its range of the buffer is read. Each row, and each message of a bundle, is a transaction of
      * its own, at the position that {@link BundleReader#logPosition} gives it.
      */
     public void onCommand(
             long connectionId, long logTimeNs, long logPosition, DirectBuffer buffer, int offset, int length) {
-        if (BundleReader.isBundle(buffer, offset, length) && takesBundles() && bundle.read(buffer, offset, length)) {
+        boolean areRows = takesRows && rows.read(buffer, offset, length);
+        if (areRows && rowCommands.admit(connectionId, rows)) {
+            applyRows(connectionId, logTimeNs, logPosition);
+        } else if ((areRows || takesBundles && BundleReader.isBundle(buffer, offset, length))
+                && bundle.read(buffer, offset, length)) {
             applyBundle(connectionId, logTimeNs, logPosition);
         } else {
             apply(connectionId, logTimeNs, logPosition, buffer, offset, length);
@@ -141,6 +150,39 @@ public final class ExchangeEngine {
     /** Whether the rules in force know bundles. Otherwise a bundle is one message of an unknown template. */
     public boolean takesBundles() {
         return takesBundles;
+    }
+
+    /** The same for rows. */
+    public boolean takesRows() {
+        return takesRows;
+    }
+
+    /**
+     * Lets a node that sends no reports leave those of rows unwritten until {@link #pollReport} or a snapshot needs them. It
+     * changes no result. Meanwhile no report may be polled from within {@link #onCommand}.
+     */
+    public void deferReports(boolean areDeferred) {
+        events.rows().deferReports(areDeferred);
+    }
+
+    private void applyRows(long connectionId, long logTimeNs, long entryPosition) {
+        int count = rows.count();
+        egress.onBundle(connectionId);
+        BundlePrefetch.run(rows, venue.exchange().prefetch());
+        begin(CauseKind.CONNECTION, logTimeNs, entryPosition);
+        counts.commands += count;
+        events.rows().begin(venue.sessions().joinsFrames());
+        for (int row = 0; row < count; row++) {
+            transaction.logPosition = entryPosition - (count - 1 - row);
+            transaction.causedBy(rows.sessionId(), rows.firstClientSeq() + row);
+            venue.exchange().advance(engineTimeNs);
+            dueEventSeq = events.eventSeq();
+            rowCommands.apply(rows, row);
+            venue.settle();
+            events.rows().endTransaction();
+            egress.onBundledCommand();
+        }
+        events.rows().end();
     }
 
     private void applyBundle(long connectionId, long logTimeNs, long bundlePosition) {
@@ -161,7 +203,8 @@ public final class ExchangeEngine {
         if (reason != RejectReason.NONE && isOfNewerRules(reason, buffer, offset, length)) {
             applyNewer(connectionId, reason, buffer, offset);
         } else if (reason != RejectReason.NONE) {
-            boolean isBadBundle = validator.templateId() == BundleDecoder.TEMPLATE_ID && takesBundles();
+            boolean isBadBundle = validator.templateId() == BundleDecoder.TEMPLATE_ID && takesBundles()
+                    || validator.templateId() == CommandRowsDecoder.TEMPLATE_ID && takesRows;
             refuse(connectionId, isBadBundle ? RejectReason.BAD_GROUP : reason);
         } else if (validator.isSequenced()) {
             applySequenced(connectionId, buffer, offset);
@@ -359,7 +402,8 @@ public final class ExchangeEngine {
         Genesis genesis = venue.genesis();
         egress.onRules(genesis);
         takesBundles = genesis.rules().has(Rules.Feature.BUNDLES);
-        replies.takeBundles(takesBundles);
+        takesRows = genesis.rules().has(Rules.Feature.ROWS);
+        replies.follow(genesis.rules());
         validator = CommandValidator.ofRules(genesis.rules().version());
     }
 
@@ -396,6 +440,7 @@ public final class ExchangeEngine {
         dispatcher = new CommandDispatcher(
                 venue, new AdminCommands(this, venue, keys, events), new ListPages(this, events), events);
         keyed = new KeyedCommands(venue, dispatcher, events);
+        rowCommands = new RowCommands(venue);
     }
 
     private void refuse(long connectionId, RejectReason reason) {

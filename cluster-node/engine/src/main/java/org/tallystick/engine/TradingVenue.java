@@ -8,6 +8,7 @@ import java.util.function.LongSupplier;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.tallystick.codecs.MarketHash;
 import org.tallystick.codecs.MessageLimits;
+import org.tallystick.codecs.Rules;
 import org.tallystick.codecs.types.ClockMode;
 import org.tallystick.codecs.types.OrderTermsEncoder;
 import org.tallystick.codecs.types.RejectReason;
@@ -124,6 +125,10 @@ public record TradingVenue(
 
     /** The same venue under newer rules. */
     TradingVenue upgrade(int rulesVersion) {
+        if (!genesis.rules().has(Rules.Feature.ROWS) && new Rules(rulesVersion).has(Rules.Feature.ROWS)) {
+            // Readers of an older release may still follow the event stream.
+            sessions.joinFrames(false);
+        }
         exchange.follow(rulesVersion, new Owners(accounts, sessions));
         return new TradingVenue(
                 genesis.withRules(rulesVersion),

@@ -6,7 +6,7 @@ import org.tallystick.codecs.entry.BundleDecoder;
 import org.tallystick.codecs.entry.MessageHeaderDecoder;
 
 /**
- * Unpacks bundles. Whatever the bytes are, nothing is thrown, nothing is allocated, and no byte outside the bundle is read.
+ * Unpacks bundles, and expands rows. Whatever the bytes are, nothing is thrown, nothing is allocated, and no byte outside the bundle is read.
  * It does not validate the messages. One thread at a time.
  */
 public final class BundleReader extends BundledMessages {
@@ -14,6 +14,8 @@ public final class BundleReader extends BundledMessages {
 
     /** Keeps so many low bytes of a word. A count above 8 is refused before its word is used. */
     private static final long[] MASKS = new long[NIBBLE + 1];
+
+    private final RowReader rows = new RowReader();
 
     static {
         for (int bytes = 1; bytes <= Long.BYTES; bytes++) {
@@ -31,6 +33,10 @@ public final class BundleReader extends BundledMessages {
      */
     public boolean read(DirectBuffer buffer, int offset, int length) {
         count = 0;
+        if (rows.read(buffer, offset, length)) {
+            expandRows();
+            return true;
+        }
         if (length < ENTRIES_OFFSET || length > MAX_LENGTH || !isBundle(buffer, offset, length)) {
             return false;
         }
@@ -58,6 +64,14 @@ public final class BundleReader extends BundledMessages {
      */
     public long logPosition(int index, long bundlePosition) {
         return bundlePosition - (count - 1 - index);
+    }
+
+    private void expandRows() {
+        count = rows.count();
+        for (int row = 0; row < count; row++) {
+            lengths[row] = rows.expand(row, unpacked, offsets[row]);
+            offsets[row + 1] = offsets[row] + wholeSteps(lengths[row]);
+        }
     }
 
     /** Returns where the next entry begins; behind any bundle if this one is malformed. */

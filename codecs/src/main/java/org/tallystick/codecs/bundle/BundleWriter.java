@@ -36,7 +36,8 @@ public final class BundleWriter extends BundledMessages {
         if (count == MessageLimits.MAX_BUNDLE_COUNT
                 || length < MessageHeaderEncoder.ENCODED_LENGTH
                 || length > MAX_LENGTH
-                || isBundle(buffer, offset, length)) {
+                || isBundle(buffer, offset, length)
+                || BundledRows.isRows(buffer, offset, length)) {
             return false;
         }
         int first = offsets[count];

@@ -2,7 +2,7 @@ package org.tallystick.client.transport;
 
 import org.agrona.DirectBuffer;
 import org.tallystick.client.ExchangeSession;
-import org.tallystick.codecs.bundle.BundleWriter;
+import org.tallystick.codecs.bundle.CommandBundler;
 
 /** Sends the messages of a connection in order, and packs the commands into bundles while it is told to collect them. */
 public final class BundlingSender {
@@ -12,7 +12,7 @@ public final class BundlingSender {
     private static final long LONGEST_HOLD_NS = 1_000_000;
 
     private final ClusterLink link;
-    private final BundleWriter bundle = new BundleWriter();
+    private final CommandBundler bundle = new CommandBundler();
 
     private int unheard;
     private boolean isHolding;
@@ -29,6 +29,11 @@ public final class BundlingSender {
     /** Says whether the exchange takes bundles. */
     public void areTaken(boolean takesBundles) {
         isTaken = takesBundles;
+    }
+
+    /** Says whether the exchange takes rows. */
+    public void areRowsTaken(boolean takesRows) {
+        bundle.rows(takesRows);
     }
 
     /** Returns false if it was collecting already. */

@@ -8,6 +8,7 @@ import org.tallystick.codecs.entry.MassCancelReportEncoder;
 import org.tallystick.codecs.entry.MassQuoteReportEncoder;
 import org.tallystick.codecs.entry.TradeBustReportEncoder;
 import org.tallystick.codecs.events.CalendarSetEncoder;
+import org.tallystick.codecs.events.FrameJoiningSetEncoder;
 import org.tallystick.codecs.events.LimitChangedEncoder;
 import org.tallystick.codecs.events.MassCancelEndedEncoder;
 import org.tallystick.codecs.events.NextPhaseSetEncoder;
@@ -19,6 +20,7 @@ import org.tallystick.codecs.events.StepOverriddenEncoder;
 import org.tallystick.codecs.events.TradeBustedEncoder;
 import org.tallystick.codecs.events.TraderStatusChangedEncoder;
 import org.tallystick.codecs.types.CancelReason;
+import org.tallystick.codecs.types.FrameJoining;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.codecs.types.Topic;
 import org.tallystick.codecs.types.TraderStatus;
@@ -229,5 +231,10 @@ abstract class ControlEventEncoder extends OrderEventEncoder {
         begin(Topic.CONTROLS, new SharesSetEncoder())
                 .reservePercent(reservePercent)
                 .guaranteedPercent(guaranteedPercent);
+    }
+
+    @Override
+    public void frameJoiningSet(FrameJoining joining) {
+        begin(Topic.CONTROLS, new FrameJoiningSetEncoder()).joining(joining);
     }
 }

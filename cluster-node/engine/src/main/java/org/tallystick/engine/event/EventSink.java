@@ -1,6 +1,7 @@
 package org.tallystick.engine.event;
 
 import org.tallystick.codecs.types.AlertStatus;
+import org.tallystick.codecs.types.FrameJoining;
 import org.tallystick.codecs.types.SelfTradePrevention;
 import org.tallystick.codecs.types.TraderStatus;
 import org.tallystick.engine.Genesis;
@@ -29,6 +30,8 @@ public interface EventSink extends MarketEvents, SessionEvents, BlockEvents {
     default void traderStatusChanged(Owner owner, TraderStatus status) {}
 
     default void sharesSet(long reservePercent, long guaranteedPercent) {}
+
+    default void frameJoiningSet(FrameJoining joining) {}
 
     /** A command of schema version 2 was refused, and its refusal may name a field. */
     default void commandRejected(int sessionId, int templateId, int entityId, Problem problem) {

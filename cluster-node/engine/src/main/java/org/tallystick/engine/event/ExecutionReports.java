@@ -9,7 +9,6 @@ import org.tallystick.codecs.Rules;
 import org.tallystick.codecs.TaggedTerms;
 import org.tallystick.codecs.entry.ExecutionReportEncoder;
 import org.tallystick.codecs.entry.MessageHeaderEncoder;
-import org.tallystick.codecs.entry.ReportHeaderEncoder;
 import org.tallystick.codecs.types.AggressorSide;
 import org.tallystick.codecs.types.CancelReason;
 import org.tallystick.codecs.types.ExecType;
@@ -36,14 +35,14 @@ abstract class ExecutionReports implements EventSink {
     /** The null value of every 64-bit field of the wire. */
     private static final long NO_LONG = Long.MIN_VALUE;
 
-    private static final int PLAIN_LENGTH = ExecutionReportEncoder.termsEncodingOffset();
-
     /** The block of schema version 1. */
     private static final int TERMS_LENGTH = ExecutionReportEncoder.refusalEncodingOffset();
 
     final ReportSink sink;
     Transaction transaction;
     FrameWriter events;
+    /** Null while reports are written at once. */
+    DeferredReports deferred;
 
     // Of the next trade.
     long buyFee;
@@ -83,6 +82,14 @@ abstract class ExecutionReports implements EventSink {
         return sessionId > 0 && sessionId != mutedSessionId ? sink.ringOf(sessionId) : null;
     }
 
+    /** Defers the report of the latest event about an order, if that event has all that the report needs. */
+    private boolean defers(ReportRing ring, int sessionId, int order) {
+        return deferred != null
+                && ring.numbers() == null
+                && !orders.hasTerms(order)
+                && deferred.add(ring, sessionId, events.pendingEvents(), orders.kindBytes(order));
+    }
+
     @Override
     public void orderAccepted(int order) {
         report(orders.sessionId(order), order, ExecType.NEW);
@@ -96,7 +103,7 @@ abstract class ExecutionReports implements EventSink {
 
     private void report(int sessionId, int order, ExecType execType) {
         ReportRing ring = ringOf(sessionId);
-        if (ring != null) {
+        if (ring != null && !(execType == ExecType.NEW && defers(ring, sessionId, order))) {
             begin(ring, sessionId, order, execType.value(), statusOf(order), false);
             sink.onReport(sessionId);
         }
@@ -151,7 +158,7 @@ abstract class ExecutionReports implements EventSink {
 
     private void reportReplaced(int sessionId, int order, long previousClOrdId, OrderText previousText) {
         ReportRing ring = ringOf(sessionId);
-        if (ring == null) {
+        if (ring == null || defers(ring, sessionId, order)) {
             return;
         }
         int block = begin(ring, sessionId, order, ExecType.REPLACED.value(), statusOf(order), false);
@@ -187,7 +194,7 @@ abstract class ExecutionReports implements EventSink {
 
     private void reportReduced(int sessionId, int order, long reducedQty) {
         ReportRing ring = ringOf(sessionId);
-        if (ring != null) {
+        if (ring != null && !defers(ring, sessionId, order)) {
             int block = begin(ring, sessionId, order, ExecType.RESTATED.value(), statusOf(order), false);
             putLong(ring.bytes(), block + ExecutionReportEncoder.lastQtyEncodingOffset(), reducedQty);
             sink.onReport(sessionId);
@@ -218,10 +225,10 @@ abstract class ExecutionReports implements EventSink {
     /** An order that ends without a reason has expired. */
     private void reportEnd(int sessionId, int order, long endedQty, CancelReason reason) {
         ReportRing ring = ringOf(sessionId);
-        if (ring == null) {
+        boolean isExpiry = reason == CancelReason.NULL_VAL;
+        if (ring == null || !isExpiry && defers(ring, sessionId, order)) {
             return;
         }
-        boolean isExpiry = reason == CancelReason.NULL_VAL;
         ExecType execType = isExpiry ? ExecType.EXPIRED : ExecType.CANCELED;
         OrdStatus status = isExpiry ? OrdStatus.EXPIRED : OrdStatus.CANCELED;
         long orderQty = orders.cumQty(order) + endedQty;
@@ -260,11 +267,11 @@ abstract class ExecutionReports implements EventSink {
             int order, long tradeId, long price, long quantity, AggressorSide aggressor, boolean isSelfTrade) {
         int sessionId = orders.sessionId(order);
         ReportRing ring = ringOf(sessionId);
-        if (ring == null) {
+        boolean isExtended = isSelfTrade || fee != NO_LONG;
+        if (ring == null || !isExtended && defers(ring, sessionId, order)) {
             return;
         }
-        int block =
-                begin(ring, sessionId, order, ExecType.TRADE.value(), statusOf(order), isSelfTrade || fee != NO_LONG);
+        int block = begin(ring, sessionId, order, ExecType.TRADE.value(), statusOf(order), isExtended);
         byte[] bytes = ring.bytes();
         putLong(bytes, block + ExecutionReportEncoder.tradeIdEncodingOffset(), tradeId);
         putLong(bytes, block + ExecutionReportEncoder.lastPxEncodingOffset(), price);
@@ -285,10 +292,7 @@ abstract class ExecutionReports implements EventSink {
     }
 
     private byte statusOf(int order) {
-        if (orders.leavesQty(order) == 0) {
-            return OrdStatus.FILLED.value();
-        }
-        return orders.cumQty(order) == 0 ? OrdStatus.NEW.value() : OrdStatus.PARTIALLY_FILLED.value();
+        return PlainReports.status(orders.leavesQty(order), orders.cumQty(order));
     }
 
     /** Writes a report of the order as it stands, with terms if it has some or they are wanted; answers where its block is. */
@@ -325,25 +329,15 @@ abstract class ExecutionReports implements EventSink {
     /** Takes the place of the next report, and writes its headers and, as absent, what only some reports have. */
     private int claim(ReportRing ring, int sessionId, SpecialTerms of, int version) {
         boolean hasGroup = version == TaggedTerms.VERSION;
-        int blockLength = hasGroup ? ExecutionReportEncoder.BLOCK_LENGTH : version == 0 ? PLAIN_LENGTH : TERMS_LENGTH;
+        int blockLength = hasGroup
+                ? ExecutionReportEncoder.BLOCK_LENGTH
+                : version == 0 ? PlainReports.BLOCK_LENGTH : TERMS_LENGTH;
         long reportSeq = ring.nextSeq();
         int length = HEADER_LENGTH + blockLength + (hasGroup ? TermsCodec.groupLength(of) : 0);
         int at = ring.numbers() == null ? ring.claim(length) : claimNumbered(ring, sessionId, length, true);
         byte[] bytes = ring.bytes();
-        putLong(
-                bytes,
-                at,
-                OwnBytes.header(
-                        blockLength, ExecutionReportEncoder.TEMPLATE_ID, ExecutionReportEncoder.SCHEMA_ID, version));
-        int block = at + HEADER_LENGTH;
+        int block = PlainReports.begin(bytes, at, blockLength, version);
         putReportHeader(bytes, block, sessionId, reportSeq);
-        putLong(bytes, block + ExecutionReportEncoder.origClOrdIdEncodingOffset(), NO_LONG);
-        putLong(bytes, block + ExecutionReportEncoder.tradeIdEncodingOffset(), NO_LONG);
-        putLong(bytes, block + ExecutionReportEncoder.lastPxEncodingOffset(), NO_LONG);
-        putLong(bytes, block + ExecutionReportEncoder.lastQtyEncodingOffset(), NO_LONG);
-        putByte(bytes, block + ExecutionReportEncoder.aggressorEncodingOffset(), AggressorSide.NONE.value());
-        putByte(bytes, block + ExecutionReportEncoder.cancelReasonEncodingOffset(), CancelReason.NULL_VAL.value());
-        putByte(bytes, block + ExecutionReportEncoder.rejectReasonEncodingOffset(), RejectReason.NONE.value());
         return block;
     }
 
@@ -358,13 +352,7 @@ abstract class ExecutionReports implements EventSink {
 
     /** The first field of all reports. */
     final void putReportHeader(byte[] bytes, int block, int sessionId, long reportSeq) {
-        Transaction cause = transaction;
-        long clientSeq = sessionId == cause.sessionId ? cause.clientSeq : NO_LONG;
-        putLong(bytes, block + ReportHeaderEncoder.reportSeqEncodingOffset(), reportSeq);
-        putLong(bytes, block + ReportHeaderEncoder.clientSeqEncodingOffset(), clientSeq);
-        putLong(bytes, block + ReportHeaderEncoder.logPositionEncodingOffset(), cause.logPosition);
-        putLong(bytes, block + ReportHeaderEncoder.transactTimeEncodingOffset(), cause.engineTimeNs);
-        putInt(bytes, block + ReportHeaderEncoder.sessionIdEncodingOffset(), sessionId);
+        PlainReports.putReportHeader(bytes, block, sessionId, reportSeq, transaction);
     }
 
     private ExecutionReportEncoder wrap(ReportRing ring, int block) {

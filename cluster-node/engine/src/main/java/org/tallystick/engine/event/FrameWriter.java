@@ -12,7 +12,8 @@ import org.tallystick.engine.Transaction;
 
 /**
  * Puts events into frames, numbers them, and chains the frames by their running hash. A frame is held back until the
- * next event does not fit or the transaction ends, for only then it is known whether it is the transaction's last.
+ * next event does not fit or the transaction ends, for only then it is known whether it is the transaction's last. The
+ * transactions of rows may be held back further, and then share a joined frame.
  */
 final class FrameWriter {
     static final int EVENTS_OFFSET = MessageHeaderEncoder.ENCODED_LENGTH + FrameHeaderEncoder.BLOCK_LENGTH;
@@ -24,6 +25,9 @@ final class FrameWriter {
     // The bits of FrameFlags.
     private static final int FIRST = 1;
     private static final int LAST = 2;
+
+    /** Gets each frame before the sink; may be null. */
+    FrameSink copies;
 
     private final FrameSink sink;
     private final byte[] bytes = new byte[EventStreamFormat.MAX_FRAME_LENGTH];
@@ -37,12 +41,15 @@ final class FrameWriter {
     private long eventSeq;
     private long runningHash;
     private int rulesVersion;
+    // Of the whole transactions that are held back at the start of the frame.
+    private int heldLimit = EVENTS_OFFSET;
+    private int heldCount;
+    private long firstHeldSeq;
+    private long lastHeldSeq;
 
     FrameWriter(FrameSink sink) {
         this.sink = sink;
-        new FrameHeaderEncoder()
-                .wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder())
-                .format((short) EventStreamFormat.FORMAT);
+        new FrameHeaderEncoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder());
     }
 
     void begin(Transaction transaction) {
@@ -61,10 +68,42 @@ final class FrameWriter {
         if (!isOpen) {
             throw new IllegalStateException("no transaction has begun");
         }
+        if (heldCount > 0) {
+            flushHeld();
+        }
         if (count > 0) {
             flush(true);
         }
         isOpen = false;
+    }
+
+    /** Ends the transaction of a row, and begins another. One that has needed several frames is never joined. */
+    void next(boolean joins) {
+        if (count == heldCount) {
+            return;
+        }
+        if (joins && isFirst) {
+            hold(transaction.clientSeq);
+        } else {
+            flush(true);
+            isFirst = true;
+        }
+    }
+
+    private void hold(long clientSeq) {
+        if (heldCount == 0) {
+            firstHeldSeq = clientSeq;
+        } else {
+            bytes[heldLimit + EventStreamFormat.EVENT_STEP_OFFSET] = (byte) (clientSeq - lastHeldSeq);
+        }
+        lastHeldSeq = clientSeq;
+        heldLimit = limit;
+        heldCount = count;
+    }
+
+    /** Events that the sink has not been given yet. */
+    int pendingEvents() {
+        return count;
     }
 
     /** Makes room for the next event, numbers it, writes its SBE header, and answers where its block goes. */
@@ -88,30 +127,59 @@ final class FrameWriter {
         if (!isOpen || length > EventStreamFormat.MAX_FRAME_LENGTH - EVENTS_OFFSET) {
             throw new IllegalStateException("event of " + length + " bytes" + (isOpen ? "" : " outside a transaction"));
         }
-        flush(false);
+        if (heldCount > 0) {
+            flushHeld();
+        }
+        if (limit + length > EventStreamFormat.MAX_FRAME_LENGTH) {
+            flush(false);
+        }
+    }
+
+    /** Emits the transactions that were held back. The events of the present one move to the front. */
+    private void flushHeld() {
+        int format = firstHeldSeq == lastHeldSeq ? EventStreamFormat.FORMAT : EventStreamFormat.JOINED_FORMAT;
+        emit(heldLimit, heldCount, FIRST | LAST, format, transaction.clientSeq - firstHeldSeq);
+        System.arraycopy(bytes, heldLimit, bytes, EVENTS_OFFSET, limit - heldLimit);
+        limit -= heldLimit - EVENTS_OFFSET;
+        count -= heldCount;
+        heldLimit = EVENTS_OFFSET;
+        heldCount = 0;
     }
 
     private void flush(boolean isLast) {
-        runningHash = Xxh64.hash(buffer, EVENTS_OFFSET, limit - EVENTS_OFFSET, runningHash);
-        byte[] bytes = this.bytes;
-        Transaction cause = transaction;
-        OwnBytes.putByte(
-                bytes, HEADER + FrameHeaderEncoder.flagsEncodingOffset(), (isFirst ? FIRST : 0) | (isLast ? LAST : 0));
-        OwnBytes.putByte(bytes, HEADER + FrameHeaderEncoder.causeKindEncodingOffset(), cause.causeKind.value());
-        // The version and the count, of two bytes each.
-        OwnBytes.putInt(
-                bytes, HEADER + FrameHeaderEncoder.rulesVersionEncodingOffset(), rulesVersion | count << Short.SIZE);
-        OwnBytes.putInt(bytes, HEADER + FrameHeaderEncoder.causeSessionIdEncodingOffset(), cause.sessionId);
-        OwnBytes.putLong(bytes, HEADER + FrameHeaderEncoder.causeClientSeqEncodingOffset(), cause.clientSeq);
-        OwnBytes.putLong(bytes, HEADER + FrameHeaderEncoder.engineTimeEncodingOffset(), cause.engineTimeNs);
-        OwnBytes.putLong(bytes, HEADER + FrameHeaderEncoder.logTimeEncodingOffset(), cause.logTimeNs);
-        OwnBytes.putLong(bytes, HEADER + FrameHeaderEncoder.logPositionEncodingOffset(), cause.logPosition);
-        OwnBytes.putLong(bytes, HEADER + FrameHeaderEncoder.firstSeqEncodingOffset(), eventSeq - count + 1);
-        OwnBytes.putLong(bytes, HEADER + FrameHeaderEncoder.runningHashEncodingOffset(), runningHash);
-        int length = limit;
+        emit(limit, count, (isFirst ? FIRST : 0) | (isLast ? LAST : 0), EventStreamFormat.FORMAT, 0);
         limit = EVENTS_OFFSET;
         count = 0;
         isFirst = false;
+    }
+
+    /** Makes a frame of the first events. Its cause is the command so many rows before the present one. */
+    private void emit(int length, int events, int flags, int format, long rowsBack) {
+        runningHash = Xxh64.hash(buffer, EVENTS_OFFSET, length - EVENTS_OFFSET, runningHash);
+        byte[] bytes = this.bytes;
+        Transaction cause = transaction;
+        OwnBytes.putByte(bytes, HEADER + FrameHeaderEncoder.flagsEncodingOffset(), flags);
+        OwnBytes.putByte(bytes, HEADER + FrameHeaderEncoder.formatEncodingOffset(), format);
+        OwnBytes.putByte(
+                bytes,
+                MessageHeaderEncoder.templateIdEncodingOffset(),
+                format == EventStreamFormat.FORMAT
+                        ? FrameHeaderEncoder.TEMPLATE_ID
+                        : EventStreamFormat.JOINED_TEMPLATE_ID);
+        OwnBytes.putByte(bytes, HEADER + FrameHeaderEncoder.causeKindEncodingOffset(), cause.causeKind.value());
+        // The version and the count, of two bytes each.
+        OwnBytes.putInt(
+                bytes, HEADER + FrameHeaderEncoder.rulesVersionEncodingOffset(), rulesVersion | events << Short.SIZE);
+        OwnBytes.putInt(bytes, HEADER + FrameHeaderEncoder.causeSessionIdEncodingOffset(), cause.sessionId);
+        OwnBytes.putLong(bytes, HEADER + FrameHeaderEncoder.causeClientSeqEncodingOffset(), cause.clientSeq - rowsBack);
+        OwnBytes.putLong(bytes, HEADER + FrameHeaderEncoder.engineTimeEncodingOffset(), cause.engineTimeNs);
+        OwnBytes.putLong(bytes, HEADER + FrameHeaderEncoder.logTimeEncodingOffset(), cause.logTimeNs);
+        OwnBytes.putLong(bytes, HEADER + FrameHeaderEncoder.logPositionEncodingOffset(), cause.logPosition - rowsBack);
+        OwnBytes.putLong(bytes, HEADER + FrameHeaderEncoder.firstSeqEncodingOffset(), eventSeq - count + 1);
+        OwnBytes.putLong(bytes, HEADER + FrameHeaderEncoder.runningHashEncodingOffset(), runningHash);
+        if (copies != null) {
+            copies.onFrame(buffer, 0, length);
+        }
         sink.onFrame(buffer, 0, length);
     }
 

@@ -47,6 +47,7 @@ abstract class OrderEventEncoder implements EventSink {
     final ReportEncoder reports;
 
     private final Orders orders;
+    private final RowFrames rows;
     private final byte[] bytes;
     private final TermsCodec terms;
     private final Consumer<RejectReason> rejects;
@@ -66,8 +67,13 @@ abstract class OrderEventEncoder implements EventSink {
         terms = new TermsCodec(orders);
         writer = new FrameWriter(sink);
         reports.events = writer;
+        rows = new RowFrames(writer, reports);
         buffer = writer.buffer();
         bytes = writer.bytes();
+    }
+
+    public final RowFrames rows() {
+        return rows;
     }
 
     final RejectReason counted(RejectReason reason) {

@@ -8,14 +8,22 @@ import org.agrona.concurrent.UnsafeBuffer;
  * The last reports of one session: a queue of records, each counted as a 32-bit length and the report's bytes, padded to
  * {@value #ALIGNMENT}. A report that does not fit lets the ring double, as far as {@link RingBudget} allows, then
  * evicts the oldest. Sizes alone decide, so a restored ring behaves the same.
+ *
+ * <p>A report may be <em>deferred</em>: it takes its place, but is written only when somebody reads it.
  */
 public final class ReportRing {
+    /** Bits of the reference of a deferred report. */
+    public static final int REFERENCE_BITS = 28;
+
     /** Records begin at multiples of this many bytes. */
     static final int ALIGNMENT = 8;
 
     /** Greatest length of a report in bytes, so that any ring holds at least one. */
     static final int MAX_REPORT_LENGTH = RingBudget.MIN_CAPACITY - Integer.BYTES;
 
+    private static final int LENGTH_SHIFT = 24;
+    private static final int REFERENCE_SHIFT = Long.SIZE - REFERENCE_BITS;
+    private static final long PLACE = (1L << REFERENCE_SHIFT) - 1;
     private static final int FIRST_POSITIONS = 32;
 
     /** Room behind the capacity: for any execution report. A longer report that needs more gets it. */
@@ -31,13 +39,28 @@ public final class ReportRing {
     private int capacity;
     private int used;
     private int tail;
-    /** Of each report held, its length in the high half and where it begins in the low, at its number modulo the array's length. */
+    /** Of each report held, at its number modulo the array's length: where it begins, its length, and a reference or 0. */
     private long[] positions = {};
 
     private long oldestSeq = 1;
     private long nextSeq = 1;
 
     GatewayNumbers numbers;
+
+    /** Null while no report is deferred. */
+    private Deriver deriver;
+
+    private int sessionId;
+    /** No report before this one is deferred. */
+    private long firstDeferredSeq;
+
+    /** Writes deferred reports. */
+    public interface Deriver {
+        /** Whether it will soon be unable to write the report of a reference. Earlier references expire first. */
+        boolean expires(int reference);
+
+        void derive(int reference, int sessionId, long reportSeq, byte[] into, int offset);
+    }
 
     /** A ring of no participant. */
     public ReportRing(RingBudget budget) {
@@ -53,6 +76,10 @@ public final class ReportRing {
     /** Gives its room back. The ring is not used again. */
     void release() {
         budget.resize(ownerId, capacity, 0);
+        // A deriver may hold on to the ring for a while.
+        oldestSeq = nextSeq;
+        bytes = new byte[0];
+        positions = new long[0];
     }
 
     /** What gives its reports a trailer; null where they have none. */
@@ -99,6 +126,44 @@ public final class ReportRing {
         return take(length);
     }
 
+    /** As {@link #claim}, with a reference that is not 0 in place of the bytes. True if the deriver has to begin to call {@link #deriveExpiring}. */
+    public boolean defer(int length, int reference, Deriver by, int ofSessionId) {
+        long seq = nextSeq;
+        claim(length);
+        positions[slot(seq)] |= (long) reference << REFERENCE_SHIFT;
+        if (deriver != null) {
+            return false;
+        }
+        deriver = by;
+        sessionId = ofSessionId;
+        firstDeferredSeq = seq;
+        return true;
+    }
+
+    /** Writes the deferred reports whose references expire; returns whether others are left. */
+    public boolean deriveExpiring() {
+        for (firstDeferredSeq = Math.max(firstDeferredSeq, oldestSeq); firstDeferredSeq < nextSeq; firstDeferredSeq++) {
+            int reference = reference(firstDeferredSeq);
+            if (reference != 0 && !deriver.expires(reference)) {
+                return true;
+            }
+            derive(firstDeferredSeq);
+        }
+        deriver = null;
+        return false;
+    }
+
+    private void derive(long seq) {
+        if (reference(seq) != 0) {
+            deriver.derive(reference(seq), sessionId, seq, bytes, position(seq));
+            positions[slot(seq)] &= PLACE;
+        }
+    }
+
+    private int reference(long seq) {
+        return (int) (positions[slot(seq)] >>> REFERENCE_SHIFT);
+    }
+
     /** Holds the reports, until the next {@link #claim}. */
     public byte[] bytes() {
         return bytes;
@@ -130,7 +195,7 @@ public final class ReportRing {
         for (long seq = oldestSeq; seq < nextSeq; seq++) {
             int length = length(seq);
             System.arraycopy(old, position(seq), bytes, tail, length);
-            positions[slot(seq)] = (long) length << Integer.SIZE | tail;
+            positions[slot(seq)] += tail - position(seq);
             tail += RingBudget.sizeOf(length);
         }
     }
@@ -148,7 +213,7 @@ public final class ReportRing {
     }
 
     private void advance(int length) {
-        positions[slot(nextSeq)] = (long) length << Integer.SIZE | tail;
+        positions[slot(nextSeq)] = (long) length << LENGTH_SHIFT | tail;
         int size = RingBudget.sizeOf(length);
         used += size;
         tail += size < capacity - tail ? size : size - capacity;
@@ -168,11 +233,11 @@ public final class ReportRing {
     }
 
     private int position(long seq) {
-        return (int) positions[slot(seq)];
+        return (int) positions[slot(seq)] & (1 << LENGTH_SHIFT) - 1;
     }
 
     private int length(long seq) {
-        return (int) (positions[slot(seq)] >>> Integer.SIZE);
+        return (int) ((positions[slot(seq)] & PLACE) >>> LENGTH_SHIFT);
     }
 
     /** Wraps a report until the next one comes; false, and the view untouched, where it is not held. */
@@ -180,6 +245,7 @@ public final class ReportRing {
         if (seq < oldestSeq || seq >= nextSeq) {
             return false;
         }
+        derive(seq);
         view.wrap(bytes, position(seq), length(seq));
         return true;
     }

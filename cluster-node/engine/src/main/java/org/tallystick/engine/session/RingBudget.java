@@ -2,6 +2,7 @@ package org.tallystick.engine.session;
 
 import org.agrona.BitUtil;
 import org.agrona.collections.Long2LongCounterMap;
+import org.tallystick.codecs.MessageLimits;
 import org.tallystick.engine.risk.Shares;
 
 /**
@@ -12,7 +13,7 @@ public final class RingBudget {
     /** Capacity in bytes of a ring that holds its first report; the least bound of one session's ring. */
     public static final int MIN_CAPACITY = 4096;
 
-    public static final int MAX_CAPACITY = 1 << 30;
+    public static final int MAX_CAPACITY = (int) MessageLimits.MAX_RING_BYTES_PER_SESSION;
 
     private final int capacityPerSession;
 

@@ -2,7 +2,9 @@ package org.tallystick.engine.session;
 
 import org.agrona.concurrent.UnsafeBuffer;
 import org.tallystick.codecs.MessageLimits;
+import org.tallystick.codecs.Rules;
 import org.tallystick.codecs.TaggedTerms;
+import org.tallystick.codecs.bundle.BundledRows;
 import org.tallystick.codecs.entry.AlreadyAppliedEncoder;
 import org.tallystick.codecs.entry.ConnectionCutEncoder;
 import org.tallystick.codecs.entry.EstablishmentAckEncoder;
@@ -42,15 +44,15 @@ public final class SessionReplies {
     private final MessageRejectEncoder messageReject = new MessageRejectEncoder();
     private final GenesisAckEncoder genesisAck = new GenesisAckEncoder();
 
-    private boolean takesBundles;
+    private Rules rules = new Rules(0);
 
     public SessionReplies(EgressSink egress) {
         this.egress = egress;
     }
 
-    /** Says whether an {@code EstablishmentAck} offers bundles. */
-    public void takeBundles(boolean areTaken) {
-        takesBundles = areTaken;
+    /** The rules decide whether an {@code EstablishmentAck} offers bundles and rows. */
+    public void follow(Rules inForce) {
+        rules = inForce;
     }
 
     private void reply(long connectionId, int blockLength) {
@@ -105,11 +107,18 @@ public final class SessionReplies {
                 .nextReportSeq(session.nextReportSeq())
                 .oldestReportSeq(session.oldestReportSeq())
                 .sessionId(session.id())
-                .maxBundleCount((short) MessageLimits.MAX_BUNDLE_COUNT);
-        int length = takesBundles
-                ? EstablishmentAckEncoder.BLOCK_LENGTH
-                : EstablishmentAckEncoder.maxBundleCountEncodingOffset();
-        header.blockLength(length).version(takesBundles ? TaggedTerms.VERSION : 0);
+                .maxBundleCount((short) MessageLimits.MAX_BUNDLE_COUNT)
+                .maxRowCount((short) MessageLimits.MAX_ROW_COUNT);
+        int length = EstablishmentAckEncoder.maxBundleCountEncodingOffset();
+        int version = 0;
+        if (rules.has(Rules.Feature.ROWS)) {
+            length = EstablishmentAckEncoder.BLOCK_LENGTH;
+            version = BundledRows.VERSION;
+        } else if (rules.has(Rules.Feature.BUNDLES)) {
+            length = EstablishmentAckEncoder.maxRowCountEncodingOffset();
+            version = TaggedTerms.VERSION;
+        }
+        header.blockLength(length).version(version);
         reply(session.connectionId(), length);
     }
 

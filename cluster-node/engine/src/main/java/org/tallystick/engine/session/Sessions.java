@@ -34,6 +34,8 @@ public final class Sessions {
     private final ReportRing discarded =
             new ReportRing(new RingBudget(RingBudget.MIN_CAPACITY, RingBudget.MIN_CAPACITY, 1));
 
+    private boolean joinsFrames = true;
+
     public Sessions(
             int maxSessions,
             RingBudget budget,
@@ -100,6 +102,26 @@ public final class Sessions {
             replies.notApplied(session, clientSeq - expected);
         }
         return Admission.NOT_APPLIED;
+    }
+
+    /** Uses up the next numbers of a session at once; false, and nothing changes, unless {@link #accept} would apply each. */
+    public boolean acceptAll(long connectionId, Session session, long token, long firstClientSeq, int count) {
+        boolean areNext = check(session.id(), session, connectionId, token) == RejectReason.NONE
+                && firstClientSeq == session.nextClientSeq
+                && firstClientSeq + count < Session.MAX_NEXT_SEQUENCE;
+        if (areNext) {
+            session.nextClientSeq += count;
+        }
+        return areNext;
+    }
+
+    /** Whether the commands that a session sends as rows share a frame. */
+    public boolean joinsFrames() {
+        return joinsFrames;
+    }
+
+    public void joinFrames(boolean isOn) {
+        joinsFrames = isOn;
     }
 
     private RejectReason check(int sessionId, Session session, long connectionId, long token) {

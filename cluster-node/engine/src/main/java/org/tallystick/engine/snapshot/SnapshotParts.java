@@ -33,7 +33,8 @@ final class SnapshotParts {
                 new GatewayNumbersRecords(venue),
                 new TokenRecords(venue.participants(), connections.tokens()),
                 new ShardLinkRecords(venue),
-                new PaymentReferenceRecords(venue));
+                new PaymentReferenceRecords(venue),
+                new FrameJoiningRecords(venue.sessions()));
     }
 
     /** Hands over a record whose header was written in front of it. */

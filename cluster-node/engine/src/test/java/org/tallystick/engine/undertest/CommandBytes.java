@@ -55,6 +55,13 @@ final class CommandBytes {
         void apply(ExchangeEngine engine);
     }
 
+    record Message(int connection, long timeNs, long position, UnsafeBuffer bytes) implements Input {
+        @Override
+        public void apply(ExchangeEngine engine) {
+            engine.onCommand(connection, timeNs, position, bytes, 0, bytes.capacity());
+        }
+    }
+
     private static final int OPERATOR = 1;
     private static final String[] PARTICIPANTS = {"", "OPS", "TRADER", "AUDITOR", "TRADER"};
     private static final int NODE_CONNECTION = 9;
@@ -476,10 +483,7 @@ final class CommandBytes {
         header.version(schemaVersion);
         byte[] bytes = new byte[MessageHeaderEncoder.ENCODED_LENGTH + bodyLength];
         buffer.getBytes(0, bytes);
-        UnsafeBuffer message = new UnsafeBuffer(bytes);
-        long at = nextPosition();
-        long now = timeNs;
-        return engine -> engine.onCommand(connection, now, at, message, 0, bytes.length);
+        return new Message(connection, timeNs, nextPosition(), new UnsafeBuffer(bytes));
     }
 
     private long nextPosition() {

@@ -72,11 +72,13 @@ final class Egress implements EgressSink {
 
     void engine(ExchangeEngine engine) {
         this.engine = engine;
+        engine.deferReports(!isLeading);
     }
 
     /** Only a leader sends. A new one begins behind the reports that there are: clients ask for what they missed. */
     void onRole(Cluster.Role role) {
         isLeading = role == Cluster.Role.LEADER;
+        engine.deferReports(!isLeading);
         ready.clear();
         blocked.clear();
         for (Cursor cursor : cursors.values()) {

@@ -1,0 +1,114 @@
+package org.tallystick.engine;
+
+import org.tallystick.codecs.bundle.RowReader;
+import org.tallystick.codecs.bundle.RowShape;
+import org.tallystick.codecs.entry.NewOrderSingleDecoder;
+import org.tallystick.codecs.entry.RowKind;
+import org.tallystick.codecs.types.ClockMode;
+import org.tallystick.codecs.types.OrdType;
+import org.tallystick.engine.book.Orders;
+import org.tallystick.engine.market.Exchange;
+import org.tallystick.engine.request.NewOrder;
+import org.tallystick.engine.request.OrderChange;
+import org.tallystick.engine.session.Participant;
+import org.tallystick.engine.session.Session;
+
+/**
+ * The fast path of rows: their sender is checked once, and each goes straight to the market. It rejects nothing. Rows that it
+ * does not admit are expanded, and judged as messages.
+ */
+final class RowCommands {
+    /** Whoever may enter an order may also change one. */
+    private static final int ROLES = RequiredRoles.of(NewOrderSingleDecoder.TEMPLATE_ID);
+
+    private final TradingVenue venue;
+    private final Exchange exchange;
+    // A request for each shape, so that a row stores only its values.
+    private final NewOrder[] newOrders = new NewOrder[RowShape.CODES];
+    private final OrderChange[] changes = new OrderChange[RowShape.CODES];
+
+    RowCommands(TradingVenue venue) {
+        this.venue = venue;
+        exchange = venue.exchange();
+        for (int code = 0; code < RowShape.CODES; code++) {
+            RowShape shape = RowShape.of(code);
+            if (shape != null && shape.isNewOrder()) {
+                newOrders[code] = newOrderOf(shape);
+            } else if (shape != null) {
+                changes[code] = changeOf(shape);
+            }
+        }
+    }
+
+    private static NewOrder newOrderOf(RowShape shape) {
+        NewOrder order = new NewOrder();
+        order.side = shape.side();
+        order.kind(OrdType.LIMIT, shape.timeInForce());
+        order.flags = shape.flags();
+        return order;
+    }
+
+    private static OrderChange changeOf(RowShape shape) {
+        OrderChange change = new OrderChange();
+        change.clOrdId = NewOrder.ABSENT;
+        change.assumedCumQty = NewOrder.ABSENT;
+        change.quantityMeaning = shape.quantityMeaning();
+        return change;
+    }
+
+    /** Uses up the numbers of all rows if each would reach the market as a message. Otherwise nothing changes. */
+    boolean admit(long connectionId, RowReader rows) {
+        Session session = venue.sessions().get(rows.sessionId());
+        return session != null
+                && rows.areFieldsGood()
+                && venue.genesis().clockMode() == ClockMode.LOG
+                && mayTrade(session, rows)
+                && venue.sessions().acceptAll(connectionId, session, rows.token(), rows.firstClientSeq(), rows.count());
+    }
+
+    private boolean mayTrade(Session session, RowReader rows) {
+        int participantId = session.participantId();
+        for (int row = 0; row < rows.count(); row++) {
+            if (venue.accounts().ownerOf(rows.accountId(row)) != participantId) {
+                return false;
+            }
+        }
+        return (session.roles() & ROLES) != 0 && venue.participants().hasRole(participantId, Participant.TRADER);
+    }
+
+    void apply(RowReader rows, int row) {
+        int code = rows.code(row);
+        NewOrder order = newOrders[code];
+        if (order == null) {
+            change(rows, row, RowShape.of(code), changes[code]);
+            return;
+        }
+        order.sessionId = rows.sessionId();
+        order.accountId = rows.accountId(row);
+        order.instrumentId = rows.instrumentId(row);
+        order.clOrdId = rows.id(row);
+        order.price = rows.price(row);
+        order.quantity = rows.quantity(row);
+        order.rejectField = null;
+        exchange.newOrder(order);
+    }
+
+    private void change(RowReader rows, int row, RowShape shape, OrderChange change) {
+        change.sessionId = rows.sessionId();
+        change.accountId = rows.accountId(row);
+        change.instrumentId = rows.instrumentId(row);
+        change.origClOrdId = shape.isByOrderId() ? NewOrder.ABSENT : rows.id(row);
+        change.orderId = shape.isByOrderId() ? rows.id(row) : NewOrder.ABSENT;
+        change.price = rows.price(row);
+        change.quantity = rows.quantity(row);
+        change.rejectField = null;
+        change.found = Orders.NONE;
+        if (shape.kind() == RowKind.CANCEL) {
+            exchange.cancel(change);
+        } else if (shape.kind() == RowKind.REPLACE) {
+            exchange.replace(change);
+        } else {
+            exchange.reduce(change);
+        }
+    }
+}

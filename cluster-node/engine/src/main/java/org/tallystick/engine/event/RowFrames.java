@@ -1,0 +1,43 @@
+package org.tallystick.engine.event;
+
+/** Frames the transactions of one message of rows, and decides whether their reports are written now or derived later. */
+public final class RowFrames {
+    private final FrameWriter writer;
+    private final ExecutionReports reports;
+    private DeferredReports deferred;
+    private boolean defers;
+    private boolean joins;
+
+    RowFrames(FrameWriter writer, ExecutionReports reports) {
+        this.writer = writer;
+        this.reports = reports;
+    }
+
+    public void deferReports(boolean areDeferred) {
+        defers = areDeferred;
+    }
+
+    /** The transaction that has just begun is that of the first row. */
+    public void begin(boolean isJoined) {
+        joins = isJoined;
+        if (defers) {
+            if (deferred == null) {
+                deferred = new DeferredReports();
+            }
+            writer.copies = deferred;
+            reports.deferred = deferred;
+        }
+    }
+
+    /** Ends the transaction of a row, and begins the next. */
+    public void endTransaction() {
+        writer.next(joins);
+    }
+
+    /** Takes the place of {@link FrameEncoder#end}. */
+    public void end() {
+        writer.end();
+        writer.copies = null;
+        reports.deferred = null;
+    }
+}

@@ -1,0 +1,64 @@
+package org.tallystick.codecs.bundle;
+
+import org.agrona.DirectBuffer;
+
+/** Collects commands into one message: as rows where it can, or else packed. Allocates nothing. One thread at a time. */
+public final class CommandBundler {
+    /** Fewer rows are not worth an entry of the log, and are packed with the command that interrupts them. */
+    private static final int LEAST_ROWS = 6;
+
+    private final RowWriter rows = new RowWriter();
+    private final BundleWriter packed = new BundleWriter();
+    private boolean makesRows;
+
+    /**
+     * Allows rows, from the next command on.
+     *
+     * @param areTaken whether the exchange takes them
+     * @return this
+     */
+    public CommandBundler rows(boolean areTaken) {
+        makesRows = areTaken;
+        return this;
+    }
+
+    /**
+     * Adds a command after those that it holds.
+     *
+     * @param buffer holding the message
+     * @param offset of its SBE header
+     * @param length in bytes, header included
+     * @return false if it needs a new bundle. If an empty one does not take it either, send it alone
+     */
+    public boolean add(DirectBuffer buffer, int offset, int length) {
+        if (makesRows && packed.count() == 0 && rows.add(buffer, offset, length)) {
+            return true;
+        }
+        if (rows.count() >= LEAST_ROWS) {
+            return false;
+        }
+        for (int row = 0; row < rows.count(); row++) {
+            DirectBuffer command = rows.command(row);
+            // So few fit even if they have no byte in common.
+            packed.add(command, 0, command.capacity());
+        }
+        rows.clear();
+        return packed.add(buffer, offset, length);
+    }
+
+    /** {@return how many commands it holds} */
+    public int count() {
+        return rows.count() + packed.count();
+    }
+
+    /** {@return what to send for one command or more; valid until the next call} */
+    public DirectBuffer message() {
+        return rows.count() > 0 ? rows.message() : packed.message();
+    }
+
+    /** Forgets its commands. */
+    public void clear() {
+        rows.clear();
+        packed.clear();
+    }
+}

@@ -1,0 +1,107 @@
+package org.tallystick.codecs.bundle;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.IntStream;
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.tallystick.codecs.CommandValidator;
+import org.tallystick.codecs.MessageLimits;
+import org.tallystick.codecs.entry.CommandRowsEncoder;
+import org.tallystick.codecs.entry.MessageHeaderEncoder;
+import org.tallystick.codecs.types.RejectReason;
+
+final class RowFormatTest {
+    private static final List<RowShape> SHAPES = IntStream.range(0, RowShape.CODES)
+            .mapToObj(RowShape::of)
+            .filter(Objects::nonNull)
+            .toList();
+
+    private final BundleReader reader = new BundleReader();
+
+    /** One row, as a client in another language would write it from the schema. */
+    private static UnsafeBuffer encode(RowShape shape, int sessionId, long clientSeq) {
+        UnsafeBuffer buffer = new UnsafeBuffer(new byte[64]);
+        MessageHeaderEncoder header = new MessageHeaderEncoder();
+        new CommandRowsEncoder()
+                .wrapAndApplyHeader(buffer, 0, header)
+                .token(-5)
+                .firstClientSeq(clientSeq)
+                .sessionId(sessionId)
+                .rowsCount(1)
+                .next()
+                .rowKind(shape.kind())
+                .rowInstrumentId(65_000)
+                .accountId(7)
+                .id(1L << 40)
+                .price(shape.priceAt == 0 ? Long.MIN_VALUE : -99)
+                .quantity(shape.quantityAt == 0 ? Long.MIN_VALUE : 12)
+                .options()
+                .buffer()
+                .putByte(BundledRows.offsetOf(0) + 1, (byte) shape.code());
+        header.version(BundledRows.VERSION);
+        return buffer;
+    }
+
+    private UnsafeBuffer expand(DirectBuffer bundle, int index) {
+        assertTrue(reader.read(bundle, 0, bundle.capacity()));
+        byte[] message = new byte[reader.length(index)];
+        reader.buffer().getBytes(reader.offset(index), message);
+        return new UnsafeBuffer(message);
+    }
+
+    @Test
+    void shouldExpandEveryShapeIntoAValidMessageThatGivesTheSameRow() {
+        assertEquals(2 * 16 + 4 + 8 + 4, SHAPES.size());
+        for (RowShape shape : SHAPES) {
+            UnsafeBuffer rows = encode(shape, 3, 9);
+            UnsafeBuffer message = expand(rows, 0);
+            RowWriter writer = new RowWriter();
+
+            assertEquals(RejectReason.NONE, new CommandValidator().validate(message, 0, message.capacity()));
+            assertTrue(writer.add(message, 0, message.capacity()));
+            assertEquals(rows, writer.asRows());
+            assertEquals(message, writer.message());
+        }
+    }
+
+    @Test
+    void shouldNeverLoseABitOfAMessage() {
+        RowWriter writer = new RowWriter();
+        for (RowShape shape : SHAPES) {
+            for (int bit = 0; bit < shape.length * Byte.SIZE; bit++) {
+                UnsafeBuffer message = expand(encode(shape, 3, 9), 0);
+                message.byteArray()[bit / Byte.SIZE] ^= (byte) (1 << bit % Byte.SIZE);
+                writer.clear();
+                if (writer.add(message, 0, message.capacity())) {
+                    assertEquals(message, expand(writer.asRows(), 0), "bit " + bit + " of shape " + shape.code());
+                }
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, false", "5, false", "6, true", "100, true"})
+    void shouldMakeRowsOfLongRunsAndPackShortOnes(int commandsOfASession, boolean areRows) {
+        CommandBundler bundler = new CommandBundler().rows(true);
+        List<UnsafeBuffer> messages = IntStream.range(0, 100)
+                .mapToObj(i -> expand(encode(SHAPES.get(47 - i % 48), 1 + i / commandsOfASession, 1 + i), 0))
+                .takeWhile(message -> bundler.add(message, 0, message.capacity()))
+                .toList();
+        DirectBuffer bundle = bundler.message();
+
+        assertEquals(areRows, BundledRows.isRows(bundle, 0, bundle.capacity()));
+        assertTrue(bundle.capacity() <= MessageLimits.MAX_CLIENT_MESSAGE_LENGTH);
+        assertEquals(
+                messages,
+                IntStream.range(0, bundler.count())
+                        .mapToObj(i -> expand(bundle, i))
+                        .toList());
+    }
+}
