@@ -13,11 +13,13 @@ import org.tallystick.archive.purge.KeptPart;
 import org.tallystick.archive.verify.RecordVerification;
 import org.tallystick.archive.verify.ReportText;
 import org.tallystick.archive.verify.VerifyReport;
+import org.tallystick.codecs.types.ClockMode;
 import org.tallystick.flow.fault.ClusterSoak;
 import org.tallystick.flow.fault.ClusterTorture;
 import org.tallystick.flow.fault.FaultKind;
 import org.tallystick.flow.fault.FaultResult;
 import org.tallystick.flow.fault.Trend;
+import org.tallystick.flow.run.AttachedReader;
 import org.tallystick.flow.run.RunSummary;
 import org.tallystick.node.Durability;
 import org.tallystick.node.Threading;
@@ -73,6 +75,10 @@ final class ClusterTrialCommands {
                 sayAll(ReportText.lines(records));
             }
             return records.verdict() == VerifyReport.Verdict.CLEAN;
+        }
+
+        final void sayJoined(AttachedReader.Joined joined) {
+            say("%,d commands travelled as rows and shared %,d joined frames", joined.commands(), joined.frames());
         }
 
         static String verdict(List<String> doubts) {
@@ -139,6 +145,12 @@ final class ClusterTrialCommands {
                 description = "Rows a second; default: as fast as it goes, with --faults 300.")
         private Long rate;
 
+        @Option(
+                names = "--log-clock",
+                description = "Ignore the flow's times, so that its commands travel as rows and get joined frames. Its"
+                        + " result must not depend on time. It is the default without --flow.")
+        private boolean hasLogClock;
+
         private final List<String> doubts = Collections.synchronizedList(new ArrayList<>());
         private Progress progress;
 
@@ -158,7 +170,8 @@ final class ClusterTrialCommands {
                     rate != null ? rate : faults == null ? 0 : FAULTS_RATE,
                     flow,
                     flow == null ? null : instruments.of(flow),
-                    Map.of());
+                    Map.of(),
+                    hasLogClock || flow == null ? ClockMode.LOG : ClockMode.FLOW);
             try (ClusterTorture torture = new ClusterTorture(terms, out, this)) {
                 progress = progress("starting", "bytes");
                 if (!torture.prepare()) {
@@ -193,6 +206,7 @@ final class ClusterTrialCommands {
                 say(
                         "the attached reader saw events 1 to %,d each once, in %,d replays",
                         cluster.lastEventSeq(), outcome.replays());
+                sayJoined(outcome.joined());
                 sayAll(ClusterViewCommands.Verify.lines(outcome.nodes()));
                 say(
                         "market hash %s, the engine alone has %s",
@@ -354,6 +368,7 @@ final class ClusterTrialCommands {
                     outcome.orders(),
                     outcome.trades(),
                     outcome.longestWait().toMillis());
+            sayJoined(outcome.joined());
             if (!outcome.kills().isEmpty()) {
                 long backMs = outcome.kills().stream()
                         .filter(kill -> kill.back() != null)

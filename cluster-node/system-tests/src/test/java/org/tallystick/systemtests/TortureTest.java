@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.tallystick.codecs.types.ClockMode;
 import org.tallystick.flow.fault.ClusterTorture;
 import org.tallystick.flow.fault.FaultKind;
 import org.tallystick.flow.fault.FaultResult;
@@ -29,7 +30,7 @@ class TortureTest {
     @RegisterExtension
     final TestClusters clusters = new TestClusters();
 
-    private void torture(int nodes, int kills, boolean areAllKilled, int rows, long ratePerSecond) throws IOException {
+    private void torture(int nodes, int kills, boolean areAllKilled, int rows, long ratePerSecond, ClockMode clock) throws IOException {
         TestFlow flow = TestFlow.generate(clusters.folder(), FlowProfile.AUCTION_DAY, rows, 5);
         ClusterTorture.Terms terms = new ClusterTorture.Terms(
                 Set.of(),
@@ -40,14 +41,18 @@ class TortureTest {
                 ratePerSecond,
                 flow.to("").flow(),
                 flow.to("").instruments(),
-                Map.of("heartbeatTimeout", TestCluster.HEARTBEAT_TIMEOUT.toMillis() + "ms"));
+                Map.of("heartbeatTimeout", TestCluster.HEARTBEAT_TIMEOUT.toMillis() + "ms"),
+                clock);
         List<FaultResult> faults = Collections.synchronizedList(new ArrayList<>());
         try (ClusterTorture torture =
                 new ClusterTorture(terms, clusters.folder().resolve("torture"), new Recorder(faults))) {
             assertTrue(torture.prepare());
             letNodesSleep(clusters.folder().resolve("torture"));
 
-            assertEquals(List.of(), torture.run().doubts());
+            ClusterTorture.Outcome outcome = torture.run();
+
+            assertEquals(List.of(), outcome.doubts());
+            assertEquals(clock == ClockMode.LOG, outcome.joined().frames() > 0, outcome.joined()::toString);
         }
         assertEquals(kills, faults.size());
         faults.forEach(fault -> assertEquals(List.of(), fault.doubts()));
@@ -76,12 +81,12 @@ class TortureTest {
 
     @Test
     void shouldLoseNothingWhenTheLeaderIsKilled() throws IOException {
-        torture(3, 1, false, 3_000, 0);
+        torture(3, 1, false, 3_000, 0, ClockMode.FLOW);
     }
 
     @Test
     void shouldLoseNothingWhenAllAreKilledAtOnce() throws IOException {
-        torture(3, 1, true, 3_000, 0);
+        torture(3, 1, true, 3_000, 0, ClockMode.LOG);
     }
 
     @Test
@@ -90,6 +95,6 @@ class TortureTest {
             matches = "true",
             disabledReason = "long: runs with -Dtallystick.system.long=true")
     void shouldLoseNothingInAHundredThousandRowsWithTenKills() throws IOException {
-        torture(5, 10, false, 100_000, 2_000);
+        torture(5, 10, false, 100_000, 2_000, ClockMode.LOG);
     }
 }

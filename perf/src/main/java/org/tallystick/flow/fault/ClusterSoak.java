@@ -67,6 +67,7 @@ public final class ClusterSoak {
     private SoakRetention retention;
     private List<String> purging = List.of();
     private long perSecond;
+    private AttachedReader.Joined joined;
     private Duration firstAnswer;
 
     /** How it is done. Without a setting for snapshots, there are ten while it trades, or one in ten minutes. Purging may be null. */
@@ -99,6 +100,7 @@ public final class ClusterSoak {
             long perSecond,
             long orders,
             long trades,
+            AttachedReader.Joined joined,
             Duration longestWait,
             List<FaultResult> kills,
             Duration firstAnswer,
@@ -147,6 +149,7 @@ public final class ClusterSoak {
                 perSecond,
                 trader.acknowledged(),
                 trader.fills() / 2,
+                joined,
                 trader.longestWait(),
                 kills.results(),
                 firstAnswer,
@@ -221,6 +224,7 @@ public final class ClusterSoak {
                 // What is known so far is worth having.
                 doubts.add(stage + ": " + e.getMessage());
             } finally {
+                joined = reader.joined();
                 kills.stop();
                 watch.shutdown();
             }

@@ -6,12 +6,16 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.agrona.CloseHelper;
 import org.tallystick.codecs.events.TradeDecoder;
+import org.tallystick.codecs.types.ClockMode;
 import org.tallystick.embedded.RemoteExchange;
 import org.tallystick.flow.fault.Faults.Fault;
 import org.tallystick.flow.generate.FlowGenerator;
@@ -55,7 +59,7 @@ public final class ClusterTorture implements AutoCloseable {
 
     /**
      * How it is done. Without kinds of faults, nodes are killed. Without a flow, one is made that is long enough. A
-     * rate of 0 is as fast as it goes.
+     * rate of 0 is as fast as it goes. The clock {@code LOG} needs a flow whose result does not depend on its times.
      */
     public record Terms(
             Set<FaultKind> kinds,
@@ -66,7 +70,14 @@ public final class ClusterTorture implements AutoCloseable {
             long ratePerSecond,
             Path flow,
             Path instruments,
-            Map<String, String> settings) {}
+            Map<String, String> settings,
+            ClockMode clock) {
+        /** Under the flow's own clock. */
+        public Terms(Set<FaultKind> kinds, int kills, boolean areAllKilled, int nodes, Durability durability,
+                long ratePerSecond, Path flow, Path instruments, Map<String, String> settings) {
+            this(kinds, kills, areAllKilled, nodes, durability, ratePerSecond, flow, instruments, settings, ClockMode.FLOW);
+        }
+    }
 
     public interface Listener extends FlowRun.Listener {
         /** A kind of fault cannot be made on this machine. */
@@ -82,6 +93,7 @@ public final class ClusterTorture implements AutoCloseable {
             RunSummary cluster,
             List<FaultResult> faults,
             long replays,
+            AttachedReader.Joined joined,
             RecordsComparison.Result nodes,
             List<String> doubts) {}
 
@@ -136,6 +148,7 @@ public final class ClusterTorture implements AutoCloseable {
         RoundTrips client = new RoundTrips();
         RunSummary summary;
         long replays;
+        AttachedReader.Joined joined;
         try {
             cluster.awaitReady(TIMEOUT);
             try (ClusterAccess access = access();
@@ -143,6 +156,7 @@ public final class ClusterTorture implements AutoCloseable {
                 series = new FaultSeries(cluster, client, reader, plan, terms.kinds.isEmpty(), listener::onFault);
                 summary = new SessionRunner(
                                 flow.into("run"), this::access, terms.ratePerSecond, listener, series, client)
+                        .clock(terms.clock)
                         .run();
                 series.finish();
                 if (series.hasRunOut()) {
@@ -150,6 +164,7 @@ public final class ClusterTorture implements AutoCloseable {
                 }
                 checkWitnesses(engine, summary, client, reader);
                 replays = reader.replays();
+                joined = reader.joined();
             }
             cluster.awaitReady(TIMEOUT);
         } finally {
@@ -164,7 +179,7 @@ public final class ClusterTorture implements AutoCloseable {
                         + summary.lastEventSeq());
             }
         }
-        return new Outcome(engine, summary, series.results(), replays, nodes, doubts);
+        return new Outcome(engine, summary, series.results(), replays, joined, nodes, doubts);
     }
 
     private FlowRun makeFlow() throws IOException {
@@ -211,10 +226,27 @@ public final class ClusterTorture implements AutoCloseable {
         checkEqual("accepted rows", engine.accepted(), summary.accepted());
         for (String name : List.of("trades.csv", "book.csv")) {
             Path alone = flow.into("engine").out().resolve(name);
-            long at = Files.mismatch(alone, flow.into("run").out().resolve(name));
-            if (at >= 0) {
-                doubts.add(name + " differs from that of the engine alone, from byte " + at);
+            boolean skipsTime = terms.clock == ClockMode.LOG && name.equals("trades.csv");
+            long line = firstDifference(alone, flow.into("run").out().resolve(name), skipsTime);
+            if (line > 0) {
+                doubts.add(name + " differs from that of the engine alone, from line " + line);
             }
+        }
+    }
+
+    /** The number of the first line that differs, or 0. The time is the second column. */
+    private static long firstDifference(Path one, Path other, boolean skipsTime) throws IOException {
+        UnaryOperator<String> compared = line -> skipsTime ? line.replaceFirst(",[^,]*", "") : line;
+        try (Stream<String> ones = Files.lines(one);
+                Stream<String> others = Files.lines(other)) {
+            Iterator<String> left = ones.map(compared).iterator();
+            Iterator<String> right = others.map(compared).iterator();
+            for (long line = 1; left.hasNext() || right.hasNext(); line++) {
+                if (left.hasNext() != right.hasNext() || !left.next().equals(right.next())) {
+                    return line;
+                }
+            }
+            return 0;
         }
     }
 

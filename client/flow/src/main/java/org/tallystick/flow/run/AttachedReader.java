@@ -8,7 +8,9 @@ import org.agrona.concurrent.BackoffIdleStrategy;
 import org.agrona.concurrent.IdleStrategy;
 import org.tallystick.client.EventHandler;
 import org.tallystick.client.EventStreamReader;
+import org.tallystick.codecs.EventStreamFormat;
 import org.tallystick.codecs.events.FrameHeaderDecoder;
+import org.tallystick.codecs.events.MessageHeaderDecoder;
 
 /**
  * A consumer that is attached to the event stream from the first event on, on a thread of its own, and holds what it
@@ -27,6 +29,14 @@ public final class AttachedReader implements EventHandler, AutoCloseable {
     private volatile long lastSeq;
     private volatile String doubt;
 
+    private final FrameHeaderDecoder recorded = new FrameHeaderDecoder();
+    private boolean isInJoinedFrame;
+    private long joinedFrames;
+    private long joinedCommands;
+
+    /** Counts of joined frames, and of the commands whose transactions they hold. */
+    public record Joined(long frames, long commands) {}
+
     public AttachedReader(Function<EventHandler, EventStreamReader> open) {
         reader = open.apply(this);
         thread = new Thread(this::run, "attached-reader");
@@ -35,7 +45,15 @@ public final class AttachedReader implements EventHandler, AutoCloseable {
     }
 
     @Override
+    public void onRecordedFrame(DirectBuffer frame) {
+        recorded.wrap(frame, MessageHeaderDecoder.ENCODED_LENGTH, FrameHeaderDecoder.BLOCK_LENGTH, 0);
+        isInJoinedFrame = recorded.format() == EventStreamFormat.JOINED_FORMAT;
+        joinedFrames += isInJoinedFrame ? 1 : 0;
+    }
+
+    @Override
     public void onBegin(FrameHeaderDecoder header) {
+        joinedCommands += isInJoinedFrame ? 1 : 0;
         long clientSeq = header.causeClientSeq();
         int sessionId = header.causeSessionId();
         if (clientSeq == NONE || sessionId < 0 || sessionId >= MAX_SESSIONS) {
@@ -63,6 +81,11 @@ public final class AttachedReader implements EventHandler, AutoCloseable {
     /** Events of a kind up to the one for which {@link #await} returned. */
     public long count(int templateId) {
         return counts[templateId];
+    }
+
+    /** Up to the event for which {@link #await} returned. */
+    public Joined joined() {
+        return new Joined(joinedFrames, joinedCommands);
     }
 
     public long replays() {

@@ -8,6 +8,7 @@ import org.tallystick.client.RequestOutcome;
 import org.tallystick.client.SessionConfig;
 import org.tallystick.client.SessionListener;
 import org.tallystick.codecs.entry.HashReportDecoder;
+import org.tallystick.codecs.types.ClockMode;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.engine.session.Participant;
 import org.tallystick.flow.FlowRules;
@@ -47,6 +48,7 @@ final class FlowEntry implements AutoCloseable {
             ExchangeAccess exchange,
             FlowRun run,
             Instruments instruments,
+            ClockMode clock,
             long startNs,
             int maxUnanswered,
             SessionListener answers,
@@ -54,7 +56,7 @@ final class FlowEntry implements AutoCloseable {
             throws IOException {
         FlowEntry entry = new FlowEntry(exchange, run, listener);
         try {
-            entry.connect(instruments, startNs);
+            entry.connect(instruments, clock, startNs);
             entry.session = entry.client.attach(
                     SessionConfig.of(entry.participant, SESSION).maxUnacknowledged(maxUnanswered), answers);
             entry.session.transactTimeNs(startNs + entry.numbers.timeShiftNs());
@@ -65,9 +67,9 @@ final class FlowEntry implements AutoCloseable {
         }
     }
 
-    private void connect(Instruments instruments, long startNs) throws IOException {
+    private void connect(Instruments instruments, ClockMode clock, long startNs) throws IOException {
         client = new MarketClient(exchange, FlowGenesis.OPERATOR);
-        RejectReason answer = client.sendGenesis(FlowGenesis.parameters(startNs).rulesVersion(rulesVersion));
+        RejectReason answer = client.sendGenesis(FlowGenesis.parameters(clock, startNs).rulesVersion(rulesVersion));
         if (answer == RejectReason.GENESIS_EXISTS) {
             connectAfterOthers(instruments, startNs);
         } else if (answer != RejectReason.NONE) {

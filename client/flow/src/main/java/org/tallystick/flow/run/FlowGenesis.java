@@ -1,5 +1,6 @@
 package org.tallystick.flow.run;
 
+import org.tallystick.client.ExchangeCommands;
 import org.tallystick.client.GenesisParameters;
 import org.tallystick.codecs.MessageLimits;
 import org.tallystick.codecs.types.ClockMode;
@@ -24,12 +25,16 @@ public final class FlowGenesis {
 
     /** The genesis for a flow whose first row has this time. */
     public static GenesisParameters parameters(long startNs) {
+        return parameters(ClockMode.FLOW, startNs);
+    }
+
+    static GenesisParameters parameters(ClockMode clock, long startNs) {
         return new GenesisParameters(
                 CLUSTER_ID,
                 0,
                 MessageLimits.MAX_RULES_VERSION,
-                ClockMode.FLOW,
-                startNs,
+                clock,
+                clock == ClockMode.FLOW ? startNs : ExchangeCommands.ABSENT,
                 OPERATOR,
                 MessageLimits.MAX_OPEN_ORDERS,
                 MessageLimits.MAX_FILLS_PER_COMMAND,

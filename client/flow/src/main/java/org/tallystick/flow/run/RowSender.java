@@ -29,6 +29,9 @@ public class RowSender {
     final ExchangeCommands session;
     final FlowNumbers numbers;
 
+    /** Whether commands carry the times of their rows. */
+    boolean isTimed = true;
+
     /** Sends the first flow of an exchange: its instruments and accounts have the numbers from 1. */
     public RowSender(ExchangeCommands session) {
         this(session, FlowNumbers.FIRST);
@@ -182,7 +185,7 @@ public class RowSender {
 
     /** Sends a row that can be sent, at its time; answers its clientSeq, or the session's result. */
     final long trySend(FlowRow row) {
-        session.transactTimeNs(row.timeNs + numbers.timeShiftNs());
+        session.transactTimeNs(isTimed ? row.timeNs + numbers.timeShiftNs() : ABSENT);
         return sendTimed(row);
     }
 

@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.tallystick.client.EventStreamReader;
+import org.tallystick.codecs.types.ClockMode;
 import org.tallystick.flow.FlowReader;
 import org.tallystick.flow.FlowRow;
 import org.tallystick.flow.Instruments;
@@ -34,6 +35,7 @@ public final class SessionRunner {
     private final Disruption disruption;
     private final RoundTrips roundTrips;
     private final RowLedger ledger = new RowLedger();
+    private ClockMode clock = ClockMode.FLOW;
     private RowFeed feed;
     private FlowEntry entry;
     private MoneyFiles money;
@@ -62,6 +64,12 @@ public final class SessionRunner {
         this.roundTrips = roundTrips;
     }
 
+    /** Sets the clock of a new exchange. With {@code LOG}, commands carry no times, so plain ones travel as rows. */
+    public SessionRunner clock(ClockMode mode) {
+        clock = mode;
+        return this;
+    }
+
     public RunSummary run() throws IOException {
         Instruments instruments = InstrumentsFile.read(run.instruments());
         ImpliedRows implied = new ImpliedRows(instruments, run.protection());
@@ -73,11 +81,12 @@ public final class SessionRunner {
             RowBatches.Batch batch = batches.next();
             long beganNs = System.nanoTime();
             try (FlowEntry opened =
-                    FlowEntry.open(exchange, run, instruments, batch.startNs(), MAX_UNANSWERED, roundTrips, listener)) {
+                    FlowEntry.open(exchange, run, instruments, clock, batch.startNs(), MAX_UNANSWERED, roundTrips, listener)) {
                 entry = opened;
                 implied.after(entry.participant(), entry.earlierOpenOrders());
                 feed = new RowFeed(
                         entry.session(), entry.numbers(), ledger, implied, entry.rulesVersion(), entry.client()::send);
+                feed.isTimed = clock == ClockMode.FLOW;
                 feed.define(instruments);
                 firstRowNs = System.nanoTime();
                 for (; batch != null; batch = batches.next()) {
