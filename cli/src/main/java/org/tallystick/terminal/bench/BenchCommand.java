@@ -14,6 +14,7 @@ import picocli.CommandLine.Command;
             EngineCommands.Steps.class,
             RunsCommand.class,
             EngineCommands.Jmh.class,
+            DefaultsBenchCommand.class,
             RigCommands.Rtt.class,
             RigCommands.Throughput.class,
             RigCommands.Knee.class,

@@ -22,6 +22,7 @@ import org.tallystick.node.Threading;
 import org.tallystick.node.access.AccessConfig;
 import org.tallystick.node.local.LocalCluster;
 import org.tallystick.node.local.LocalFeed;
+import org.tallystick.node.metrics.PrometheusText;
 import org.tallystick.terminal.console.ClusterWait;
 import org.tallystick.terminal.console.ConnectionOptions;
 import org.tallystick.terminal.console.ExitCodes;
@@ -169,6 +170,10 @@ public final class FeedProcessCommand extends TallyCommand {
         try (RemoteExchange exchange = wait.untilRouted(way::open);
                 FeedServer server = FeedServer.launch(checked("", () -> config(exchange, access)))) {
             pages.readiness(server::obstacle);
+            pages.metrics(() -> new PrometheusText()
+                    .family("feed_event_sequence", "gauge", "Number of the last event that the feed process has read.")
+                    .sample(server.eventSeq())
+                    .toString());
             CompletableFuture<Void> ended = server.ended();
             while (!stop.await(LOOK_MS, TimeUnit.MILLISECONDS) && (access == null || !access.hasChanged())) {
                 // Throws what the server has failed with.

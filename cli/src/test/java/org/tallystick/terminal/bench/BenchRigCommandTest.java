@@ -67,6 +67,22 @@ final class BenchRigCommandTest {
         assertFalse(Files.exists(run.resolve("clusters")));
     }
 
+    @Test
+    @Tag("process")
+    @Tag("campaign")
+    void shouldLetEightParticipantsTradeWhileAFeedProcessReads() throws Exception {
+        Path run = dir.resolve("run");
+
+        int code = tally("bench", "defaults", "--rounds=1", "--seconds=1", "--warm-up=0", "--no-echo", "--out=" + run);
+
+        assertEquals(ExitCodes.DONE, code, () -> out + "\n" + err);
+        assertTrue(out.toString().startsWith("defaults; nodes 3, durability disk, profile local;"), out::toString);
+        assertTrue(out.toString().contains("feed process: lag after a round"), out::toString);
+        assertTrue(
+                BenchRun.read(run).values().stream().anyMatch(each -> each.name().startsWith("trades") && each.value() > 0),
+                out::toString);
+    }
+
     @ParameterizedTest(name = "{0}")
     @CsvSource(
             delimiter = '|',
@@ -81,6 +97,7 @@ final class BenchRigCommandTest {
                 "bench throughput --durability disk,memory  | --durability must be memory, disk or 'memory,disk'",
                 "bench idle --against missing   | missing has no tally.jar",
                 "bench rtt --nodes embedded --against . | --against needs --nodes 1, 3 or 5",
+                "bench defaults --seconds 0     | --seconds must be 1 or more",
                 "bench knee --rates 10,5        | --rates must rise",
                 "bench sessions --counts 0      | --counts must be 1 to 10000",
                 "bench soak --hours 0           | --hours must be more than 0",

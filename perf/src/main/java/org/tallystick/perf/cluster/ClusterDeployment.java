@@ -1,10 +1,10 @@
 package org.tallystick.perf.cluster;
 
+import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
-import java.nio.file.Files;
-import java.nio.file.Path;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -37,6 +37,10 @@ final class ClusterDeployment implements Deployment {
     private static final long STUCK_NS = TimeUnit.SECONDS.toNanos(30);
 
     private static final long CALM_NS = TimeUnit.MILLISECONDS.toNanos(1500);
+
+    /** Once the election that a rest causes is over, or where a single node has none. */
+    private static final long SHORT_CALM_NS = TimeUnit.MILLISECONDS.toNanos(300);
+
     private static final String ANY_PORT = "aeron:udp?endpoint=localhost:0";
     private static final int EGRESS_STREAM_ID = 102;
 
@@ -44,6 +48,7 @@ final class ClusterDeployment implements Deployment {
     private final Threading clientThreading;
     private ClientDriver driver;
     private boolean isHeld;
+    private long heldTerm;
 
     /** Starts the cluster and puts it to rest; with {@link Threading#LOCAL} the client drives its own media driver. */
     ClusterDeployment(LocalClusterConfig config, Threading clientThreading) {
@@ -82,7 +87,7 @@ final class ClusterDeployment implements Deployment {
         long calmSinceNs = beganNs;
         long term = NodeStatus.NONE;
         boolean isHelped = false;
-        while (System.nanoTime() - calmSinceNs < CALM_NS) {
+        while (System.nanoTime() - calmSinceNs < (term > heldTerm || cluster.nodes().size() == 1 ? SHORT_CALM_NS : CALM_NS)) {
             ClusterStatus status = cluster.glance();
             long now = status.leader().map(NodeStatus::term).orElse(NodeStatus.NONE);
             boolean isWhole = status.nodes().stream().allMatch(node -> status.takesPart(node.id()));
@@ -120,26 +125,30 @@ final class ClusterDeployment implements Deployment {
         CloseHelper.close(driver);
         driver = null;
         hold();
-        forceRecordings();
+        force(cluster.folder().toFile(), ".rec");
+        force(cluster.feed().folder().toFile(), "");
     }
 
-    /** Otherwise the kernel writes them in the next participant's turn, and one that waits for the disk stands still. */
-    private void forceRecordings() {
-        try (Stream<Path> files = Files.walk(cluster.folder())) {
-            for (Path file :
-                    files.filter(each -> each.toString().endsWith(".rec")).toList()) {
-                try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
-                    channel.force(false);
-                }
+    /** Otherwise the kernel writes these files in the next participant's turn, and one that waits for the disk stands still. */
+    private static void force(File file, String suffix) {
+        File[] within = file.listFiles();
+        if (within != null) {
+            Stream.of(within).forEach(each -> force(each, suffix));
+        } else if (file.getName().endsWith(suffix)) {
+            try (FileChannel channel = FileChannel.open(file.toPath(), StandardOpenOption.WRITE)) {
+                channel.force(false);
+            } catch (NoSuchFileException e) {
+                // There is no feed process, or it has replaced the file.
+            } catch (IOException e) {
+                throw new UncheckedIOException("cannot write " + file + " to the disk", e);
             }
-        } catch (IOException e) {
-            throw new UncheckedIOException("cannot write the recordings in " + cluster.folder() + " to the disk", e);
         }
     }
 
     /** Followers first: they do not miss their leader then. */
     private void hold() {
         if (!isHeld) {
+            heldTerm = NodeReadings.term(cluster);
             int leader = cluster.leader().orElse(0);
             for (LocalNode node : cluster.nodes()) {
                 if (node.id() != leader) {
@@ -160,7 +169,12 @@ final class ClusterDeployment implements Deployment {
 
     @Override
     public List<Long> processes() {
-        return cluster.glance().nodes().stream().map(NodeStatus::pid).toList();
+        return Stream.concat(cluster.glance().nodes().stream().map(NodeStatus::pid), cluster.feed().pid().stream())
+                .toList();
+    }
+
+    LocalCluster cluster() {
+        return cluster;
     }
 
     @Override

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import org.HdrHistogram.Histogram;
 import org.agrona.CloseHelper;
 import org.tallystick.node.Durability;
@@ -24,7 +25,10 @@ import org.tallystick.perf.rig.BenchNotes;
 import org.tallystick.perf.rig.BenchRun;
 import org.tallystick.perf.rig.Benchmark;
 import org.tallystick.perf.rig.ClosedLoop;
+import org.tallystick.perf.rig.Compilers;
+import org.tallystick.perf.rig.OpenLoop;
 import org.tallystick.perf.rig.Peer;
+import org.tallystick.perf.rig.Round;
 import org.tallystick.perf.rig.RoundResult;
 import org.tallystick.perf.rig.ThisMachine;
 
@@ -36,11 +40,19 @@ final class Contest implements AutoCloseable {
     static final String ECHO = "echo";
     static final String RECORDER = "echo+record";
     static final String BUNDLING_ECHO = "echo+bundles";
+    static final String BUNDLING_RECORDER = "echo+bundles+record";
 
     /** The exchange of another build. */
     static final String BASELINE = "baseline";
     /** Messages under way while code is being compiled: first as many as a great load brings, then few. */
     private static final int[] RUN_IN_WINDOWS = {1024, 8};
+
+    private static final Duration RUN_IN_SLICE = Duration.ofMillis(250);
+
+    /** A short run has a short warm-up: its limit grows by so many seconds with each round. */
+    private static final int RUN_IN_SECONDS_A_ROUND = 4;
+
+    private static final int MOST_RUN_IN_SECONDS = 30;
 
     private static final long CALM_NS = TimeUnit.SECONDS.toNanos(1);
 
@@ -56,6 +68,7 @@ final class Contest implements AutoCloseable {
     private final Map<String, Set<Integer>> hasLed = new HashMap<>();
     private final Map<String, Double> allocatedASecond = new HashMap<>();
     private boolean isLoadGreat;
+    private boolean hasSnapshots;
 
     /** What is done in a turn. */
     @FunctionalInterface
@@ -89,7 +102,7 @@ final class Contest implements AutoCloseable {
                 "%s; mean length of a message %d bytes, of its reports %d, of its event frame %d",
                 terms.mix().describe(), sizes.messageBytes(), sizes.reportBytes(), sizes.eventBytes());
         notes.remark(
-                "rounds of %.1f s, each after a warm-up of %.1f s; sessions on the one connection: %,d",
+                "rounds of %.1f s, each after a warm-up of %.1f s; sessions on a connection: %,d",
                 terms.steady().toMillis() / 1e3, terms.warmUp().toMillis() / 1e3, terms.sessions());
     }
 
@@ -110,12 +123,23 @@ final class Contest implements AutoCloseable {
     /** Adds an echo whose bundles have as many messages and bytes as those of the exchange. */
     void addBundlingEcho() {
         notes.remark(
-                "%s: up to %d messages in one, of %d bytes each, and answered in one with %d bytes each",
-                BUNDLING_ECHO, sizes.bundleCount(), sizes.packedMessageBytes(), sizes.packedReportBytes());
+                "%s: up to %d messages in one of %d bytes, answered in one of %d; %s also records %d bytes for it",
+                BUNDLING_ECHO,
+                sizes.bundleCount(),
+                sizes.bundleBytes(),
+                sizes.bundleReportBytes(),
+                BUNDLING_RECORDER,
+                sizes.bundleEventBytes());
         addEcho(
                 BUNDLING_ECHO,
-                false,
-                new EchoSizes.Bundles(sizes.bundleCount(), sizes.packedMessageBytes(), sizes.packedReportBytes()));
+                true,
+                new EchoSizes.Bundles(
+                        sizes.bundleCount(), sizes.bundleBytes(), sizes.bundleReportBytes(), sizes.bundleEventBytes()));
+    }
+
+    /** Clusters that are added from now on take snapshots as nodes do by default. */
+    void keepSnapshots() {
+        hasSnapshots = true;
     }
 
     private void addBaseline(Baseline baseline) {
@@ -138,7 +162,7 @@ final class Contest implements AutoCloseable {
         return add(Entrant.exchange(name, deployment, terms.mix(), maxSessions, terms.hasBundles()));
     }
 
-    private void addEcho(String name, boolean isRecording, EchoSizes.Bundles bundles) {
+    void addEcho(String name, boolean isRecording, EchoSizes.Bundles bundles) {
         Deployment deployment;
         if (terms.topology().isProcesses()) {
             LocalClusterConfig config = cluster(name, terms.durability())
@@ -154,18 +178,18 @@ final class Contest implements AutoCloseable {
         add(Entrant.echo(name, deployment, lengths));
     }
 
-    private LocalClusterConfig.Builder cluster(String name, Durability durability) {
+    LocalClusterConfig.Builder cluster(String name, Durability durability) {
         listener.onProgress("starting " + name, "turns", 0, 0);
         return LocalClusterConfig.builder(folder.resolve(name.replaceAll("[^a-z0-9]", "-")))
                 .nodes(terms.topology().nodes())
                 .durability(durability)
                 .threading(terms.threading())
                 .setting("heartbeatTimeout", terms.heartbeatTimeout())
-                .setting("snapshotLogLength", "0")
+                .setting("snapshotLogLength", hasSnapshots ? "" : "0")
                 .setting("stallTimeout", ClusterDeployment.STALL_TIMEOUT);
     }
 
-    private Entrant add(Entrant entrant) {
+    Entrant add(Entrant entrant) {
         entrants.add(entrant);
         List<Long> processes = entrant.deployment.processes();
         if (entrants.size() == 1 && !processes.isEmpty()) {
@@ -174,10 +198,7 @@ final class Contest implements AutoCloseable {
         return entrant;
     }
 
-    /**
-     * The rounds will take all of the cores, so the compiler must catch up in every turn. A turn begins with an election, for which
-     * the JVM discards compiled code. Compiling that again would take up to a third of the cores during the round.
-     */
+    /** The rounds will take all of the cores, so every turn warms up under such a load. */
     void expectGreatLoad() {
         isLoadGreat = true;
     }
@@ -204,8 +225,8 @@ final class Contest implements AutoCloseable {
         entrant.enter(terms.sessions());
         try {
             Set<Integer> leaders = hasLed.computeIfAbsent(entrant.name, name -> new HashSet<>());
-            if (leaders.add(entrant.deployment.leader()) || isLoadGreat || entrant.deployment.isNew()) {
-                runIn(entrant);
+            if (!terms.warmUp().isZero()) {
+                runIn(entrant, round, leaders.add(entrant.deployment.leader()) || entrant.deployment.isNew());
             }
             turn.take(entrant, round);
             notes.sample();
@@ -215,19 +236,29 @@ final class Contest implements AutoCloseable {
     }
 
     /**
-     * Lets the compiler catch up when a node leads for the first time, since only a leader reads what clients send. After a great
-     * load a few messages are always under way, each for as long as a warm-up. That leaves the compiler the processor's time.
-     * The load also brings a new node's ring of reports to its size.
+     * Runs a load until the compilers rest. A turn begins with an election, for which the JVM discards compiled code. A new
+     * leader gets a great load first, since only a leader reads what clients send; that also grows its ring of reports.
      */
-    private void runIn(Entrant entrant) {
-        if (!terms.warmUp().isZero()) {
-            for (int window : RUN_IN_WINDOWS) {
-                ClosedLoop.run(
-                        entrant.peer(),
-                        entrant.idle(),
-                        terms.round().rate(0).lasting(Duration.ZERO, terms.warmUp()),
-                        window);
-            }
+    private void runIn(Entrant entrant, int round, boolean isNewLeader) {
+        Compilers compilers = Compilers.of(entrant.deployment.processes());
+        Duration limit = Duration.ofSeconds(Math.min(MOST_RUN_IN_SECONDS, (long) RUN_IN_SECONDS_A_ROUND * terms.rounds()));
+        Round slice = entrant.fit(terms.round()).lasting(Duration.ZERO, RUN_IN_SLICE);
+        long beganNs = System.nanoTime();
+        boolean areResting = false;
+        if (isLoadGreat || isNewLeader) {
+            areResting = compilers.warmUp(
+                    () -> IntStream.of(RUN_IN_WINDOWS)
+                            .forEach(window -> ClosedLoop.run(entrant.peer(), entrant.idle(), slice.rate(0), window)),
+                    limit);
+        }
+        if (!isLoadGreat) {
+            areResting = compilers.warmUp(
+                    () -> OpenLoop.run(entrant.peer(), entrant.idle(), slice.lasting(RUN_IN_SLICE, RUN_IN_SLICE)),
+                    limit.minusNanos(System.nanoTime() - beganNs));
+        }
+        notes.details().withObject("/warm_up_ms").withArrayProperty(entrant.name).add((System.nanoTime() - beganNs) / 1_000_000);
+        if (!areResting) {
+            notes.remark("%s, round %d: the compilers were not seen to rest in %d s", entrant.name, round, limit.toSeconds());
         }
     }
 
@@ -253,10 +284,13 @@ final class Contest implements AutoCloseable {
 
     /** Measures it and also notes the legs of the way, and what a message costs of processor, disk and heap. */
     void measureLegs(Entrant entrant, int round, Function<Peer, RoundResult> measurement) throws IOException {
-        String name = entrant.name;
-        if (!allocatedASecond.containsKey(name)) {
-            allocatedASecond.put(name, allocatedASecond(entrant));
-        }
+        measureLegs(entrant, entrant.name, round, measurement);
+    }
+
+    /** The same under another name. */
+    void measureLegs(Entrant entrant, String name, int round, Function<Peer, RoundResult> measurement)
+            throws IOException {
+        double calmBytes = allocatedASecond.computeIfAbsent(entrant.name, any -> allocatedASecond(entrant));
         NodeReadings.Applied before = NodeReadings.applied(entrant.deployment);
         long recorded = NodeReadings.recordedBytes(entrant.deployment);
         MeteredPeer peer = new MeteredPeer(entrant.peer(), entrant.deployment.processes());
@@ -279,7 +313,7 @@ final class Contest implements AutoCloseable {
         noteLeg(name + ": leader's log to client, commit included", result.fromLog());
         notes.figure(name + ": apply in the leader's engine, mean of one message in eight", "ns")
                 .add(NodeReadings.applied(entrant.deployment).meanSince(before));
-        double withTime = allocatedASecond.get(name) * terms.steady().toNanos() / 1e9;
+        double withTime = calmBytes * terms.steady().toNanos() / 1e9;
         notes.figure(
                         name + ": allocated by the client" + (terms.topology().isProcesses() ? "" : " and node")
                                 + ", a message, above what comes with time",

@@ -16,7 +16,7 @@ interface Deployment extends AutoCloseable {
     /** Closes the way and puts the nodes to rest. */
     void leave();
 
-    /** Process ids of the nodes; none where they are embedded. */
+    /** Process ids of the nodes, and of a feed process; none where they are embedded. */
     List<Long> processes();
 
     /** Counters of each node by its id, during a turn. */

@@ -9,6 +9,7 @@ import org.tallystick.perf.echo.EchoSizes;
 import org.tallystick.perf.mix.MixChoice;
 import org.tallystick.perf.rig.Access;
 import org.tallystick.perf.rig.Peer;
+import org.tallystick.perf.rig.Round;
 
 /** A participant that takes turns with others: an exchange or an echo, with its client. */
 final class Entrant implements AutoCloseable {
@@ -16,20 +17,26 @@ final class Entrant implements AutoCloseable {
     final Deployment deployment;
     private final MixChoice mix;
     private final int maxSessions;
-    private final EchoSizes echo;
+    private final Connector connector;
     private final boolean hasBundles;
     private Market market;
     private Access access;
     private Peer peer;
 
+    /** Connects a client that needs no {@link Market}. */
+    @FunctionalInterface
+    interface Connector {
+        Peer connect(Access access) throws IOException;
+    }
+
     private Entrant(
-            String name, Deployment deployment, MixChoice mix, int maxSessions, EchoSizes echo, boolean hasBundles) {
+            String name, Deployment deployment, MixChoice mix, int maxSessions, Connector connector, boolean hasBundles) {
         this.hasBundles = hasBundles;
         this.name = name;
         this.deployment = deployment;
         this.mix = mix;
         this.maxSessions = maxSessions;
-        this.echo = echo;
+        this.connector = connector;
     }
 
     static Entrant exchange(String name, Deployment deployment, MixChoice mix, int maxSessions, boolean hasBundles) {
@@ -37,12 +44,16 @@ final class Entrant implements AutoCloseable {
     }
 
     static Entrant echo(String name, Deployment deployment, EchoSizes sizes) {
-        return new Entrant(name, deployment, null, 0, sizes, false);
+        return of(name, deployment, access -> new EchoClient(access, sizes, Duration.ofSeconds(30)));
+    }
+
+    static Entrant of(String name, Deployment deployment, Connector connector) {
+        return new Entrant(name, deployment, null, 0, connector, false);
     }
 
     private Peer connect(int sessions, boolean isNew) throws IOException {
-        if (echo != null) {
-            return new EchoClient(access, echo, Duration.ofSeconds(30));
+        if (connector != null) {
+            return connector.connect(access);
         }
         if (market == null || isNew) {
             closeMix();
@@ -68,6 +79,11 @@ final class Entrant implements AutoCloseable {
     /** The client of the present turn. */
     Peer peer() {
         return peer;
+    }
+
+    /** The round with as many lanes as the client's answers need. */
+    Round fit(Round round) {
+        return peer instanceof CrowdClient ? round.lanes(CrowdClient.MOST_SPAN) : round;
     }
 
     /** Replaces the client within a turn. */

@@ -5,10 +5,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 import org.tallystick.node.Durability;
+import org.tallystick.perf.echo.EchoClient;
 import org.tallystick.perf.rig.BenchNotes;
 import org.tallystick.perf.rig.BenchRun;
 import org.tallystick.perf.rig.Benchmark;
@@ -21,7 +23,7 @@ import org.tallystick.perf.rig.RoundResult;
  * that forces everything to the disk, where {@code hasDisk}.
  */
 public record ThroughputBenchmark(RigTerms terms, boolean hasDisk) implements Benchmark {
-    private static final int LEAST_WINDOW = 256;
+    private static final int LEAST_WINDOW = 512;
     private static final int GREATEST_WINDOW = Market.MAX_UNANSWERED;
     /** All answers must fit the egress buffer: an embedded echo waits for room on the thread that would make it. */
     private static final int GREATEST_EMBEDDED_WINDOW = 8_192;
@@ -30,7 +32,7 @@ public record ThroughputBenchmark(RigTerms terms, boolean hasDisk) implements Be
     /** A trial of a window lasts this part of a round. */
     private static final int TRIALS_A_ROUND = 8;
 
-    private static final int TRIALS = 3;
+    private static final int TRIALS = 2;
 
     @Override
     public void run(Path folder, BenchNotes notes, Listener listener) throws IOException {
@@ -47,8 +49,14 @@ public record ThroughputBenchmark(RigTerms terms, boolean hasDisk) implements Be
             Round round = terms.round().rate(0);
             Map<String, Integer> windows = new HashMap<>();
             contest.turns((entrant, number) -> {
-                int window = windows.computeIfAbsent(entrant.name, name -> findWindow(entrant, round));
-                contest.measureLegs(entrant, number, peer -> ClosedLoop.run(peer, entrant.idle(), round, window));
+                for (String name : namesOf(entrant)) {
+                    if (entrant.peer() instanceof EchoClient echo) {
+                        echo.recorded(!name.equals(Contest.BUNDLING_ECHO));
+                    }
+                    int window = windows.computeIfAbsent(name, any -> findWindow(entrant, round));
+                    contest.measureLegs(
+                            entrant, name, number, peer -> ClosedLoop.run(peer, entrant.idle(), round, window));
+                }
             });
             windows.forEach((name, window) ->
                     notes.remark("%s: %,d messages under way; more brought next to nothing", name, window));
@@ -56,12 +64,21 @@ public record ThroughputBenchmark(RigTerms terms, boolean hasDisk) implements Be
         }
     }
 
-    private static int findWindow(Entrant entrant, Round round) {
-        Round trial = round.lasting(Duration.ZERO, round.steady().dividedBy(TRIALS_A_ROUND));
+    /** The two echoes with bundles share their nodes and their turn. The one that leaves more for the disk comes last. */
+    private static List<String> namesOf(Entrant entrant) {
+        return entrant.name.equals(Contest.BUNDLING_ECHO)
+                ? List.of(Contest.BUNDLING_ECHO, Contest.BUNDLING_RECORDER)
+                : List.of(entrant.name);
+    }
+
+    static int findWindow(Entrant entrant, Round round) {
+        Duration length = round.steady().dividedBy(TRIALS_A_ROUND);
+        // Filling the window must not count, or the greatest would always win.
+        Round trial = round.lasting(length.dividedBy(4), length);
         NavigableMap<Integer, Double> rates = new TreeMap<>();
         int greatest = entrant.deployment.processes().isEmpty() ? GREATEST_EMBEDDED_WINDOW : GREATEST_WINDOW;
         for (int i = 0; i < TRIALS; i++) {
-            for (int window = LEAST_WINDOW; window <= greatest; window *= 2) {
+            for (int window = LEAST_WINDOW; window <= greatest; window *= 4) {
                 RoundResult result = ClosedLoop.run(entrant.peer(), entrant.idle(), trial, window);
                 rates.merge(window, result.achievedPerSecond(), Double::sum);
             }
@@ -80,8 +97,10 @@ public record ThroughputBenchmark(RigTerms terms, boolean hasDisk) implements Be
                 case BenchRun.EXCHANGE -> {}
                 case Contest.EXCHANGE_ON_DISK -> notes.throughputRatio(entrant.name, BenchRun.EXCHANGE);
                 default -> {
-                    notes.throughputRatio(BenchRun.EXCHANGE, entrant.name);
-                    notes.processorRatio(BenchRun.EXCHANGE, entrant.name);
+                    for (String name : namesOf(entrant)) {
+                        notes.throughputRatio(BenchRun.EXCHANGE, name);
+                        notes.processorRatio(BenchRun.EXCHANGE, name);
+                    }
                 }
             }
         }

@@ -36,6 +36,7 @@ public final class EchoClient implements Peer, EgressListener {
     /** Messages that wait to leave in one. */
     private int collected;
 
+    private boolean isRecorded = true;
     private String closedDetail = "";
     private long keepAliveNs = System.nanoTime();
     private long housekeepingNs = keepAliveNs;
@@ -45,7 +46,6 @@ public final class EchoClient implements Peer, EgressListener {
         this.sizes = sizes;
         message = new UnsafeBuffer(
                 ByteBuffer.allocateDirect(sizes.messageBytesOf(sizes.bundles().count())));
-        message.putInt(EchoSizes.RECORD_BYTES_OFFSET, sizes.recordBytes());
         aeron = Aeron.connect(new Aeron.Context()
                 .aeronDirectoryName(access.aeronFolder())
                 .clientName("echo-client")
@@ -77,6 +77,11 @@ public final class EchoClient implements Peer, EgressListener {
                 .clientName("echo-client"));
     }
 
+    /** Says whether an echo that has a stream records on it for the next messages. It does at first. */
+    public void recorded(boolean isWanted) {
+        isRecorded = isWanted;
+    }
+
     @Override
     public void begin(Answers next, long count) {
         answers = next;
@@ -100,6 +105,7 @@ public final class EchoClient implements Peer, EgressListener {
     private boolean flush() {
         message.putInt(EchoSizes.COUNT_OFFSET, collected);
         message.putInt(EchoSizes.ANSWER_BYTES_OFFSET, sizes.answerBytesOf(collected));
+        message.putInt(EchoSizes.RECORD_BYTES_OFFSET, isRecorded ? sizes.recordBytesOf(collected) : 0);
         boolean isSent = cluster.offer(message, 0, sizes.messageBytesOf(collected)) > 0;
         collected = isSent ? 0 : collected;
         return isSent;

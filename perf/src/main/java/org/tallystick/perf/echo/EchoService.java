@@ -65,7 +65,9 @@ final class EchoService implements ClusteredService {
     public void onSessionMessage(
             ClientSession session, long timestamp, DirectBuffer buffer, int offset, int length, Header header) {
         if (stream != null) {
-            stream.publish(buffer.getInt(offset + EchoSizes.RECORD_BYTES_OFFSET));
+            for (int left = buffer.getInt(offset + EchoSizes.RECORD_BYTES_OFFSET); left > 0; left -= MAX_FRAME_LENGTH) {
+                stream.publish(Math.min(left, MAX_FRAME_LENGTH));
+            }
         }
         answer(session, buffer, offset, buffer.getInt(offset + EchoSizes.ANSWER_BYTES_OFFSET));
     }

@@ -10,10 +10,10 @@ public record EchoSizes(int messageBytes, int answerBytes, int recordBytes, Bund
     static final int LEAST_MESSAGE_BYTES = 28;
     static final int LEAST_ANSWER_BYTES = 12;
 
-    /** The most messages in a bundle, and the bytes that each message and each answer take in one. */
-    public record Bundles(int count, int messageBytes, int answerBytes) {
+    /** The most messages in a bundle, and the bytes that a full bundle has, is answered with, and records. */
+    public record Bundles(int count, int messageBytes, int answerBytes, int recordBytes) {
         /** Every message travels alone. */
-        public static final Bundles NONE = new Bundles(1, 0, 0);
+        public static final Bundles NONE = new Bundles(1, 0, 0, 0);
     }
 
     /** Checks them. */
@@ -26,11 +26,16 @@ public record EchoSizes(int messageBytes, int answerBytes, int recordBytes, Bund
 
     /** Length of what carries so many messages. */
     int messageBytesOf(int count) {
-        return count == 1 ? messageBytes : Math.max(messageBytes, count * bundles.messageBytes);
+        return count == 1 ? messageBytes : Math.max(messageBytes, count * bundles.messageBytes / bundles.count);
     }
 
     /** Length of what answers so many messages. */
     int answerBytesOf(int count) {
-        return count == 1 ? answerBytes : Math.max(answerBytes, count * bundles.answerBytes);
+        return count == 1 ? answerBytes : Math.max(answerBytes, count * bundles.answerBytes / bundles.count);
+    }
+
+    /** Length of what is recorded for so many messages. */
+    int recordBytesOf(int count) {
+        return count == 1 ? recordBytes : Math.max(recordBytes, count * bundles.recordBytes / bundles.count);
     }
 }

@@ -27,6 +27,7 @@ public final class BenchReport {
             Pattern.compile("^<!-- generated: (\\S+) -->\n(.*?)^" + END + "$", Pattern.MULTILINE | Pattern.DOTALL);
     /** The benchmarks in the order of the report. */
     private static final List<String> BENCHES = List.of(
+            "defaults",
             "rtt",
             "throughput",
             "knee",

@@ -22,7 +22,7 @@ final class Charts {
     static Optional<Chart> of(String bench, List<Suite.Measured> runs) {
         Chart chart = switch (bench) {
             case "rtt" -> roundTrips(runs);
-            case "throughput" -> throughput(runs);
+            case "throughput", "defaults" -> throughput(runs);
             case "failover" -> silence(runs);
             case "engine" -> depth(runs);
             default -> chart("", "", false);

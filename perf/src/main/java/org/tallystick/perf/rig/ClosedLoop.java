@@ -26,7 +26,7 @@ public final class ClosedLoop {
         this.peer = peer;
         this.idle = idle;
         this.window = window;
-        sentNs = new long[BitUtil.findNextPositivePowerOfTwo(window)];
+        sentNs = new long[BitUtil.findNextPositivePowerOfTwo(Math.max(window, round.lanes()))];
 
         recorder = new RoundRecorder(sent -> sentNs[slot(sent)], round, steadyNs, endNs, REMEMBERED);
     }

@@ -48,6 +48,11 @@ final class RoundRecorder implements Peer.Answers {
     private long allocatedAtBegin;
     private long allocated;
 
+    // Answers that share their times, and are not in the histograms yet.
+    private int batchCount;
+    private long batchDueNs;
+    private long batchLoggedNs;
+
     /** Remembers the latest {@code remembered} messages at least; {@code due} tells when each is due, by its number. */
     RoundRecorder(LongUnaryOperator due, Round round, long steadyBeginNs, long steadyEndNs, long remembered) {
         this.due = due;
@@ -102,13 +107,12 @@ final class RoundRecorder implements Peer.Answers {
 
     @Override
     public void onAnswer(long number, long loggedNs) {
-        long nowNs = System.nanoTime();
         if (number < 0 || number >= sent || sent - number > (long) seen.length * Long.SIZE || isSeen(number)) {
             repeated++;
             return;
         }
         answered++;
-        int lane = (int) (number % lanes);
+        int lane = lanes == 1 ? 0 : (int) (number % lanes);
         if (number != expected[lane]) {
             outOfOrder++;
         }
@@ -116,13 +120,27 @@ final class RoundRecorder implements Peer.Answers {
         long dueNs = due.applyAsLong(number);
         if (isSteady(dueNs)) {
             steadyAnswered++;
-            lastSteadyAnswerNs = nowNs;
-            record(times, nowNs - dueNs);
-            record(intervals[interval(dueNs)], nowNs - dueNs);
-            if (loggedNs != NOT_KNOWN) {
-                record(toLog, loggedNs - clock.epochNs(dueNs));
-                record(fromLog, clock.epochNs(nowNs) - loggedNs);
+            // At full load, timing each message of a bundle would cost more than an echo of it.
+            if (batchCount == 0 || dueNs != batchDueNs || loggedNs != batchLoggedNs || loggedNs == NOT_KNOWN) {
+                long nowNs = System.nanoTime();
+                recordBatch();
+                lastSteadyAnswerNs = nowNs;
+                batchDueNs = dueNs;
+                batchLoggedNs = loggedNs;
             }
+            batchCount++;
+        }
+    }
+
+    private void recordBatch() {
+        if (batchCount > 0) {
+            record(times, lastSteadyAnswerNs - batchDueNs);
+            record(intervals[interval(batchDueNs)], lastSteadyAnswerNs - batchDueNs);
+            if (batchLoggedNs != NOT_KNOWN) {
+                record(toLog, batchLoggedNs - clock.epochNs(batchDueNs));
+                record(fromLog, clock.epochNs(lastSteadyAnswerNs) - batchLoggedNs);
+            }
+            batchCount = 0;
         }
     }
 
@@ -151,11 +169,12 @@ final class RoundRecorder implements Peer.Answers {
         return (int) ((dueNs - steadyBeginNs) / intervalNs);
     }
 
-    private static void record(Histogram histogram, long timeNs) {
-        histogram.recordValue(Math.max(0, Math.min(GREATEST_NS, timeNs)));
+    private void record(Histogram histogram, long timeNs) {
+        histogram.recordValueWithCount(Math.max(0, Math.min(GREATEST_NS, timeNs)), batchCount);
     }
 
     RoundResult result() {
+        recordBatch();
         boolean isLogKnown = toLog.getTotalCount() > 0;
         return new RoundResult(
                 ratePerSecond,

@@ -40,16 +40,18 @@ final class RigBenchmarksTest extends TinyRuns {
         BenchRun run =
                 run("throughput", new ThroughputBenchmark(terms(Topology.EMBEDDED, "orders", 1, true, true), true));
 
-        assertEquals(List.of("echo", "echo+bundles", "echo+record", "tallystick", "tallystick-disk"), names(run));
+        assertEquals(List.of("echo", "echo+bundles", "echo+bundles+record", "echo+record", "tallystick", "tallystick-disk"), names(run));
         assertTrue(run.isGood(), () -> "" + run.series());
         assertEquals(
-                4,
+                5,
                 run.ratios().stream()
                         .filter(ratio -> ratio.what().equals(BenchRun.THROUGHPUT))
                         .count());
         assertTrue(value(run, "tallystick: processor time of all processes").value() > 0);
         assertTrue(value(run, "tallystick: disk a command").value()
                 > value(run, "echo+bundles: disk a command").value());
+        double diskBytes = value(run, "tallystick: disk a command").value();
+        assertEquals(diskBytes, value(run, "echo+bundles+record: disk a command").value(), diskBytes / 4);
         assertTrue(run.ratios().stream().anyMatch(ratio -> ratio.of().equals("tallystick-disk")));
     }
 

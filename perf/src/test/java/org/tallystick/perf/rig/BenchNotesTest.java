@@ -64,10 +64,10 @@ final class BenchNotesTest {
     }
 
     @Test
-    void shouldHoldThroughputOnlyAgainstTheEchoOfSingleMessages() throws Exception {
+    void shouldGiveEachEchoItsOwnTarget() throws Exception {
         BenchNotes notes = BenchNotes.begin("throughput", null).nodes("3", Durability.MEMORY, Threading.LOCAL);
         notes.round("tallystick", 1, round(100, 7, 0), 3000.0);
-        for (String echo : List.of("echo", "echo+bundles")) {
+        for (String echo : List.of("echo", "echo+record", "echo+bundles", "echo+bundles+record")) {
             notes.round(echo, 1, round(100, 7, 0), 6000.0);
             notes.throughputRatio("tallystick", echo);
         }
@@ -75,9 +75,11 @@ final class BenchNotesTest {
 
         List<BenchRun.Ratio> ratios = notes.finish().ratios();
 
-        assertEquals(1.0, ratios.get(0).target());
+        assertEquals(2.0, ratios.get(0).target());
         assertNull(ratios.get(1).target());
-        assertEquals(0.5, ratios.get(2).median());
+        assertEquals(0.3, ratios.get(2).target());
+        assertEquals(0.3, ratios.get(3).target());
+        assertEquals(0.5, ratios.get(4).median());
     }
 
     @Test

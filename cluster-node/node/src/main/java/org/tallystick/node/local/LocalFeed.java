@@ -109,6 +109,11 @@ public final class LocalFeed {
 
     /** Starts {@code tally feed} by its main class, if it is wanted and does not run. Returns whether it did, without waiting. */
     public boolean startMissing(String program) {
+        return startMissing(program, List.of());
+    }
+
+    /** The same with more options of {@code tally feed}. */
+    public boolean startMissing(String program, List<String> options) {
         return isWanted()
                 && LocalCluster.locking(cluster, LocalCluster.TIMEOUT, () -> {
                     if (process.isRunning()) {
@@ -118,6 +123,7 @@ public final class LocalFeed {
                     Properties properties = read();
                     List<String> arguments = new ArrayList<>(
                             List.of("feed", "--cluster", cluster.toString(), OWN_OPTION, settings.toString()));
+                    arguments.addAll(options);
                     if (properties.containsKey(KEEP)) {
                         arguments.add("--keep=" + properties.getProperty(KEEP).strip());
                     }
