@@ -119,6 +119,8 @@ final class FilesCheck {
         long end = Math.min(Math.max(from, segment.begin() + length), to);
         if (end < to) {
             broken(recording).add(end & -RecordingBytes.ALIGNMENT, to);
+        } else if (node.hasUnforcedHole(recording) && to == node.limit(recording)) {
+            return;
         }
         run.find(
                 isThere ? Problem.SEGMENT_LENGTH : Problem.SEGMENT_MISSING,

@@ -312,6 +312,11 @@ final class FrameScan {
     }
 
     private void checkRemains() {
+        if (node.hasUnforcedHole(recording)) {
+            Place tail = place(limit, Math.max(limit, filesEnd));
+            run.find(Problem.TAIL_TORN, tail, "a hole in events that were not forced yet", "whole frames");
+            return;
+        }
         boolean isTailLost = limit > recording.startPosition() && damaged.covers(limit - 1);
         if (node.isLive() || !recording.isStopped() || isTailLost || bytes.firstByte(limit, filesEnd) >= filesEnd) {
             return;

@@ -21,6 +21,7 @@ import org.tallystick.node.storage.Frames;
 import org.tallystick.node.storage.HighWaterMarkFile;
 import org.tallystick.node.storage.LogEntries;
 import org.tallystick.node.storage.Recording;
+import org.tallystick.node.storage.RecordingEnd;
 import org.tallystick.node.storage.RecordingFrames;
 import org.tallystick.node.storage.StorageException;
 
@@ -52,6 +53,10 @@ final class NodeView implements NodeSource {
     private final Recording log;
     private Recording events;
     private long eventLimit;
+
+    /** The first hole in the events after those that were forced to the disk; null if there is none. */
+    private RecordingEnd unforcedEnd;
+
     private volatile long committed;
 
     /** Something that was read, and what is wrong with it. */
@@ -181,8 +186,16 @@ final class NodeView implements NodeSource {
         return catalog.damages;
     }
 
+    /** Whether a recording ends at what a power loss may leave. The node's next start regenerates the rest. */
+    boolean hasUnforcedHole(Recording recording) {
+        return unforcedEnd != null && recording.equals(events);
+    }
+
     /** Position up to which a recording is to be read. */
     long limit(Recording recording) {
+        if (hasUnforcedHole(recording)) {
+            return unforcedEnd.position();
+        }
         long stop = recording.isStopped() ? recording.stopPosition() : Long.MAX_VALUE;
         if (isLive && recording.equals(events)) {
             return Math.min(stop, eventLimit);
@@ -246,6 +259,10 @@ final class NodeView implements NodeSource {
         }
         if (events == null) {
             return;
+        }
+        if (!isLive && mark() != null && mark().isSynced() && limit(events) > noted) {
+            RecordingEnd end = RecordingEnd.find(events, noted, frames -> {});
+            unforcedEnd = end.isTorn() && end.position() >= noted ? end : null;
         }
         eventLimit = Long.MAX_VALUE;
         try (EventReader reader = new EventReader(this, (seq, topic, templateId, buffer, offset, length) -> {})) {

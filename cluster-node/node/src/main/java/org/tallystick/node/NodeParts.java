@@ -9,9 +9,11 @@ import io.aeron.cluster.service.ClusteredService;
 import io.aeron.cluster.service.ClusteredServiceContainer;
 import io.aeron.driver.MediaDriver;
 import java.net.InetAddress;
+import java.util.function.Consumer;
 import java.util.function.IntSupplier;
 import org.agrona.CloseHelper;
 import org.agrona.ErrorHandler;
+import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.AgentInvoker;
 import org.agrona.concurrent.AgentTerminationException;
 import org.tallystick.codecs.NodePrincipal;
@@ -23,12 +25,14 @@ import org.tallystick.node.consensus.LogGuard;
 import org.tallystick.node.consensus.OwnConnection;
 import org.tallystick.node.consensus.RulesStatement;
 import org.tallystick.node.consensus.TermGuard;
+import org.tallystick.node.driver.AeronFields;
 import org.tallystick.node.driver.DatagramWait;
 import org.tallystick.node.driver.DriverRounds;
 import org.tallystick.node.driver.LastDatagrams;
 import org.tallystick.node.log.NodeLog;
 import org.tallystick.node.service.ExchangeService;
 import org.tallystick.node.storage.LostLog;
+import org.tallystick.node.storage.UnforcedEvents;
 
 /**
  * The parts of one node: media driver, archive, service container, consensus module, and the node's own connections. Each is driven from its
@@ -152,21 +156,26 @@ final class NodeParts {
     }
 
     void launchOthers(NodeContexts contexts, NodeStorage storage, EmptyStart emptyStart) {
-        launchArchive(contexts);
+        launchArchive(contexts, storage);
         launchOwnConnections(contexts);
         launchService(contexts, storage);
         launchConsensus(contexts, storage, emptyStart);
         dutyCycle.add("the statement of its rules", RULES_EVERY, () -> rules.poll(node.isReady()));
     }
 
-    private void launchArchive(NodeContexts contexts) {
+    private void launchArchive(NodeContexts contexts, NodeStorage storage) {
         Aeron archiveAeron = contexts.archiveAeron(driver.sharedAgentInvoker(), failStop.tolerant(ARCHIVE));
-        archive = ArchiveGuard.launch(
-                contexts.archive(archiveAeron, failStop.tolerant(ARCHIVE)),
-                node.gate(),
-                NodeContexts.ownStreams()::contains);
+        Consumer<Agent> unforce = conductor -> {
+            if (storage.isSynced && otherService == null) {
+                UnforcedEvents.install(conductor, storage.reliedEventPosition());
+            }
+        };
+        Archive.Context context = contexts.archive(archiveAeron, failStop.tolerant(ARCHIVE));
+        context.threadFactory(AeronFields.beforeStart(context.threadFactory(), unforce));
+        archive = ArchiveGuard.launch(context, node.gate(), NodeContexts.ownStreams()::contains);
         AgentInvoker archiveInvoker = archive.invoker();
         if (archiveInvoker != null) {
+            unforce.accept(archiveInvoker.agent());
             dutyCycle.addServing(ARCHIVE, 1, step(archiveInvoker, archiveInvoker::invoke));
         }
     }

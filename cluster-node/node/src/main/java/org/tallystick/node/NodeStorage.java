@@ -6,14 +6,17 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
+import org.agrona.CloseHelper;
 import org.tallystick.codecs.HighWaterMark;
 import org.tallystick.node.access.NodeCredentials;
 import org.tallystick.node.storage.ArchiveCatalog;
 import org.tallystick.node.storage.DataCheck;
 import org.tallystick.node.storage.DataFolder;
+import org.tallystick.node.storage.EventForcer;
 import org.tallystick.node.storage.HighWaterMarkFile;
 import org.tallystick.node.storage.LogEntries;
 import org.tallystick.node.storage.Recording;
@@ -32,7 +35,7 @@ public final class NodeStorage implements AutoCloseable {
     /** What the node shows to the archives of its peers. */
     public final NodeCredentials credentials;
 
-    /** Whether what the archive has recorded was forced to the disk. */
+    /** Whether the log is forced to the disk as it is recorded, and the events before anything relies on them. */
     public final boolean isSynced;
     /** Most memory for the copy of a snapshot, in bytes. */
     public final long snapshotCopyLength;
@@ -51,6 +54,7 @@ public final class NodeStorage implements AutoCloseable {
 
     private long snapshotOrders;
     private long logEndAtStart;
+    private long reliedEventPosition;
     private List<LogEntries.Snapshot> unfinished;
 
     private NodeStorage(
@@ -85,6 +89,7 @@ public final class NodeStorage implements AutoCloseable {
         check.run().forEach(say);
         NodeStorage storage = new NodeStorage(folder, node, config, file, failStop, say);
         storage.logEndAtStart = check.logEnd();
+        storage.reliedEventPosition = check.reliedEventPosition();
         storage.snapshotOrders = check.snapshotOrders();
         storage.unfinished = check.unfinishedSnapshots();
         return storage;
@@ -140,6 +145,34 @@ public final class NodeStorage implements AutoCloseable {
         say.accept(text);
     }
 
+    /** How far the snapshot or the high-water mark relied on the event recording at the start. */
+    long reliedEventPosition() {
+        return reliedEventPosition;
+    }
+
+    /** The archive has begun to record the event stream. What a killed node left in the page cache is forced too. */
+    public void onEventRecording(Recording events) {
+        if (isSynced) {
+            recorder.events = new EventForcer(events, reliedEventPosition);
+        }
+    }
+
+    /** Has another thread force the events up to a position that is recorded. Closing waits for that. */
+    public void forceEvents(long position) {
+        if (isSynced) {
+            recorder.force(position);
+        }
+    }
+
+    /** Whether the events up to a position are as durable as the log. Throws if the node has failed before that. */
+    public boolean areEventsForced(long position) {
+        if (!isSynced || recorder.events.forcedPosition() >= position) {
+            return true;
+        }
+        recorder.failStop.check();
+        return false;
+    }
+
     public void note(HighWaterMark newer) {
         recorder.offer(newer);
     }
@@ -161,14 +194,19 @@ public final class NodeStorage implements AutoCloseable {
         recorder.close();
     }
 
-    /** Writes high-water marks on a thread of its own: forcing one to the disk takes milliseconds. The newest counts. */
+    /** Forces events and then writes their high-water mark, on a thread of its own. The newest mark counts. */
     static final class HighWaterMarkRecorder implements AutoCloseable {
         private final HighWaterMarkFile file;
         private final Path clusterFolder;
         private final ReseedNote reseed;
         private final FailStop failStop;
         private final AtomicReference<HighWaterMark> next = new AtomicReference<>();
+        private final AtomicLong eventsToForce = new AtomicLong();
         private final Thread thread;
+
+        /** Null with durability memory, and until the events are recorded. */
+        private volatile EventForcer events;
+
         private volatile boolean isClosing;
         private volatile boolean isCatchingUp;
         private NodeStateFile nodeState;
@@ -197,6 +235,11 @@ public final class NodeStorage implements AutoCloseable {
             LockSupport.unpark(thread);
         }
 
+        void force(long eventPosition) {
+            eventsToForce.set(eventPosition);
+            LockSupport.unpark(thread);
+        }
+
         @Override
         public void close() {
             isClosing = true;
@@ -219,6 +262,9 @@ public final class NodeStorage implements AutoCloseable {
                 while (true) {
                     boolean isLast = isClosing;
                     HighWaterMark mark = next.getAndSet(null);
+                    if (events != null) {
+                        events.force(Math.max(eventsToForce.get(), mark == null ? 0 : mark.eventPosition()));
+                    }
                     if (mark != null) {
                         file.write(withVote(mark));
                         if (isCatchingUp && reseed.settle(mark.logPosition())) {
@@ -233,9 +279,7 @@ public final class NodeStorage implements AutoCloseable {
             } catch (Throwable e) {
                 failStop.fail("the high-water mark", e);
             } finally {
-                if (nodeState != null) {
-                    nodeState.close();
-                }
+                CloseHelper.closeAll(nodeState, events);
             }
         }
 

@@ -41,6 +41,10 @@ final class EventPublication implements FrameSink, AutoCloseable {
     /** A few milliseconds of the engine's work, also in code that is not compiled yet. */
     private static final int FRAMES_A_TURN = 16;
 
+    /** Bounds what a snapshot waits for, and what the log's next force may find queued at the disk. */
+    private static final long UNFORCED_BYTES = 512 << 10;
+
+    private final NodeStorage storage;
     private final IdleStrategy idle;
     private final CountersReader counters;
     private final long archiveId;
@@ -62,6 +66,7 @@ final class EventPublication implements FrameSink, AutoCloseable {
     /** Opens the stream where the engine stands; throws where the recording is another's or has lost events. */
     EventPublication(
             Aeron aeron, AeronArchive.Context context, NodeStorage storage, EventStreamPoint start, IdleStrategy idle) {
+        this.storage = storage;
         this.idle = idle;
         this.position = start.position();
         this.counters = aeron.countersReader();
@@ -81,6 +86,7 @@ final class EventPublication implements FrameSink, AutoCloseable {
                             .build(),
                     STREAM_ID);
             recordingCounterId = awaitRecordingCounter(archive);
+            storage.onEventRecording(EventRecording.find(archive, storage.archiveFolder()));
         }
         recordingId = RecordingPos.getRecordingId(counters, recordingCounterId);
         if (recordedEnd < position) {
@@ -143,7 +149,21 @@ final class EventPublication implements FrameSink, AutoCloseable {
         return archiveId;
     }
 
-    void awaitRecorded() {
+    /** Begins to force what is recorded, if that has become much. */
+    void limitUnforced() {
+        long recorded = recordedPosition();
+        if (!storage.areEventsForced(recorded - UNFORCED_BYTES)) {
+            storage.forceEvents(recorded);
+        }
+    }
+
+    /** Waits until all is recorded, and begins to force it. */
+    void flush() {
+        awaitRecorded();
+        storage.forceEvents(recordedPosition());
+    }
+
+    private void awaitRecorded() {
         long deadlineNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(30);
         while (recordedPosition() < publication.position()) {
             if (System.nanoTime() - deadlineNs > 0) {

@@ -185,6 +185,7 @@ public final class ExchangeService implements ClusteredService {
             RefusedConnections.closeOldest(cluster, engine);
 
             long recordingLag = events.position() - events.recordedPosition();
+            events.limitUnforced();
             marks.onTimer(logPosition);
             retention.onTimer();
             watch.onSnapshotCopy(snapshots.prepare());
@@ -228,7 +229,7 @@ public final class ExchangeService implements ClusteredService {
     public void onTakeSnapshot(ExclusivePublication publication) {
         guarded(() -> {
             long beganNs = System.nanoTime();
-            events.awaitRecorded();
+            events.flush();
             snapshots.take(publication, cluster.logPosition(), events.position(), cluster.idleStrategy());
             watch.onSnapshotPause(beganNs);
         });
@@ -257,7 +258,7 @@ public final class ExchangeService implements ClusteredService {
         if (events != null) {
             try {
                 if (failStop.failure() == null) {
-                    events.awaitRecorded();
+                    events.flush();
                     marks.onEnd(cluster.logPosition());
                     snapshots.finish();
                 }
@@ -326,6 +327,7 @@ public final class ExchangeService implements ClusteredService {
                 events.archiveId(),
                 storage.logEntries(),
                 Math.min(storage.snapshotCopyLength, memory.limits().direct() / 2),
+                storage::areEventsForced,
                 this::onSnapshotWhole,
                 this::giveWay);
         if (snapshotImage != null) {

@@ -9,6 +9,7 @@ import io.aeron.archive.codecs.SourceLocation;
 import io.aeron.archive.status.RecordingPos;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongPredicate;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 import org.agrona.ExpandableRingBuffer;
@@ -22,7 +23,8 @@ import org.tallystick.node.storage.LogEntries;
 /**
  * Takes snapshots. Aeron's leader reads no commands until the service has returned from a snapshot, so a large state is
  * only copied then. Afterwards the snapshot's recording is extended with the copy, a slice at a time, between commands.
- * Until it is whole, {@link LogEntries} has it as unfinished, and nothing starts from it.
+ * Until it is whole, {@link LogEntries} has it as unfinished, and nothing starts from it. No snapshot becomes valid
+ * before its events are on the disk: a start from it could not regenerate them.
  *
  * <p>No step between commands may wait. Waiting drives the consensus module, which in an election waits for the service.
  */
@@ -42,7 +44,7 @@ final class SlicedSnapshots implements AutoCloseable {
 
     private enum State {
         IDLE,
-        /** Aeron still records the beginning. */
+        /** Aeron still records the beginning, or the events are not forced yet. */
         COPIED,
         CONNECTING,
         /** The archive was asked to go on with the recording. */
@@ -57,6 +59,7 @@ final class SlicedSnapshots implements AutoCloseable {
     private final long archiveId;
     private final LogEntries entries;
     private final long maxCopyLength;
+    private final LongPredicate areEventsForced;
     private final LongLongConsumer onWhole;
     private final ExchangeEngine engine;
     private final Runnable giveWay;
@@ -83,6 +86,7 @@ final class SlicedSnapshots implements AutoCloseable {
     private BooleanSupplier writer;
     private boolean isMore;
     private long logPosition;
+    private long eventPosition;
     private long recordingId;
     private int counterId;
     private long begin;
@@ -95,6 +99,7 @@ final class SlicedSnapshots implements AutoCloseable {
             long archiveId,
             LogEntries entries,
             long maxCopyLength,
+            LongPredicate areEventsForced,
             LongLongConsumer onWhole,
             Runnable giveWay) {
         this.giveWay = giveWay;
@@ -104,6 +109,7 @@ final class SlicedSnapshots implements AutoCloseable {
         this.engine = engine;
         this.entries = entries;
         this.maxCopyLength = maxCopyLength;
+        this.areEventsForced = areEventsForced;
         this.onWhole = onWhole;
     }
 
@@ -119,6 +125,7 @@ final class SlicedSnapshots implements AutoCloseable {
         finish();
         progressNs = System.nanoTime();
         this.logPosition = logPosition;
+        this.eventPosition = eventPosition;
         begin = head.position();
         SnapshotRecorder atOnce = new SnapshotRecorder(head, idle);
         atOnce.writeEventStreamState(eventPosition);
@@ -129,6 +136,9 @@ final class SlicedSnapshots implements AutoCloseable {
                 atOnce.onMessage(buffer, offset, length);
                 keepHeartbeats();
             });
+            while (!areEventsForced.test(eventPosition)) {
+                giveWay.run();
+            }
             onWhole.accept(logPosition, head.position() - begin);
             return;
         }
@@ -183,7 +193,7 @@ final class SlicedSnapshots implements AutoCloseable {
 
     private int step() {
         State next = switch (state) {
-            case COPIED -> isRecording() ? null : connect();
+            case COPIED -> isRecording() || !areEventsForced.test(eventPosition) ? null : connect();
             case CONNECTING -> extend();
             case EXTENDING -> pollExtension();
             case WRITING -> write();

@@ -85,6 +85,12 @@ public final class DataCheck {
         return logEndPosition;
     }
 
+    /** How far the snapshot or the high-water mark relies on the event recording. */
+    public long reliedEventPosition() {
+        return Math.max(
+                snapshot == null ? 0 : snapshot.eventStream().position(), mark() == null ? 0 : mark().eventPosition());
+    }
+
     public MarkVerdict verdict() {
         return verdict;
     }
@@ -173,7 +179,9 @@ public final class DataCheck {
     private void checkLogAndEvents() {
         long snapshotEvents = snapshot == null ? 0 : snapshot.eventStream().position();
         RecordingEnd logEnd = log == null ? null : RecordingEnd.find(log, snapshotLogPosition, frames -> {});
-        StoredEvents events = StoredEvents.read(eventRecording, snapshotEvents);
+        StoredEvents events = markFile.isForced()
+                ? StoredEvents.readWithUnforcedTail(eventRecording, snapshotEvents, reliedEventPosition())
+                : StoredEvents.read(eventRecording, snapshotEvents);
         checkClusters(events);
         long noted = Math.max(snapshotLogPosition, Math.max(events.logPosition(), notedLogPosition()));
         long end = logEnd == null ? 0 : logEnd.position();

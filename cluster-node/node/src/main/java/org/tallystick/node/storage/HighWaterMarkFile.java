@@ -37,6 +37,10 @@ public final class HighWaterMarkFile {
         return result;
     }
 
+    boolean isForced() {
+        return isForced;
+    }
+
     public Path path() {
         return file;
     }

@@ -13,6 +13,10 @@ public final class StoredEvents {
     private EventChain chain = new EventChain();
     private RecordingEnd end;
     private long lastFrameEnd;
+    private long unforcedFrom = Long.MAX_VALUE;
+
+    /** The first unforced frame that does not continue the stream; null if there is none. */
+    private RecordingEnd stale;
 
     private StoredEvents(Recording recording, long logLimit) {
         this.recording = recording;
@@ -29,11 +33,32 @@ public final class StoredEvents {
 
     /** Reads the stream as far as commands up to a log position caused it. */
     public static StoredEvents read(Recording recording, long known, long logLimit) {
-        StoredEvents events = new StoredEvents(recording, logLimit);
+        return new StoredEvents(recording, logLimit).readFrom(known);
+    }
+
+    /**
+     * Reads a stream that was forced to the disk only up to a position. After it, a power loss may have left stale pages.
+     * So a frame there that does not continue the stream is its end, and no damage.
+     */
+    static StoredEvents readWithUnforcedTail(Recording recording, long known, long forced) {
+        StoredEvents events = new StoredEvents(recording, Long.MAX_VALUE);
+        events.unforcedFrom = forced;
+        return events.readFrom(known);
+    }
+
+    private StoredEvents readFrom(long known) {
         if (recording != null) {
-            events.end = RecordingEnd.find(recording, known, events::onFrame);
+            RecordingEnd whole = RecordingEnd.find(recording, known, this::onFrame);
+            end = stale == null ? whole : stale;
         }
-        return events;
+        return this;
+    }
+
+    private void onUnforcedFrame(RecordingFrames frames) {
+        if (stale == null) {
+            String wrong = chain.accept(frames.buffer(), frames.dataOffset(), frames.dataLength(), frames.flags());
+            stale = wrong == null ? null : new RecordingEnd(recording, frames.position(), wrong, true);
+        }
     }
 
     public boolean exist() {
@@ -88,7 +113,9 @@ public final class StoredEvents {
             chain = EventChain.atStartOf(recording);
             lastFrameEnd = recording.startPosition();
         }
-        if (logLimit == Long.MAX_VALUE || EventChain.logPosition(frames) <= logLimit) {
+        if (frames.position() >= unforcedFrom) {
+            onUnforcedFrame(frames);
+        } else if (logLimit == Long.MAX_VALUE || EventChain.logPosition(frames) <= logLimit) {
             EventRecording.check(recording, chain, frames);
             lastFrameEnd = frames.end();
         }
