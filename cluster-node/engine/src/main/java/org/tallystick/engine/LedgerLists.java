@@ -177,15 +177,15 @@ final class LedgerLists {
         put(
                 entry,
                 ListedPositionEncoder.positionEncodingOffset(),
-                number.set(position.lots()).multiply(lotSize));
+                position.lots().multiply(lotSize));
         put(
                 entry,
                 ListedPositionEncoder.openBuysEncodingOffset(),
-                number.set(position.counted(true)).multiply(lotSize));
+                position.counted(true).multiply(lotSize));
         put(
                 entry,
                 ListedPositionEncoder.openSellsEncodingOffset(),
-                number.set(position.counted(false)).multiply(lotSize));
+                position.counted(false).multiply(lotSize));
         put(entry, ListedPositionEncoder.costEncodingOffset(), position.cost());
         put(
                 entry,

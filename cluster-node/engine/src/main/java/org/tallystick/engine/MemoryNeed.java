@@ -5,7 +5,9 @@ import org.tallystick.engine.book.Levels;
 import org.tallystick.engine.book.OrderTerms;
 import org.tallystick.engine.index.DueHeap;
 import org.tallystick.engine.index.RecentTrades;
+import org.tallystick.engine.ledger.Balances;
 import org.tallystick.engine.ledger.PaymentReferences;
+import org.tallystick.engine.ledger.Positions;
 import org.tallystick.engine.session.RingBudget;
 import org.tallystick.engine.session.Sessions;
 
@@ -50,12 +52,15 @@ public final class MemoryNeed {
     /** The ring of recent order ids. */
     private static final long ID_RING_BYTES = 5 << 20;
 
+    /** A mass cancel that goes on from the timer. */
+    static final long MASS_CANCEL_BYTES = 256;
+
     // For each of these, with its names and its entries in maps.
     private static final long INSTRUMENT_BYTES = 6 << 10;
     /** With the list of its alerts, which does not shrink. */
     private static final long PARTICIPANT_BYTES = 12 << 10;
-    /** With a pending mass cancel. */
-    private static final long ACCOUNT_BYTES = 512;
+    /** With a pending mass cancel, and its place while a snapshot sorts it. */
+    private static final long ACCOUNT_BYTES = 128 + MASS_CANCEL_BYTES;
     /** With the room behind its ring, and what the node keeps to deliver its reports. */
     private static final long SESSION_BYTES = (6 << 10) + 320;
 
@@ -78,19 +83,22 @@ public final class MemoryNeed {
 
     // Money. A number beyond 63 bits takes about 100 bytes more, which only an operator's choice of units can bring
     // about.
-    /** With the sums over its positions. */
-    private static final long BALANCE_BYTES = 336;
+    // A table grows by half, and then lives beside its copy.
+    /** With its places among the noted ones, and while a snapshot sorts it. */
+    private static final long BALANCE_BYTES = Balances.ROW_LENGTH * 5 / 2 + 10 + 8;
 
-    /** With the holding of its participant. */
-    private static final long POSITION_BYTES = 720;
+    private static final long HOLDING_BYTES = 32 * 5 / 2;
+
+    /** With the holding of its participant, and its places while a run or a snapshot sorts it. */
+    private static final long POSITION_BYTES = Positions.ROW_LENGTH * 5 / 2 + HOLDING_BYTES + 24 + 20;
     /** What each order is counted with, its links if it is reduce-only, and its place while a run sorts it. */
     private static final long COUNTED_BYTES = 16 + 8 + 8;
     /** An order that does not count may have a holding and a group of reduce-only orders to itself. */
-    private static final long UNCOUNTED_BYTES = 72 + 104;
+    private static final long UNCOUNTED_BYTES = HOLDING_BYTES + 104;
     /** Contract, tiers, house and pool of an instrument, or an asset's own balances. */
     private static final long CLEARED_BYTES = 4 << 10;
     /** A page of balances or positions, for 64 account ids. */
-    private static final long PAGE_BYTES = 560;
+    private static final long PAGE_BYTES = 304;
 
     /** A transfer under way to another shard, with its place in the queue. */
     private static final long SHARD_TRANSFER_BYTES = 96;

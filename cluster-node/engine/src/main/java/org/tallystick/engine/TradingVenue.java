@@ -4,7 +4,9 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.IntConsumer;
+import java.util.function.IntFunction;
 import java.util.function.LongSupplier;
+import org.agrona.collections.Int2ObjectHashMap;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.tallystick.codecs.MarketHash;
 import org.tallystick.codecs.MessageLimits;
@@ -24,6 +26,7 @@ import org.tallystick.engine.market.Instrument;
 import org.tallystick.engine.request.Owner;
 import org.tallystick.engine.request.Problem;
 import org.tallystick.engine.risk.AccountOwners;
+import org.tallystick.engine.session.Account;
 import org.tallystick.engine.session.Accounts;
 import org.tallystick.engine.session.Connections;
 import org.tallystick.engine.session.Participant;
@@ -82,7 +85,7 @@ public record TradingVenue(
                 new Cancels(exchange));
         connections.share(exchange.shares(), participants);
         exchange.orderIds().sessions().slotMask(sessions.slotMask());
-        Accounts accounts = new Accounts(genesis.maxAccounts(), participants);
+        Accounts accounts = new Accounts(genesis.maxAccounts(), participants, indexSeed);
         exchange.follow(genesis.rulesVersion(), new Owners(accounts, sessions));
         long stepBudget = genesis.clockMode() == ClockMode.FLOW ? Long.MAX_VALUE : genesis.maxWorkPerStep();
         Alerts alerts = new Alerts(exchange.instruments(), exchange.shares(), stepBudget, events::alert);
@@ -112,7 +115,7 @@ public record TradingVenue(
             return new Problem(RejectReason.UNKNOWN_PARTICIPANT, "participantId");
         }
         if (accountId != Owner.NO_ID && accounts.ownerOf(accountId) != participantId) {
-            boolean isUnknown = accounts.get(accountId) == null;
+            boolean isUnknown = !accounts.has(accountId);
             return new Problem(isUnknown ? RejectReason.UNKNOWN_ACCOUNT : RejectReason.NOT_OWNER, "accountId");
         }
         Session session = sessionId == Owner.NO_ID ? null : sessions.get(sessionId);
@@ -160,7 +163,7 @@ public record TradingVenue(
 
         @Override
         public boolean isAnonymous(int accountId) {
-            return accounts.get(accountId).name().isEmpty();
+            return accounts.isAnonymous(accountId);
         }
     }
 
@@ -182,9 +185,11 @@ public record TradingVenue(
         TermsCodec codec = new TermsCodec(orders);
         OrderTermsEncoder terms =
                 new OrderTermsEncoder().wrap(new UnsafeBuffer(new byte[OrderTermsEncoder.ENCODED_LENGTH]), 0);
+        Int2ObjectHashMap<Account> seen = new Int2ObjectHashMap<>();
+        IntFunction<Account> reader = accounts::get;
         IntConsumer add = order -> {
             hash.order(
-                    accounts.get(orders.accountId(order)).name(),
+                    seen.computeIfAbsent(orders.accountId(order), reader).name(),
                     orders.clOrdId(order),
                     orders.side(order),
                     orders.price(order),

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.tallystick.engine.EngineScenario.values;
 
-import java.lang.invoke.MethodHandles;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
@@ -18,7 +17,7 @@ import org.tallystick.codecs.types.ListKind;
 import org.tallystick.codecs.types.Side;
 import org.tallystick.codecs.types.TimeInForce;
 import org.tallystick.codecs.types.TradingPhase;
-import org.tallystick.engine.ledger.Balance;
+import org.tallystick.engine.ledger.LedgerDamage;
 import org.tallystick.engine.ledger.TrialBalance;
 import org.tallystick.engine.market.Exchange;
 import org.tallystick.engine.session.Participant;
@@ -204,21 +203,9 @@ class ClearingTest {
     }
 
     @Test
-    void shouldStopSoonWhereMoneyHasAppeared() throws ReflectiveOperationException {
+    void shouldStopSoonWhereMoneyHasAppeared() {
         log.timer().timer();
-        Balance balance = scenario.apply()
-                .engine
-                .venue()
-                .exchange()
-                .clearing()
-                .ledger()
-                .assets()
-                .get(USD)
-                .balances()
-                .get(BOB);
-        MethodHandles.privateLookupIn(Balance.class, MethodHandles.lookup())
-                .findVarHandle(Balance.class, "cash", long.class)
-                .set(balance, balance.cash() + 1);
+        LedgerDamage.addCash(scenario.apply().engine.venue().exchange().clearing().ledger(), USD, BOB);
         assertThrows(SnapshotException.class, () -> scenario.output.restored(1));
         log.timer();
         assertEquals(
@@ -243,17 +230,7 @@ class ClearingTest {
 
     @Test
     void shouldStopWherePositionsDoNotSumToZero() {
-        scenario.engine
-                .venue()
-                .exchange()
-                .clearing()
-                .ledger()
-                .instruments()
-                .get(PERP)
-                .positions()
-                .get(BOB)
-                .lots()
-                .add(1);
+        LedgerDamage.addLot(scenario.engine.venue().exchange().clearing().ledger(), PERP, BOB);
         log.mark(PERP, 1_000);
         assertTrue(assertThrows(IllegalStateException.class, scenario::apply)
                 .getMessage()

@@ -2,6 +2,7 @@ package org.tallystick.engine;
 
 import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.assignableTo;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.belongToAnyOf;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.equivalentTo;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
@@ -31,6 +32,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.tallystick.codecs.keys.VerifyingKey;
+import org.tallystick.engine.book.HandleTable;
+import org.tallystick.engine.book.Rows;
+import org.tallystick.engine.book.SideTable;
+import org.tallystick.engine.index.SortedRows;
 
 /** What may not be in the engine, because replicas would part, and which way its packages may look. */
 final class EngineRulesTest {
@@ -204,6 +209,7 @@ final class EngineRulesTest {
                                 "org.tallystick.codecs.clearing..",
                                 CODECS,
                                 TYPES,
+                                "org.agrona.collections..",
                                 "java.."))
                         .as("the ledger knows orders, and nothing of the market"),
                 classes()
@@ -250,6 +256,7 @@ final class EngineRulesTest {
                                 .or(equivalentTo(Transaction.class))
                                 .or(equivalentTo(Genesis.class))
                                 .or(equivalentTo(SnapshotSink.class))
+                                .or(belongToAnyOf(SideTable.class, Rows.class, HandleTable.class, SortedRows.class))
                                 .or(equivalentTo(org.tallystick.engine.risk.Shares.class))
                                 .or(equivalentTo(org.tallystick.engine.event.ReportSink.class)))
                         .as("the sessions know no market, and of the events only where reports go"),

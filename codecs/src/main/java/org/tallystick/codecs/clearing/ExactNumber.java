@@ -139,6 +139,11 @@ public final class ExactNumber {
         return big == null ? Math.max(small, -Long.MAX_VALUE) : big.signum() * Long.MAX_VALUE;
     }
 
+    /** The number if it fits a {@code long}, and otherwise a substitute. */
+    public long orElse(long substitute) {
+        return big == null ? small : substitute;
+    }
+
     /** The number. */
     public BigInteger toBigInteger() {
         return big == null ? BigInteger.valueOf(small) : big;

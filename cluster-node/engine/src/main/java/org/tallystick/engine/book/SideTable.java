@@ -25,14 +25,20 @@ public final class SideTable implements Rows {
             freeHead = (int) get(row, 0);
             return row;
         }
-        int chunk = firstUnused >>> CHUNK_BITS;
-        if (chunk == chunks.length) {
-            chunks = Arrays.copyOf(chunks, chunk * 2);
-        }
-        if (chunks[chunk] == null) {
-            chunks[chunk] = new long[CHUNK_ROWS * columns];
-        }
+        reserve(firstUnused + 1);
         return firstUnused++;
+    }
+
+    /** Takes the memory for so many rows in all. */
+    public void reserve(int rows) {
+        for (int chunk = firstUnused >>> CHUNK_BITS; chunk <= rows - 1 >>> CHUNK_BITS; chunk++) {
+            if (chunk == chunks.length) {
+                chunks = Arrays.copyOf(chunks, chunk * 2);
+            }
+            if (chunks[chunk] == null) {
+                chunks[chunk] = new long[CHUNK_ROWS * columns];
+            }
+        }
     }
 
     public void free(int row) {

@@ -3,6 +3,10 @@ package org.tallystick.engine.event;
 import static org.tallystick.engine.event.OwnBytes.putByte;
 import static org.tallystick.engine.event.OwnBytes.putInt;
 import static org.tallystick.engine.event.OwnBytes.putLong;
+import static org.tallystick.engine.ledger.Positions.COST;
+import static org.tallystick.engine.ledger.Positions.LOTS;
+import static org.tallystick.engine.ledger.Positions.MAINTENANCE;
+import static org.tallystick.engine.ledger.Positions.SETTLED_VALUE;
 
 import java.util.function.Consumer;
 import org.tallystick.codecs.clearing.ClearingTerms;
@@ -43,9 +47,8 @@ import org.tallystick.codecs.types.TransferKind;
 import org.tallystick.engine.FrameSink;
 import org.tallystick.engine.book.Orders;
 import org.tallystick.engine.ledger.Asset;
-import org.tallystick.engine.ledger.Balance;
+import org.tallystick.engine.ledger.Balances;
 import org.tallystick.engine.ledger.ClearedInstrument;
-import org.tallystick.engine.ledger.Position;
 import org.tallystick.engine.ledger.ShardLink;
 import org.tallystick.engine.ledger.ShardTransfer;
 
@@ -147,31 +150,24 @@ abstract class LedgerEventEncoder extends ControlEventEncoder {
     }
 
     @Override
-    public void transferBooked(Balance from, Balance to, long amount, TransferKind kind, Cause cause) {
-        int body = beginTransfer(from.assetId(), amount, kind, cause.instrumentId, cause.causeId);
-        putFrom(body, from.kind(), from.accountId(), from.cash());
-        putTo(body, to.kind(), to.accountId(), to.cash());
+    public void transferBooked(Balances table, int from, int to, long amount, TransferKind kind, Cause cause) {
+        int body = beginTransfer(table.assetId(from), amount, kind, cause.instrumentId, cause.causeId);
+        putFrom(body, table.kindValue(from), table.accountId(from), table.cash(from));
+        putTo(body, table.kindValue(to), table.accountId(to), table.cash(to));
     }
 
     @Override
-    public void holdChanged(Balance balance, long change, int instrumentId, long orderId) {
-        boolean holds = change > 0;
-        int body = beginTransfer(
-                balance.assetId(),
-                Math.abs(change),
-                holds ? TransferKind.HOLD : TransferKind.RELEASE,
-                instrumentId,
-                orderId);
-        putFrom(
-                body,
-                holds ? LedgerAccount.CASH : LedgerAccount.HOLD,
-                balance.accountId(),
-                holds ? balance.cash() : balance.hold());
-        putTo(
-                body,
-                holds ? LedgerAccount.HOLD : LedgerAccount.CASH,
-                balance.accountId(),
-                holds ? balance.hold() : balance.cash());
+    public void holdChanged(Balances table, int balance, long change, int instrumentId, long orderId) {
+        int accountId = table.accountId(balance);
+        if (change > 0) {
+            int body = beginTransfer(table.assetId(balance), change, TransferKind.HOLD, instrumentId, orderId);
+            putFrom(body, LedgerAccount.CASH.value(), accountId, table.cash(balance));
+            putTo(body, LedgerAccount.HOLD.value(), accountId, table.hold(balance));
+        } else {
+            int body = beginTransfer(table.assetId(balance), -change, TransferKind.RELEASE, instrumentId, orderId);
+            putFrom(body, LedgerAccount.HOLD.value(), accountId, table.hold(balance));
+            putTo(body, LedgerAccount.CASH.value(), accountId, table.cash(balance));
+        }
     }
 
     /** Every spot order causes transfers, so they are written without the generated encoder. */
@@ -187,20 +183,24 @@ abstract class LedgerEventEncoder extends ControlEventEncoder {
         return body;
     }
 
-    private void putFrom(int body, LedgerAccount ledger, int accountId, long balance) {
+    private void putFrom(int body, short ledger, int accountId, long balance) {
         putLong(writer.bytes(), body + TransferBookedEncoder.fromBalanceEncodingOffset(), balance);
         putInt(writer.bytes(), body + TransferBookedEncoder.fromAccountIdEncodingOffset(), accountId);
-        putByte(writer.bytes(), body + TransferBookedEncoder.fromLedgerEncodingOffset(), ledger.value());
+        putByte(writer.bytes(), body + TransferBookedEncoder.fromLedgerEncodingOffset(), ledger);
     }
 
-    private void putTo(int body, LedgerAccount ledger, int accountId, long balance) {
+    private void putTo(int body, short ledger, int accountId, long balance) {
         putLong(writer.bytes(), body + TransferBookedEncoder.toBalanceEncodingOffset(), balance);
         putInt(writer.bytes(), body + TransferBookedEncoder.toAccountIdEncodingOffset(), accountId);
-        putByte(writer.bytes(), body + TransferBookedEncoder.toLedgerEncodingOffset(), ledger.value());
+        putByte(writer.bytes(), body + TransferBookedEncoder.toLedgerEncodingOffset(), ledger);
     }
 
     private ExactNumber quantityOf(ClearedInstrument instrument, ExactNumber lots) {
         return quantity.set(lots).multiply(instrument.contract().units().lotSize());
+    }
+
+    private ExactNumber numberOf(ClearedInstrument instrument, int position, int column) {
+        return instrument.table().get(position, column, quantity);
     }
 
     private static long markOf(ClearedInstrument instrument) {
@@ -210,22 +210,22 @@ abstract class LedgerEventEncoder extends ControlEventEncoder {
     @Override
     public void positionChanged(
             ClearedInstrument instrument,
-            Position position,
+            int position,
             ExactNumber change,
             long price,
             PositionCause cause,
             long tradeId) {
         int body = begin(Topic.MONEY, positionChanged)
                 .instrumentId(instrument.id())
-                .accountId(position.accountId())
+                .accountId(instrument.table().accountId(position))
                 .price(price)
                 .tradeId(tradeId)
                 .positionCause(cause)
                 .offset();
         quantityOf(instrument, change).write(buffer, body + PositionChangedEncoder.changeEncodingOffset());
-        quantityOf(instrument, position.lots()).write(buffer, body + PositionChangedEncoder.positionEncodingOffset());
-        position.settledValue().write(buffer, body + PositionChangedEncoder.settledValueEncodingOffset());
-        position.cost().write(buffer, body + PositionChangedEncoder.costEncodingOffset());
+        quantityOf(instrument, numberOf(instrument, position, LOTS)).write(buffer, body + PositionChangedEncoder.positionEncodingOffset());
+        numberOf(instrument, position, SETTLED_VALUE).write(buffer, body + PositionChangedEncoder.settledValueEncodingOffset());
+        numberOf(instrument, position, COST).write(buffer, body + PositionChangedEncoder.costEncodingOffset());
     }
 
     @Override
@@ -281,7 +281,7 @@ abstract class LedgerEventEncoder extends ControlEventEncoder {
     }
 
     @Override
-    public void closedOut(ClearedInstrument instrument, Position position, long cash, Closing closing) {
+    public void closedOut(ClearedInstrument instrument, int position, long cash, Closing closing) {
         boolean isExtended = instrument.keepsCover();
         int body = writer.claim(
                 Topic.MONEY,
@@ -292,12 +292,12 @@ abstract class LedgerEventEncoder extends ControlEventEncoder {
         closedOut
                 .wrap(buffer, body)
                 .instrumentId(instrument.id())
-                .accountId(position.accountId())
+                .accountId(instrument.table().accountId(position))
                 .price(markOf(instrument))
                 .cash(cash);
-        quantityOf(instrument, position.lots()).write(buffer, body + ClosedOutEncoder.positionEncodingOffset());
+        quantityOf(instrument, numberOf(instrument, position, LOTS)).write(buffer, body + ClosedOutEncoder.positionEncodingOffset());
         closing.money.write(buffer, body + ClosedOutEncoder.backingEncodingOffset());
-        position.maintenance().write(buffer, body + ClosedOutEncoder.maintenanceEncodingOffset());
+        numberOf(instrument, position, MAINTENANCE).write(buffer, body + ClosedOutEncoder.maintenanceEncodingOffset());
         if (isExtended) {
             closedOut.charge(closing.charge).sessionId(closing.sessionId);
             quantityOf(instrument, closing.lots).write(buffer, body + ClosedOutEncoder.closedEncodingOffset());
@@ -306,24 +306,24 @@ abstract class LedgerEventEncoder extends ControlEventEncoder {
     }
 
     @Override
-    public void deleveraged(ClearedInstrument instrument, Position position, Closing closing) {
+    public void deleveraged(ClearedInstrument instrument, int position, Closing closing) {
         int body = begin(Topic.MONEY, deleveraged)
                 .instrumentId(instrument.id())
-                .accountId(position.accountId())
+                .accountId(instrument.table().accountId(position))
                 .price(instrument.price(closing.ticks))
                 .markPrice(markOf(instrument))
                 .sessionId(closing.sessionId)
                 .offset();
-        quantityOf(instrument, position.lots()).write(buffer, body + DeleveragedEncoder.positionEncodingOffset());
+        quantityOf(instrument, numberOf(instrument, position, LOTS)).write(buffer, body + DeleveragedEncoder.positionEncodingOffset());
         quantityOf(instrument, closing.lots).write(buffer, body + DeleveragedEncoder.closedEncodingOffset());
         closing.money.write(buffer, body + DeleveragedEncoder.spareEncodingOffset());
         report(instrument, position, closing, PositionCause.DELEVERAGING);
     }
 
-    private void report(ClearedInstrument instrument, Position position, Closing closing, PositionCause cause) {
+    private void report(ClearedInstrument instrument, int position, Closing closing, PositionCause cause) {
         int body = reports.wrap(liquidationReport)
                 .instrumentId(instrument.id())
-                .accountId(position.accountId())
+                .accountId(instrument.table().accountId(position))
                 .eventSeq(writer.eventSeq())
                 .price(instrument.price(closing.ticks))
                 .charge(closing.charge)
@@ -332,7 +332,7 @@ abstract class LedgerEventEncoder extends ControlEventEncoder {
         quantityOf(instrument, closing.lots)
                 .negate()
                 .write(liquidationReport.buffer(), body + LiquidationReportEncoder.changeEncodingOffset());
-        quantityOf(instrument, quantity.set(position.lots()).subtract(closing.lots))
+        quantityOf(instrument, numberOf(instrument, position, LOTS).subtract(closing.lots))
                 .write(liquidationReport.buffer(), body + LiquidationReportEncoder.positionEncodingOffset());
         reports.append(closing.sessionId, liquidationReport);
     }

@@ -56,6 +56,11 @@ public final class RecentTrades {
         return count;
     }
 
+    /** Bytes that a copy of its tables takes. */
+    public long copyLength() {
+        return table.memoryBytes() + fees.memoryBytes();
+    }
+
     /** Id of the oldest; meaningful where there is one. */
     public long firstId() {
         return lastId - count + 1;
@@ -97,8 +102,8 @@ public final class RecentTrades {
     }
 
     private void writeFees(int row, long buyFee, long sellFee) {
-        for (; feeRows < rows; feeRows++) {
-            fees.allocate();
+        if (feeRows < rows) {
+            feeRows = grow(fees, feeRows, rows);
         }
         long[] cells = fees.chunkOf(row);
         cells[fees.offsetOf(row)] = buyFee;
@@ -118,7 +123,7 @@ public final class RecentTrades {
     private int claim(long tradeId) {
         int row = nextRow;
         if (row == rows) {
-            grow();
+            rows = grow(table, rows, rows + FIRST_ROWS);
         }
         nextRow = row + 1 & capacity - 1;
         count = Math.min(count + 1, capacity);
@@ -126,10 +131,13 @@ public final class RecentTrades {
         return row;
     }
 
-    private void grow() {
-        for (int wanted = rows == 0 ? FIRST_ROWS : capacity; rows < wanted; rows++) {
-            table.allocate();
+    /** A snapshot copies only the rows that were allocated, so they follow the count. Answers {@code wanted}. */
+    private int grow(SideTable grown, int present, int wanted) {
+        grown.reserve(wanted > FIRST_ROWS ? capacity : FIRST_ROWS);
+        for (int row = present; row < wanted; row++) {
+            grown.allocate();
         }
+        return wanted;
     }
 
     private int rowOf(long tradeId) {

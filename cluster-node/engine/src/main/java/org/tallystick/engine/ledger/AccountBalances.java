@@ -1,9 +1,14 @@
 package org.tallystick.engine.ledger;
 
-import java.util.ArrayDeque;
+import static org.tallystick.engine.ledger.Balances.AWAITED;
+import static org.tallystick.engine.ledger.Balances.NOTED;
+import static org.tallystick.engine.ledger.Balances.STRESSES;
+import static org.tallystick.engine.ledger.ExactTable.NONE;
+
 import java.util.Arrays;
-import java.util.Deque;
 import java.util.function.IntUnaryOperator;
+import org.agrona.collections.Int2ObjectHashMap;
+import org.agrona.collections.IntArrayList;
 import org.tallystick.codecs.MessageLimits;
 import org.tallystick.codecs.types.LedgerAccount;
 import org.tallystick.engine.risk.Shares;
@@ -13,14 +18,15 @@ import org.tallystick.engine.risk.Shares;
  * become empty or uncovered.
  */
 final class AccountBalances {
+    final Balances table = new Balances();
+
     private final Shares shares;
     private final IntUnaryOperator participants;
-    private final Deque<Balance> unused = new ArrayDeque<>();
-    private final Deque<Balance> noted = new ArrayDeque<>();
-    /** By asset id. */
-    private final ByAccount<Asset> assets = new ByAccount<>();
+    private final IntArrayList noted = new IntArrayList();
+    /** By asset id; looked up, and never walked through. */
+    private final Int2ObjectHashMap<Asset> assets = new Int2ObjectHashMap<>();
 
-    private Balance[] firstOfAccount = {};
+    private int[] firstOfAccount = {};
     private int[] countOfParticipant = {};
     private int count;
     private boolean keepsCover;
@@ -32,14 +38,14 @@ final class AccountBalances {
     }
 
     void add(Asset asset) {
-        assets.add(asset.id(), asset);
+        assets.put(asset.id(), asset);
     }
 
     /** From now on, balances have quotas, end when they are empty, and must be covered. */
     void keepCover() {
         keepsCover = true;
-        for (Balance first : firstOfAccount) {
-            for (Balance each = first; each != null; each = each.next) {
+        for (int first : firstOfAccount) {
+            for (int each = first; each != NONE; each = table.next(each)) {
                 note(each);
             }
         }
@@ -61,14 +67,13 @@ final class AccountBalances {
                 more);
     }
 
-    Balance begin(Asset asset, int accountId) {
-        Balance balance = unused.isEmpty() ? new Balance(asset.id(), LedgerAccount.CASH) : unused.pop();
-        balance.assign(asset.id(), accountId);
+    int begin(Asset asset, int accountId) {
+        int balance = table.begin(asset.id(), accountId, LedgerAccount.CASH);
         asset.balances().add(accountId, balance);
         if (accountId >= firstOfAccount.length) {
             firstOfAccount = Arrays.copyOf(firstOfAccount, 2 * accountId + 1);
         }
-        balance.next = firstOfAccount[accountId];
+        table.link(balance, firstOfAccount[accountId]);
         firstOfAccount[accountId] = balance;
         changeCount(accountId, 1);
         note(balance);
@@ -85,22 +90,22 @@ final class AccountBalances {
     }
 
     /** A position or a transfer in flight has ended. */
-    void release(Balance balance) {
-        balance.users--;
+    void release(int balance) {
+        table.addUsers(balance, -1);
         changed(balance);
     }
 
     /** To be called whenever its cash has fallen, its stress has risen, or its hold has changed. */
-    void changed(Balance balance) {
-        if (balance.cash <= balance.stress || balance.isAwaited) {
+    void changed(int balance) {
+        if (table.cash(balance) <= table.saturated(balance, STRESSES) || table.is(balance, AWAITED)) {
             note(balance);
         }
     }
 
-    private void note(Balance balance) {
-        if (keepsCover && !balance.isNoted && balance.kind() == LedgerAccount.CASH) {
-            balance.isNoted = true;
-            noted.push(balance);
+    private void note(int balance) {
+        if (keepsCover && !table.is(balance, NOTED) && table.accountId(balance) > 0) {
+            table.flag(balance, NOTED, true);
+            noted.pushInt(balance);
             hasNoted = true;
         }
     }
@@ -114,14 +119,18 @@ final class AccountBalances {
     private void visitNoted() {
         hasNoted = false;
         while (!noted.isEmpty()) {
-            Balance balance = noted.pop();
-            balance.isNoted = false;
-            if (!balance.isCovered()) {
-                throw Ledger.broken(balance, "does not cover its stress of " + balance.needs().stresses);
+            int balance = noted.popInt();
+            if (!table.isInUse(balance)) {
+                // It has ended with another balance of its account.
+                continue;
             }
-            if (balance.isEmpty() || balance.isAwaited && balance.hold == 0) {
-                balance.isAwaited = false;
-                endEmpty(balance.accountId());
+            table.flag(balance, NOTED, false);
+            if (!table.isCovered(balance)) {
+                throw table.broken(balance, "does not cover its stress of " + table.operand(balance, STRESSES));
+            }
+            if (table.isEmpty(balance) || table.is(balance, AWAITED) && table.hold(balance) == 0) {
+                table.flag(balance, AWAITED, false);
+                endEmpty(table.accountId(balance));
             }
         }
     }
@@ -129,27 +138,27 @@ final class AccountBalances {
     /** A spot order needs the balance that its fill would pay into. Waiting for all holds to end saves counting its orders. */
     private void endEmpty(int accountId) {
         boolean hasEmpty = false;
-        Balance holder = null;
-        for (Balance each = firstOfAccount[accountId]; each != null; each = each.next) {
-            hasEmpty |= each.isEmpty();
-            holder = each.hold > 0 ? each : holder;
+        int holder = NONE;
+        for (int each = firstOfAccount[accountId]; each != NONE; each = table.next(each)) {
+            hasEmpty |= table.isEmpty(each);
+            holder = table.hold(each) > 0 ? each : holder;
         }
-        if (holder != null) {
-            holder.isAwaited = hasEmpty;
+        if (holder != NONE) {
+            table.flag(holder, AWAITED, hasEmpty);
             return;
         }
-        Balance kept = null;
-        Balance next = firstOfAccount[accountId];
-        while (next != null) {
-            Balance each = next;
-            next = each.next;
-            each.isAwaited = false;
-            if (each.isEmpty()) {
-                assets.get(each.assetId()).balances().remove(accountId);
+        int kept = NONE;
+        int next = firstOfAccount[accountId];
+        while (next != NONE) {
+            int each = next;
+            next = table.next(each);
+            table.flag(each, AWAITED, false);
+            if (table.isEmpty(each)) {
+                assets.get(table.assetId(each)).balances().remove(accountId);
                 changeCount(accountId, -1);
-                unused.push(each);
+                table.remove(each);
             } else {
-                each.next = kept;
+                table.link(each, kept);
                 kept = each;
             }
         }

@@ -20,17 +20,18 @@ public final class Asset {
     private final int decimals;
     private final Balance fees;
     private final Balance commonPool;
-    private final ByAccount<Balance> balances = new ByAccount<>();
+    private final ByAccount<Balance> balances;
     private final NavigableMap<Integer, Balance> pools = new TreeMap<>();
 
-    Asset(int id, String symbol, int decimals) {
+    Asset(int id, String symbol, int decimals, Balances table) {
         this.id = id;
         this.symbol = symbol;
         this.decimals = decimals;
-        outside = new Balance(id, LedgerAccount.OUTSIDE);
-        settlement = new Balance(id, LedgerAccount.SETTLEMENT);
-        fees = new Balance(id, LedgerAccount.FEES);
-        commonPool = new Balance(id, LedgerAccount.COMMON_POOL);
+        balances = new ByAccount<>(row -> new Balance(table, row));
+        outside = Balance.ofExchange(table, id, LedgerAccount.OUTSIDE);
+        settlement = Balance.ofExchange(table, id, LedgerAccount.SETTLEMENT);
+        fees = Balance.ofExchange(table, id, LedgerAccount.FEES);
+        commonPool = Balance.ofExchange(table, id, LedgerAccount.COMMON_POOL);
     }
 
     public int id() {
@@ -47,7 +48,7 @@ public final class Asset {
 
     /** What came in, less what went out. */
     public long total() {
-        return -outside.cash;
+        return -outside.cash();
     }
 
     public Balance fees() {

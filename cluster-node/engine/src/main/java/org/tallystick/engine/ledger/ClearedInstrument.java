@@ -1,5 +1,18 @@
 package org.tallystick.engine.ledger;
 
+import static org.tallystick.engine.ledger.ExactTable.NONE;
+import static org.tallystick.engine.ledger.Positions.COST;
+import static org.tallystick.engine.ledger.Positions.EXPOSURE;
+import static org.tallystick.engine.ledger.Positions.INITIAL;
+import static org.tallystick.engine.ledger.Positions.LOSS_ON_FALL;
+import static org.tallystick.engine.ledger.Positions.LOSS_ON_RISE;
+import static org.tallystick.engine.ledger.Positions.LOTS;
+import static org.tallystick.engine.ledger.Positions.MAINTENANCE;
+import static org.tallystick.engine.ledger.Positions.ORDER_LOSS;
+import static org.tallystick.engine.ledger.Positions.SETTLED_VALUE;
+import static org.tallystick.engine.ledger.Positions.STRESS;
+import static org.tallystick.engine.ledger.Positions.UNSETTLED_LOSS;
+
 import org.tallystick.codecs.MessageLimits;
 import org.tallystick.codecs.clearing.ClearingTerms;
 import org.tallystick.codecs.clearing.Contract;
@@ -38,7 +51,7 @@ public final class ClearedInstrument {
     }
 
     /** By participant id. */
-    final ByAccount<Holding> holdings = new ByAccount<>();
+    final RowIndex holdings = new RowIndex();
 
     int uncountedOrders;
 
@@ -51,13 +64,14 @@ public final class ClearedInstrument {
     private final Asset[] held;
 
     /** By side, its balances. A derivative has none here. */
-    private final ByAccount<Balance>[] holders;
+    private final RowIndex[] holders;
 
     private final Divisor tick;
     private final Divisor lot;
     private final Balance pool;
-    private final Position house = new Position();
-    private final ByAccount<Position> positions = new ByAccount<>();
+    private final Position house;
+    private final ByAccount<Position> byAccount;
+    private final Positions positions;
     private final Prices prices = new Prices();
     private final ExactNumber scratch = new ExactNumber();
     private final ExactNumber other = new ExactNumber();
@@ -79,7 +93,8 @@ public final class ClearedInstrument {
             Asset base,
             DueHeap timedMarks,
             EngineClock clock,
-            AccountBalances balances) {
+            AccountBalances balances,
+            Positions positions) {
         this.id = id;
         this.contract = contract;
         this.quote = quote;
@@ -87,15 +102,18 @@ public final class ClearedInstrument {
         this.timedMarks = timedMarks;
         this.clock = clock;
         this.balances = balances;
+        this.positions = positions;
+        byAccount = new ByAccount<>(row -> new Position(positions, row));
+        house = new Position(positions, positions.begin(id, Contract.HOUSE, NONE, NONE));
         guard = new PriceGuard(clock);
         held = new Asset[] {quote, base};
-        holders = ByAccount.pair(
-                base == null ? new ByAccount<>() : quote.balances(),
-                base == null ? new ByAccount<>() : base.balances());
+        holders = base == null
+                ? new RowIndex[] {new RowIndex(), new RowIndex()}
+                : new RowIndex[] {quote.balances(), base.balances()};
         isDerivative = contract.terms().isDerivative();
         tick = new Divisor(contract.units().tickSize());
         lot = new Divisor(contract.units().lotSize());
-        pool = new Balance(quote.id(), LedgerAccount.POOL);
+        pool = Balance.ofExchange(balances.table, quote.id(), LedgerAccount.POOL);
     }
 
     public int id() {
@@ -123,7 +141,7 @@ public final class ClearedInstrument {
         return held[side];
     }
 
-    ByAccount<Balance> holders(int side) {
+    RowIndex holders(int side) {
         return holders[side];
     }
 
@@ -141,7 +159,22 @@ public final class ClearedInstrument {
     }
 
     public ByAccount<Position> positions() {
+        return byAccount;
+    }
+
+    /** The table that has the rows of its positions. */
+    public Positions table() {
         return positions;
+    }
+
+    /** Whether an account has a position here, and lacks cover. */
+    public boolean isUncovered(int accountId) {
+        return !balances.table.isCovered(positions.balance(byAccount.row(accountId)));
+    }
+
+    /** Sets a number to what an account has available of the quote asset, and answers that number. */
+    public ExactNumber available(int accountId, ExactNumber into) {
+        return balances.table.available(quote.balances().row(accountId), into);
     }
 
     public Prices prices() {
@@ -201,14 +234,14 @@ public final class ClearedInstrument {
 
     /** What a house without a position will cost the pool in the next run. */
     long houseLoss() {
-        return Math.max(0, house.settledValue.saturated());
+        return Math.max(0, positions.saturated(house.row, SETTLED_VALUE));
     }
 
     /** The most that a reduce-only order may have open, once its account has traded so much more on the order's side. */
     public long reducible(int accountId, boolean isBuy, long traded) {
-        Position position = positions.get(accountId);
+        int position = byAccount.row(accountId);
         long lotSize = contract.units().lotSize();
-        return (position == null ? scratch.set(0) : scratch.set(position.lots))
+        return positions.get(position, LOTS, scratch)
                 .multiply(isBuy ? -lotSize : lotSize)
                 .add(-traded)
                 .atLeastZero()
@@ -217,12 +250,11 @@ public final class ClearedInstrument {
 
     /** What an account or a participant would use of its position limit with so many lots more, in the unit of limits. */
     public long exposure(Owner owner, ExactNumber more) {
-        Position position = owner.scope() == Scope.ACCOUNT ? positions.get(owner.accountId()) : null;
-        Holding holding = owner.scope() == Scope.ACCOUNT ? null : holdings.get(owner.participantId());
-        scratch.set(more);
-        if (position != null || holding != null) {
-            scratch.add(holding == null ? position.exposure : holding.exposure);
-        }
+        scratch.set(more)
+                .add(
+                        owner.scope() == Scope.ACCOUNT
+                                ? positions.operand(byAccount.row(owner.accountId()), EXPOSURE)
+                                : positions.holdings.operand(holdings.row(owner.participantId()), Holdings.EXPOSURES));
         long scale = Amounts.powerOfTen(contract.units().qtyDecimals());
         scratch.multiply(contract.units().lotSize())
                 .multiply(Math.max(1, MessageLimits.DECIMAL_ONE / scale))
@@ -251,19 +283,24 @@ public final class ClearedInstrument {
 
     /** Sets a number to the value of a position at the mark, and answers that number. */
     public ExactNumber value(Position position, ExactNumber into) {
-        return contract.value(into.set(position.lots), prices.mark);
+        return value(position.row, into);
+    }
+
+    ExactNumber value(int position, ExactNumber into) {
+        return contract.value(positions.get(position, LOTS, into), prices.mark);
     }
 
     /** The price at which a position would be closed out, or {@link Orders#NO_PRICE}. */
-    public long liquidationPrice(Position position) {
-        if (position.balance == null) {
+    public long liquidationPrice(Position view) {
+        int position = view.row;
+        if (!positions.isOfAccount(position)) {
             return Orders.NO_PRICE;
         }
-        position.backing(scratch)
-                .add(position.unsettledLoss)
-                .atMost(position.spare(other))
-                .subtract(position.settledValue);
-        return price(contract.liquidationTicks(position.lots, scratch));
+        positions.backing(position, scratch)
+                .add(positions.operand(position, UNSETTLED_LOSS))
+                .atMost(positions.spare(position, other))
+                .subtract(positions.operand(position, SETTLED_VALUE));
+        return price(contract.liquidationTicks(view.lots(other), scratch));
     }
 
     /** Turns the lots that a position would have with all its buys, and with all its sells, into the initial margin. */
@@ -277,64 +314,44 @@ public final class ClearedInstrument {
     }
 
     /** Works out what an account's position needs at the present mark, as if its orders had no losses. */
-    void revalue(Position position) {
-        CountedOrders.addLoss(position, scratch.set(position.orderLoss).negate());
+    void revalue(int position) {
+        positions.addOrderLoss(position, positions.get(position, ORDER_LOSS, scratch).negate());
         if (keepsCover) {
-            position.lossOnFall.set(0);
-            position.lossOnRise.set(0);
-            addStress(position, position.lots, other.set(position.settledValue).subtract(value(position, scratch)));
+            positions.get(position, SETTLED_VALUE, other).subtract(value(position, scratch));
+            contract.value(positions.get(position, LOTS, scratch), step);
+            positions.clear(position, LOSS_ON_FALL);
+            positions.clear(position, LOSS_ON_RISE);
+            addStress(position, scratch, other);
         }
         review(position);
     }
 
-    /** Adds what signed lots lose at a step from the mark, where they lose so much at the mark. */
-    private void addStress(Position position, ExactNumber lots, ExactNumber loss) {
-        contract.value(scratch.set(lots), step);
-        position.lossOnFall.add(loss).add(scratch);
-        position.lossOnRise.add(loss).subtract(scratch);
+    /** Adds the losses of lots that gain so much in a step up, and lose so much at the mark. It changes the latter. */
+    private void addStress(int position, ExactNumber stepValue, ExactNumber loss) {
+        positions.add(position, LOSS_ON_FALL, loss.add(stepValue));
+        positions.add(position, LOSS_ON_RISE, loss.subtract(stepValue).subtract(stepValue));
     }
 
-    private void review(Position position) {
-        Balance.Needs needs = position.balance.needs();
-        needs.unsettledLosses.subtract(position.unsettledLoss);
-        needs.maintenance.subtract(position.maintenance);
-        position.unsettledLoss
-                .set(position.settledValue)
-                .subtract(value(position, position.maintenance))
-                .atLeastZero();
-        contract.maintenanceMargin(position.maintenance.abs());
-        needs.unsettledLosses.add(position.unsettledLoss);
-        needs.maintenance.add(position.maintenance);
+    private void review(int position) {
+        positions.get(position, SETTLED_VALUE, other).subtract(value(position, scratch));
+        positions.setNeed(position, UNSETTLED_LOSS, Balances.UNSETTLED_LOSSES, other.atLeastZero());
+        positions.setNeed(position, MAINTENANCE, Balances.MAINTENANCES, contract.maintenanceMargin(scratch.abs()));
         reviewExposure(position);
     }
 
     /** The lots of a position's counted orders have changed. */
-    void reviewExposure(Position position) {
-        ExactNumber initials = position.balance.needs().initial.subtract(position.initial);
-        position.holding.exposure.subtract(position.exposure);
-        position.exposure
-                .set(position.lots)
-                .add(position.buys)
-                .atLeast(scratch.set(position.sells).subtract(position.lots));
-        position.holding.exposure.add(position.exposure);
-        initials.add(initialMargin(position.initial.set(position.exposure)));
+    void reviewExposure(int position) {
+        positions.setExposure(position, positions.exposure(position, scratch));
+        positions.setNeed(position, INITIAL, Balances.INITIALS, initialMargin(scratch));
         reviewLosses(position);
     }
 
     /** The losses of a position's counted orders have changed. */
-    void reviewLosses(Position position) {
+    void reviewLosses(int position) {
         if (keepsCover) {
-            position.balance
-                    .needs()
-                    .stresses
-                    .subtract(position.stress)
-                    .add(position.stress
-                            .set(position.lossOnFall)
-                            .atLeast(position.lossOnRise)
-                            .atLeastZero());
+            positions.setNeed(position, STRESS, Balances.STRESSES, positions.stress(position, scratch));
         }
-        position.balance.update(scratch);
-        balances.changed(position.balance);
+        balances.changed(positions.balance(position));
     }
 
     /** Sets a number to what an order loses at a step below the mark (-1) or above it (1), and answers that number. */
@@ -343,22 +360,23 @@ public final class ClearedInstrument {
     }
 
     /** Adds a signed number of lots to a position, at a price. */
-    void trade(Position position, ExactNumber change, long ticks) {
-        boolean enlarges = position.lots.signum() != -change.signum();
-        position.settledValue.add(contract.value(scratch.set(change), ticks));
-        other.set(position.lots).abs();
+    void trade(int position, ExactNumber change, long ticks) {
+        boolean enlarges = positions.direction(position) != -change.signum();
+        positions.add(position, SETTLED_VALUE, contract.value(scratch.set(change), ticks));
+        positions.get(position, LOTS, other).abs();
+        positions.add(position, LOTS, change);
         if (enlarges) {
-            position.cost.add(scratch);
+            positions.add(position, COST, scratch);
+        } else if (positions.direction(position) == change.signum()) {
+            positions.set(position, COST, contract.value(positions.get(position, LOTS, scratch), ticks));
+        } else {
+            positions.get(position, LOTS, scratch).abs().multiply(positions.operand(position, COST));
+            positions.set(position, COST, scratch.divide(other));
         }
-        position.lots.add(change);
-        if (!enlarges && position.lots.signum() == change.signum()) {
-            contract.value(position.cost.set(position.lots), ticks);
-        } else if (!enlarges) {
-            position.cost.multiply(scratch.set(position.lots).abs()).divide(other);
-        }
-        if (position.balance != null) {
+        if (positions.isOfAccount(position)) {
             if (keepsCover) {
-                addStress(position, change, contract.value(other.set(change), ticks - prices.mark));
+                contract.value(scratch.set(change), step);
+                addStress(position, scratch, contract.value(other.set(change), ticks - prices.mark));
             }
             review(position);
         }

@@ -1,5 +1,7 @@
 package org.tallystick.engine.ledger;
 
+import static org.tallystick.engine.ledger.ExactTable.NONE;
+
 import java.util.Arrays;
 import java.util.BitSet;
 import org.tallystick.codecs.clearing.Contract;
@@ -13,6 +15,7 @@ import org.tallystick.engine.request.NewOrder;
 /** Keeps the margin in step with the orders of derivatives. It remembers what it has counted of each order. */
 public final class CountedOrders {
     private final Ledger ledger;
+    private final Positions positions;
     private final Orders orders;
     private final ExactNumber scratch = new ExactNumber();
     /** The handles of the live orders that do not count. */
@@ -26,6 +29,7 @@ public final class CountedOrders {
 
     public CountedOrders(Ledger ledger, Orders orders) {
         this.ledger = ledger;
+        positions = ledger.positions();
         this.orders = orders;
     }
 
@@ -45,8 +49,8 @@ public final class CountedOrders {
 
     /** An order was accepted, has changed or has ended. */
     public void recount(ClearedInstrument instrument, int order) {
-        Position position = recountLots(instrument, order);
-        if (position != null) {
+        int position = recountLots(instrument, order);
+        if (position != NONE) {
             ledger.closeIfEmpty(instrument, position);
         }
     }
@@ -57,21 +61,21 @@ public final class CountedOrders {
                 : orders.price(order);
     }
 
-    /** Answers the position that it has changed, which stays open, or null. */
-    Position recountLots(ClearedInstrument instrument, int order) {
+    /** Answers the position that it has changed, which stays open, or {@link ExactTable#NONE}. */
+    int recountLots(ClearedInstrument instrument, int order) {
         long limit = limitOf(orders, order);
         boolean isCounted = !(orders.hasTerms(order) && noteUncounted(instrument, order))
                 && limit != Orders.NO_PRICE
                 && orders.accountId(order) != Contract.HOUSE;
         long lots = isCounted ? instrument.lots(orders.leavesQty(order)) : 0;
         if (lots == 0 && of(order) == 0) {
-            return null;
+            return NONE;
         }
         if (order >= counted.length) {
             counted = grown(counted, order);
             limits = grown(limits, order);
         }
-        Position position = ledger.open(instrument, orders.accountId(order));
+        int position = ledger.open(instrument, orders.accountId(order));
         long change = lots - counted[order];
         countOpening(position, order, Long.signum(lots) - Long.signum(counted[order]));
         addLosses(instrument, position, order, -counted[order]);
@@ -81,7 +85,7 @@ public final class CountedOrders {
         if (change == 0) {
             instrument.reviewLosses(position);
         } else {
-            position.counted(orders.isBuy(order)).add(change);
+            positions.add(position, Positions.counted(orders.isBuy(order)), scratch.set(change));
             instrument.reviewExposure(position);
         }
         return position;
@@ -98,15 +102,14 @@ public final class CountedOrders {
         return isUncounted;
     }
 
-    private void countOpening(Position position, int order, int change) {
+    private void countOpening(int position, int order, int change) {
         if ((orders.flags(order) & NewOrder.REDUCE_ONLY) == 0) {
-            position.openingBuys += orders.isBuy(order) ? change : 0;
-            position.openingSells += orders.isBuy(order) ? 0 : change;
+            positions.addOpeningOrders(position, orders.isBuy(order), change);
         }
     }
 
     /** Adds what lots of an order lose at the limit that it was counted with. Negative lots take that off. */
-    private void addLosses(ClearedInstrument instrument, Position position, int order, long lots) {
+    private void addLosses(ClearedInstrument instrument, int position, int order, long lots) {
         if (lots == 0) {
             return;
         }
@@ -116,15 +119,18 @@ public final class CountedOrders {
         addStress(instrument, position, order, lots, against);
         // Most orders are behind the mark, and lose only if it moves against them.
         if ((mark - limits[order]) * against > 0) {
-            addLoss(position, instrument.contract().orderLoss(scratch.set(lots), isBuy, limits[order], mark));
+            positions.addOrderLoss(
+                    position, instrument.contract().orderLoss(scratch.set(lots), isBuy, limits[order], mark));
             addStress(instrument, position, order, lots, -against);
         }
     }
 
-    private void addStress(ClearedInstrument instrument, Position position, int order, long lots, int direction) {
+    private void addStress(ClearedInstrument instrument, int position, int order, long lots, int direction) {
         if (instrument.keepsCover()) {
-            position.lossAtStep(direction)
-                    .add(instrument.lossAtStep(direction, lots, orders.isBuy(order), limits[order], scratch));
+            positions.add(
+                    position,
+                    Positions.lossAtStep(direction),
+                    instrument.lossAtStep(direction, lots, orders.isBuy(order), limits[order], scratch));
         }
     }
 
@@ -141,15 +147,10 @@ public final class CountedOrders {
     /** Counts the loss of an order against a new mark. The run has cleared all order losses of the instrument. */
     public void countLoss(ClearedInstrument instrument, int order) {
         if (of(order) != 0) {
-            Position position = instrument.positions().get(orders.accountId(order));
+            int position = instrument.positions().row(orders.accountId(order));
             addLosses(instrument, position, order, counted[order]);
             instrument.reviewLosses(position);
         }
-    }
-
-    static void addLoss(Position position, ExactNumber loss) {
-        position.balance.needs().orderLosses.add(loss);
-        position.orderLoss.add(loss);
     }
 
     static long[] grown(long[] values, int order) {

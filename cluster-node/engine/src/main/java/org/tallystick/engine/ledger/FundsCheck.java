@@ -1,6 +1,12 @@
 package org.tallystick.engine.ledger;
 
 import static org.tallystick.codecs.clearing.Contract.MILLION;
+import static org.tallystick.engine.ledger.ExactTable.NONE;
+import static org.tallystick.engine.ledger.Positions.BUYS;
+import static org.tallystick.engine.ledger.Positions.EXPOSURE;
+import static org.tallystick.engine.ledger.Positions.INITIAL;
+import static org.tallystick.engine.ledger.Positions.LOTS;
+import static org.tallystick.engine.ledger.Positions.SELLS;
 
 import org.tallystick.codecs.clearing.Contract;
 import org.tallystick.codecs.clearing.ExactNumber;
@@ -31,11 +37,12 @@ public final class FundsCheck {
     private static final Refusal SHORT = new Refusal(RejectReason.INSUFFICIENT_FUNDS, CancelReason.INSUFFICIENT_FUNDS);
 
     private final Ledger ledger;
+    private final Balances balances;
+    private final Positions positions;
     private final Orders orders;
     private final CountedOrders counted;
     private final Holds holds;
     private final Limits limits;
-    private final Position noPosition = new Position();
 
     /** Of the earlier orders of the message, by side: the holds on spot, the lots on a derivative. */
     private final ExactNumber[] earlier = {new ExactNumber(), new ExactNumber()};
@@ -68,6 +75,8 @@ public final class FundsCheck {
         this.limits = limits;
         this.holds = holds;
         this.ledger = ledger;
+        balances = ledger.balances();
+        positions = ledger.positions();
         this.orders = orders;
         this.counted = counted;
     }
@@ -114,11 +123,6 @@ public final class FundsCheck {
                         || !CountedOrders.counts(orders.terms().standing(order.order)));
     }
 
-    private Position positionOf(ClearedInstrument instrument, int accountId) {
-        Position position = instrument.positions().get(accountId);
-        return position == null ? noPosition : position;
-    }
-
     private boolean onlyLowersRisk(OrderCandidate order, ClearedInstrument instrument) {
         if (order.way != OrderCandidate.Way.REPLACED || instrument.lots(order.quantity) > counted.of(order.order)) {
             return false;
@@ -146,7 +150,7 @@ public final class FundsCheck {
         if (!cutToPosition(order, instrument)) {
             return NOT_REDUCING;
         }
-        Position position = positionOf(instrument, order.accountId);
+        int position = instrument.positions().row(order.accountId);
         boolean isBuy = order.side == 0;
         long more = instrument.lots(order.quantity) - counted.of(order.order);
         earlier[order.side].add(more);
@@ -162,23 +166,23 @@ public final class FundsCheck {
                 : null;
     }
 
-    private ExactNumber findSide(Position position, boolean isBuy) {
-        canSideOpen = (isBuy ? position.openingBuys : position.openingSells) > 0;
-        return sideLots.set(position.counted(isBuy));
+    private ExactNumber findSide(int position, boolean isBuy) {
+        canSideOpen = positions.hasOpeningOrders(position, isBuy);
+        return positions.get(position, Positions.counted(isBuy), sideLots);
     }
 
     /** With the orders of the message. */
-    private ExactNumber findExposure(Position position) {
-        return scratch.set(position.lots)
-                .add(position.buys)
+    private ExactNumber findExposure(int position) {
+        return positions.get(position, LOTS, scratch)
+                .add(positions.operand(position, BUYS))
                 .add(earlier[0])
-                .atLeast(other.set(position.sells).add(earlier[1]).subtract(position.lots));
+                .atLeast(positions.get(position, SELLS, other).add(earlier[1]).subtract(positions.operand(position, LOTS)));
     }
 
     private boolean exceeds(Scope scope, OrderCandidate order, ClearedInstrument instrument) {
         LimitSetting limit = limits.positionLimit(scope, order);
-        Position position = positionOf(instrument, order.accountId);
-        if (limit == null || findExposure(position).subtract(position.exposure).signum() <= 0) {
+        int position = instrument.positions().row(order.accountId);
+        if (limit == null || findExposure(position).subtract(positions.operand(position, EXPOSURE)).signum() <= 0) {
             return false;
         }
         LimitBreach breach = order.breach.clear();
@@ -190,12 +194,7 @@ public final class FundsCheck {
     }
 
     private void findAvailable(Asset asset, int accountId) {
-        Balance balance = asset.balances().get(accountId);
-        if (balance == null) {
-            available.set(0);
-        } else {
-            balance.available(available);
-        }
+        balances.available(asset.balances().row(accountId), available);
     }
 
     private Refusal checkHold(OrderCandidate order, ClearedInstrument instrument, long ticks) {
@@ -234,8 +233,8 @@ public final class FundsCheck {
     }
 
     private Refusal checkMargin(OrderCandidate order, ClearedInstrument instrument, long ticks) {
-        Position position = positionOf(instrument, order.accountId);
-        if (position.equals(noPosition)
+        int position = instrument.positions().row(order.accountId);
+        if (position == NONE
                 && !(ledger.hasRoomForPosition(instrument, order.participantId)
                         && ledger.hasRoom(order.accountId, instrument.quote(), null))) {
             return NO_ROOM;
@@ -245,8 +244,8 @@ public final class FundsCheck {
         findAvailable(instrument.quote(), order.accountId);
         instrument.initialMargin(findExposure(position));
         counted.lossOf(instrument, order.order, other).subtract(earlierLoss);
-        slack.set(available).add(position.initial).subtract(scratch).add(other);
-        if (position.isOpposedBy(isBuy)) {
+        slack.set(available).add(positions.operand(position, INITIAL)).subtract(scratch).add(other);
+        if (positions.isOpposedBy(position, isBuy)) {
             findBearable(position, other);
         }
         instrument.contract().orderLoss(need.set(lots), isBuy, ticks, instrument.prices().mark);
@@ -267,7 +266,7 @@ public final class FundsCheck {
     }
 
     /** How many ticks through the mark an order's limit may be, so that its account stays covered. It may be negative. */
-    private long coveredDistance(OrderCandidate order, ClearedInstrument instrument, Position position) {
+    private long coveredDistance(OrderCandidate order, ClearedInstrument instrument, int position) {
         return instrument.keepsCover()
                 ? Math.min(
                         coveredDistance(order, instrument, position, -1),
@@ -276,9 +275,9 @@ public final class FundsCheck {
     }
 
     /** The same for one direction of the step. Without the order, the account is covered. */
-    private long coveredDistance(OrderCandidate order, ClearedInstrument instrument, Position position, int direction) {
+    private long coveredDistance(OrderCandidate order, ClearedInstrument instrument, int position, int direction) {
         boolean isBuy = order.side == 0;
-        position.spare(scratch).subtract(position.lossAtStep(direction));
+        positions.spare(position, scratch).subtract(positions.operand(position, Positions.lossAtStep(direction)));
         if (counted.of(order.order) > 0) {
             scratch.add(instrument.lossAtStep(
                     direction, counted.of(order.order), isBuy, counted.limitTicks(order.order), other));
@@ -293,33 +292,33 @@ public final class FundsCheck {
     }
 
     /** The correction is what the account's sum of order losses has more than the other orders lose. */
-    private void findBearable(Position position, ExactNumber correction) {
-        position.backing(bearable)
-                .subtract(position.balance.needs().orderLosses)
+    private void findBearable(int position, ExactNumber correction) {
+        positions.backing(position, bearable)
+                .subtract(balances.operand(positions.balance(position), Balances.ORDER_LOSSES))
                 .add(correction);
     }
 
     /** Whether a counted order of a derivative reduces, as it stands. */
     public boolean reduces(ClearedInstrument instrument, int order) {
-        Position position = instrument.positions().get(orders.accountId(order));
+        int position = instrument.positions().row(orders.accountId(order));
         findSide(position, orders.isBuy(order));
         findBearable(position, counted.lossOf(instrument, order, need));
         return reduces(instrument, position, orders.isBuy(order), counted.limitTicks(order));
     }
 
-    private boolean fitsInto(Position position, boolean isBuy) {
-        return position.isOpposedBy(isBuy)
-                && !(canSideOpen && scratch.set(position.lots).abs().isBelow(sideLots));
+    private boolean fitsInto(int position, boolean isBuy) {
+        return positions.isOpposedBy(position, isBuy)
+                && !(canSideOpen && positions.get(position, LOTS, scratch).abs().isBelow(sideLots));
     }
 
-    private boolean reduces(ClearedInstrument instrument, Position position, boolean isBuy, long ticks) {
+    private boolean reduces(ClearedInstrument instrument, int position, boolean isBuy, long ticks) {
         if (!fitsInto(position, isBuy)) {
             return false;
         }
         Contract contract = instrument.contract();
-        contract.orderLoss(scratch.set(position.lots).abs(), isBuy, ticks, instrument.prices().mark);
+        contract.orderLoss(positions.get(position, LOTS, scratch).abs(), isBuy, ticks, instrument.prices().mark);
         Contract.fee(
-                contract.value(other.set(position.lots).abs(), ticks),
+                contract.value(positions.get(position, LOTS, other).abs(), ticks),
                 contract.terms().takerFeePpm());
         return scratch.signum() == 0 || !bearable.isBelow(scratch.add(other));
     }
@@ -327,7 +326,7 @@ public final class FundsCheck {
     /** The furthest price that the slack pays for, or at which the order reduces. */
     private long worstByMargin(OrderCandidate order, ClearedInstrument instrument) {
         Contract contract = instrument.contract();
-        Position position = positionOf(instrument, order.accountId);
+        int position = instrument.positions().row(order.accountId);
         boolean isBuy = order.side == 0;
         long mark = instrument.prices().mark;
         long distance = slack.signum() < 0
@@ -350,9 +349,9 @@ public final class FundsCheck {
      * How many ticks through the mark the whole position can be closed. At the mark that costs the fee. Each tick further
      * adds the position's value of a tick, and the fee on that for a buy; a sell saves that fee.
      */
-    private long reducingDistance(Contract contract, Position position, long mark, boolean isBuy) {
+    private long reducingDistance(Contract contract, int position, long mark, boolean isBuy) {
         int rate = contract.terms().takerFeePpm();
-        contract.value(other.set(position.lots).abs(), 1);
+        contract.value(positions.get(position, LOTS, other).abs(), 1);
         scratch.set(other).multiply(mark).multiply(-rate).add(need.set(bearable).multiply(MILLION));
         other.multiply(isBuy ? MILLION + rate : MILLION - rate);
         if (scratch.signum() < 0) {

@@ -1,21 +1,25 @@
 package org.tallystick.engine.ledger;
 
+import static org.tallystick.engine.ledger.ExactTable.NONE;
+
 import org.tallystick.engine.book.Orders;
 
 /** Keeps the holds in step with the orders of spot instruments. Every such order passes here, so the steps are few. */
 public final class Holds {
     private final Ledger ledger;
+    private final Balances balances;
     private final Orders orders;
 
     /** By handle; 0 where the order does not count. */
     private long[] held = {};
 
-    // What the check has found for the order that it has just passed. The balance is null once that order is counted.
-    private Balance checked;
+    // What the check has found for the order that it has just passed. The balance is NONE once that order is counted.
+    private int checked;
     private long checkedHold;
 
     public Holds(Ledger ledger, Orders orders) {
         this.ledger = ledger;
+        balances = ledger.balances();
         this.orders = orders;
     }
 
@@ -31,11 +35,11 @@ public final class Holds {
     public boolean certainlyCover(
             ClearedInstrument instrument, int accountId, int order, int side, long price, long quantity) {
         return instrument.holders(1 - side).has(accountId)
-                && cover(instrument.holders(side).get(accountId), order, instrument.hold(side, price, quantity));
+                && cover(instrument.holders(side).row(accountId), order, instrument.hold(side, price, quantity));
     }
 
-    private boolean cover(Balance balance, int order, long hold) {
-        if (balance == null || hold < 0 || hold > balance.free() + of(order)) {
+    private boolean cover(int balance, int order, long hold) {
+        if (balance == NONE || hold < 0 || hold > balances.free(balance) + of(order)) {
             return false;
         }
         checked = balance;
@@ -45,11 +49,11 @@ public final class Holds {
 
     /** An order was accepted, has changed or has ended. */
     public void recount(ClearedInstrument instrument, int order) {
-        if (checked == null) {
+        if (checked == NONE) {
             countAnew(instrument, order);
         } else {
             set(instrument, order, checked, checkedHold);
-            checked = null;
+            checked = NONE;
         }
     }
 
@@ -62,11 +66,11 @@ public final class Holds {
 
     /** The same for an order that has ended. */
     public void release(ClearedInstrument instrument, int order) {
-        set(instrument, order, instrument.holders(orders.sideIndex(order)).get(orders.accountId(order)), 0);
+        set(instrument, order, instrument.holders(orders.sideIndex(order)).row(orders.accountId(order)), 0);
     }
 
     /** The same for an order that was filled, and has its hold in this balance. */
-    void onFill(ClearedInstrument instrument, int order, Balance balance) {
+    void onFill(ClearedInstrument instrument, int order, int balance) {
         set(instrument, order, balance, holdOf(instrument, order));
     }
 
@@ -74,7 +78,7 @@ public final class Holds {
     public void restore(ClearedInstrument instrument, int order) {
         long hold = holdOf(instrument, order);
         if (hold != 0) {
-            Ledger.hold(open(instrument, order), note(order, hold));
+            balances.moveToHold(open(instrument, order), note(order, hold));
         }
     }
 
@@ -88,12 +92,12 @@ public final class Holds {
     }
 
     /** An account gets both balances with its order, so that no trade lacks the room for one. */
-    private Balance open(ClearedInstrument instrument, int order) {
+    private int open(ClearedInstrument instrument, int order) {
         ledger.open(instrument.heldBy(1 - orders.sideIndex(order)), orders.accountId(order));
         return ledger.open(instrument.heldBy(orders.sideIndex(order)), orders.accountId(order));
     }
 
-    private void set(ClearedInstrument instrument, int order, Balance balance, long hold) {
+    private void set(ClearedInstrument instrument, int order, int balance, long hold) {
         long change = note(order, hold);
         if (change != 0) {
             ledger.hold(balance, change, instrument.id(), orders.orderId(order));

@@ -1,8 +1,11 @@
 package org.tallystick.engine.ledger;
 
-import java.util.ArrayDeque;
+import static org.tallystick.engine.ledger.ExactTable.NONE;
+import static org.tallystick.engine.ledger.Positions.COST;
+import static org.tallystick.engine.ledger.Positions.LOTS;
+import static org.tallystick.engine.ledger.Positions.SETTLED_VALUE;
+
 import java.util.Arrays;
-import java.util.Deque;
 import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
@@ -13,7 +16,6 @@ import org.tallystick.codecs.Rules;
 import org.tallystick.codecs.clearing.ClearingTerms;
 import org.tallystick.codecs.clearing.Contract;
 import org.tallystick.codecs.clearing.ExactNumber;
-import org.tallystick.codecs.types.LedgerAccount;
 import org.tallystick.codecs.types.PositionCause;
 import org.tallystick.codecs.types.TransferKind;
 import org.tallystick.engine.index.DueHeap;
@@ -33,12 +35,13 @@ public final class Ledger {
     private final Set<String> symbols = new TreeSet<>();
     private final NavigableMap<Integer, ClearedInstrument> instruments = new TreeMap<>();
     private final DueHeap timedMarks = new DueHeap(new DueHeap.Places());
-    private final Deque<Position> freePositions = new ArrayDeque<>();
-    private final TrialBalance trialBalance = new TrialBalance();
-    private final Deque<Holding> freeHoldings = new ArrayDeque<>();
+    private final TrialBalance trialBalance;
     private final Shares shares;
     private final IntUnaryOperator participants;
-    private final AccountBalances balances;
+    private final AccountBalances ofAccounts;
+    private final Balances balances;
+    private final Positions positions;
+    private final Holdings holdings;
     private int[] positionsOfParticipant = {};
     private boolean keepsCover;
     private int positionCount;
@@ -49,14 +52,18 @@ public final class Ledger {
         this.clock = clock;
         this.shares = shares;
         this.participants = participants;
-        balances = new AccountBalances(shares, participants);
+        ofAccounts = new AccountBalances(shares, participants);
+        balances = ofAccounts.table;
+        positions = new Positions(balances);
+        holdings = positions.holdings;
+        trialBalance = new TrialBalance(balances);
     }
 
     /** Where this brings cover, the stresses are wrong until each derivative is {@linkplain Settlement#recount recounted}. */
     public void follow(Rules rules) {
         if (!keepsCover && rules.has(Rules.Feature.SOLVENCY)) {
             keepsCover = true;
-            balances.keepCover();
+            ofAccounts.keepCover();
             instruments.values().forEach(ClearedInstrument::keepCover);
         }
     }
@@ -68,11 +75,20 @@ public final class Ledger {
 
     /** Ends the balances that have become empty, and throws if the transaction has left an account uncovered. */
     public void endTransaction() {
-        balances.endTransaction();
+        ofAccounts.endTransaction();
     }
 
-    AccountBalances balances() {
+    public Balances balances() {
         return balances;
+    }
+
+    public Positions positions() {
+        return positions;
+    }
+
+    /** A transfer in flight from this balance has ended. */
+    void release(int balance) {
+        ofAccounts.release(balance);
     }
 
     /** By id. For reading only. */
@@ -99,7 +115,7 @@ public final class Ledger {
     }
 
     public int balanceCount() {
-        return balances.count();
+        return ofAccounts.count();
     }
 
     public int positionCount() {
@@ -108,11 +124,11 @@ public final class Ledger {
 
     /** Its id and symbol are free. */
     public Asset addAsset(int id, String symbol, int decimals) {
-        Asset asset = new Asset(id, symbol, decimals);
+        Asset asset = new Asset(id, symbol, decimals, balances);
         assets.put(id, asset);
         symbols.add(symbol);
         trialBalance.add(asset);
-        balances.add(asset);
+        ofAccounts.add(asset);
         return asset;
     }
 
@@ -122,7 +138,7 @@ public final class Ledger {
         Asset base = assets.get(terms.baseAssetId());
         Contract contract = new Contract(terms, ContractRules.units(definition, quote, base));
         ClearedInstrument instrument =
-                new ClearedInstrument(definition.id(), contract, quote, base, timedMarks, clock, balances);
+                new ClearedInstrument(definition.id(), contract, quote, base, timedMarks, clock, ofAccounts, positions);
         if (keepsCover) {
             instrument.keepCover();
         }
@@ -135,7 +151,7 @@ public final class Ledger {
 
     /** Whether an account has, or can get, a balance in an asset and in a second one, which may be null. */
     boolean hasRoom(int accountId, Asset asset, Asset second) {
-        return balances.hasRoom(accountId, lacks(accountId, asset) + lacks(accountId, second));
+        return ofAccounts.hasRoom(accountId, lacks(accountId, asset) + lacks(accountId, second));
     }
 
     static int lacks(int accountId, Asset asset) {
@@ -158,9 +174,9 @@ public final class Ledger {
         if (!keepsCover) {
             return hasRoom(instrument, 1);
         }
-        Holding own = instrument.holdings.get(participantId);
+        int own = instrument.holdings.row(participantId);
         return shares.allows(
-                        maxPositions(instrument), instrument.positions().count(), own == null ? 0 : own.positions, 1)
+                        maxPositions(instrument), instrument.positions().count(), holdings.positions(own), 1)
                 && shares.allows(
                         MessageLimits.MAX_POSITIONS,
                         positionCount,
@@ -170,160 +186,127 @@ public final class Ledger {
 
     /** Whether an account can have so many more orders that do not count, where a derivative has this bound for them. */
     public boolean hasRoomForUncounted(ClearedInstrument instrument, int accountId, long bound, int more) {
-        Holding own = instrument.holdings.get(participants.applyAsInt(accountId));
-        return shares.allows(bound, instrument.uncountedOrders, own == null ? 0 : own.uncountedOrders, more);
+        int own = instrument.holdings.row(participants.applyAsInt(accountId));
+        return shares.allows(bound, instrument.uncountedOrders, holdings.uncountedOrders(own), more);
     }
 
     void countUncounted(ClearedInstrument instrument, int accountId, int change) {
-        Holding holding = holdingOf(instrument, accountId);
-        holding.uncountedOrders += change;
+        int holding = holdingOf(instrument, accountId);
+        holdings.addUncountedOrders(holding, change);
         instrument.uncountedOrders += change;
         endIfEmpty(instrument, holding);
     }
 
-    private Holding holdingOf(ClearedInstrument instrument, int accountId) {
+    private int holdingOf(ClearedInstrument instrument, int accountId) {
         int participantId = participants.applyAsInt(accountId);
-        Holding holding = instrument.holdings.get(participantId);
-        if (holding == null) {
-            holding = freeHoldings.isEmpty() ? new Holding() : freeHoldings.pop();
-            holding.participantId = participantId;
+        int holding = instrument.holdings.row(participantId);
+        if (holding == NONE) {
+            holding = holdings.allocate(instrument.id(), participantId);
             instrument.holdings.add(participantId, holding);
         }
         return holding;
     }
 
-    private void endIfEmpty(ClearedInstrument instrument, Holding holding) {
-        if (holding.positions == 0 && holding.uncountedOrders == 0) {
-            instrument.holdings.remove(holding.participantId);
-            freeHoldings.push(holding);
+    private void endIfEmpty(ClearedInstrument instrument, int holding) {
+        if (holdings.positions(holding) == 0 && holdings.uncountedOrders(holding) == 0) {
+            instrument.holdings.remove(holdings.participantId(holding));
+            holdings.remove(holding);
         }
     }
 
-    private void countPosition(Holding holding, int change) {
-        if (holding.participantId >= positionsOfParticipant.length) {
-            positionsOfParticipant = Arrays.copyOf(positionsOfParticipant, 2 * holding.participantId + 1);
+    private void countPosition(int holding, int change) {
+        int participantId = holdings.participantId(holding);
+        if (participantId >= positionsOfParticipant.length) {
+            positionsOfParticipant = Arrays.copyOf(positionsOfParticipant, 2 * participantId + 1);
         }
-        positionsOfParticipant[holding.participantId] += change;
-        holding.positions += change;
+        positionsOfParticipant[participantId] += change;
+        holdings.addPositions(holding, change);
         positionCount += change;
     }
 
     /** The balance of an account, which begins if there is none. */
-    Balance open(Asset asset, int accountId) {
-        Balance balance = asset.balances().get(accountId);
-        return balance == null ? balances.begin(asset, accountId) : balance;
+    int open(Asset asset, int accountId) {
+        int balance = asset.balances().row(accountId);
+        return balance == NONE ? ofAccounts.begin(asset, accountId) : balance;
     }
 
     /** The position of an account or of the house, which begins if there is none. */
-    Position open(ClearedInstrument instrument, int accountId) {
-        Position position = accountId == Contract.HOUSE
-                ? instrument.house()
-                : instrument.positions().get(accountId);
-        return position == null ? begin(instrument, accountId) : position;
+    int open(ClearedInstrument instrument, int accountId) {
+        int position = accountId == Contract.HOUSE
+                ? instrument.house().row
+                : instrument.positions().row(accountId);
+        return position == NONE ? begin(instrument, accountId) : position;
     }
 
-    private Position begin(ClearedInstrument instrument, int accountId) {
-        Position position = freePositions.isEmpty() ? new Position() : freePositions.pop();
-        position.balance = open(instrument.quote(), accountId);
-        position.balance.users++;
-        position.holding = holdingOf(instrument, accountId);
+    private int begin(ClearedInstrument instrument, int accountId) {
+        int balance = open(instrument.quote(), accountId);
+        balances.addUsers(balance, 1);
+        int position = positions.begin(instrument.id(), accountId, balance, holdingOf(instrument, accountId));
         instrument.positions().add(accountId, position);
-        countPosition(position.holding, 1);
+        countPosition(positions.holding(position), 1);
         return position;
     }
 
     /** Adds signed lots to a position at a price, without a trade. */
-    void change(ClearedInstrument instrument, Position position, ExactNumber lots, long ticks, PositionCause why) {
+    void change(ClearedInstrument instrument, int position, ExactNumber lots, long ticks, PositionCause why) {
         instrument.trade(position, lots, ticks);
         events.positionChanged(instrument, position, lots, instrument.price(ticks), why, NewOrder.ABSENT);
     }
 
     /** Ends a position that has nothing left. All its numbers are 0 then. */
-    void closeIfEmpty(ClearedInstrument instrument, Position position) {
-        if (position.balance != null && position.isFlat() && !position.hasOrders()) {
-            instrument.positions().remove(position.accountId());
-            countPosition(position.holding, -1);
-            endIfEmpty(instrument, position.holding);
-            balances.release(position.balance);
-            freePositions.push(position);
+    void closeIfEmpty(ClearedInstrument instrument, int position) {
+        if (positions.isOfAccount(position) && positions.isFlat(position) && !positions.hasOrders(position)) {
+            instrument.positions().remove(positions.accountId(position));
+            countPosition(positions.holding(position), -1);
+            endIfEmpty(instrument, positions.holding(position));
+            ofAccounts.release(positions.balance(position));
+            positions.remove(position);
         }
     }
 
     /** Moves cash. An amount of 0, or a payment to oneself, is no movement. */
-    void transfer(Balance from, Balance to, long amount, TransferKind kind, LedgerEvents.Cause cause) {
-        if (amount != 0 && !from.equals(to)) {
-            move(from, to, amount);
-            balances.changed(from);
+    void transfer(int from, int to, long amount, TransferKind kind, LedgerEvents.Cause cause) {
+        if (amount != 0 && from != to) {
+            balances.move(from, to, amount);
+            ofAccounts.changed(from);
             trialBalance.onTransfer(from, to, amount);
-            events.transferBooked(from, to, amount, kind, cause);
-        }
-    }
-
-    private static void move(Balance from, Balance to, long amount) {
-        if (amount < 0 || from.cash < amount || from.assetId() != to.assetId()) {
-            requireFromOutside(from, to, amount);
-        }
-        from.cash -= amount;
-        to.cash += amount;
-    }
-
-    private static void requireFromOutside(Balance from, Balance to, long amount) {
-        if (amount < 0
-                || from.kind() != LedgerAccount.OUTSIDE
-                || from.cash < amount - Long.MAX_VALUE
-                || from.assetId() != to.assetId()) {
-            throw broken(from, "cannot pay " + amount + " to " + to.kind() + " of asset " + to.assetId());
+            events.transferBooked(balances, from, to, amount, kind, cause);
         }
     }
 
     /** Moves cash to the hold, or back if the change is negative. */
-    void hold(Balance balance, long change, int instrumentId, long orderId) {
-        hold(balance, change);
-        balances.changed(balance);
-        events.holdChanged(balance, change, instrumentId, orderId);
-    }
-
-    /** The same without an event, for an order of a snapshot. */
-    static void hold(Balance balance, long change) {
-        if (change > balance.cash || -change > balance.hold) {
-            throw broken(balance, "cannot change its hold by " + change);
-        }
-        balance.cash -= change;
-        balance.hold += change;
-    }
-
-    static IllegalStateException broken(Balance balance, String what) {
-        return new IllegalStateException("the ledger does not balance: " + balance.kind()
-                + (balance.accountId() > 0 ? " of account " + balance.accountId() : "") + " has " + balance.cash
-                + " of asset " + balance.assetId() + ", holds " + balance.hold + ", and " + what);
+    void hold(int balance, long change, int instrumentId, long orderId) {
+        balances.moveToHold(balance, change);
+        ofAccounts.changed(balance);
+        events.holdChanged(balances, balance, change, instrumentId, orderId);
     }
 
     /** As a snapshot says: what the exchange has of an asset. */
-    public static void restore(Asset asset, long total, long fees, long commonPool) {
-        asset.outside.cash = -total;
-        asset.fees().cash = fees;
-        asset.commonPool().cash = commonPool;
+    public void restore(Asset asset, long total, long fees, long commonPool) {
+        balances.restoreCash(asset.outside.row, -total);
+        balances.restoreCash(asset.fees().row, fees);
+        balances.restoreCash(asset.commonPool().row, commonPool);
     }
 
     /** As a snapshot says: the cash and hold of an account, as cash. Its orders then take their holds. */
     public void restore(Asset asset, int accountId, long balance) {
-        open(asset, accountId).cash = balance;
+        balances.restoreCash(open(asset, accountId), balance);
     }
 
     /** As a snapshot says, after the mark: the pool of a derivative. */
-    public static void restore(ClearedInstrument instrument, long pool) {
-        instrument.pool().cash = pool;
+    public void restore(ClearedInstrument instrument, long pool) {
+        balances.restoreCash(instrument.pool().row, pool);
         instrument.findStep();
     }
 
     /** As a snapshot says, after the mark: a position. */
     public void restore(
             ClearedInstrument instrument, int accountId, ExactNumber lots, ExactNumber settledValue, ExactNumber cost) {
-        Position position = open(instrument, accountId);
-        position.lots.set(lots);
-        position.settledValue.set(settledValue);
-        position.cost.set(cost);
-        if (position.balance != null) {
+        int position = open(instrument, accountId);
+        positions.set(position, LOTS, lots);
+        positions.set(position, SETTLED_VALUE, settledValue);
+        positions.set(position, COST, cost);
+        if (positions.isOfAccount(position)) {
             instrument.revalue(position);
         }
     }

@@ -6,7 +6,7 @@ import org.tallystick.codecs.types.PositionCause;
 import org.tallystick.codecs.types.ShardTransferStatus;
 import org.tallystick.codecs.types.TransferKind;
 
-/** What happens to money and positions, in order. Balances and positions are as after the event, and valid during the call. */
+/** What happens to money and positions, in order. Balances and positions are rows, as after the event, and valid during the call. */
 public interface LedgerEvents {
     /** Why money moves. The ids may be absent. */
     final class Cause {
@@ -70,10 +70,10 @@ public interface LedgerEvents {
     /** A range of payment references was evicted, both ends included. */
     default void referencesForgotten(int participantId, long first, long last, long lastUsedNs) {}
 
-    default void transferBooked(Balance from, Balance to, long amount, TransferKind kind, Cause cause) {}
+    default void transferBooked(Balances table, int from, int to, long amount, TransferKind kind, Cause cause) {}
 
     /** An order holds so much more of its account's cash, or less if that is negative. */
-    default void holdChanged(Balance balance, long change, int instrumentId, long orderId) {}
+    default void holdChanged(Balances table, int balance, long change, int instrumentId, long orderId) {}
 
     /** What the two orders of the next trade pay, where that is anything; negative for a rebate. */
     default void tradeFees(long buyFee, long sellFee) {}
@@ -81,7 +81,7 @@ public interface LedgerEvents {
     /** The change is in lots. The trade id may be absent. */
     default void positionChanged(
             ClearedInstrument instrument,
-            Position position,
+            int position,
             ExactNumber change,
             long price,
             PositionCause cause,
@@ -99,10 +99,10 @@ public interface LedgerEvents {
     default void runSettled(ClearedInstrument instrument, RunSums sums) {}
 
     /** The position is still as it was. */
-    default void closedOut(ClearedInstrument instrument, Position position, long cash, Closing closing) {}
+    default void closedOut(ClearedInstrument instrument, int position, long cash, Closing closing) {}
 
     /** The position is still as it was. */
-    default void deleveraged(ClearedInstrument instrument, Position position, Closing closing) {}
+    default void deleveraged(ClearedInstrument instrument, int position, Closing closing) {}
 
     default void liquidationEnded(ClearedInstrument instrument, HouseSums sums) {}
 

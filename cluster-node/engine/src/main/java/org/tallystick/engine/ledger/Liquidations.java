@@ -1,16 +1,17 @@
 package org.tallystick.engine.ledger;
 
 import static org.tallystick.codecs.clearing.Contract.HOUSE;
+import static org.tallystick.engine.ledger.Positions.LOTS;
+import static org.tallystick.engine.ledger.Positions.MAINTENANCE;
 
 import java.util.BitSet;
-import java.util.PriorityQueue;
-import java.util.Queue;
 import java.util.function.IntBinaryOperator;
 import org.tallystick.codecs.clearing.ClearingTerms;
 import org.tallystick.codecs.clearing.Contract;
 import org.tallystick.codecs.clearing.ExactNumber;
 import org.tallystick.codecs.types.PositionCause;
 import org.tallystick.codecs.types.TransferKind;
+import org.tallystick.engine.index.LongHeap;
 import org.tallystick.engine.request.EngineClock;
 import org.tallystick.engine.request.NewOrder;
 
@@ -20,13 +21,15 @@ import org.tallystick.engine.request.NewOrder;
  */
 public final class Liquidations {
     private final Ledger ledger;
+    private final Balances balances;
+    private final Positions positions;
     private final LedgerEvents events;
     private final EngineClock clock;
     private final IntBinaryOperator sessions;
     private final LedgerEvents.Cause cause = new LedgerEvents.Cause();
     private final LedgerEvents.Closing closing = new LedgerEvents.Closing();
     private final LedgerEvents.HouseSums sums = new LedgerEvents.HouseSums();
-    private final Queue<Position> opposite = new PriorityQueue<>(this::compareSparePerLot);
+    private final LongHeap opposite = new LongHeap(0, (first, second) -> compareSparePerLot((int) first, (int) second));
     private final ExactNumber tooFew = new ExactNumber();
     private final ExactNumber middle = new ExactNumber();
     private final ExactNumber scratch = new ExactNumber();
@@ -35,6 +38,8 @@ public final class Liquidations {
     /** {@code sessions} turns an account and the session that traded last into the session that gets the report. */
     public Liquidations(Ledger ledger, LedgerEvents events, EngineClock clock, IntBinaryOperator sessions) {
         this.ledger = ledger;
+        balances = ledger.balances();
+        positions = ledger.positions();
         this.events = events;
         this.clock = clock;
         this.sessions = sessions;
@@ -42,65 +47,66 @@ public final class Liquidations {
 
     /** Liquidates. Notes the accounts that it liquidated, and the others with counted orders whose available is negative. */
     public void closeOut(ClearedInstrument instrument, BitSet closed, BitSet called) {
-        ByAccount<Position> positions = instrument.positions();
+        RowIndex index = instrument.positions();
         cause.set(instrument.id(), NewOrder.ABSENT);
         sums.charges = 0;
-        for (Position each = positions.after(HOUSE); each != null; each = positions.after(each.accountId())) {
-            if (each.lots.signum() != 0
-                    && each.backing(closing.money).atMost(each.spare(scratch)).isBelow(each.maintenance)) {
-                closed.set(each.accountId());
+        for (int id = index.nextId(HOUSE); id != 0; id = index.nextId(id)) {
+            int each = index.row(id);
+            if (positions.direction(each) != 0
+                    && positions.backing(each, closing.money).atMost(positions.spare(each, scratch)).isBelow(positions.operand(each, MAINTENANCE))) {
+                closed.set(id);
                 liquidate(instrument, each);
-            } else if (each.hasOrders() && each.balance.available(scratch).signum() < 0) {
-                called.set(each.accountId());
+            } else if (positions.hasOrders(each) && balances.available(positions.balance(each), scratch).signum() < 0) {
+                called.set(id);
             }
         }
     }
 
-    private void liquidate(ClearedInstrument instrument, Position position) {
+    private void liquidate(ClearedInstrument instrument, int position) {
         closing.ticks = instrument.prices().mark;
-        closing.lots.set(position.lots).abs();
+        positions.get(position, LOTS, closing.lots).abs();
         if (instrument.keepsCover()) {
             long range = instrument.contract().range(closing.ticks);
             findFewestLots(instrument, position, range);
-            instrument.contract().value(scratch.set(closing.lots), range).atMost(position.spare(other));
+            instrument.contract().value(scratch.set(closing.lots), range).atMost(positions.spare(position, other));
         } else {
             scratch.set(closing.money);
         }
         closing.charge = scratch.atLeastZero().saturated();
         sums.charges += closing.charge;
         describe(position);
-        events.closedOut(instrument, position, position.balance.cash, closing);
+        events.closedOut(instrument, position, balances.cash(positions.balance(position)), closing);
         handToHouse(instrument, position, PositionCause.CLOSE_OUT);
     }
 
     /** Halves the interval. A further lot frees at least as much margin as it is charged, so more lots never do worse. */
-    private void findFewestLots(ClearedInstrument instrument, Position position, long range) {
+    private void findFewestLots(ClearedInstrument instrument, int position, long range) {
         tooFew.set(0);
         while (middle.set(closing.lots).subtract(tooFew).isAbove(1)) {
             middle.divide(2).add(tooFew);
             instrument
-                    .initialMargin(scratch.set(position.lots).abs().subtract(middle))
+                    .initialMargin(positions.get(position, LOTS, scratch).abs().subtract(middle))
                     .add(instrument.contract().value(other.set(middle), range));
             (closing.money.isBelow(scratch) ? tooFew : closing.lots).set(middle);
         }
     }
 
-    private void describe(Position position) {
-        closing.lots.multiply(position.lots.signum());
-        closing.sessionId = sessions.applyAsInt(position.accountId(), position.sessionId());
+    private void describe(int position) {
+        closing.lots.multiply(positions.direction(position));
+        closing.sessionId = sessions.applyAsInt(positions.accountId(position), positions.sessionId(position));
     }
 
-    private void handToHouse(ClearedInstrument instrument, Position position, PositionCause why) {
+    private void handToHouse(ClearedInstrument instrument, int position, PositionCause why) {
         ledger.change(instrument, position, scratch.set(closing.lots).negate(), closing.ticks, why);
-        ledger.change(instrument, instrument.house(), closing.lots, closing.ticks, why);
-        ledger.transfer(position.balance, instrument.pool(), closing.charge, TransferKind.CLOSE_OUT, cause);
+        ledger.change(instrument, instrument.house().row, closing.lots, closing.ticks, why);
+        ledger.transfer(positions.balance(position), instrument.pool().row, closing.charge, TransferKind.CLOSE_OUT, cause);
         ledger.closeIfEmpty(instrument, position);
     }
 
     /** Fixes the deleveraging price, and answers the limit of the house's order, in ticks. */
     public long houseLimit(ClearedInstrument instrument) {
         long mark = instrument.prices().mark;
-        boolean isBuy = sums.lots.set(instrument.house().lots).signum() < 0;
+        boolean isBuy = instrument.house().lots(sums.lots).signum() < 0;
         if (!instrument.keepsCover()) {
             ClearingTerms terms = instrument.contract().terms();
             int rangePpm = terms.houseRangePpm() == ClearingTerms.ABSENT
@@ -110,7 +116,7 @@ public final class Liquidations {
         }
         sums.ticks = instrument.worsen(
                 mark, isBuy, Math.min(instrument.contract().range(mark), ticksPaidBy(sums.charges, instrument)));
-        long fund = instrument.pool().cash - sums.charges + instrument.quote().commonPool().cash;
+        long fund = instrument.pool().cash() - sums.charges + instrument.quote().commonPool().cash();
         return instrument.worsen(
                 sums.ticks,
                 isBuy,
@@ -125,23 +131,24 @@ public final class Liquidations {
 
     /** Closes what the house still has against opposite positions, and notes their accounts. */
     public void deleverage(ClearedInstrument instrument, BitSet deleveraged) {
-        ExactNumber left = instrument.house().lots;
-        if (sums.deleveraged.set(left).signum() == 0) {
+        int house = instrument.house().row;
+        if (positions.get(house, LOTS, sums.deleveraged).signum() == 0) {
             return;
         }
-        ByAccount<Position> positions = instrument.positions();
-        for (Position each = positions.after(HOUSE); each != null; each = positions.after(each.accountId())) {
-            if (each.lots.signum() == -left.signum()) {
+        RowIndex index = instrument.positions();
+        for (int id = index.nextId(HOUSE); id != 0; id = index.nextId(id)) {
+            int each = index.row(id);
+            if (positions.direction(each) == -positions.direction(house)) {
                 opposite.add(each);
             }
         }
         closing.ticks = sums.ticks;
         closing.charge = 0;
-        while (left.signum() != 0 && !opposite.isEmpty()) {
-            Position position = opposite.remove();
-            deleveraged.set(position.accountId());
-            position.spare(closing.money);
-            closing.lots.set(position.lots).abs().atMost(scratch.set(left).abs());
+        while (positions.direction(house) != 0 && !opposite.isEmpty()) {
+            int position = (int) opposite.remove();
+            deleveraged.set(positions.accountId(position));
+            positions.spare(position, closing.money);
+            positions.get(position, LOTS, closing.lots).abs().atMost(positions.get(house, LOTS, scratch).abs());
             describe(position);
             events.deleveraged(instrument, position, closing);
             handToHouse(instrument, position, PositionCause.DELEVERAGING);
@@ -150,29 +157,29 @@ public final class Liquidations {
     }
 
     /** Both positions are long, or both short. */
-    private int compareSparePerLot(Position first, Position second) {
-        int order = first.spare(scratch)
-                        .multiply(second.lots)
-                        .subtract(second.spare(other).multiply(first.lots))
+    private int compareSparePerLot(int first, int second) {
+        int order = positions.spare(first, scratch)
+                        .multiply(positions.operand(second, LOTS))
+                        .subtract(positions.spare(second, other).multiply(positions.operand(first, LOTS)))
                         .signum()
-                * first.lots.signum();
-        return order == 0 ? Integer.compare(first.accountId(), second.accountId()) : order;
+                * positions.direction(first);
+        return order == 0 ? Integer.compare(positions.accountId(first), positions.accountId(second)) : order;
     }
 
     /** Books what the house has spent of the budget, and throws if it has kept a position or spent more. */
     public void end(ClearedInstrument instrument) {
-        if (instrument.house().lots.signum() != 0) {
+        if (instrument.house().lots(scratch).signum() != 0) {
             throw new IllegalStateException(
-                    "the house has kept " + instrument.house().lots + " lots of instrument " + instrument.id());
+                    "the house has kept " + scratch + " lots of instrument " + instrument.id());
         }
         long loss = instrument.houseLoss();
         sums.spent = Math.max(0, loss - sums.charges);
         instrument.budget().spend(sums.spent, clock.nowNs);
         // Another derivative, or a payout, could empty the common pool before the next run.
         ledger.transfer(
-                instrument.quote().commonPool(),
-                instrument.pool(),
-                Math.max(0, loss - instrument.pool().cash),
+                instrument.quote().commonPool().row,
+                instrument.pool().row,
+                Math.max(0, loss - instrument.pool().cash()),
                 TransferKind.BUDGET,
                 cause);
         events.liquidationEnded(instrument, sums);

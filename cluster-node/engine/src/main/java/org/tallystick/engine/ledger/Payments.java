@@ -23,7 +23,7 @@ public final class Payments {
             return problem == null ? Problem.of(RejectReason.BOUND_REACHED) : problem;
         }
         ledger.transfer(
-                asset.outside,
+                asset.outside.row,
                 ledger.open(asset, accountId),
                 amount,
                 TransferKind.DEPOSIT,
@@ -32,17 +32,17 @@ public final class Payments {
     }
 
     public Problem withdraw(Asset asset, int accountId, long amount, long reference) {
-        Balance from = asset.balances().get(accountId);
-        Problem problem = checkOutgoing(from, amount);
+        int from = asset.balances().row(accountId);
+        Problem problem = checkOutgoing(ledger.balances().free(from), amount);
         if (problem == null) {
-            ledger.transfer(from, asset.outside, amount, TransferKind.WITHDRAWAL, cause.set(Owner.NO_ID, reference));
+            ledger.transfer(from, asset.outside.row, amount, TransferKind.WITHDRAWAL, cause.set(Owner.NO_ID, reference));
         }
         return problem;
     }
 
     public Problem transfer(Asset asset, int accountId, int toAccountId, long amount, long reference) {
-        Balance from = asset.balances().get(accountId);
-        Problem problem = checkOutgoing(from, amount);
+        int from = asset.balances().row(accountId);
+        Problem problem = checkOutgoing(ledger.balances().free(from), amount);
         if (problem != null || !ledger.hasRoom(toAccountId, asset, null)) {
             return problem == null ? Problem.of(RejectReason.BOUND_REACHED) : problem;
         }
@@ -59,7 +59,7 @@ public final class Payments {
     public Problem insure(Asset asset, Balance pool, int instrumentId, long amount, long reference) {
         Problem problem = checkIncoming(asset, amount);
         if (problem == null) {
-            ledger.transfer(asset.outside, pool, amount, TransferKind.INSURANCE, cause.set(instrumentId, reference));
+            ledger.transfer(asset.outside.row, pool.row, amount, TransferKind.INSURANCE, cause.set(instrumentId, reference));
         }
         return problem;
     }
@@ -68,9 +68,9 @@ public final class Payments {
     public Problem payOut(Asset asset, Balance from, int instrumentId, long amount, long reference) {
         ClearedInstrument insured = ledger.instruments().get(instrumentId);
         long owed = insured != null && insured.keepsCover() ? insured.houseLoss() : 0;
-        Problem problem = checkOutgoing(Math.max(0, from.cash - owed), amount);
+        Problem problem = checkOutgoing(Math.max(0, from.cash() - owed), amount);
         if (problem == null) {
-            ledger.transfer(from, asset.outside, amount, TransferKind.PAYOUT, cause.set(instrumentId, reference));
+            ledger.transfer(from.row, asset.outside.row, amount, TransferKind.PAYOUT, cause.set(instrumentId, reference));
         }
         return problem;
     }
@@ -83,12 +83,7 @@ public final class Payments {
         return amount > room ? new Problem(RejectReason.BOUND_REACHED, AMOUNT, room) : null;
     }
 
-    /** The balance is null where there is none. */
-    static Problem checkOutgoing(Balance from, long amount) {
-        return checkOutgoing(from == null ? 0 : from.free(), amount);
-    }
-
-    private static Problem checkOutgoing(long spare, long amount) {
+    static Problem checkOutgoing(long spare, long amount) {
         if (amount <= 0) {
             return NOT_POSITIVE;
         }

@@ -1,119 +1,75 @@
 package org.tallystick.engine.ledger;
 
-import org.tallystick.codecs.clearing.Contract;
 import org.tallystick.codecs.clearing.ExactNumber;
 
-/** The position of an account or of the house in one derivative, with its counted orders and the margin that both need. */
+/**
+ * A view of one row of the {@link Positions}, for lists and tools. That of an account is valid until the next transaction.
+ * Each number that it answers is a new copy.
+ */
 public final class Position {
-    // In lots.
-    final ExactNumber lots = new ExactNumber();
-    final ExactNumber buys = new ExactNumber();
-    final ExactNumber sells = new ExactNumber();
-    /** The larger of the positions that all its buys and all its sells would give it. */
-    final ExactNumber exposure = new ExactNumber();
+    final int row;
 
-    final ExactNumber settledValue = new ExactNumber();
-    final ExactNumber cost = new ExactNumber();
+    private final Positions table;
 
-    // Each is part of a sum in its balance.
-    final ExactNumber initial = new ExactNumber();
-    final ExactNumber maintenance = new ExactNumber();
-    final ExactNumber orderLoss = new ExactNumber();
-    final ExactNumber unsettledLoss = new ExactNumber();
-    final ExactNumber stress = new ExactNumber();
-
-    // What it and its counted orders lose at a step below the mark, and at a step above.
-    final ExactNumber lossOnFall = new ExactNumber();
-    final ExactNumber lossOnRise = new ExactNumber();
-
-    /** In the quote asset; null for the house. */
-    Balance balance;
-
-    Holding holding;
-
-    // How many of its counted orders are not reduce-only.
-    int openingBuys;
-    int openingSells;
-
-    private int sessionId;
-
-    /** The session that traded last; 0 under rules that do not keep it. Meaningful while it has a quantity. */
-    public int sessionId() {
-        return sessionId;
+    Position(Positions table, int row) {
+        this.table = table;
+        this.row = row;
     }
 
+    /** As a snapshot says: the session that traded last. */
     public void sessionId(int id) {
-        sessionId = id;
-    }
-
-    /** Of an account's position. */
-    public boolean isCovered() {
-        return balance.isCovered();
+        table.sessionId(row, id);
     }
 
     public int accountId() {
-        return balance == null ? Contract.HOUSE : balance.accountId();
+        return table.accountId(row);
     }
 
-    /** Negative for a short. Like all these numbers, for reading only. */
+    /** Negative for a short. */
     public ExactNumber lots() {
-        return lots;
+        return copyOf(Positions.LOTS);
+    }
+
+    /** The same into a given number, which it answers. */
+    public ExactNumber lots(ExactNumber into) {
+        return table.get(row, Positions.LOTS, into);
     }
 
     /** The lots of its counted orders of one side. */
     public ExactNumber counted(boolean isBuy) {
-        return isBuy ? buys : sells;
+        return copyOf(Positions.counted(isBuy));
     }
 
     public ExactNumber settledValue() {
-        return settledValue;
+        return copyOf(Positions.SETTLED_VALUE);
     }
 
     public ExactNumber cost() {
-        return cost;
+        return copyOf(Positions.COST);
     }
 
     public ExactNumber initial() {
-        return initial;
+        return copyOf(Positions.INITIAL);
     }
 
     public ExactNumber maintenance() {
-        return maintenance;
+        return copyOf(Positions.MAINTENANCE);
     }
 
     public ExactNumber orderLoss() {
-        return orderLoss;
+        return copyOf(Positions.ORDER_LOSS);
     }
 
     /** Whether it has neither a quantity nor an unsettled amount. */
     public boolean isFlat() {
-        return lots.signum() == 0 && settledValue.signum() == 0;
+        return table.isFlat(row);
     }
 
     public boolean hasOrders() {
-        return buys.signum() != 0 || sells.signum() != 0;
+        return table.hasOrders(row);
     }
 
-    /** Below the mark (-1) or above it (1). */
-    ExactNumber lossAtStep(int direction) {
-        return direction < 0 ? lossOnFall : lossOnRise;
-    }
-
-    /** Whether an order of this side goes against it. */
-    boolean isOpposedBy(boolean isBuy) {
-        return lots.signum() == (isBuy ? -1 : 1);
-    }
-
-    /** Sets a number to the backing of an account's position, and answers that number. */
-    ExactNumber backing(ExactNumber into) {
-        return into.set(balance.cash)
-                .subtract(balance.needs().unsettledLosses)
-                .subtract(balance.needs().maintenance)
-                .add(maintenance);
-    }
-
-    /** Sets a number to its account's cash less the stresses of the other derivatives, and answers that number. */
-    ExactNumber spare(ExactNumber into) {
-        return into.set(balance.cash).subtract(balance.needs().stresses).add(stress);
+    private ExactNumber copyOf(int column) {
+        return table.get(row, column, new ExactNumber());
     }
 }

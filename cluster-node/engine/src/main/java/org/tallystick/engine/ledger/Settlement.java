@@ -1,6 +1,8 @@
 package org.tallystick.engine.ledger;
 
 import static org.tallystick.codecs.clearing.Contract.HOUSE;
+import static org.tallystick.engine.ledger.Positions.LOTS;
+import static org.tallystick.engine.ledger.Positions.SETTLED_VALUE;
 
 import org.tallystick.codecs.clearing.ExactNumber;
 import org.tallystick.codecs.types.MarkKind;
@@ -13,6 +15,7 @@ public final class Settlement {
     private static final long ABSENT = NewOrder.ABSENT;
 
     private final Ledger ledger;
+    private final Positions positions;
     private final LedgerEvents events;
     private final LedgerEvents.Cause cause = new LedgerEvents.Cause();
     private final LedgerEvents.RunSums sums = new LedgerEvents.RunSums();
@@ -25,6 +28,7 @@ public final class Settlement {
 
     public Settlement(Ledger ledger, LedgerEvents events) {
         this.ledger = ledger;
+        positions = ledger.positions();
         this.events = events;
     }
 
@@ -44,43 +48,44 @@ public final class Settlement {
     public void settle(ClearedInstrument instrument) {
         Asset asset = instrument.quote();
         collect(instrument);
-        sums.collected = asset.settlement.cash;
+        sums.collected = asset.settlement.cash();
         sums.fromPool = cover(instrument.pool(), asset);
         sums.fromCommonPool = cover(asset.commonPool(), asset);
-        long money = asset.settlement.cash;
+        long money = asset.settlement.cash();
         distribute(instrument, money);
-        sums.paid = money - asset.settlement.cash;
-        ledger.transfer(asset.settlement, instrument.pool(), asset.settlement.cash, TransferKind.SURPLUS, cause);
-        instrument.value(instrument.house(), instrument.house().settledValue);
+        sums.paid = money - asset.settlement.cash();
+        ledger.transfer(asset.settlement.row, instrument.pool().row, asset.settlement.cash(), TransferKind.SURPLUS, cause);
+        positions.set(instrument.house().row, SETTLED_VALUE, instrument.value(instrument.house(), scratch));
         events.runSettled(instrument, sums);
     }
 
-    private ExactNumber findDue(ClearedInstrument instrument, Position position) {
+    private ExactNumber findDue(ClearedInstrument instrument, int position) {
         return instrument
                 .value(position, due)
-                .subtract(position.settledValue)
-                .subtract(scratch.set(position.lots).multiply(fundingPerLot));
+                .subtract(positions.operand(position, SETTLED_VALUE))
+                .subtract(positions.get(position, LOTS, scratch).multiply(fundingPerLot));
     }
 
     private void collect(ClearedInstrument instrument) {
-        ByAccount<Position> positions = instrument.positions();
-        sums.positions = positions.count();
+        RowIndex index = instrument.positions();
+        sums.positions = index.count();
         sums.losses.set(0);
         sums.gains.set(0);
-        allLots.set(instrument.house().lots);
-        allValues.set(instrument.house().settledValue);
-        for (Position each = positions.after(HOUSE); each != null; each = positions.after(each.accountId())) {
-            allLots.add(each.lots);
-            allValues.add(each.settledValue);
+        positions.get(instrument.house().row, LOTS, allLots);
+        positions.get(instrument.house().row, SETTLED_VALUE, allValues);
+        for (int id = index.nextId(HOUSE); id != 0; id = index.nextId(id)) {
+            int each = index.row(id);
+            allLots.add(positions.operand(each, LOTS));
+            allValues.add(positions.operand(each, SETTLED_VALUE));
             if (findDue(instrument, each).signum() >= 0) {
                 sums.gains.add(due);
                 continue;
             }
             sums.losses.add(due.negate());
-            long paid = each.spare(scratch).atLeastZero().atMost(due).saturated();
-            ledger.transfer(each.balance, instrument.quote().settlement, paid, kind, cause);
+            long paid = positions.spare(each, scratch).atLeastZero().atMost(due).saturated();
+            ledger.transfer(positions.balance(each), instrument.quote().settlement.row, paid, kind, cause);
             if (due.isAbove(paid)) {
-                events.lossUnpaid(instrument, each.accountId(), due, paid);
+                events.lossUnpaid(instrument, id, due, paid);
             }
         }
         if (allLots.signum() != 0 || allValues.signum() != 0) {
@@ -91,27 +96,28 @@ public final class Settlement {
 
     private long cover(Balance pool, Asset asset) {
         long amount = Math.min(
-                pool.cash,
+                pool.cash(),
                 scratch.set(sums.gains)
-                        .add(-asset.settlement.cash)
+                        .add(-asset.settlement.cash())
                         .atLeastZero()
                         .saturated());
-        ledger.transfer(pool, asset.settlement, amount, TransferKind.COVER, cause);
+        ledger.transfer(pool.row, asset.settlement.row, amount, TransferKind.COVER, cause);
         return amount;
     }
 
     private void distribute(ClearedInstrument instrument, long money) {
-        ByAccount<Position> positions = instrument.positions();
+        RowIndex index = instrument.positions();
         boolean isShort = sums.gains.isAbove(money);
-        for (Position each = positions.after(HOUSE); each != null; each = positions.after(each.accountId())) {
+        for (int id = index.nextId(HOUSE); id != 0; id = index.nextId(id)) {
+            int each = index.row(id);
             if (findDue(instrument, each).signum() > 0) {
                 long paid = (isShort ? scratch.set(due).multiply(money).divide(sums.gains) : due).saturated();
-                ledger.transfer(instrument.quote().settlement, each.balance, paid, kind, cause);
+                ledger.transfer(instrument.quote().settlement.row, positions.balance(each), paid, kind, cause);
                 if (isShort) {
-                    events.haircutApplied(instrument, each.accountId(), due, paid);
+                    events.haircutApplied(instrument, id, due, paid);
                 }
             }
-            instrument.value(each, each.settledValue);
+            positions.set(each, SETTLED_VALUE, instrument.value(each, scratch));
             instrument.revalue(each);
             ledger.closeIfEmpty(instrument, each);
         }
@@ -119,35 +125,34 @@ public final class Settlement {
 
     /** Works out what all positions need, without moving money. The losses of their orders must then be counted again. */
     public static void recount(ClearedInstrument instrument) {
-        ByAccount<Position> positions = instrument.positions();
-        for (Position each = positions.after(HOUSE); each != null; each = positions.after(each.accountId())) {
-            instrument.revalue(each);
+        RowIndex index = instrument.positions();
+        for (int id = index.nextId(HOUSE); id != 0; id = index.nextId(id)) {
+            instrument.revalue(index.row(id));
         }
     }
 
     /** Ends all positions of an instrument that is settled and has no orders, and merges its pool. */
     public void expire(ClearedInstrument instrument) {
-        for (Position each = instrument.house();
-                each != null;
-                each = instrument.positions().after(each.accountId())) {
-            if (each.lots.signum() != 0) {
-                ledger.change(
-                        instrument,
-                        each,
-                        scratch.set(each.lots).negate(),
-                        instrument.prices().mark,
-                        PositionCause.EXPIRY);
-            }
-            ledger.closeIfEmpty(instrument, each);
+        RowIndex index = instrument.positions();
+        expire(instrument, instrument.house().row);
+        for (int id = index.nextId(HOUSE); id != 0; id = index.nextId(id)) {
+            expire(instrument, index.row(id));
         }
-        instrument.positions().release();
+        index.release();
         instrument.holdings.release();
         ledger.transfer(
-                instrument.pool(),
-                instrument.quote().commonPool(),
-                instrument.pool().cash,
+                instrument.pool().row,
+                instrument.quote().commonPool().row,
+                instrument.pool().cash(),
                 TransferKind.POOL_MERGE,
                 cause);
         instrument.prices().isExpired = true;
+    }
+
+    private void expire(ClearedInstrument instrument, int position) {
+        if (positions.get(position, LOTS, scratch).signum() != 0) {
+            ledger.change(instrument, position, scratch.negate(), instrument.prices().mark, PositionCause.EXPIRY);
+        }
+        ledger.closeIfEmpty(instrument, position);
     }
 }

@@ -50,8 +50,8 @@ public final class ShardLinks {
     /** Takes the money from its account, and makes it the newest transfer under way. The link has room for one. */
     public Problem send(ShardLink link, int accountId, Credit credit, int sessionId) {
         Asset asset = ledger.assets().get(credit.assetId);
-        Balance from = asset.balances().get(accountId);
-        Problem problem = Payments.checkOutgoing(from, credit.amount);
+        int from = asset.balances().row(accountId);
+        Problem problem = Payments.checkOutgoing(ledger.balances().free(from), credit.amount);
         if (problem != null || !hasRoomForSums(link, asset)) {
             return problem == null ? Problem.of(RejectReason.BOUND_REACHED) : problem;
         }
@@ -65,7 +65,7 @@ public final class ShardLinks {
                 credit.reference,
                 clock.nowNs,
                 sessionId);
-        book(from, asset.outside, transfer.amount(), TransferKind.TO_SHARD, transfer.reference());
+        book(from, asset.outside.row, transfer.amount(), TransferKind.TO_SHARD, transfer.reference());
         sumsOf(link, asset).sent().add(transfer.amount());
         enqueue(link, transfer);
         events.shardTransferSent(transfer);
@@ -87,7 +87,7 @@ public final class ShardLinks {
                 && ledger.hasRoom(accountId, asset, null)
                 && hasRoomForSums(link, asset);
         if (isBooked) {
-            book(asset.outside, ledger.open(asset, accountId), amount, TransferKind.FROM_SHARD, credit.reference);
+            book(asset.outside.row, ledger.open(asset, accountId), amount, TransferKind.FROM_SHARD, credit.reference);
             sumsOf(link, asset).received().add(amount);
         }
         link.taken = new ShardLink.Taken(
@@ -101,10 +101,10 @@ public final class ShardLinks {
         Asset asset = transfer.asset();
         link.endedNumber++;
         asset.underWay -= transfer.amount();
-        ledger.balances().release(asset.balances().get(transfer.accountId()));
+        ledger.release(asset.balances().row(transfer.accountId()));
         if (status != ShardTransferStatus.ARRIVED) {
-            Balance to = ledger.open(asset, transfer.accountId());
-            book(asset.outside, to, transfer.amount(), TransferKind.SHARD_RETURN, transfer.reference());
+            int to = ledger.open(asset, transfer.accountId());
+            book(asset.outside.row, to, transfer.amount(), TransferKind.SHARD_RETURN, transfer.reference());
             sumsOf(link, asset).returned().add(transfer.amount());
         }
         events.shardTransferEnded(transfer, status);
@@ -133,7 +133,7 @@ public final class ShardLinks {
         events.shardTransfersReset(link.shard(), ownShard, clusterId, endedNumber);
     }
 
-    private void book(Balance from, Balance to, long amount, TransferKind kind, long reference) {
+    private void book(int from, int to, long amount, TransferKind kind, long reference) {
         ledger.transfer(from, to, amount, kind, cause.set(Owner.NO_ID, reference));
     }
 
@@ -151,10 +151,10 @@ public final class ShardLinks {
         return sums;
     }
 
-    private static void enqueue(ShardLink link, ShardTransfer transfer) {
+    private void enqueue(ShardLink link, ShardTransfer transfer) {
         link.underWay().add(transfer);
         transfer.asset().underWay += transfer.amount();
-        transfer.asset().balances().get(transfer.accountId()).users++;
+        ledger.balances().addUsers(transfer.asset().balances().row(transfer.accountId()), 1);
     }
 
     /** As a snapshot says: a link, without its sums and transfers. */
@@ -178,7 +178,7 @@ public final class ShardLinks {
     }
 
     /** As a snapshot says, after the balances and the sums: the next transfer under way. */
-    public static void restore(ShardLink link, ShardTransfer transfer) {
+    public void restore(ShardLink link, ShardTransfer transfer) {
         Asset asset = transfer.asset();
         if (asset == null
                 || !link.sums().containsKey(asset.id())

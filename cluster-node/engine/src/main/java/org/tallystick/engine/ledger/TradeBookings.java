@@ -2,6 +2,12 @@ package org.tallystick.engine.ledger;
 
 import static org.tallystick.codecs.clearing.Contract.HOUSE;
 import static org.tallystick.codecs.clearing.Contract.MILLION;
+import static org.tallystick.engine.ledger.Positions.BUYS;
+import static org.tallystick.engine.ledger.Positions.INITIAL;
+import static org.tallystick.engine.ledger.Positions.LOTS;
+import static org.tallystick.engine.ledger.Positions.SELLS;
+import static org.tallystick.engine.ledger.Positions.SETTLED_VALUE;
+import static org.tallystick.engine.ledger.Positions.UNSETTLED_LOSS;
 
 import java.util.function.IntUnaryOperator;
 import org.tallystick.codecs.MessageLimits;
@@ -9,7 +15,6 @@ import org.tallystick.codecs.clearing.ClearingTerms;
 import org.tallystick.codecs.clearing.Contract;
 import org.tallystick.codecs.clearing.ExactNumber;
 import org.tallystick.codecs.types.AggressorSide;
-import org.tallystick.codecs.types.LedgerAccount;
 import org.tallystick.codecs.types.PositionCause;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.codecs.types.TransferKind;
@@ -22,6 +27,8 @@ public final class TradeBookings {
     private static final Problem SHORT = new Problem(RejectReason.INSUFFICIENT_FUNDS, "tradeId");
 
     private final Ledger ledger;
+    private final Balances balances;
+    private final Positions positions;
     private final Orders orders;
     private final CountedOrders counted;
     private final Holds holds;
@@ -29,8 +36,6 @@ public final class TradeBookings {
     private final IntUnaryOperator participants;
     private final FeeRates rates = new FeeRates();
     private final LedgerEvents.Cause cause = new LedgerEvents.Cause();
-    private final Position noPosition = new Position();
-    private final Balance noBalance = new Balance(0, LedgerAccount.CASH);
 
     // Of the trade that is booked.
     private final int[] accountIds = new int[2];
@@ -56,6 +61,8 @@ public final class TradeBookings {
             IntUnaryOperator participants) {
         this.holds = holds;
         this.ledger = ledger;
+        balances = ledger.balances();
+        positions = ledger.positions();
         this.orders = orders;
         this.counted = counted;
         this.events = events;
@@ -135,8 +142,8 @@ public final class TradeBookings {
 
     private void changePositions(ClearedInstrument instrument, long bought) {
         for (int side = 0; side < 2 && !isWithItself(); side++) {
-            Position position = ledger.open(instrument, accountIds[side]);
-            position.sessionId(instrument.keepsCover() ? sessionIds[side] : 0);
+            int position = ledger.open(instrument, accountIds[side]);
+            positions.sessionId(position, instrument.keepsCover() ? sessionIds[side] : 0);
             instrument.trade(position, other.set(side == 0 ? bought : -bought), ticks);
         }
     }
@@ -159,14 +166,15 @@ public final class TradeBookings {
         if (!instrument.isDerivative()) {
             return scratch.saturated();
         }
-        Balance balance = balanceOf(instrument.quote(), side);
-        other.set(balance.cash - (isWithItself() ? paidBefore : 0))
-                .subtract(instrument.keepsCover() ? balance.needs().stresses : balance.needs().unsettledLosses);
+        int balance = balanceOf(instrument.quote(), side);
+        other.set(balances.cash(balance) - (isWithItself() ? paidBefore : 0))
+                .subtract(balances.operand(
+                        balance, instrument.keepsCover() ? Balances.STRESSES : Balances.UNSETTLED_LOSSES));
         return Math.min(scratch.saturated(), other.atLeastZero().saturated());
     }
 
-    private Balance balanceOf(Asset asset, int side) {
-        return asset.balances().get(accountIds[side]);
+    private int balanceOf(Asset asset, int side) {
+        return asset.balances().row(accountIds[side]);
     }
 
     /** Books the trade that was prepared, after its event. */
@@ -174,16 +182,16 @@ public final class TradeBookings {
         cause.set(instrument.id(), tradeId);
         if (instrument.isDerivative()) {
             tellPositions(instrument, lots, PositionCause.TRADE);
-            payFees(instrument.quote().fees(), balanceOf(instrument.quote(), 0), balanceOf(instrument.quote(), 1));
+            payFees(instrument.quote().fees().row, balanceOf(instrument.quote(), 0), balanceOf(instrument.quote(), 1));
         } else {
             bookSpot(instrument, buy, sell);
         }
     }
 
     private void bookSpot(ClearedInstrument instrument, int buy, int sell) {
-        Balance buyer = balanceOf(instrument.quote(), 0);
-        Balance seller = balanceOf(instrument.quote(), 1);
-        Balance goods = balanceOf(instrument.base(), 1);
+        int buyer = balanceOf(instrument.quote(), 0);
+        int seller = balanceOf(instrument.quote(), 1);
+        int goods = balanceOf(instrument.base(), 1);
         holds.onFill(instrument, buy, buyer);
         holds.onFill(instrument, sell, goods);
         ledger.transfer(
@@ -193,12 +201,12 @@ public final class TradeBookings {
                 TransferKind.TRADE,
                 cause);
         ledger.transfer(buyer, seller, value.saturated(), TransferKind.TRADE, cause);
-        payFees(instrument.quote().fees(), buyer, seller);
+        payFees(instrument.quote().fees().row, buyer, seller);
     }
 
     private void tellPositions(ClearedInstrument instrument, long bought, PositionCause why) {
         for (int side = 0; side < (isWithItself() ? 1 : 2); side++) {
-            Position position = ledger.open(instrument, accountIds[side]);
+            int position = ledger.open(instrument, accountIds[side]);
             if (!isWithItself()) {
                 events.positionChanged(
                         instrument,
@@ -212,12 +220,12 @@ public final class TradeBookings {
         }
     }
 
-    private void payFees(Balance exchange, Balance buyer, Balance seller) {
+    private void payFees(int exchange, int buyer, int seller) {
         ledger.transfer(first == 0 ? buyer : seller, exchange, fees[first], TransferKind.FEE, cause);
         payFeeOrRebate(exchange, first == 0 ? seller : buyer, fees[1 - first]);
     }
 
-    private void payFeeOrRebate(Balance exchange, Balance payer, long fee) {
+    private void payFeeOrRebate(int exchange, int payer, long fee) {
         if (fee < 0) {
             ledger.transfer(exchange, payer, -fee, TransferKind.REBATE, cause);
         } else {
@@ -237,55 +245,49 @@ public final class TradeBookings {
         }
         int lacking = 0;
         for (int side = 0; side < 2 && instrument.isDerivative() && !isWithItself(); side++) {
-            lacking += instrument.positions().get(accountIds[side]) == null ? 1 : 0;
+            lacking += instrument.positions().has(accountIds[side]) ? 0 : 1;
         }
-        int balances = ledger.balanceCount();
+        int balanceCount = ledger.balanceCount();
         for (int side = isWithItself() ? 1 : 0; side < 2; side++) {
-            balances += Ledger.lacks(accountIds[side], instrument.quote())
+            balanceCount += Ledger.lacks(accountIds[side], instrument.quote())
                     + Ledger.lacks(accountIds[side], instrument.base());
         }
-        if (!ledger.hasRoom(instrument, lacking) || balances > MessageLimits.MAX_BALANCES) {
+        if (!ledger.hasRoom(instrument, lacking) || balanceCount > MessageLimits.MAX_BALANCES) {
             return Problem.of(RejectReason.BOUND_REACHED);
         }
         boolean isCovered =
-                !scratch.set(fees[0]).add(fees[1]).isAbove(instrument.quote().fees().cash)
+                !scratch.set(fees[0]).add(fees[1]).isAbove(instrument.quote().fees().cash())
                         && bearsBust(instrument, 0)
                         && bearsBust(instrument, 1);
         return isCovered ? null : SHORT;
     }
 
-    /** A balance may have ended since the trade. */
-    private Balance balanceOrNone(Asset asset, int side) {
-        return asset.balances().has(accountIds[side]) ? balanceOf(asset, side) : noBalance;
-    }
-
+    /** A balance or position may have ended since the trade, and then reads as 0. */
     private boolean bearsBust(ClearedInstrument instrument, int side) {
-        Balance quote = balanceOrNone(instrument.quote(), side);
+        int quote = balanceOf(instrument.quote(), side);
         long sold = side == 0 ? lots : -lots;
         long change = isWithItself() ? 0 : sold;
         ExactNumber available =
-                quote.available(new ExactNumber()).add(fees[side]).add(isWithItself() ? fees[1 - side] : 0);
+                balances.available(quote, new ExactNumber()).add(fees[side]).add(isWithItself() ? fees[1 - side] : 0);
         Contract contract = instrument.contract();
         if (instrument.isDerivative()) {
-            Position held = instrument.positions().get(accountIds[side]);
-            Position position = held == null ? noPosition : held;
+            int position = instrument.positions().row(accountIds[side]);
             instrument.initialMargin(
-                    scratch.set(position.lots).add(-change).add(position.buys),
-                    other.set(position.lots).add(-change).subtract(position.sells));
-            available.add(position.initial).subtract(scratch).add(position.unsettledLoss);
+                    positions.get(position, LOTS, scratch).add(-change).add(positions.operand(position, BUYS)),
+                    positions.get(position, LOTS, other).add(-change).subtract(positions.operand(position, SELLS)));
+            available.add(positions.operand(position, INITIAL)).subtract(scratch).add(positions.operand(position, UNSETTLED_LOSS));
             contract.value(scratch.set(change), instrument.prices().mark - ticks)
-                    .add(position.settledValue)
+                    .add(positions.operand(position, SETTLED_VALUE))
                     .subtract(instrument.value(position, other));
             available.subtract(scratch.atLeastZero());
         } else {
             available.add(contract.value(scratch.set(change), ticks));
-            if (balanceOrNone(instrument.base(), side)
-                    .available(scratch)
+            if (balances.available(balanceOf(instrument.base(), side), scratch)
                     .isBelow(other.set(change).multiply(contract.lotAmount()))) {
                 return false;
             }
         }
-        return available.signum() >= 0 && quote.cash >= -fees[side];
+        return available.signum() >= 0 && balances.cash(quote) >= -fees[side];
     }
 
     /** Books the opposite of the trade that has just passed {@link #checkBust}. */
@@ -295,13 +297,13 @@ public final class TradeBookings {
         for (int side = 0; side < 2; side++) {
             ledger.transfer(
                     ledger.open(quote, accountIds[side]),
-                    quote.fees(),
+                    quote.fees().row,
                     Math.max(0, -fees[side]),
                     TransferKind.BUST,
                     cause);
         }
         for (int side = 0; side < 2; side++) {
-            ledger.transfer(quote.fees(), balanceOf(quote, side), Math.max(0, fees[side]), TransferKind.BUST, cause);
+            ledger.transfer(quote.fees().row, balanceOf(quote, side), Math.max(0, fees[side]), TransferKind.BUST, cause);
         }
         if (instrument.isDerivative()) {
             changePositions(instrument, -lots);

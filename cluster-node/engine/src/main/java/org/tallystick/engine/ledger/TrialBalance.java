@@ -10,6 +10,7 @@ import org.tallystick.codecs.clearing.ExactNumber;
  * of the state.
  */
 public final class TrialBalance {
+    private final Balances table;
     private final List<Asset> assets = new ArrayList<>();
     private final ExactNumber sum = new ExactNumber();
 
@@ -22,6 +23,10 @@ public final class TrialBalance {
     /** The accounts up to this id are in the sum. */
     private int seenId;
 
+    TrialBalance(Balances table) {
+        this.table = table;
+    }
+
     void add(Asset defined) {
         assets.add(defined);
     }
@@ -33,12 +38,11 @@ public final class TrialBalance {
             begin(assets.get(turn));
         }
         for (int left = balances; left > 0 && asset != null; left--) {
-            Balance balance = asset.balances().after(seenId);
-            if (balance == null) {
+            seenId = asset.balances().nextId(seenId);
+            if (seenId == 0) {
                 finish();
             } else {
-                add(balance);
-                seenId = balance.accountId();
+                add(asset.balances().row(seenId));
             }
         }
     }
@@ -58,22 +62,21 @@ public final class TrialBalance {
         sum.set(0);
     }
 
-    private void add(Balance balance) {
-        if ((balance.cash | balance.hold) < 0) {
-            throw broken("has a negative balance in " + balance.kind()
-                    + (balance.accountId() > 0 ? " of account " + balance.accountId() : ""));
+    private void add(int balance) {
+        if ((table.cash(balance) | table.hold(balance)) < 0) {
+            throw broken("has a negative balance in " + table.name(balance));
         }
-        sum.add(balance.cash).add(balance.hold);
+        sum.add(table.cash(balance)).add(table.hold(balance));
     }
 
     private void finish() {
-        add(asset.fees());
-        add(asset.commonPool());
+        add(asset.fees().row);
+        add(asset.commonPool().row);
         for (Balance pool : asset.poolList) {
-            add(pool);
+            add(pool.row);
         }
-        if (asset.settlement.cash != 0 || sum.isAbove(asset.total()) || sum.saturated() != asset.total()) {
-            throw broken("has " + sum + " in its balances and " + asset.settlement.cash + " in settlement, but "
+        if (asset.settlement.cash() != 0 || sum.isAbove(asset.total()) || sum.saturated() != asset.total()) {
+            throw broken("has " + sum + " in its balances and " + asset.settlement.cash() + " in settlement, but "
                     + asset.total() + " came in");
         }
         asset = null;
@@ -84,13 +87,13 @@ public final class TrialBalance {
         return new IllegalStateException("the ledger does not balance: " + asset.symbol() + " " + what);
     }
 
-    void onTransfer(Balance from, Balance to, long amount) {
-        if (seenId > 0 && from.assetId() == assetId) {
+    void onTransfer(int from, int to, long amount) {
+        if (seenId > 0 && table.assetId(from) == assetId) {
             sum.add((isSeen(to) ? amount : 0) - (isSeen(from) ? amount : 0));
         }
     }
 
-    private boolean isSeen(Balance balance) {
-        return balance.accountId() > 0 && balance.accountId() <= seenId;
+    private boolean isSeen(int balance) {
+        return table.accountId(balance) > 0 && table.accountId(balance) <= seenId;
     }
 }

@@ -13,7 +13,6 @@ import org.tallystick.engine.book.Orders;
 import org.tallystick.engine.index.DueHeap;
 import org.tallystick.engine.ledger.ClearedInstrument;
 import org.tallystick.engine.ledger.FundsCheck;
-import org.tallystick.engine.ledger.Position;
 
 /** What a run does to the orders of a derivative: it counts their losses anew, and cancels those of distressed accounts. */
 final class DistressedOrders {
@@ -99,8 +98,7 @@ final class DistressedOrders {
     void callForMargin(Instrument instrument) {
         call(instrument, lackingMargin);
         for (int id = called.nextSetBit(0); id >= 0; id = called.nextSetBit(id + 1)) {
-            Position position = instrument.cleared().positions().get(id);
-            called.set(id, position != null && !position.isCovered());
+            called.set(id, instrument.cleared().isUncovered(id));
         }
         call(instrument, ofCalled);
         called.clear();
@@ -131,11 +129,7 @@ final class DistressedOrders {
             for (; next < found.size() && orders.accountId(found.getInt(next)) == accountId; next++) {
                 doomed.addInt(found.getInt(next));
             }
-            events.marginCalled(
-                    cleared,
-                    accountId,
-                    cleared.quote().balances().get(accountId).available(available),
-                    doomed.size());
+            events.marginCalled(cleared, accountId, cleared.available(accountId, available), doomed.size());
             withdraw(doomed, CancelReason.INSUFFICIENT_FUNDS);
         }
     }

@@ -266,7 +266,7 @@ public final class Runs {
         count++;
         closeOuts += distressed.cancelClosed(instrument, CancelReason.CLOSE_OUT);
         distressed.callForMargin(instrument);
-        if (cleared.house().lots().signum() != 0) {
+        if (cleared.house().lots(scratch).signum() != 0) {
             closeHouse(instrument);
         }
         if (cleared.keepsCover()) {
@@ -290,7 +290,7 @@ public final class Runs {
 
     private void tradeForHouse(Instrument instrument, long limitTicks) {
         ClearedInstrument cleared = instrument.cleared();
-        boolean isBuy = cleared.house().lots().signum() < 0;
+        boolean isBuy = cleared.house().lots(scratch).signum() < 0;
         long lotSize = cleared.contract().units().lotSize();
         NewOrder order = houseOrders[isBuy ? 0 : 1];
         order.accountId = Contract.HOUSE;
@@ -299,7 +299,7 @@ public final class Runs {
         order.kind(OrdType.LIMIT, TimeInForce.IOC);
         order.price = cleared.price(limitTicks);
         order.quantity =
-                Math.min(scratch.set(cleared.house().lots()).abs().saturated(), Long.MAX_VALUE / lotSize) * lotSize;
+                Math.min(cleared.house().lots(scratch).abs().saturated(), Long.MAX_VALUE / lotSize) * lotSize;
         frequent.enter(order, instrument);
     }
 

@@ -1,12 +1,14 @@
 package org.tallystick.engine.session;
 
 import java.util.Arrays;
-import java.util.Collections;
-import java.util.List;
+import java.util.function.Function;
 import org.agrona.collections.Int2ObjectHashMap;
 import org.agrona.collections.IntArrayList;
-import org.agrona.collections.Object2IntHashMap;
 import org.tallystick.codecs.types.RejectReason;
+import org.tallystick.engine.book.HandleTable;
+import org.tallystick.engine.book.Rows;
+import org.tallystick.engine.book.SideTable;
+import org.tallystick.engine.index.SortedRows;
 
 /**
  * The accounts of all participants. The operator chooses the numbers; an account is defined once and stays as it is.
@@ -15,22 +17,74 @@ import org.tallystick.codecs.types.RejectReason;
 public final class Accounts {
     private static final int FIRST_CAPACITY = 16;
 
+    /** The account's id, and in the high half its participant's. */
+    private static final int IDS = 0;
+
+    /** The first column of the name: eight characters each, from the low byte on, then zeros. */
+    private static final int NAME = 1;
+
+    private static final int COLUMNS = NAME + NameRules.MAX_LENGTH / Long.BYTES;
+
     private final int bound;
     private final Participants participants;
-    private final Object2IntHashMap<String> idByName = new Object2IntHashMap<>(0);
+    private final SideTable table = new SideTable(COLUMNS);
+    private final HandleTable rowsByName;
 
     /** The ids of each participant's accounts, rising; looked up, and never walked through. */
     private final Int2ObjectHashMap<IntArrayList> byParticipant = new Int2ObjectHashMap<>();
 
-    private Account[] byId = new Account[FIRST_CAPACITY];
+    // By id.
+    private int[] rows = new int[FIRST_CAPACITY];
     private int[] owners = new int[FIRST_CAPACITY];
+
     private int count;
     private int lastId;
 
-    /** Creates a registry without accounts; no account has a number above the bound. */
-    public Accounts(int bound, Participants participants) {
+    /** Reads accounts by ascending id. */
+    static final class Cursor {
+        private final Rows rows;
+        private final int count;
+        private final StringBuilder name = new StringBuilder();
+        private SortedRows sorted;
+        private int current;
+
+        private Cursor(Rows rows, int count) {
+            this.rows = rows;
+            this.count = count;
+        }
+
+        /** Sorts a little; false once {@link #next} may be called. */
+        boolean sort() {
+            if (sorted == null) {
+                sorted = new SortedRows(count, row -> SortedRows.key(0, (int) rows.get(row, IDS)));
+            }
+            return sorted.scan();
+        }
+
+        /** Moves to the next account; false after the last. */
+        boolean next() {
+            current = sorted.next(0);
+            return current != SortedRows.NONE;
+        }
+
+        int id() {
+            return (int) rows.get(current, IDS);
+        }
+
+        int participantId() {
+            return (int) (rows.get(current, IDS) >>> Integer.SIZE);
+        }
+
+        CharSequence name() {
+            return readName(rows, current, name);
+        }
+    }
+
+    /** Creates a registry without accounts; no account has a number above the bound. No result depends on the seed. */
+    public Accounts(int bound, Participants participants, long indexSeed) {
         this.bound = bound;
         this.participants = participants;
+        rowsByName = new HandleTable(indexSeed);
     }
 
     /** Defines an account, or changes nothing; answers why not, or {@code NONE}. */
@@ -47,27 +101,76 @@ public final class Accounts {
         if (participants.get(participantId) == null) {
             return RejectReason.UNKNOWN_PARTICIPANT;
         }
-        if (get(id) != null || idByName.containsKey(key(participantId, name))) {
+        if (has(id) || find(participantId, name) != 0) {
             return RejectReason.DUPLICATE_ID;
         }
-        add(new Account(id, participantId, name));
+        add(id, participantId, name);
         return RejectReason.NONE;
     }
 
-    private void add(Account account) {
-        int id = account.id();
-        if (id >= byId.length) {
-            int capacity = (int) Math.min(Math.max(byId.length * 2L, id + 1L), bound + 1L);
-            byId = Arrays.copyOf(byId, capacity);
+    private void add(int id, int participantId, String name) {
+        if (id >= rows.length) {
+            int capacity = (int) Math.min(Math.max(rows.length * 2L, id + 1L), bound + 1L);
+            rows = Arrays.copyOf(rows, capacity);
             owners = Arrays.copyOf(owners, capacity);
         }
-        byId[id] = account;
-        owners[id] = account.participantId();
-        idByName.put(key(account.participantId(), account.name()), id);
-        List<Integer> own = byParticipant.computeIfAbsent(account.participantId(), key -> new IntArrayList());
-        own.add(-Collections.binarySearch(own, id) - 1, id);
+        int row = table.allocate();
+        table.set(row, IDS, (long) participantId << Integer.SIZE | id);
+        for (int column = NAME; column < COLUMNS; column++) {
+            table.set(row, column, word(name, column));
+        }
+        rows[id] = row;
+        owners[id] = participantId;
+        rowsByName.insert(hash(participantId, name), row);
+        IntArrayList own = byParticipant.computeIfAbsent(participantId, key -> new IntArrayList());
+        own.addInt(placeAfter(own, id), id);
         count++;
         lastId = Math.max(lastId, id);
+    }
+
+    private static long word(String name, int column) {
+        int first = (column - NAME) * Long.BYTES;
+        long word = 0;
+        for (int i = Math.min(name.length(), first + Long.BYTES) - 1; i >= first; i--) {
+            word = word << Byte.SIZE | name.charAt(i);
+        }
+        return word;
+    }
+
+    private int hash(int participantId, String name) {
+        int hash = rowsByName.hash(0, participantId);
+        for (int column = NAME; column < COLUMNS; column++) {
+            hash = rowsByName.hash(word(name, column), hash);
+        }
+        return hash;
+    }
+
+    /** The id of the account with a valid name, or 0. */
+    private int find(int participantId, String name) {
+        int hash = hash(participantId, name);
+        for (int row = rowsByName.first(hash); row != HandleTable.NONE; row = rowsByName.next(row, hash)) {
+            Account account = read(table, row);
+            if (account.participantId() == participantId && account.name().equals(name)) {
+                return account.id();
+            }
+        }
+        return 0;
+    }
+
+    private static Account read(Rows from, int row) {
+        long ids = from.get(row, IDS);
+        String name = readName(from, row, new StringBuilder()).toString();
+        return new Account((int) ids, (int) (ids >>> Integer.SIZE), name);
+    }
+
+    private static CharSequence readName(Rows from, int row, StringBuilder into) {
+        into.setLength(0);
+        for (int column = NAME; column < COLUMNS; column++) {
+            for (long word = from.get(row, column); word != 0; word >>>= Byte.SIZE) {
+                into.append((char) (word & 0xFF));
+            }
+        }
+        return into;
     }
 
     /** Names of one participant's things, made unique over all participants. */
@@ -75,12 +178,32 @@ public final class Accounts {
         return participantId + "/" + name;
     }
 
+    public boolean has(int id) {
+        return ownerOf(id) != 0;
+    }
+
+    /** A new object, or null. */
     public Account get(int id) {
-        return id > 0 && id < byId.length ? byId[id] : null;
+        return has(id) ? read(table, rows[id]) : null;
     }
 
     public Account byName(int participantId, String name) {
-        return get(idByName.getValue(key(participantId, name)));
+        return get(find(participantId, name));
+    }
+
+    /** Of an account that exists. */
+    public boolean isAnonymous(int id) {
+        return table.get(rows[id], NAME) == 0;
+    }
+
+    /** Reads the accounts as they are now from the copy that a function makes of their table. */
+    Cursor cursor(Function<SideTable, Rows> copier) {
+        return new Cursor(copier.apply(table), count);
+    }
+
+    /** Bytes that such a copy takes. */
+    public long copyLength() {
+        return table.memoryBytes();
     }
 
     /** Number of the participant that owns an account, 0 where there is no such account. */
@@ -98,8 +221,13 @@ public final class Accounts {
             return id <= lastId ? id : 0;
         }
         IntArrayList own = byParticipant.get(participantId);
+        int place = own == null ? 0 : placeAfter(own, accountId);
+        return own != null && place < own.size() ? own.getInt(place) : 0;
+    }
+
+    private static int placeAfter(IntArrayList own, int accountId) {
         int low = 0;
-        int high = own == null ? 0 : own.size();
+        int high = own.size();
         while (low < high) {
             int middle = low + high >>> 1;
             if (own.getInt(middle) <= accountId) {
@@ -108,7 +236,7 @@ public final class Accounts {
                 high = middle;
             }
         }
-        return own != null && low < own.size() ? own.getInt(low) : 0;
+        return low;
     }
 
     public int count() {

@@ -1,5 +1,7 @@
 package org.tallystick.engine.session;
 
+import java.util.function.Function;
+import java.util.function.Predicate;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.tallystick.codecs.snapshot.AccountRecordEncoder;
 import org.tallystick.codecs.snapshot.ConnectionRecordEncoder;
@@ -9,6 +11,8 @@ import org.tallystick.codecs.snapshot.ReportChunkEncoder;
 import org.tallystick.codecs.snapshot.SessionCounterRecordEncoder;
 import org.tallystick.codecs.snapshot.SessionRecordEncoder;
 import org.tallystick.engine.SnapshotSink;
+import org.tallystick.engine.book.Rows;
+import org.tallystick.engine.book.SideTable;
 
 /** Writes participants, accounts, connections and sessions with their reports into a snapshot, by their ids. */
 public final class SessionSnapshotWriter {
@@ -31,16 +35,37 @@ public final class SessionSnapshotWriter {
             Connections connections,
             Sessions sessions,
             SnapshotSink sink) {
+        writeParticipants(participants, sink);
+        Predicate<SnapshotSink> next = accounts(accounts, table -> table);
+        boolean hasMore = true;
+        while (hasMore) {
+            hasMore = next.test(sink);
+        }
+        return writeSessions(participants, accounts, connections, sessions, sink);
+    }
+
+    /** The first part. */
+    public void writeParticipants(Participants participants, SnapshotSink sink) {
         for (int id = 1; id <= participants.lastId(); id++) {
             if (participants.get(id) != null) {
                 write(participants.get(id), sink);
             }
         }
-        for (int id = 1; id <= accounts.lastId(); id++) {
-            if (accounts.get(id) != null) {
-                write(accounts.get(id), sink);
-            }
-        }
+    }
+
+    /** The second part, from a copy of the accounts. Each call of the result does a little, and is false at the end. */
+    public Predicate<SnapshotSink> accounts(Accounts accounts, Function<SideTable, Rows> copier) {
+        Accounts.Cursor cursor = accounts.cursor(copier);
+        return sink -> cursor.sort() || writeNext(cursor, sink);
+    }
+
+    /** The third part: connections, and sessions with their reports. Answers the counts of all parts. */
+    public SessionCounts writeSessions(
+            Participants participants,
+            Accounts accounts,
+            Connections connections,
+            Sessions sessions,
+            SnapshotSink sink) {
         for (int i = 0; i < connections.count(); i++) {
             write(connections.at(i), sink);
         }
@@ -75,13 +100,17 @@ public final class SessionSnapshotWriter {
         sink.onMessage(buffer, 0, HEADER + participantRecord.encodedLength());
     }
 
-    private void write(Account account, SnapshotSink sink) {
-        accountRecord
-                .wrapAndApplyHeader(buffer, 0, header)
-                .accountId(account.id())
-                .participantId(account.participantId())
-                .name(account.name());
-        sink.onMessage(buffer, 0, HEADER + accountRecord.encodedLength());
+    private boolean writeNext(Accounts.Cursor cursor, SnapshotSink sink) {
+        boolean isThere = cursor.next();
+        if (isThere) {
+            accountRecord
+                    .wrapAndApplyHeader(buffer, 0, header)
+                    .accountId(cursor.id())
+                    .participantId(cursor.participantId())
+                    .name(cursor.name());
+            sink.onMessage(buffer, 0, HEADER + accountRecord.encodedLength());
+        }
+        return isThere;
     }
 
     private void write(Connection connection, SnapshotSink sink) {

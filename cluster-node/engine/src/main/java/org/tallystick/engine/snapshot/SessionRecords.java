@@ -1,5 +1,6 @@
 package org.tallystick.engine.snapshot;
 
+import java.util.List;
 import org.agrona.DirectBuffer;
 import org.tallystick.codecs.snapshot.SnapshotFooterEncoder;
 import org.tallystick.engine.SnapshotSink;
@@ -34,6 +35,18 @@ final class SessionRecords implements SnapshotPart {
     }
 
     @Override
+    public Remainder copy(StateCopy copy) {
+        SessionSnapshotWriter writer = new SessionSnapshotWriter();
+        Remainder participants = copy.keepMessages(sink -> writer.writeParticipants(venue.participants(), sink))::test;
+        Remainder accounts = writer.accounts(venue.accounts(), copy::keepRows)::test;
+        Remainder sessions = copy.keepMessages(sink -> {
+            counts = writer.writeSessions(venue.participants(), venue.accounts(), connections, venue.sessions(), sink);
+            keys.write(sink);
+        })::test;
+        return Remainder.inTurn(List.of(participants, accounts, sessions));
+    }
+
+    @Override
     public boolean read(int templateId, DirectBuffer buffer, int offset, int length) {
         return keys.onRecord(templateId, buffer, offset) || reader.onRecord(templateId, buffer, offset, length);
     }
@@ -54,7 +67,7 @@ final class SessionRecords implements SnapshotPart {
 
     /** Unknown accounts and sessions would be met only later: by a list as long as the number, or by a report to nobody. */
     static void requireOwner(TradingVenue venue, int accountId, int sessionId) {
-        if (venue.accounts().get(accountId) == null) {
+        if (!venue.accounts().has(accountId)) {
             throw new SnapshotException("account " + accountId + " is not there");
         }
         requireSession(venue, sessionId);

@@ -111,7 +111,7 @@ final class ShardLinkRecords implements SnapshotPart {
         if (ownerId == 0 || ownerId != venue.accounts().ownerOf(record.toAccountId()) || record.sessionId() < 1) {
             throw new SnapshotException("bad transfer to shard " + link.shard());
         }
-        ShardLinks.restore(
+        links.restore(
                 link,
                 new ShardTransfer(
                         link.shard(),

@@ -1,5 +1,9 @@
 package org.tallystick.engine.snapshot;
 
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.Queue;
+import java.util.function.Consumer;
 import org.agrona.DirectBuffer;
 import org.tallystick.codecs.snapshot.SnapshotFooterEncoder;
 import org.tallystick.engine.SnapshotSink;
@@ -12,8 +16,33 @@ import org.tallystick.engine.book.SideTable;
 interface SnapshotPart {
     /** What is left to write of a part that was copied. It reads nothing of the engine. */
     interface Remainder {
-        /** Writes a little; false where all was written before. */
+        /** Writes a little; false once nothing is left. */
         boolean writeNext(SnapshotSink sink);
+
+        default void writeAll(SnapshotSink sink) {
+            boolean hasMore = true;
+            while (hasMore) {
+                hasMore = writeNext(sink);
+            }
+        }
+
+        /** For a snapshot without a copy, during which the engine stands still. */
+        static Remainder atOnce(Consumer<SnapshotSink> writer) {
+            return sink -> {
+                writer.accept(sink);
+                return false;
+            };
+        }
+
+        static Remainder inTurn(List<Remainder> parts) {
+            Queue<Remainder> left = new ArrayDeque<>(parts);
+            return sink -> {
+                while (!left.isEmpty() && !left.element().writeNext(sink)) {
+                    left.remove();
+                }
+                return !left.isEmpty();
+            };
+        }
     }
 
     /** Writes all its records, in an order that depends on the state alone. */

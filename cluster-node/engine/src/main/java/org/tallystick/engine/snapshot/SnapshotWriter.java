@@ -1,8 +1,7 @@
 package org.tallystick.engine.snapshot;
 
-import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Queue;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.agrona.DirectBuffer;
@@ -53,17 +52,16 @@ public final class SnapshotWriter {
     /** Only copies the state. Each call of the result writes a little of the same bytes, and is false with the footer. */
     public BooleanSupplier copy(Consumer<SnapshotHeaderEncoder> state, StateCopy copy) {
         copy.clear();
-        Queue<SnapshotPart.Remainder> left = new ArrayDeque<>();
+        List<SnapshotPart.Remainder> left = new ArrayList<>();
         left.add(copy.keepMessages(to -> writeHeader(state, to))::test);
         parts.forEach(part -> left.add(part.copy(copy)));
+        SnapshotPart.Remainder all = SnapshotPart.Remainder.inTurn(left);
         return () -> {
-            while (!left.isEmpty() && !left.element().writeNext(hashing)) {
-                left.remove();
-            }
-            if (left.isEmpty()) {
+            boolean hasMore = all.writeNext(hashing);
+            if (!hasMore) {
                 writeFooter();
             }
-            return !left.isEmpty();
+            return hasMore;
         };
     }
 

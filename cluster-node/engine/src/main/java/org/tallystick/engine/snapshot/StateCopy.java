@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
+import java.util.function.IntToLongFunction;
 import java.util.function.Predicate;
 import org.agrona.BitUtil;
 import org.agrona.BufferUtil;
@@ -14,8 +15,6 @@ import org.agrona.collections.LongArrayList;
 import org.agrona.collections.MutableLong;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.tallystick.codecs.TaggedTerms;
-import org.tallystick.codecs.snapshot.BalanceChunkEncoder;
-import org.tallystick.codecs.snapshot.PositionChunkEncoder;
 import org.tallystick.codecs.types.OrderTermsEncoder;
 import org.tallystick.engine.SnapshotSink;
 import org.tallystick.engine.TradingVenue;
@@ -23,6 +22,7 @@ import org.tallystick.engine.book.OrderText;
 import org.tallystick.engine.book.Orders;
 import org.tallystick.engine.book.Rows;
 import org.tallystick.engine.book.SideTable;
+import org.tallystick.engine.ledger.Ledger;
 
 /**
  * The state at one moment, outside the heap, for a snapshot that is written while the market goes on. Orders are copied as
@@ -52,6 +52,9 @@ public final class StateCopy implements OrderSource, AutoCloseable {
     /** The next item is in the next block. */
     private static final int SKIP = 7;
 
+    /** About what the records of a participant, a session, an instrument or its clearing take. */
+    private static final int ENTITY_LENGTH = 512;
+
     private static final int ITEM_HEADER = Integer.BYTES;
     private static final int TEXT_LENGTH = new OrderText().bytes().length;
 
@@ -77,7 +80,12 @@ public final class StateCopy implements OrderSource, AutoCloseable {
 
     /** About the bytes that a copy of this state takes. */
     public static long lengthOf(TradingVenue venue, Orders orders) {
-
+        Ledger ledger = venue.exchange().clearing().ledger();
+        long entities = (long) venue.participants().count()
+                + venue.sessions().count()
+                + venue.exchange().instruments().count()
+                + ledger.assets().size()
+                + ledger.instruments().size();
         return 3 * BLOCK_LENGTH
                 + (long) orders.handleCount() * ORDER_LENGTH
                 + (long) orders.terms().count() * (2 * ITEM_HEADER + OrderTermsEncoder.ENCODED_LENGTH)
@@ -86,10 +94,11 @@ public final class StateCopy implements OrderSource, AutoCloseable {
                 + (long) orders.terms().taggedCount() * (ITEM_HEADER + TaggedTerms.MAX_LENGTH)
                 + venue.requests().copyLength()
                 + venue.references().copyLength()
-                + (long) venue.exchange().clearing().ledger().balanceCount()
-                        * BalanceChunkEncoder.BalancesEncoder.sbeBlockLength()
-                + (long) venue.exchange().clearing().ledger().positionCount()
-                        * PositionChunkEncoder.PositionsEncoder.sbeBlockLength()
+                + venue.accounts().copyLength()
+                + venue.exchange().effects().recent().copyLength()
+                + ledger.balances().copyLength()
+                + ledger.positions().copyLength()
+                + entities * ENTITY_LENGTH
                 + venue.sessions().budget().bytes() * 5 / 4;
     }
 
@@ -188,16 +197,26 @@ public final class StateCopy implements OrderSource, AutoCloseable {
         end = first;
         table.forEachChunk(this::addLongs);
         reachEnd();
-        return (row, column) -> {
-            long place = first + ((long) row * columns + column) * Long.BYTES;
-            return block(place).getLong(offset(place));
-        };
+        return (row, column) -> longAt(first + ((long) row * columns + column) * Long.BYTES);
+    }
+
+    /** The same for the first cells of an array. */
+    IntToLongFunction keepCells(long[] cells, int count) {
+        long first = BitUtil.align(end, Long.BYTES);
+        end = first;
+        addLongs(cells, count);
+        reachEnd();
+        return cell -> longAt(first + (long) cell * Long.BYTES);
+    }
+
+    private long longAt(long place) {
+        return block(place).getLong(offset(place));
     }
 
     private void addLongs(long[] values, int count) {
-        betweenBlocks.run();
         int done = 0;
         while (done < count) {
+            betweenBlocks.run();
             reachEnd();
             int part = Math.min(count - done, (BLOCK_LENGTH - offset(end)) / Long.BYTES);
             long from = UnsafeApi.arrayBaseOffset(long[].class) + (long) done * Long.BYTES;

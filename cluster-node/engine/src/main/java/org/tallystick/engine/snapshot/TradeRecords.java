@@ -35,11 +35,7 @@ final class TradeRecords implements SnapshotPart {
 
     @Override
     public void write(SnapshotSink sink) {
-        Remainder chunks = chunksOf(table -> table);
-        boolean hasMore = true;
-        while (hasMore) {
-            hasMore = chunks.writeNext(sink);
-        }
+        chunksOf(table -> table).writeAll(sink);
     }
 
     @Override

@@ -31,7 +31,8 @@ final class MoneyBugs {
                         "ledger/CountedOrders.java",
                         "orders.ordType(order) == OrdType.PEGGED",
                         "orders.ordType(order) == OrdType.PEGGED && orders.price(order) == Orders.NO_PRICE");
-        bug(bugs, "a withdrawal takes the margin").in("ledger/Payments.java", "from.free()", "from.cash");
+        bug(bugs, "a withdrawal takes the margin")
+                .in("ledger/Payments.java", "free(from), amount); if (problem == null)", "cash(from), amount); if (problem == null)");
         bug(bugs, "a refused payment uses up its reference")
                 .fromSeed(2)
                 .in("ClearingCommands.java", "if (problem == null && !hasKey) {", "if (!hasKey) {");
@@ -52,10 +53,7 @@ final class MoneyBugs {
                 .fromSeed(3)
                 .in("ledger/FundsCheck.java", "MILLION + contract.terms().takerFeePpm()", "MILLION");
         bug(bugs, "unsettled gains are available")
-                .in(
-                        "ledger/ClearedInstrument.java",
-                        "position.maintenance)) .atLeastZero();",
-                        "position.maintenance));");
+                .in("ledger/ClearedInstrument.java", "other.atLeastZero()", "other");
     }
 
     private static void addTrades(List<SeededBug> bugs) {
@@ -67,12 +65,12 @@ final class MoneyBugs {
                         "return -Math.min(2 * paidBefore + 1,");
         bug(bugs, "a fee takes the cash that a loss needs")
                 .fromSeed(14)
-                .in("ledger/TradeBookings.java", ": balance.needs().unsettledLosses);", ": new ExactNumber());");
+                .in("ledger/TradeBookings.java", "balances.operand( balance,", "balances.operand(instrument.keepsCover() ? balance : 0,");
         bug(bugs, "an own fee rate applies where it is higher")
                 .fromSeed(6)
                 .in("ledger/FeeRates.java", "Math.min(rate, usual)", "isTaker ? Math.min(rate, usual) : rate");
         bug(bugs, "a position that turns keeps its cost")
-                .in("ledger/ClearedInstrument.java", "!enlarges && position.lots.signum() == change.signum()", "false");
+                .in("ledger/ClearedInstrument.java", "positions.direction(position) == change.signum()", "false");
         bug(bugs, "a bust takes more than is available")
                 .fromSeed(11)
                 .in("ledger/TradeBookings.java", "available.subtract(scratch.atLeastZero());", "");
@@ -96,11 +94,14 @@ final class MoneyBugs {
                 .fromSeed(6)
                 .in(
                         "ledger/Liquidations.java",
-                        ".isBelow(each.maintenance)",
-                        ".isBelow(other.set(each.maintenance).add(1))");
+                        ".isBelow(positions.operand(each, MAINTENANCE))",
+                        ".isBelow(other.set(positions.operand(each, MAINTENANCE)).add(1))");
         bug(bugs, "the backing forgets the other positions")
                 .fromSeed(8)
-                .in("ledger/Position.java", ".subtract(balance.needs().maintenance) .add(maintenance);", ";");
+                .in(
+                        "ledger/Positions.java",
+                        "cashLessOthers(position, MAINTENANCE, Balances.MAINTENANCES, into)",
+                        "into.set(balances.cash(balance(position)))");
         bug(bugs, "a margin call cancels the orders that reduce")
                 .fromSeed(9)
                 .in(

@@ -27,14 +27,14 @@ final class SolvencyBugs {
                 .in("ledger/FundsCheck.java", "rise <= 0 : rise >= 0", "rise <= 0 : true");
         bug(bugs, "a fee takes the cash that the stress needs")
                 .fromSeed(65)
-                .in("ledger/TradeBookings.java", "? balance.needs().stresses", "? balance.needs().unsettledLosses");
+                .in("ledger/TradeBookings.java", "? Balances.STRESSES", "? Balances.UNSETTLED_LOSSES");
         bug(bugs, "a participant's position limit is not checked")
                 .fromSeed(27)
                 .in("ledger/FundsCheck.java", "exceeds(Scope.PARTICIPANT, order, instrument)", "false");
         bug(bugs, "positions have no quota")
                 .fromSeed(56)
                 .in("ledger/Ledger.java", "if (!keepsCover) { return hasRoom(", "if (true) { return hasRoom(");
-        bug(bugs, "a payout takes what the house has lost").in("ledger/Payments.java", "from.cash - owed", "from.cash");
+        bug(bugs, "a payout takes what the house has lost").in("ledger/Payments.java", "from.cash() - owed", "from.cash()");
         bug(bugs, "a resting reduce-only order trades beyond its position")
                 .fromSeed(3)
                 .in("market/Executions.java", "|| !links.followPosition(maker)", "");
@@ -67,7 +67,7 @@ final class SolvencyBugs {
     private static void addRuns(List<SeededBug> bugs) {
         bug(bugs, "a loser pays with the cover of another derivative")
                 .fromSeed(27)
-                .in("ledger/Settlement.java", "each.spare(scratch)", "scratch.set(each.balance.cash)");
+                .in("ledger/Settlement.java", ".spare(each, scratch)", ".spare(each, scratch).set(ledger.balances().cash(positions.balance(each)))");
         bug(bugs, "a partial liquidation forgets its charge")
                 .in(
                         "ledger/Liquidations.java",
@@ -78,7 +78,7 @@ final class SolvencyBugs {
                 .in("market/DistressedOrders.java", "call(instrument, ofCalled);", "");
         bug(bugs, "the richest short is deleveraged first")
                 .fromSeed(6)
-                .in("ledger/Liquidations.java", "* first.lots.signum()", "");
+                .in("ledger/Liquidations.java", "* positions.direction(first)", "");
         bug(bugs, "the budget does not renew")
                 .fromSeed(45)
                 .in("ledger/LiquidationBudget.java", "nowNs / DAY_NS == day ? spent : 0", "spent");

@@ -15,7 +15,7 @@ import org.tallystick.codecs.types.RolesEncoder;
 /** Participants, accounts and connections: who there is, and within which bounds. */
 class RegistriesTest {
     private final Participants participants = new Participants(100);
-    private final Accounts accounts = new Accounts(50, participants);
+    private final Accounts accounts = new Accounts(50, participants, 1);
 
     private RejectReason define(int id, String name, int roles, int... represented) {
         return participants.defineParticipant(id, name, roles, represented, represented.length);

@@ -23,7 +23,7 @@ final class SessionLayer {
 
     final Journal journal = new Journal();
     final Participants participants = new Participants(MAX_PARTICIPANTS);
-    final Accounts accounts = new Accounts(MAX_ACCOUNTS, participants);
+    final Accounts accounts = new Accounts(MAX_ACCOUNTS, participants, 1);
     final Connections connections = new Connections();
     final Sessions sessions;
     long engineTimeNs;

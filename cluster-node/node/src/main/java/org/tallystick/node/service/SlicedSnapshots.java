@@ -17,6 +17,7 @@ import org.agrona.collections.LongLongConsumer;
 import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.status.CountersReader;
 import org.tallystick.engine.ExchangeEngine;
+import org.tallystick.engine.ledger.Ledger;
 import org.tallystick.engine.snapshot.StateCopy;
 import org.tallystick.node.storage.LogEntries;
 
@@ -31,6 +32,9 @@ import org.tallystick.node.storage.LogEntries;
 final class SlicedSnapshots implements AutoCloseable {
     /** A smaller state is written at once. */
     private static final long LEAST_COPY_LENGTH = 8 << 20;
+
+    /** So many accounts, balances and positions take little memory, but too long to sort and encode in a pause. */
+    private static final int LEAST_COPY_ROWS = 10_000;
 
     /** A slice ends after so long, or after so many bytes. */
     private static final long SLICE_NS = TimeUnit.MICROSECONDS.toNanos(500);
@@ -116,7 +120,10 @@ final class SlicedSnapshots implements AutoCloseable {
     /** Lets the copy grow with the state, and answers the bytes that it has now. */
     long prepare() {
         long length = StateCopy.lengthOf(engine.venue(), engine.orders());
-        wantedCopyLength = length < LEAST_COPY_LENGTH || length > maxCopyLength ? 0 : length;
+        Ledger ledger = engine.venue().exchange().clearing().ledger();
+        int rows = engine.venue().accounts().count() + ledger.balanceCount() + ledger.positionCount();
+        boolean isSmall = length < LEAST_COPY_LENGTH && rows < LEAST_COPY_ROWS;
+        wantedCopyLength = isSmall || length > maxCopyLength ? 0 : length;
         return copy.capacity();
     }
 
