@@ -1,5 +1,6 @@
 package org.tallystick.terminal.bench;
 
+import java.util.ArrayList;
 import java.util.List;
 import org.tallystick.codecs.MessageLimits;
 import org.tallystick.node.Durability;
@@ -55,6 +56,12 @@ final class RunsCommand extends BenchmarkCommand {
             description = "Rounds; the median is reported; default: ${DEFAULT-VALUE}.")
     private int rounds = 3;
 
+    @Option(
+            names = "--jvm",
+            paramLabel = "FLAG",
+            description = "With --nodes: one more flag for their JVMs, for example --jvm=-XX:+UseG1GC.")
+    private List<String> jvmFlags = new ArrayList<>();
+
     @Override
     Benchmark benchmark() {
         checkRising("--positions", positions);
@@ -64,10 +71,11 @@ final class RunsCommand extends BenchmarkCommand {
         check(rounds > 0 && rounds <= MOST_ROUNDS, "--rounds must be 1 to " + MOST_ROUNDS + " but was " + rounds);
         if (nodes == null) {
             check(durability == null && heartbeat.isEmpty(), "--durability and --heartbeat need --nodes");
+            check(jvmFlags.isEmpty(), "--jvm needs --nodes");
             return new RunsBenchmark(null, positions, rounds);
         }
         check(nodes.isProcesses(), "--nodes must be 1, 3 or 5 but was " + nodes);
         Durability level = durability == null ? Durability.MEMORY : durability;
-        return new RunsBenchmark(new ClusterTerms(nodes, level, 0, rounds, heartbeat), positions, rounds);
+        return new RunsBenchmark(new ClusterTerms(nodes, level, 0, rounds, heartbeat), positions, rounds, jvmFlags);
     }
 }

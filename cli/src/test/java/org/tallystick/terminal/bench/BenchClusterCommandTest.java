@@ -51,6 +51,7 @@ final class BenchClusterCommandTest {
 
         assertTrue(out.toString().matches("(?s).*closes out half +20,000 +90,005 +10,000 .*"), out::toString);
         assertSaid("pause of a snapshot, 20,000 positions");
+        assertSaid("longest garbage collection, 20,000 positions");
     }
 
     @Test

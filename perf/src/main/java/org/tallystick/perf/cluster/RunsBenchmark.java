@@ -30,6 +30,7 @@ import org.tallystick.flow.run.MarketClient;
 import org.tallystick.node.counters.NodeCounter;
 import org.tallystick.node.local.ClusterStatus;
 import org.tallystick.node.local.LocalCluster;
+import org.tallystick.node.local.LocalClusterConfig;
 import org.tallystick.node.local.SnapshotTaken;
 import org.tallystick.perf.rig.BenchNotes;
 import org.tallystick.perf.rig.Benchmark;
@@ -39,10 +40,16 @@ import org.tallystick.perf.rig.Benchmark;
  * number of positions gets a new exchange.
  *
  * @param terms null for the engine alone
+ * @param jvmFlags more flags for the nodes
  */
-public record RunsBenchmark(ClusterTerms terms, List<Long> positions, int rounds) implements Benchmark {
+public record RunsBenchmark(ClusterTerms terms, List<Long> positions, int rounds, List<String> jvmFlags)
+        implements Benchmark {
     private static final Duration TIMEOUT = Duration.ofSeconds(120);
     private static final double MS = 1e6;
+
+    public RunsBenchmark(ClusterTerms terms, List<Long> positions, int rounds) {
+        this(terms, positions, rounds, List.of());
+    }
 
     @Override
     public void run(Path folder, BenchNotes notes, Listener listener) throws IOException {
@@ -119,7 +126,10 @@ public record RunsBenchmark(ClusterTerms terms, List<Long> positions, int rounds
 
         void inCluster(Path folder) throws IOException {
             listener.onProgress("starting nodes", "", 0, 0);
-            try (LocalCluster cluster = LocalCluster.start(terms.config(folder).build());
+            LocalClusterConfig.Builder config = terms.config(folder);
+            CollectionLogs.FLAGS.forEach(config::jvmFlag);
+            jvmFlags.forEach(config::jvmFlag);
+            try (LocalCluster cluster = LocalCluster.start(config.build());
                     ClusterAccess access = new ClusterAccess(cluster);
                     MarketClient client = new MarketClient(cluster)) {
                 terms.describe(notes, cluster);
@@ -127,6 +137,8 @@ public record RunsBenchmark(ClusterTerms terms, List<Long> positions, int rounds
                 client.attach("runs", new SessionListener() {});
                 try (EventStreamReader reader = access.events(seen)) {
                     ClusterVenue venue = new ClusterVenue(cluster, client, reader);
+                    long firstTerm = venue.settle();
+                    CollectionLogs collections = new CollectionLogs(cluster, folder);
                     OpenPositions market = new OpenPositions(venue, count);
                     for (int round = 0; round < rounds; round++) {
                         listener.onProgress(of("running"), "rounds", round, rounds);
@@ -135,6 +147,9 @@ public record RunsBenchmark(ClusterTerms terms, List<Long> positions, int rounds
                         market.run();
                         notes.sample();
                     }
+                    notes.figure(of("longest pause of a snapshot"), "ms").set(venue.longestPauseMs);
+                    notes.figure(of("longest garbage collection"), "ms").set(collections.longestMs());
+                    notes.figure(of("elections in all rounds"), "elections").set(venue.settle() - firstTerm);
                 }
             }
         }
@@ -213,6 +228,7 @@ public record RunsBenchmark(ClusterTerms terms, List<Long> positions, int rounds
             private final LocalCluster cluster;
             private final MarketClient client;
             private final EventStreamReader reader;
+            private double longestPauseMs;
 
             ClusterVenue(LocalCluster cluster, MarketClient client, EventStreamReader reader) {
                 this.cluster = cluster;
@@ -252,6 +268,7 @@ public record RunsBenchmark(ClusterTerms terms, List<Long> positions, int rounds
                 long elections = electionsSince(term, "snapshot");
                 double pauseMs = NodeReadings.greatest(cluster, NodeCounter.SNAPSHOT_DURATION) / MS;
                 notes.figure(of("pause of a snapshot"), "ms").add(pauseMs);
+                longestPauseMs = Math.max(longestPauseMs, pauseMs);
                 notes.row("pause of a snapshot|%,d|0|0|%.1f|%d", count, pauseMs, elections);
             }
 

@@ -39,6 +39,8 @@ public record Goal(
             new Goal("fix", "", "", 0, "throughput of tallystick by FIX to QuickFIX/J", "ratio", false, 0.6),
             new Goal("fix", "", "", 0, "sessions with fills in a round", "sessions", false, 500),
             new Goal("shards", "", "", 0, "processor time of two shards to one", "ratio", true, 1.15),
+            new Goal("runs", "3", "", 0, "pause of a snapshot", "ms", true, 50),
+            new Goal("runs", "3", "", 0, "elections in all rounds", "elections", true, 0),
             new Goal("steps", "", "", 0, "longest step", "ms", true, 50),
             new Goal("idle", "", "", 0, "processor time of tallystick to baseline", "ratio", true, 0.5),
             new Goal("engine", "", "", 0, "our market to exchange-core's", "ratio", false, 1.4),
