@@ -1,8 +1,10 @@
 package org.tallystick.terminal.bench;
 
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import org.tallystick.perf.cluster.AgeBenchmark;
+import org.tallystick.perf.cluster.Baseline;
 import org.tallystick.perf.cluster.FeedBenchmark;
 import org.tallystick.perf.cluster.Topology;
 import org.tallystick.perf.rig.Benchmark;
@@ -74,6 +76,12 @@ final class ReaderBenchCommands {
                 description = "Seconds before the rounds; default: ${DEFAULT-VALUE}.")
         private int warmUp = 30;
 
+        @Option(
+                names = "--against",
+                paramLabel = "CHECKOUT",
+                description = "Another built checkout, which first runs this benchmark itself; default: none.")
+        private Path checkout;
+
         @Override
         Benchmark benchmark() {
             checkPositive("--seconds", seconds);
@@ -82,7 +90,8 @@ final class ReaderBenchCommands {
                     options.terms(Topology.ONE, Topology.THREE, Topology.FIVE),
                     Duration.ofSeconds(warmUp),
                     Duration.ofSeconds(seconds),
-                    commands().mainClass());
+                    commands().mainClass(),
+                    checkout == null ? null : checked("--against: ", () -> Baseline.in(checkout)));
         }
     }
 }

@@ -116,7 +116,7 @@ public final class FeedProcessCommand extends TallyCommand {
     @Option(
             names = "--threading",
             paramLabel = "PROFILE",
-            description = "How it waits: quiet sleeps up to 4 ms, local yields, dedicated spins; default: quiet.")
+            description = "How it waits: quiet sleeps until an event comes, local yields, dedicated spins; default: quiet.")
     private Threading threading = Threading.QUIET;
 
     @Mixin
@@ -135,7 +135,8 @@ public final class FeedProcessCommand extends TallyCommand {
 
     @Override
     public Integer call() throws Exception {
-        RemoteExchange.Builder way = connection.patientBuilder().threading(threading);
+        RemoteExchange.Builder way =
+                connection.patientBuilder().threading(threading).driven();
         if (connection.folder() == null) {
             check(folder != null && address != null, "With --members, give --folder DIR and --listen HOST:PORT");
         } else {

@@ -96,6 +96,11 @@ final class EventSearch implements AutoCloseable {
         return oldestSeq > wantedSeq ? Outcome.PURGED : Outcome.AT_OLDEST_FRAME;
     }
 
+    /** Whether its next step needs a frame that has not come. */
+    boolean isWaiting() {
+        return replay != null;
+    }
+
     /** The hint's place first, then the one behind it, then halves. */
     private int next() {
         int place = guess;

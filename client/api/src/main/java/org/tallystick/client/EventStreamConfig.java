@@ -337,6 +337,31 @@ public record EventStreamConfig(
     }
 
     /**
+     * Changes how the reader waits.
+     *
+     * @param strategy for the reader's thread
+     * @return the changed configuration
+     */
+    public EventStreamConfig idle(IdleStrategy strategy) {
+        return new EventStreamConfig(
+                aeronFolder,
+                archives,
+                requestStreamId,
+                responseChannel,
+                responseStreamId,
+                replayChannel,
+                replayStreamId,
+                checkpoint,
+                fromSeq,
+                topics,
+                timeout,
+                strategy,
+                stallTimeout,
+                key,
+                feeds);
+    }
+
+    /**
      * Changes the feed processes.
      *
      * @param addresses {@code host:port} of each, in the order in which they are tried; none to read only the event stream

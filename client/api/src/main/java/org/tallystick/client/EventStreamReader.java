@@ -181,6 +181,7 @@ public final class EventStreamReader implements AutoCloseable {
     }
 
     private int pollConnect(long nowNs) {
+        int step = connect.step();
         try {
             archive = connect.poll();
         } catch (AccessRefusedException e) {
@@ -188,7 +189,8 @@ public final class EventStreamReader implements AutoCloseable {
             throw e;
         }
         if (archive == null) {
-            return 0;
+            client.wakeDriver();
+            return connect.step() == step ? 0 : 1;
         }
         refusals = 0;
         clusterId = clusterId == 0 ? credentials.clusterId() : clusterId;
@@ -320,7 +322,7 @@ public final class EventStreamReader implements AutoCloseable {
         EventSearch.Outcome outcome = search.poll(nowNs);
         switch (outcome) {
             case SEARCHING -> {
-                return 0;
+                return search.isWaiting() ? 0 : 1;
             }
             case PURGED -> onPurged(nowNs);
             default -> {

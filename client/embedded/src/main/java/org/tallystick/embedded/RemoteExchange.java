@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import org.agrona.concurrent.BackoffIdleStrategy;
 import org.agrona.concurrent.IdleStrategy;
@@ -47,6 +48,7 @@ public final class RemoteExchange implements ExchangeEndpoint, AutoCloseable {
     private final ClientDriver driver;
     private final String aeronFolder;
     private final String responses;
+    private final AtomicBoolean isClosed = new AtomicBoolean();
 
     private RemoteExchange(Builder from) {
         members = from.members;
@@ -56,7 +58,7 @@ public final class RemoteExchange implements ExchangeEndpoint, AutoCloseable {
         threading = from.threading;
         shard = from.shard;
         responses = from.address == null ? responses(members, shard) : "aeron:udp?endpoint=" + from.address + ":0";
-        driver = from.aeronFolder == null ? ClientDriver.launch(threading) : null;
+        driver = from.aeronFolder == null ? launchDriver(from) : null;
         aeronFolder = driver == null ? from.aeronFolder : driver.folder();
     }
 
@@ -106,6 +108,12 @@ public final class RemoteExchange implements ExchangeEndpoint, AutoCloseable {
      */
     public static Builder at(List<Member> members) {
         return new Builder(members);
+    }
+
+    private static ClientDriver launchDriver(Builder from) {
+        return from.isDriven && from.threading == Threading.QUIET
+                ? ClientDriver.launchDrivenQuietly()
+                : ClientDriver.launch(from.threading);
     }
 
     /** A shard whose names are unknown must not keep a client from the others, so its connections look them up. */
@@ -165,14 +173,22 @@ public final class RemoteExchange implements ExchangeEndpoint, AutoCloseable {
         List<String> archives = members.stream()
                 .map(member -> "aeron:udp?endpoint=" + member.archive())
                 .toList();
-        return EventStreamConfig.of(aeronFolder, archives)
+        EventStreamConfig config = EventStreamConfig.of(aeronFolder, archives)
                 .responsesTo(responses)
                 .feeds(feeds)
                 .key(key);
+        return hasQuietDriver() ? config.idle(idleStrategy()) : config;
+    }
+
+    private boolean hasQuietDriver() {
+        return driver != null && threading == Threading.QUIET;
     }
 
     @Override
     public IdleStrategy idleStrategy() {
+        if (hasQuietDriver()) {
+            return driver.idleStrategy();
+        }
         return threading == Threading.LOCAL
                 ? new BackoffIdleStrategy(100, 100, 1_000, 100_000)
                 : threading.newIdleStrategy();
@@ -195,8 +211,12 @@ public final class RemoteExchange implements ExchangeEndpoint, AutoCloseable {
 
     @Override
     public void close() {
-        if (driver != null) {
-            LockSupport.parkNanos(LINGER_NS);
+        if (driver != null && !isClosed.getAndSet(true)) {
+            IdleStrategy idle = idleStrategy();
+            long beganNs = System.nanoTime();
+            while (System.nanoTime() - beganNs < LINGER_NS) {
+                idle.idle();
+            }
             driver.close();
         }
     }
@@ -212,6 +232,7 @@ public final class RemoteExchange implements ExchangeEndpoint, AutoCloseable {
         private String aeronFolder;
         private String address;
         private int shard = ANY_SHARD;
+        private boolean isDriven;
 
         private Builder(List<Member> members) {
             this.members = List.copyOf(members);
@@ -257,10 +278,22 @@ public final class RemoteExchange implements ExchangeEndpoint, AutoCloseable {
         /**
          * {@return this, with another way to wait}
          *
-         * @param value {@code QUIET}, the default, sleeps up to 4 ms; {@code LOCAL} answers sooner and keeps a core busy
+         * @param value {@code QUIET}, the default, sleeps until a message comes, for 4 ms at most; {@code LOCAL} keeps a core busy
          */
         public Builder threading(Threading value) {
             threading = value;
+            return this;
+        }
+
+        /**
+         * Saves the thread of a quiet media driver, and a hand-over for each message. The driver then works only within the
+         * {@linkplain RemoteExchange#idleStrategy idle strategies}, so a loop must call one after every poll, and never pause
+         * for seconds. Other kinds of threading keep their thread.
+         *
+         * @return this
+         */
+        public Builder driven() {
+            isDriven = true;
             return this;
         }
 

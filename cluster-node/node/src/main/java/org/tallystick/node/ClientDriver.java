@@ -4,12 +4,15 @@ import io.aeron.driver.Configuration;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
 import java.time.Duration;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import org.agrona.SystemUtil;
 import org.agrona.concurrent.IdleStrategy;
 import org.tallystick.codecs.JvmFlags;
 import org.tallystick.node.driver.DriverRounds;
 import org.tallystick.node.driver.FollowingEndpoint;
 import org.tallystick.node.driver.HostNames;
+import org.tallystick.node.driver.QuietDriver;
 import org.tallystick.node.driver.SharedMemory;
 import org.tallystick.node.driver.Sockets;
 
@@ -30,10 +33,10 @@ public final class ClientDriver implements AutoCloseable {
 
     private final SharedMemory sharedMemory;
     private final MediaDriver driver;
-    private final IdleStrategy idle;
+    private final Supplier<IdleStrategy> idle;
 
-    /** {@code waiting} is what the clients do while they wait; null where they drive the driver. */
-    private ClientDriver(MediaDriver.Context context, IdleStrategy waiting) {
+    /** {@code waiting} gives what the clients of the launched driver do while they wait. */
+    private ClientDriver(MediaDriver.Context context, Function<MediaDriver, Supplier<IdleStrategy>> waiting) {
         SharedMemory.removeOrphans();
         sharedMemory = SharedMemory.take(context.aeronDirectoryName());
         try {
@@ -42,19 +45,34 @@ public final class ClientDriver implements AutoCloseable {
             sharedMemory.close();
             throw e;
         }
-        idle = waiting == null ? new Driving(new DriverRounds(driver.sharedAgentInvoker())) : waiting;
+        idle = waiting.apply(driver);
     }
 
     /** Starts one on a thread of its own. Refuses a Java without the {@linkplain JvmFlags flags} that are needed. */
     public static ClientDriver launch(Threading threading) {
+        MediaDriver.Context context = context().threadingMode(ThreadingMode.SHARED);
+        if (threading == Threading.QUIET) {
+            QuietDriver quiet = new QuietDriver(context);
+            return new ClientDriver(context.sharedIdleStrategy(quiet), launched -> quiet::newClientIdle);
+        }
         return new ClientDriver(
-                context().threadingMode(ThreadingMode.SHARED).sharedIdleStrategy(threading.newIdleStrategy()),
-                threading.newIdleStrategy());
+                context.sharedIdleStrategy(threading.newIdleStrategy()), launched -> threading::newIdleStrategy);
     }
 
     /** Starts one without a thread, which works only when {@link #idleStrategy} does: its clients wait with that. */
     public static ClientDriver launchDriven() {
-        return new ClientDriver(context().threadingMode(ThreadingMode.INVOKER), null);
+        return new ClientDriver(context().threadingMode(ThreadingMode.INVOKER), launched -> {
+            IdleStrategy driving = new Driving(new DriverRounds(launched.sharedAgentInvoker()));
+            return () -> driving;
+        });
+    }
+
+    /** The same for clients that sleep until a datagram comes. They may be on several threads. */
+    public static ClientDriver launchDrivenQuietly() {
+        return new ClientDriver(context().threadingMode(ThreadingMode.INVOKER), launched -> {
+            QuietDriver quiet = new QuietDriver(launched.context());
+            return () -> quiet.newDrivingIdle(launched.sharedAgentInvoker());
+        });
     }
 
     private static MediaDriver.Context context() {
@@ -85,7 +103,7 @@ public final class ClientDriver implements AutoCloseable {
 
     /** What a client of it does while it waits; where the driver has no thread, also what drives it. */
     public IdleStrategy idleStrategy() {
-        return idle;
+        return idle.get();
     }
 
     @Override

@@ -6,12 +6,16 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.agrona.concurrent.IdleStrategy;
+import org.tallystick.codecs.wake.Doorbell;
 
 /**
  * The parts of a node, driven in turn by one thread. A part that waits for another drives the others meanwhile, and is
  * itself passed over: two that wait for one another would do so for ever, which after some time is a failure.
  */
 final class DutyCycle {
+    /** Rings when a part on another thread may have got work. */
+    final Doorbell worked = new Doorbell();
+
     private final FailStop failStop;
     private final List<Part> parts = new ArrayList<>();
     private final AtomicLong rounds = new AtomicLong();
@@ -68,6 +72,9 @@ final class DutyCycle {
             }
         }
         isToBeContinued = isMade;
+        if (work > 0) {
+            worked.ring();
+        }
         failStop.check();
         return work;
     }
@@ -106,6 +113,7 @@ final class DutyCycle {
     private int runOthers() {
         check();
         checkWaits();
+        worked.ring();
         countRound();
         int work = 0;
         for (int i = 0; i < parts.size(); i++) {

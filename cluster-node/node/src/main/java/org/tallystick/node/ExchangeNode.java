@@ -146,7 +146,7 @@ public final class ExchangeNode implements Agent {
                     snapshots.isEmpty() ? 0 : snapshots.get(0).logPosition(),
                     System.nanoTime());
             ExchangeService.readSchemas();
-            launch(new NodeContexts(config, aeronFolder, folder, dutyCycle.idleStrategy(), gate));
+            launch(new NodeContexts(config, aeronFolder, folder, dutyCycle, gate));
         } catch (IllegalStateException | NodeFailedException e) {
             onClose();
             throw e;

@@ -33,6 +33,7 @@ import org.agrona.concurrent.AgentInvoker;
 import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.NoOpLock;
 import org.tallystick.codecs.EventStreamFormat;
+import org.tallystick.codecs.wake.Doorbell;
 import org.tallystick.node.access.ArchiveAuthenticator;
 import org.tallystick.node.access.Gate;
 import org.tallystick.node.access.IngressAuthenticator;
@@ -87,14 +88,15 @@ public final class NodeContexts {
     private final String aeronFolder;
     private final DataFolder folder;
     private final Supplier<IdleStrategy> idle;
+    private final Doorbell nodeWork;
     private final Member self;
     private final IngressAuthenticator ingress;
     private final ArchiveAuthenticator readers;
     private final PinnedThreads threads;
     private Archive.Context archive;
 
-    /** {@code idle} is for whatever waits on the node's one thread; unused where the parts have their own. */
-    NodeContexts(NodeConfig config, String aeronFolder, DataFolder folder, IdleStrategy idle, Gate gate) {
+    /** {@code cycle} drives whatever waits on the node's one thread; unused where the parts have their own. */
+    NodeContexts(NodeConfig config, String aeronFolder, DataFolder folder, DutyCycle cycle, Gate gate) {
         this.ingress = new IngressAuthenticator(gate);
         this.readers = new ArchiveAuthenticator(gate);
         this.config = config;
@@ -102,7 +104,8 @@ public final class NodeContexts {
         this.folder = folder;
         this.self = config.self();
         boolean isOneThread = config.threading().isOneThread();
-        this.idle = isOneThread ? () -> idle : config.threading()::newIdleStrategy;
+        this.nodeWork = cycle.worked;
+        this.idle = isOneThread ? cycle::idleStrategy : config.threading()::newIdleStrategy;
         this.threads = isOneThread ? null : PinnedThreads.on(config.cpus());
     }
 
@@ -168,7 +171,7 @@ public final class NodeContexts {
 
     Aeron archiveAeron(AgentInvoker driverInvoker, ErrorHandler errorHandler) {
         return isArchiveApart()
-                ? aeron("archive", null, new OwnThreadIdle(idle.get()), errorHandler)
+                ? aeron("archive", null, new OwnThreadIdle(idle.get(), nodeWork), errorHandler)
                 : aeron("archive", driverInvoker, errorHandler);
     }
 
@@ -237,7 +240,7 @@ public final class NodeContexts {
         }
         if (isArchiveApart()) {
             return context.threadingMode(ArchiveThreadingMode.SHARED)
-                    .idleStrategySupplier(() -> new OwnThreadIdle(idle.get()));
+                    .idleStrategySupplier(() -> new OwnThreadIdle(idle.get(), nodeWork));
         }
         if (threads == null) {
             return context.threadingMode(ArchiveThreadingMode.INVOKER);

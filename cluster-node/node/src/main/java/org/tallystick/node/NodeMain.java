@@ -9,11 +9,11 @@ import java.util.Objects;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.status.CountersReader;
+import org.tallystick.codecs.wake.Sleeper;
 import org.tallystick.node.access.AccessConfig;
 import org.tallystick.node.access.Gate;
 import org.tallystick.node.consensus.NodeDivergedException;
@@ -240,7 +240,7 @@ public final class NodeMain {
         FollowerNaps naps = new FollowerNaps(System.nanoTime(), 0);
         // Nothing would wake a node whose clients come over shared memory.
         QuietRest rest = config.threading() == Threading.QUIET && !config.isSharedMemoryAlone()
-                ? new QuietRest(idle, node.datagrams()::await, config.heartbeatTimeout(), System.nanoTime())
+                ? new QuietRest(node.datagrams(), node.datagrams()::await, config.heartbeatTimeout(), System.nanoTime())
                 : null;
         Consumer<String> warn = log::warn;
         while (!isStopping) {
@@ -249,7 +249,7 @@ public final class NodeMain {
             if (rest != null) {
                 rest.idle(work, node.commands(), node.isReady(), nowNs);
             } else if (isCrowded && work == 0 && naps.isDue(nowNs, node.commands()) && !node.isLeader()) {
-                LockSupport.parkNanos(FollowerNaps.NAP_NS);
+                Sleeper.current().sleep(FollowerNaps.NAP_NS);
             } else {
                 idle.idle(isSharingCores && !node.isToBeContinued() ? 0 : work);
             }

@@ -14,7 +14,7 @@ public enum Threading {
      */
     LOCAL,
 
-    /** One thread for the whole node, which sleeps up to four milliseconds when it has nothing to do: little load when idle. A node process that is hardly used sleeps longer, until a datagram comes. */
+    /** One thread for the whole node, which sleeps until a datagram comes or a timer is due: little load when idle. */
     QUIET,
 
     /** A thread of its own for each part, pinned to a core of its own, which never gives way: for machines with cores to spare. */

@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.agrona.CloseHelper;
+import org.agrona.concurrent.IdleStrategy;
 import org.tallystick.archive.feed.RecordedStream;
 import org.tallystick.archive.table.ExportException;
 import org.tallystick.client.ContradictingNodesException;
@@ -146,7 +147,8 @@ final class MarketService implements AutoCloseable {
         market.replayKept(trail);
         trail.beginAt(market.timeNs());
         served.beginAt(state, probe);
-        own(LiveMarket.follow(market, handler -> reader(state, handler), served, this::onMarketFailure));
+        IdleStrategy idle = config.exchange().idleStrategy();
+        own(LiveMarket.follow(market, handler -> reader(state, handler), idle, served, this::onMarketFailure));
         long newest = awaitNewest();
         await(
                 market.reached(newest),

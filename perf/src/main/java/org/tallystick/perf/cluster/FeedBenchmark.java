@@ -1,10 +1,14 @@
 package org.tallystick.perf.cluster;
 
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
 import java.net.InetSocketAddress;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.HdrHistogram.Histogram;
 import org.HdrHistogram.Recorder;
@@ -33,14 +37,78 @@ import org.tallystick.perf.web.Audience;
 import org.tallystick.perf.web.GatewayProcess;
 import org.tallystick.perf.web.TallyProcess;
 
-/** How long after its entry in the leader's log a trade reaches its trader, a reader of the public feed, and a WebSocket. */
-public record FeedBenchmark(ClusterTerms terms, Duration warmUp, Duration steady, String mainClass)
+/**
+ * How long after its entry in the leader's log a trade reaches its trader, a reader of the public feed, and a WebSocket.
+ *
+ * @param baseline null for none
+ */
+public record FeedBenchmark(ClusterTerms terms, Duration warmUp, Duration steady, String mainClass, Baseline baseline)
         implements Benchmark {
+    private static final String OWN_REPORT = "to the order's own report";
     private static final Duration GRACE = Duration.ofSeconds(30);
     private static final List<String> FEED_FLAGS = List.of("-Xmx512m", "-XX:+UseSerialGC");
 
+    public FeedBenchmark(ClusterTerms terms, Duration warmUp, Duration steady, String mainClass) {
+        this(terms, warmUp, steady, mainClass, null);
+    }
+
     @Override
     public void run(Path folder, BenchNotes notes, Listener listener) throws IOException {
+        if (baseline == null) {
+            runOwn(folder, notes, listener);
+            return;
+        }
+        listener.onProgress("running the baseline's own benchmark", "", 0, 0);
+        double bestNs = runBaseline(folder).spread().min();
+        runOwn(folder, notes, listener);
+        notes.remark(
+                "the baseline, %s, ran first, with its own client; each round is compared with its best", baseline.jar());
+        notes.figure("baseline: " + OWN_REPORT + ", p50 of its best round", "ns").add(bestNs);
+        for (double ownNs : notes.figure(OWN_REPORT + ", p50", "ns").readings()) {
+            notes.figure("p50 of the own report to baseline", "ratio").add(ownNs / bestNs);
+        }
+    }
+
+    /** Much of a report's time is spent in the client, so the other build runs the whole benchmark by itself. */
+    private BenchRun.Value runBaseline(Path folder) throws IOException {
+        Path out = folder.resolve("baseline");
+        Path log = folder.resolve("baseline.log");
+        List<String> flags = ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
+                .filter(flag -> flag.matches("--add-opens.*|-Xm.*|-XX:(\\+Use.*GC|FreqInlineSize.*)"))
+                .toList();
+        Process process = TallyProcess.ofJar(baseline.jar(), flags, arguments(out), log)
+                .start();
+        Thread hook = new Thread(process::destroy, "end of the baseline");
+        Runtime.getRuntime().addShutdownHook(hook);
+        int exitCode = process.onExit().join().exitValue();
+        Runtime.getRuntime().removeShutdownHook(hook);
+        if (exitCode != 0) {
+            throw new IOException("the baseline's 'bench feed' failed: " + Files.readString(log));
+        }
+        return BenchRun.read(out).values().stream()
+                .filter(value -> value.name().equals(OWN_REPORT + ", p50"))
+                .findFirst()
+                .orElseThrow(() -> new IOException("the baseline has not timed the own report"));
+    }
+
+    private List<String> arguments(Path out) {
+        List<String> arguments = new ArrayList<>(List.of(
+                "bench",
+                "feed",
+                "--out=" + out,
+                "--nodes=" + terms.topology(),
+                "--durability=" + terms.durability().name().toLowerCase(Locale.ROOT),
+                "--rate=" + terms.ratePerSecond(),
+                "--rounds=" + terms.rounds(),
+                "--seconds=" + steady.toSeconds(),
+                "--warm-up=" + warmUp.toSeconds()));
+        if (!terms.heartbeatTimeout().isEmpty()) {
+            arguments.add("--heartbeat=" + terms.heartbeatTimeout());
+        }
+        return arguments;
+    }
+
+    private void runOwn(Path folder, BenchNotes notes, Listener listener) throws IOException {
         Path data = folder.resolve("gateway");
         String token = new ApiTokens(data).create(MarketClient.PARTICIPANT, List.of("view"), "benchmark");
         // Five processes that spin would take the cores from each other.
@@ -92,19 +160,23 @@ public record FeedBenchmark(ClusterTerms terms, Duration warmUp, Duration steady
             reader.ages.reset();
             RoundResult result = OpenLoop.run(trader, trader.idle, round);
             notes.round(BenchRun.EXCHANGE, i, result);
-            note(notes, "to the order's own report", result.fromLog());
-            note(notes, "to a reader of the public feed", reader.ages.getIntervalHistogram());
-            note(notes, "to a reader of the WebSocket", socket.takeTradeAges());
+            double ownNs = note(notes, OWN_REPORT, result.fromLog());
+            double feedNs = note(notes, "to a reader of the public feed", reader.ages.getIntervalHistogram());
+            double socketNs = note(notes, "to a reader of the WebSocket", socket.takeTradeAges());
+            notes.figure("p50 of the public feed to the own report", "ratio").add(feedNs / ownNs);
+            notes.figure("p50 of the WebSocket to the own report", "ratio").add(socketNs / ownNs);
             notes.sample();
         }
     }
 
-    private static void note(BenchNotes notes, String name, Histogram times) throws IOException {
+    /** Returns the median. */
+    private static long note(BenchNotes notes, String name, Histogram times) throws IOException {
         if (times == null || times.getTotalCount() == 0) {
             throw new IOException("nothing came " + name);
         }
         notes.figure(name + ", p50", "ns").add(times.getValueAtPercentile(50));
         notes.figure(name + ", p99", "ns").add(times.getValueAtPercentile(99));
+        return times.getValueAtPercentile(50);
     }
 
     /** Reads the public feed on a thread of its own, and notes the age of each trade. */

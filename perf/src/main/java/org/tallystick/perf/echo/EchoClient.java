@@ -16,6 +16,7 @@ import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.NoOpLock;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.tallystick.codecs.wake.WakingIdle;
 import org.tallystick.perf.rig.Access;
 import org.tallystick.perf.rig.Peer;
 import org.tallystick.perf.rig.PeerLostException;
@@ -107,6 +108,7 @@ public final class EchoClient implements Peer, EgressListener {
         message.putInt(EchoSizes.ANSWER_BYTES_OFFSET, sizes.answerBytesOf(collected));
         message.putInt(EchoSizes.RECORD_BYTES_OFFSET, isRecorded ? sizes.recordBytesOf(collected) : 0);
         boolean isSent = cluster.offer(message, 0, sizes.messageBytesOf(collected)) > 0;
+        WakingIdle.wakeDriver(cluster.context().idleStrategy());
         collected = isSent ? 0 : collected;
         return isSent;
     }

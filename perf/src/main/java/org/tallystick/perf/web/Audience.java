@@ -20,9 +20,10 @@ public final class Audience implements AutoCloseable {
     /** One reader in so many parses all that it gets. */
     public static final int CHECKS_ONE_IN = 100;
 
+    private static final long LOOK_MS = 10;
     private static final int ABNORMAL_END = 1006;
     private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(30);
-    /** Lets messages gather, where waking for each would cost the gateway a switch of threads. */
+    /** Lets the messages of many readers gather, where waking for each would cost the gateway a switch of threads. */
     private static final long NAP_NS = TimeUnit.MILLISECONDS.toNanos(2);
 
     private final Selector selector = Selector.open();
@@ -64,11 +65,13 @@ public final class Audience implements AutoCloseable {
 
     private void poll() {
         try {
-            selector.selectNow(this::read);
+            selector.select(this::read, LOOK_MS);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        LockSupport.parkNanos(NAP_NS);
+        if (readers.size() > 1) {
+            LockSupport.parkNanos(NAP_NS);
+        }
     }
 
     private void read(SelectionKey key) {

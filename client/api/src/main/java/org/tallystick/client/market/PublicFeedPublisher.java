@@ -85,6 +85,7 @@ public final class PublicFeedPublisher implements AutoCloseable {
         isLive |= isCurrent;
         if (publishedSeq != source.packetSeq()) {
             publishedSeq = source.packetSeq();
+            client.wakeDriver();
             heartbeatNs = nowNs;
         } else if (isCurrent && nowNs - heartbeatNs >= HEARTBEAT_NS) {
             heartbeatNs = nowNs;
@@ -114,6 +115,7 @@ public final class PublicFeedPublisher implements AutoCloseable {
             snapshotPacket = null;
             snapshot = result > 0 && snapshot.hasPacket() ? snapshot : null;
         }
+        client.wakeDriver();
         return sent;
     }
 

@@ -180,6 +180,7 @@ public final class AeronClusterLink implements ClusterLink {
     }
 
     private int pollConnect(long nowNs) {
+        int step = connect.step();
         try {
             cluster = connect.poll();
         } catch (AuthenticationException e) {
@@ -193,7 +194,8 @@ public final class AeronClusterLink implements ClusterLink {
             return 1;
         }
         if (cluster == null) {
-            return 0;
+            client.wakeDriver();
+            return connect.step() == step ? 0 : 1;
         }
         connect = null;
         state = State.CONNECTED;
@@ -302,6 +304,7 @@ public final class AeronClusterLink implements ClusterLink {
         long result = cluster.offer(buffer, offset, length);
         if (result > 0) {
             hasAsked = true;
+            client.wakeDriver();
             return result;
         }
         return result == Publication.BACK_PRESSURED || result == Publication.ADMIN_ACTION

@@ -11,6 +11,7 @@ import org.agrona.CloseHelper;
 import org.agrona.concurrent.AgentTerminationException;
 import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.NoOpLock;
+import org.tallystick.codecs.wake.WakingIdle;
 
 /** A client of a media driver that may be restarted: then it is dead, and connects anew. Driven by its owner. */
 public final class DriverClient implements AutoCloseable {
@@ -74,6 +75,11 @@ public final class DriverClient implements AutoCloseable {
         return aeron.isClosed() || !aeron.conductorAgentInvoker().isRunning();
     }
 
+    /** To be called when the driver has something to do, since it may sleep. */
+    public void wakeDriver() {
+        WakingIdle.wakeDriver(idle);
+    }
+
     /** What Aeron reports beside the calls. */
     public void onError(Throwable e) {
         if (e instanceof AgentTerminationException) {
@@ -97,5 +103,6 @@ public final class DriverClient implements AutoCloseable {
     public void close() {
         CloseHelper.quietClose(aeron);
         aeron = null;
+        wakeDriver();
     }
 }

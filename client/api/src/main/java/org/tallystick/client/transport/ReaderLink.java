@@ -19,6 +19,7 @@ import org.tallystick.codecs.feed.ReaderFrame;
 import org.tallystick.codecs.feed.ReaderPrefixDecoder;
 import org.tallystick.codecs.feed.ReaderRequestEncoder;
 import org.tallystick.codecs.feed.ReaderRequestKind;
+import org.tallystick.codecs.wake.Sleeper;
 
 /** One request to a feed process, over TCP: it proves the key, and then hands over the frames of the answer. It never waits. */
 public final class ReaderLink implements AutoCloseable {
@@ -35,6 +36,8 @@ public final class ReaderLink implements AutoCloseable {
     private ByteBuffer out;
     private long heardNs = System.nanoTime();
     private boolean isAdmitted;
+    /** Of the thread that last found nothing to read; null before that. */
+    private Sleeper sleeper;
 
     /** Begins to connect to {@code host:port}. */
     public ReaderLink(String address, EventStreamConfig config, ReaderRequestEncoder request) throws IOException {
@@ -97,7 +100,27 @@ public final class ReaderLink implements AutoCloseable {
         if (kind == null && System.nanoTime() - heardNs > timeoutNs) {
             throw new IOException(target.isDone() ? "it is silent" : "the name server does not answer");
         }
+        if (kind == null && socket.isConnected()) {
+            watch();
+        }
         return kind == null ? null : take(kind);
+    }
+
+    /** Lets the next bytes wake the polling thread. */
+    private void watch() throws IOException {
+        Sleeper current = Sleeper.current();
+        if (!current.equals(sleeper)) {
+            unwatch();
+            sleeper = current;
+        }
+        current.watch(socket);
+    }
+
+    private void unwatch() {
+        if (sleeper != null) {
+            sleeper.releaseSockets();
+            sleeper = null;
+        }
     }
 
     private boolean isConnected() throws IOException {
@@ -123,7 +146,12 @@ public final class ReaderLink implements AutoCloseable {
                 throw new IOException(e.getMessage(), e);
             }
         }
-        return kind == ReaderFrame.CHALLENGE || kind == ReaderFrame.WAIT ? null : kind;
+        if (kind == ReaderFrame.CHALLENGE || kind == ReaderFrame.WAIT) {
+            // The caller sees no work, but the next frame may be in the buffer already.
+            Sleeper.current().wake();
+            return null;
+        }
+        return kind;
     }
 
     private void receive() throws IOException {
@@ -184,6 +212,7 @@ public final class ReaderLink implements AutoCloseable {
 
     @Override
     public void close() {
+        unwatch();
         CloseHelper.quietClose(socket);
     }
 }

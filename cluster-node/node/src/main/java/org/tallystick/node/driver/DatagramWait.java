@@ -1,30 +1,55 @@
 package org.tallystick.node.driver;
 
 import io.aeron.driver.MediaDriver;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.lang.reflect.Field;
 import java.nio.channels.Selector;
+import java.util.concurrent.TimeUnit;
+import org.agrona.concurrent.IdleStrategy;
 import org.agrona.nio.TransportPoller;
+import org.tallystick.codecs.wake.Sleeper;
 
 /**
  * Waits for a datagram on the sockets from which a media driver receives streams, and leaves it there. It uses the driver's
  * own selector, since a second one would keep closed sockets bound. For the thread that drives the driver.
  */
-public final class DatagramWait {
+public final class DatagramWait implements IdleStrategy {
+    /** What the driver's timers, and status messages on its sending sockets, wait for at most while it is in use. */
+    static final long LONGEST_SLEEP_MS = 4;
+
     private final Selector selector;
+    private long sleepMs = 1;
 
     public DatagramWait(MediaDriver.Context driver) {
         Field poller = AeronFields.of("driver.MediaDriver$Context", "dataTransportPoller");
         selector = AeronFields.get(AeronFields.of(TransportPoller.class, "selector"), AeronFields.get(poller, driver));
     }
 
-    /** Returns at once where one has come already. */
-    public void await(long timeoutMs) {
-        try {
-            selector.select(key -> {}, timeoutMs);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
+    /** Returns at once where one has come already, or the thread was woken; false where the time is over. */
+    public boolean await(long timeoutMs) {
+        return Sleeper.current().sleepIn(selector, TimeUnit.MILLISECONDS.toNanos(timeoutMs));
+    }
+
+    /** The timeout doubles while nothing happens. */
+    void idle(int workCount, long longestMs) {
+        if (workCount > 0) {
+            reset();
+        } else if (!await(sleepMs)) {
+            sleepMs = Math.min(longestMs, 2 * sleepMs);
         }
+    }
+
+    @Override
+    public void idle(int workCount) {
+        idle(workCount, LONGEST_SLEEP_MS);
+    }
+
+    @Override
+    public void idle() {
+        idle(0);
+    }
+
+    @Override
+    public void reset() {
+        sleepMs = 1;
     }
 }

@@ -1,37 +1,44 @@
 package org.tallystick.node.driver;
 
 import java.util.concurrent.TimeUnit;
-import org.agrona.concurrent.BackoffIdleStrategy;
 import org.agrona.concurrent.IdleStrategy;
+import org.tallystick.codecs.wake.Doorbell;
+import org.tallystick.codecs.wake.Sleeper;
 
-/** Waiting of a part that is launched on the node's thread, where it drives the others, and then runs on its own. */
+/**
+ * Waiting of a part that is launched on the node's thread, where it drives the others, and then runs on its own. There it
+ * sleeps until the node's thread has worked, and it wakes that thread after its own work.
+ */
 public final class OwnThreadIdle implements IdleStrategy {
-    private static final long GREATEST_PARK_NS = TimeUnit.MICROSECONDS.toNanos(50);
+    /** For its timers, and for other processes that use the node's shared memory. */
+    private static final long LONGEST_SLEEP_NS = TimeUnit.MILLISECONDS.toNanos(1);
 
     private final Thread launcher = Thread.currentThread();
+    private final Sleeper node = Sleeper.current();
     private final IdleStrategy launching;
-    private final IdleStrategy running = new BackoffIdleStrategy(10, 5, 1_000, GREATEST_PARK_NS);
+    private final Doorbell nodeWork;
 
-    public OwnThreadIdle(IdleStrategy launching) {
+    public OwnThreadIdle(IdleStrategy launching, Doorbell nodeWork) {
         this.launching = launching;
+        this.nodeWork = nodeWork;
     }
 
     @Override
     public void idle(int workCount) {
-        current().idle(workCount);
+        if (launcher.equals(Thread.currentThread())) {
+            launching.idle(workCount);
+        } else if (workCount > 0) {
+            node.wake();
+        } else {
+            nodeWork.listen().sleep(LONGEST_SLEEP_NS);
+        }
     }
 
     @Override
     public void idle() {
-        current().idle();
+        idle(0);
     }
 
     @Override
-    public void reset() {
-        current().reset();
-    }
-
-    private IdleStrategy current() {
-        return Thread.currentThread() == launcher ? launching : running;
-    }
+    public void reset() {}
 }

@@ -8,7 +8,7 @@ import org.agrona.concurrent.IdleStrategy;
 /**
  * What the one thread of a quiet node does between its rounds. Each waking costs processor time, so a node with next to
  * nothing to do rests: it sleeps until a datagram comes, or until its own heartbeats and timers need a round. A node in use
- * takes short sleeps instead, because much that it then waits for is no datagram.
+ * has short timeouts instead, because some things that it then waits for wake nobody, such as room to send.
  */
 public final class QuietRest {
     private static final long LONGEST_REST_MS = 30;

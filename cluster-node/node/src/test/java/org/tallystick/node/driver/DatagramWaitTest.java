@@ -16,7 +16,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-@Timeout(60)
+/** On a new thread, which no earlier test has left a wake-up for. */
+@Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 final class DatagramWaitTest {
     @Test
     void shouldWaitUntilADatagramHasComeAndLeaveItToTheDriver(@TempDir Path folder) throws IOException {

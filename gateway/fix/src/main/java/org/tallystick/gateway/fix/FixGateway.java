@@ -19,6 +19,7 @@ import org.tallystick.client.access.SessionLease;
 import org.tallystick.client.access.TokenTable;
 import org.tallystick.codecs.entry.ListEndDecoder;
 import org.tallystick.codecs.types.RejectReason;
+import org.tallystick.codecs.wake.WakingIdle;
 import org.tallystick.gateway.fix.message.FixDictionary;
 import org.tallystick.gateway.fix.reader.DropCopyReaders;
 import org.tallystick.gateway.fix.reader.ExchangeLists;
@@ -50,6 +51,7 @@ public final class FixGateway implements AutoCloseable {
     private final Queue<Runnable> inbox = new ConcurrentLinkedQueue<>();
 
     private ExchangeConnection connection;
+    private IdleStrategy idle;
     private ExchangeLists lists;
     private PublicMarket market;
     private FixAcceptor acceptor;
@@ -101,7 +103,7 @@ public final class FixGateway implements AutoCloseable {
         lists = new ExchangeLists(
                 connection, config.principal(), lease.name(), config.exchange().shard());
         CompletableFuture<ListEndDecoder> bounds = lists.readBounds();
-        IdleStrategy idle = exchange.idleStrategy();
+        idle = exchange.idleStrategy();
         while (!bounds.isDone()) {
             idle.idle(connection.poll() + lists.work(System.nanoTime()));
         }
@@ -116,7 +118,7 @@ public final class FixGateway implements AutoCloseable {
                 lists,
                 market,
                 own(new ParticipantViews(exchange)),
-                own(new DropCopyReaders(exchange)),
+                own(new DropCopyReaders(exchange, () -> LockSupport.unpark(thread))),
                 dictionary,
                 config.tokens(),
                 bounds.join().ringBytesPerSession(),
@@ -202,10 +204,10 @@ public final class FixGateway implements AutoCloseable {
             workedNs = nowNs;
             return;
         }
-        // A client's bytes wake the thread, and the exchange's do not. It looks less often the longer nothing has come.
+        // Clients and the media driver wake the thread. Where a driver does not, it polls ever less often.
         boolean isBusy = sessions.isBusy() || lists.isBusy();
         long pauseNs = Math.max(LEAST_PAUSE_NS, (nowNs - workedNs) / (isBusy ? 64 : 8));
-        LockSupport.parkNanos(Math.min(pauseNs, sessions.isEmpty() ? EMPTY_PAUSE_NS : MOST_PAUSE_NS));
+        WakingIdle.awaitDriver(idle, sessions.isEmpty() ? EMPTY_PAUSE_NS : MOST_PAUSE_NS, pauseNs);
     }
 
     /** A leader without a majority keeps its connections, so only an answer from the log shows that orders would pass. */

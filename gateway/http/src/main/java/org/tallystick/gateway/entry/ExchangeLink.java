@@ -14,6 +14,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.SystemNanoClock;
 import org.tallystick.client.ConnectionListener;
 import org.tallystick.client.ExchangeConnection;
@@ -28,6 +29,7 @@ import org.tallystick.codecs.Rules;
 import org.tallystick.codecs.types.CancelOnDisconnect;
 import org.tallystick.codecs.types.ListKind;
 import org.tallystick.codecs.types.RejectReason;
+import org.tallystick.codecs.wake.WakingIdle;
 import org.tallystick.gateway.GatewayConfig;
 import org.tallystick.gateway.door.Credentials;
 import org.tallystick.gateway.door.RequestAuthenticator;
@@ -38,6 +40,7 @@ import org.tallystick.gateway.market.Party;
 public final class ExchangeLink implements RequestAuthenticator.Log, AutoCloseable {
     static final String SESSION_PREFIX = "http";
     private static final long LEAST_PAUSE_NS = TimeUnit.MICROSECONDS.toNanos(100);
+    private static final long TIMER_NS = TimeUnit.MILLISECONDS.toNanos(1);
     private static final long CHECK_PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(200);
     private static final long IDLE_PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(20);
 
@@ -50,6 +53,7 @@ public final class ExchangeLink implements RequestAuthenticator.Log, AutoCloseab
     private final Consumer<String> log;
     private final SessionLease lease;
     private final ExchangeConnection connection;
+    private final IdleStrategy idle;
     private final Thread thread = new Thread(this::run, "gateway-link");
     private final Queue<Runnable> inbox = new ConcurrentLinkedQueue<>();
     private final Map<String, RequestClient> clients = new HashMap<>();
@@ -92,6 +96,7 @@ public final class ExchangeLink implements RequestAuthenticator.Log, AutoCloseab
         this.market = market;
         this.trail = trail;
         this.onFailure = onFailure;
+        idle = config.exchange().idleStrategy();
         lease = config.exchange().leaseSession(SESSION_PREFIX);
         try {
             connection = config.exchange().connect(principal, new News());
@@ -335,7 +340,8 @@ public final class ExchangeLink implements RequestAuthenticator.Log, AutoCloseab
                 } else if (switches.isEmpty() && busy.isEmpty()) {
                     LockSupport.parkNanos(IDLE_PAUSE_NS);
                 } else {
-                    LockSupport.parkNanos(Math.min(IDLE_PAUSE_NS, LEAST_PAUSE_NS + (System.nanoTime() - workedNs) / 8));
+                    long pollNs = Math.min(IDLE_PAUSE_NS, LEAST_PAUSE_NS + (System.nanoTime() - workedNs) / 8);
+                    WakingIdle.awaitDriver(idle, Math.max(TIMER_NS, pollNs), pollNs);
                 }
             }
         } catch (RuntimeException e) {

@@ -1,46 +1,61 @@
 package org.tallystick.gateway.market;
 
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import org.agrona.concurrent.BackoffIdleStrategy;
 import org.agrona.concurrent.IdleStrategy;
 import org.tallystick.client.EventHandler;
 import org.tallystick.client.EventStreamReader;
+import org.tallystick.codecs.wake.Doorbell;
+import org.tallystick.codecs.wake.WakingIdle;
 
 /** Feeds a market from the event stream of a running exchange, on a thread of its own. */
 public final class LiveMarket implements AutoCloseable {
-    private static final long MIN_PARK_NS = 100_000;
-    private static final long MAX_PARK_NS = 1_000_000;
+    private static final long LEAST_POLL_NS = TimeUnit.MICROSECONDS.toNanos(100);
+    private static final long MOST_POLL_NS = TimeUnit.MILLISECONDS.toNanos(1);
+    private static final long LONGEST_SLEEP_NS = TimeUnit.MILLISECONDS.toNanos(10);
 
     private final Worker worker;
 
-    private LiveMarket(Supplier<EventStreamReader> reader, Consumer<RuntimeException> onFailure) {
-        worker = new Worker("gateway-market", () -> read(reader), onFailure);
+    private LiveMarket(
+            Supplier<EventStreamReader> reader,
+            IdleStrategy idle,
+            Doorbell changes,
+            Consumer<RuntimeException> onFailure) {
+        worker = new Worker("gateway-market", () -> read(reader, idle, changes), onFailure);
     }
 
     /**
      * Starts to follow.
      *
      * @param readers   makes a reader that begins after the market's last event
+     * @param idle      of the exchange, whose media driver wakes the thread if it can
      * @param tap       sees every event before the market does
      * @param onFailure hears why the market stands still for good
      */
     public static LiveMarket follow(
             MarketState market,
             Function<EventHandler, EventStreamReader> readers,
+            IdleStrategy idle,
             EventHandler tap,
             Consumer<RuntimeException> onFailure) {
-        LiveMarket live = new LiveMarket(() -> readers.apply(market.input(tap)), onFailure);
+        LiveMarket live = new LiveMarket(() -> readers.apply(market.input(tap)), idle, market.changes(), onFailure);
         live.worker.start();
         return live;
     }
 
-    private void read(Supplier<EventStreamReader> opening) {
-        IdleStrategy idle = new BackoffIdleStrategy(0, 0, MIN_PARK_NS, MAX_PARK_NS);
+    private void read(Supplier<EventStreamReader> opening, IdleStrategy idle, Doorbell changes) {
+        long pollNs = LEAST_POLL_NS;
         try (EventStreamReader reader = opening.get()) {
             while (!worker.isClosed()) {
-                idle.idle(reader.poll());
+                if (reader.poll() > 0) {
+                    changes.ring();
+                    pollNs = LEAST_POLL_NS;
+                } else {
+                    WakingIdle.awaitDriver(idle, reader.isCaughtUp() ? LONGEST_SLEEP_NS : pollNs, pollNs);
+                    pollNs = Math.min(MOST_POLL_NS, 2 * pollNs);
+                }
             }
         }
     }

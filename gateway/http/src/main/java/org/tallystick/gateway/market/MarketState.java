@@ -27,6 +27,7 @@ import org.tallystick.client.market.ReaderState;
 import org.tallystick.client.protection.Owner;
 import org.tallystick.codecs.events.FrameHeaderDecoder;
 import org.tallystick.codecs.types.Side;
+import org.tallystick.codecs.wake.Doorbell;
 
 /** The market for any thread. It changes a transaction at a time, and what it hands out never changes. */
 public final class MarketState {
@@ -41,6 +42,7 @@ public final class MarketState {
 
     private final Queue<Waiter> forSeq = new PriorityQueue<>(Comparator.comparingLong(Waiter::place));
     private final Queue<Waiter> forPosition = new PriorityQueue<>(Comparator.comparingLong(Waiter::place));
+    private final Doorbell changes = new Doorbell();
     private final int window;
     private MarketModel model;
     private long jumps;
@@ -64,6 +66,11 @@ public final class MarketState {
     MarketState(int window, MarketModel model) {
         this.window = window;
         this.model = model;
+    }
+
+    /** {@return what rings when a live market has applied events} */
+    public Doorbell changes() {
+        return changes;
     }
 
     /** For a recorded day. */

@@ -24,6 +24,7 @@ import org.eclipse.jetty.io.EndPoint;
 import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.websocket.core.WebSocketComponents;
 import org.eclipse.jetty.websocket.core.server.Handshaker;
+import org.tallystick.codecs.wake.Sleeper;
 import org.tallystick.gateway.http.ApiException;
 import org.tallystick.gateway.http.ApiJson;
 import org.tallystick.gateway.http.Call;
@@ -36,11 +37,6 @@ import org.tallystick.gateway.market.Worker;
 
 /** Serves all sockets from one thread, in ticks: it gathers at one moment of the market, then writes without waiting. */
 public final class SocketHub implements AutoCloseable {
-    private static final long MIN_TICK_NS = TimeUnit.MILLISECONDS.toNanos(10);
-    private static final long MAX_TICK_NS = TimeUnit.MILLISECONDS.toNanos(100);
-    /** Keeps the writes near 10,000 a second. */
-    private static final long TICK_NS_A_SOCKET = TimeUnit.MICROSECONDS.toNanos(100);
-
     private static final long STUCK_NS = TimeUnit.SECONDS.toNanos(1);
 
     private final Handshaker handshaker = Handshaker.newInstance();
@@ -54,6 +50,8 @@ public final class SocketHub implements AutoCloseable {
     private final Consumer<String> log;
     private final Worker worker;
     private volatile CloseCode leave = CloseCode.STOPPING;
+    /** What the markets of the last round had applied since the one before. */
+    private long newEvents;
 
     /** Starts its thread. The day is null for a live market. */
     public SocketHub(
@@ -140,15 +138,24 @@ public final class SocketHub implements AutoCloseable {
     }
 
     private void run() {
+        TickPace pace = new TickPace();
         while (!worker.isClosed()) {
             long nowNs = System.nanoTime();
             int nextFirst = round(nowNs, review(nowNs));
             subscribers.forEach(subscriber -> subscriber.send(nowNs));
             Collections.rotate(subscribers, -nextFirst);
-            long tickNs = Math.max(MIN_TICK_NS, Math.min(MAX_TICK_NS, subscribers.size() * TICK_NS_A_SOCKET));
-            LockSupport.parkNanos(Math.max(MIN_TICK_NS / 2, nowNs + tickNs - System.nanoTime()));
+            awaitTick(nowNs, pace.gapNs(subscribers.size(), newEvents, System.nanoTime() - nowNs));
         }
         takeLeave();
+    }
+
+    /** An event of any market brings the next tick forward, as far as the gap allows. */
+    private void awaitTick(long lastNs, long gapNs) {
+        long leastNs = subscribers.isEmpty() ? TickPace.TICK_NS : gapNs;
+        if (leastNs < TickPace.TICK_NS) {
+            Sleeper.current().sleep(lastNs + TickPace.TICK_NS - System.nanoTime());
+        }
+        LockSupport.parkNanos(lastNs + leastNs - System.nanoTime());
     }
 
     /** Returns who comes first in the next round: the one after the last who could have had a snapshot. */
@@ -157,13 +164,17 @@ public final class SocketHub implements AutoCloseable {
         subscribers.forEach(subscriber -> guard(subscriber, Subscriber::begin));
         int served = subscribers.size();
         long pendingBytes = bytesUnderWay;
+        newEvents = 0;
         for (Tick tick : markets) {
+            tick.market.changes().listen();
+            long seqBefore = tick.seq;
             long pending = pendingBytes;
             served = Math.min(served, tick.market.read(() -> {
                 tick.begin(nowNs, pending, markets.size());
                 return gather(tick);
             }));
             pendingBytes = tick.pendingBytes;
+            newEvents += tick.seq - seqBefore;
         }
         subscribers.forEach(subscriber -> guard(subscriber, Subscriber::end));
         return served;
@@ -235,7 +246,7 @@ public final class SocketHub implements AutoCloseable {
                 }
                 subscriber.link.watch(nowNs);
             }
-            LockSupport.parkNanos(MIN_TICK_NS);
+            LockSupport.parkNanos(TickPace.TICK_NS);
         } while (!subscribers.isEmpty() && System.nanoTime() - beginNs < STUCK_NS);
         subscribers.forEach(subscriber -> subscriber.link.abort());
     }

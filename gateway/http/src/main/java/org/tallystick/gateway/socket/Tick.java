@@ -51,6 +51,8 @@ final class Tick {
     private final Map<Long, byte[]> heartbeats = new HashMap<>();
     private final long startNs = nowNs;
     private long extraNs;
+    /** When the last tick began that may compute figures. If every tick did, they would use up the budget. */
+    private long computingNs = nowNs;
 
     Tick(MarketState market, RecordedDay day, HistoryLoss loss, SocketLimits limits, Integer shard) {
         this.shard = shard;
@@ -63,6 +65,7 @@ final class Tick {
     /** The markets of a round share the time for extra work. */
     void begin(long beginNs, long pending, int markets) {
         extraNs = Math.min(EXTRA_BURST_NS, extraNs + (beginNs - nowNs) / EXTRA_SHARE / markets);
+        computingNs = beginNs - computingNs >= TickPace.TICK_NS / 2 ? beginNs : computingNs;
         number++;
         nowNs = beginNs;
         beats = (beginNs - startNs) / HEARTBEAT_NS;
@@ -81,7 +84,7 @@ final class Tick {
 
     /** The update after an event, or the {@link #SNAPSHOT}; null where it must wait for a later tick. */
     Encoded message(ChannelName name, Channel channel, long afterSeq, String gap, boolean isInStep) {
-        if (pendingBytes > (isInStep ? 2 : 1) * limits.pendingBytes()) {
+        if (pendingBytes > (isInStep ? 2 : 1) * limits.pendingBytes() || channel.isComputed() && computingNs != nowNs) {
             return null;
         }
         Wanted wanted = new Wanted(channel, afterSeq, gap);

@@ -8,13 +8,13 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.concurrent.locks.LockSupport;
 import org.agrona.CloseHelper;
 import org.tallystick.client.EventStreamException;
 import org.tallystick.client.EventsPurgedException;
 import org.tallystick.client.access.AccessRefusedException;
 import org.tallystick.client.access.ExchangeEndpoint;
 import org.tallystick.client.market.MarketFeed;
+import org.tallystick.codecs.wake.Doorbell;
 import org.tallystick.gateway.fix.message.ExchangeReport;
 
 /** Follows the views of the participants that have a drop copy session, on one thread. */
@@ -22,15 +22,20 @@ public final class DropCopyReaders implements AutoCloseable {
     /** So many reports wait for a session at most. Beyond that its view is not read, and resumes from the history. */
     private static final int MOST_WAITING = 4096;
 
+    /** The sockets of the views end it early. */
     private static final long PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(1);
     private static final long SILENCE_NS = TimeUnit.SECONDS.toNanos(10);
 
     private final ExchangeEndpoint exchange;
+    private final Runnable onReports;
     private final Queue<Copy> copies = new ConcurrentLinkedQueue<>();
+    private final Doorbell bell = new Doorbell();
     private final Thread thread = new Thread(this::run, "fix-drop-copies");
     private volatile boolean isRunning = true;
 
-    public DropCopyReaders(ExchangeEndpoint exchange) {
+    /** {@code onReports} is called on its thread when a copy has got reports. */
+    public DropCopyReaders(ExchangeEndpoint exchange, Runnable onReports) {
+        this.onReports = onReports;
         this.exchange = exchange;
         thread.setDaemon(true);
         thread.start();
@@ -94,6 +99,9 @@ public final class DropCopyReaders implements AutoCloseable {
                             this::onReport);
                 }
                 int work = reports.size() < MOST_WAITING ? feed.poll() : 0;
+                if (work > 0 && !reports.isEmpty()) {
+                    onReports.run();
+                }
                 watch();
                 return work;
             } catch (EventsPurgedException e) {
@@ -122,7 +130,7 @@ public final class DropCopyReaders implements AutoCloseable {
     public Copy open(int participantId, long position) {
         Copy copy = new Copy(participantId, position);
         copies.add(copy);
-        LockSupport.unpark(thread);
+        bell.ring();
         return copy;
     }
 
@@ -138,7 +146,7 @@ public final class DropCopyReaders implements AutoCloseable {
                 }
             }
             if (work == 0) {
-                LockSupport.parkNanos(copies.isEmpty() ? SILENCE_NS : PAUSE_NS);
+                bell.listen().sleep(copies.isEmpty() ? SILENCE_NS : PAUSE_NS);
             }
         }
         copies.forEach(copy -> CloseHelper.quietClose(copy.feed));
@@ -147,6 +155,6 @@ public final class DropCopyReaders implements AutoCloseable {
     @Override
     public void close() {
         isRunning = false;
-        LockSupport.unpark(thread);
+        bell.ring();
     }
 }
