@@ -9,6 +9,7 @@ Exit codes: 0 done, 1 damaged or missing record, 2 wrong usage.
 """
 
 import argparse
+import functools
 import io
 import json
 import os
@@ -23,6 +24,11 @@ SBE_HEADER = struct.Struct("<4H")
 AERON_HEADER = struct.Struct("<iBBH8xi12x")
 BUNDLE_HEADER = SBE_HEADER.pack(1, 52, 710, 2)
 MAX_BUNDLE_COUNT, MAX_MESSAGE_LENGTH = 64, 1024
+ROWS_HEADER, RULES_OF_ROWS = SBE_HEADER.pack(20, 53, 710, 3), 4
+ROW_MESSAGES = dict(CANCEL="OrderCancelRequest", REPLACE="OrderCancelReplaceRequest", REDUCE="OrderReduceRequest")
+TIMES_IN_FORCE = dict(goodTillCancel="GTC", immediateOrCancel="IOC", fillOrKill="FOK")
+# The template of a frame's header, and its format.
+PLAIN_FRAME, JOINED_FRAME = (1, 1), (3, 2)
 WIDE_NUMBERS = ("WideAmount", "WideQuantity")
 FORMATS = dict(char="B", int8="b", uint8="B", int16="h", uint16="H", int32="i", uint32="I", int64="q", uint64="Q")
 
@@ -49,6 +55,12 @@ class Schema:
             return {"message": None, "templateId": template}, len(data)
         fields, end = self._block(self.messages[template], data, SBE_HEADER.size, length, version)
         return {"message": self.messages[template].get("name"), **fields}, end
+
+    def make(self, name, values):
+        """Returns a message with those of the values that it has fields for. Its other fields are absent."""
+        element = next(m for m in self.messages.values() if m.get("name") == name)
+        names = [field.get("name") for field in element.findall("field")]
+        return {"message": name, **{field: values.get(field) for field in names}}
 
     def _block(self, element, data, at, length, version):
         fields, end = {}, at + length
@@ -183,27 +195,89 @@ def unbundled(data):
     return [message[:length] for length, message in messages]
 
 
+def row_command(schema, header, row):
+    """Returns the message that a row stands for, or None if the row is damaged."""
+    kind, options, quantity = row["rowKind"], row["options"], row["quantity"]
+    values = dict(row, header=header, instrumentId=row["rowInstrumentId"], orderQty=quantity, reduceQty=quantity)
+    times = [TIMES_IN_FORCE[option] for option in options if option in TIMES_IN_FORCE]
+    flags = [option for option in options if option in ("postOnly", "shortSale")]
+    if kind in ("BUY", "SELL"):
+        if len(times) > 1 or len(times + flags) < len(options):
+            return None
+        values.update(clOrdId=row["id"], side=kind, ordType="LIMIT", timeInForce=(times or ["DAY"])[0], flags=flags)
+        return schema.make("NewOrderSingle", values)
+    is_total = "totalQuantity" in options
+    has_surplus = kind != "REPLACE" and (is_total or row["price"] is not None)
+    if kind is None or times or flags or has_surplus or (kind == "CANCEL" and quantity is not None):
+        return None
+    values["orderId" if "byOrderId" in options else "origClOrdId"] = row["id"]
+    values.update(kind=kind, quantityMeaning="TOTAL" if is_total else "OPEN", origClOrdText="", clOrdText="")
+    return schema.make("OrderChangeRequest" if "changeRequest" in options else ROW_MESSAGES[kind], values)
+
+
+def expanded(schema, data):
+    """Returns the commands of well-formed rows, or None."""
+    count, rest = divmod(len(data) - 32, 32)
+    if rest or not 1 <= count <= 30 or data[28:32] != struct.pack("<2H", 32, count):
+        return None
+    rows, _ = schema.decode(data)
+    messages = [
+        row_command(schema, dict(token="***", clientSeq=seq, transactTime=None, sessionId=rows["sessionId"]), row)
+        for seq, row in enumerate(rows["rows"], rows["firstClientSeq"])
+    ]
+    return messages if all(messages) else None
+
+
+@functools.lru_cache(maxsize=None)
+def first_position_of_rows(folder, schemas):
+    """The log position from which on the rules take rows; 0 if no event tells of older rules."""
+    schema, is_older = Schema(schemas / "events.xml"), False
+    for position, data in payloads(folder, EVENT_STREAM):
+        frame, _ = frame_header(schema, data, position)
+        if frame["rulesVersion"] >= RULES_OF_ROWS:
+            return frame["logPosition"] if is_older else 0
+        is_older = True
+    return float("inf")
+
+
+def command(schema, data):
+    if data.startswith(ROWS_HEADER):
+        # The exchange has refused these rows as a whole.
+        return {"message": None}
+    try:
+        return schema.decode(data)[0]
+    except struct.error:
+        # The log also holds what the exchange refused as too short.
+        return {"message": None}
+
+
 def commands(folder, schemas):
     schema = Schema(schemas / "order-entry.xml")
     for end, entry in payloads(folder, LOG_STREAM):
         length, template, schema_id, _ = SBE_HEADER.unpack_from(entry)
         if (schema_id, template) == (CLUSTER_SCHEMA, CLIENT_MESSAGE):
-            messages = unbundled(entry[SBE_HEADER.size + length :])
-            for position, data in enumerate(messages, end - len(messages) + 1):
-                try:
-                    message, _ = schema.decode(data)
-                except struct.error:
-                    # The log also holds what the exchange refused as too short.
-                    message = {"message": None}
+            data = entry[SBE_HEADER.size + length :]
+            are_rows = data.startswith(ROWS_HEADER) and end >= first_position_of_rows(folder, schemas)
+            messages = (are_rows and expanded(schema, data)) or [command(schema, each) for each in unbundled(data)]
+            for position, message in enumerate(messages, end - len(messages) + 1):
                 yield {"logPosition": position, **message}
+
+
+def frame_header(schema, data, position):
+    """Returns the header of a frame, and where its events begin."""
+    length, template, schema_id, version = SBE_HEADER.unpack_from(data)
+    frame, at = schema.decode(SBE_HEADER.pack(length, PLAIN_FRAME[0], schema_id, version) + data[SBE_HEADER.size :])
+    if (template, frame.get("format")) not in (PLAIN_FRAME, JOINED_FRAME):
+        raise RecordError(f"the frame that ends at {position} is damaged, or of a newer format")
+    return frame, at
 
 
 def events(folder, schemas):
     schema = Schema(schemas / "events.xml")
     seq, running_hash = None, 0
     for position, data in payloads(folder, EVENT_STREAM):
-        frame, at = schema.decode(data)
-        if frame["message"] != "FrameHeader" or seq not in (None, frame["firstSeq"]):
+        frame, at = frame_header(schema, data, position)
+        if seq not in (None, frame["firstSeq"]):
             raise RecordError(f"the frame that ends at {position} does not begin with event {seq or 1}")
         # After a purge, nothing tells the seed of the first frame.
         if (seq or frame["firstSeq"] == 1) and xxh64(data[at:], running_hash) != frame["runningHash"]:
@@ -211,7 +285,11 @@ def events(folder, schemas):
         seq, running_hash = frame["firstSeq"], frame["runningHash"]
         cause = {name: frame[name] for name in ("logPosition", "engineTime", "causeSessionId", "causeClientSeq")}
         for _ in range(frame["count"]):
-            (length,) = struct.unpack_from("<H", data, at)
+            length, step = struct.unpack_from("<HxB", data, at)
+            if step:
+                if frame["format"] != JOINED_FRAME[1] or seq == frame["firstSeq"] or cause["causeClientSeq"] is None:
+                    raise RecordError(f"event {seq} has a step where no transaction can begin")
+                cause = {**cause, **{name: cause[name] + step for name in ("logPosition", "causeClientSeq")}}
             yield {"seq": seq, "frame": cause, **schema.decode(data[at + 4 : at + length])[0]}
             seq, at = seq + 1, at + length
 

@@ -131,7 +131,8 @@ public final class FrameSplitter {
     }
 
     private String check(int length) {
-        if (header.format() != EventStreamFormat.JOINED_FORMAT) {
+        if (header.format() != EventStreamFormat.JOINED_FORMAT
+                || uint16(TEMPLATE) != EventStreamFormat.JOINED_TEMPLATE_ID) {
             return "a joined frame of template " + uint16(TEMPLATE) + " and format " + header.format();
         }
         int blockLength = uint16(MessageHeaderDecoder.blockLengthEncodingOffset());

@@ -9,6 +9,7 @@ import org.tallystick.archive.replay.EntryText;
 import org.tallystick.archive.replay.EventFrame;
 import org.tallystick.archive.replay.FrameDetail;
 import org.tallystick.archive.replay.FrameLines;
+import org.tallystick.archive.replay.FramePair;
 import org.tallystick.archive.source.JobProgress;
 import org.tallystick.archive.source.LogEntry;
 import org.tallystick.archive.source.LogReader;
@@ -117,8 +118,8 @@ public final class FolderDiff {
         int length = Math.min(a.length(), b.length());
         LogEntry own = new LogEntry();
         LogEntry other = new LogEntry();
-        try (LogReader ownLog = new LogReader(first.frames(first.log(), a.begin(), a.end()));
-                LogReader otherLog = new LogReader(second.frames(second.log(), b.begin(), b.end()))) {
+        try (LogReader ownLog = new LogReader(first.frames(first.log(), a.begin(), a.end())).underRulesOf(first);
+                LogReader otherLog = new LogReader(second.frames(second.log(), b.begin(), b.end())).underRulesOf(second)) {
             boolean isSame = true;
             while (isSame) {
                 boolean hasOwn = ownLog.next(own);
@@ -134,8 +135,12 @@ public final class FolderDiff {
     }
 
     private String eventDifference(RecordedMessages a, RecordedMessages b) {
-        UnsafeBuffer own = new UnsafeBuffer(a.buffer(), a.offset(), a.length());
-        UnsafeBuffer other = new UnsafeBuffer(b.buffer(), b.offset(), b.length());
+        FramePair pair = new FramePair(
+                        new UnsafeBuffer(a.buffer(), a.offset(), a.length()),
+                        new UnsafeBuffer(b.buffer(), b.offset(), b.length()))
+                .narrowed();
+        UnsafeBuffer own = pair.first();
+        UnsafeBuffer other = pair.second();
         String detail = new FrameDetail(own, other, FrameDetail.Sides.FIRST_AND_SECOND).words();
         return Text.of(
                 "at position %,d, log position %,d: %s%n    first   %s%n    second  %s",

@@ -47,7 +47,7 @@ public record PlaceDiff(int maxOrders, List<String> lines) {
         long from = Math.min(Math.min(place, other), committed);
         long to = Math.min(Math.max(place, other), committed);
         EventCounts between = new EventCounts();
-        try (LogReplay replay = open(node, from, to, between)) {
+        try (LogReplay replay = open(node, from, to).tellingEvents(between)) {
             PlaceState before = state(replay, from, to, progress);
             between.counts.clear();
             between.traded.clear();
@@ -79,13 +79,13 @@ public record PlaceDiff(int maxOrders, List<String> lines) {
         return money;
     }
 
-    private static LogReplay open(NodeSource node, long from, long to, FrameHandler between) {
+    private static LogReplay open(NodeSource node, long from, long to) {
         for (LogEntries.Snapshot snapshot : node.snapshots()) {
             if (snapshot.logPosition() <= from) {
-                return LogReplay.fromSnapshot(node, snapshot, to, between);
+                return LogReplay.fromSnapshot(node, snapshot, to, FrameHandler.NONE);
             }
         }
-        return LogReplay.fromOldest(node, to, between);
+        return LogReplay.fromOldest(node, to, FrameHandler.NONE);
     }
 
     private static PlaceState state(LogReplay replay, long place, long end, JobProgress progress) {

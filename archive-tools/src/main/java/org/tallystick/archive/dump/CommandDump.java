@@ -38,7 +38,7 @@ public record CommandDump(NodeSource node, DumpFilter filter, DumpFormat format)
                 CommandRowWriter.of(format, new CommandRowWriter.Wanted(filter, names, outcomes, from, through));
         LogEntry entry = new LogEntry();
         rows.begin(output);
-        try (LogReader reader = new LogReader(node.frames(node.log(), begin(from), through))) {
+        try (LogReader reader = new LogReader(node.frames(node.log(), begin(from), through)).underRulesOf(node)) {
             int entries = 0;
             while (!rows.isDone && reader.next(entry)) {
                 rows.take(entry);

@@ -4,10 +4,10 @@ import java.time.Duration;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.tallystick.archive.replay.EventFrame;
 import org.tallystick.archive.source.EventReader;
 import org.tallystick.archive.source.NodeSource;
 import org.tallystick.codecs.events.FrameHeaderDecoder;
-import org.tallystick.codecs.events.MessageHeaderDecoder;
 import org.tallystick.node.NodeSettings;
 import org.tallystick.node.storage.Frames;
 import org.tallystick.node.storage.Recording;
@@ -68,8 +68,9 @@ public record KeptPart(String text, long bytes, Duration age) {
                 if (!frames.next()) {
                     return null;
                 }
-                FrameHeaderDecoder header = new FrameHeaderDecoder()
-                        .wrapAndApplyHeader(frames.buffer(), frames.dataOffset(), new MessageHeaderDecoder());
+                FrameHeaderDecoder header = new EventFrame()
+                        .wrap(frames.buffer(), frames.dataOffset(), frames.dataLength())
+                        .header();
                 return new FrameStart(begin, header.logPosition(), header.logTime());
             }
         }

@@ -19,7 +19,7 @@ public final class EntryText {
 
         LogEntry entry = new LogEntry();
         try (LogReader reader =
-                new LogReader(node.frames(log, LogReader.beginBefore(log, position), Long.MAX_VALUE), position)) {
+                new LogReader(node.frames(log, LogReader.beginBefore(log, position), Long.MAX_VALUE), position).underRulesOf(node)) {
             while (reader.next(entry)) {
                 if (entry.position() == position) {
                     return text(entry, names);

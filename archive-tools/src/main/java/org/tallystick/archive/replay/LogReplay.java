@@ -9,9 +9,11 @@ import org.tallystick.archive.source.LogEntry;
 import org.tallystick.archive.source.LogReader;
 import org.tallystick.archive.source.NodeSource;
 import org.tallystick.codecs.EventStreamFormat;
+import org.tallystick.codecs.FrameSplitter;
 import org.tallystick.codecs.snapshot.EventStreamStateDecoder;
 import org.tallystick.codecs.snapshot.MessageHeaderDecoder;
 import org.tallystick.engine.ExchangeEngine;
+import org.tallystick.engine.FrameSink;
 import org.tallystick.engine.snapshot.SnapshotException;
 import org.tallystick.node.storage.LogEntries;
 import org.tallystick.node.storage.RecordedMessages;
@@ -26,9 +28,20 @@ public final class LogReplay implements AutoCloseable {
     /** Scatters hash indexes and never changes a result. */
     private static final long INDEX_SEED = 0x7461_6c6c_7973_7469L;
 
+    private static final int LAST_RULES_WITHOUT_ROWS = 3;
+
     private final FrameHandler frames;
     private final ExchangeEngine engine;
     private final LogEntry entry = new LogEntry();
+    private final FrameSplitter parts = new FrameSplitter();
+    private FrameHandler events = FrameHandler.NONE;
+
+    /** The last event that was told before its frame was finished; 0 if that frame has come. */
+    private long toldSeq;
+
+    /** Whether the last entry was a row that the engine took as such. */
+    private boolean isInRows;
+
     private boolean isHeld;
     private LogReader log;
     private long logPosition;
@@ -98,6 +111,40 @@ public final class LogReplay implements AutoCloseable {
                 + ", and no snapshot is there from which it could be replayed");
     }
 
+    /**
+     * Gives a handler each event once, also where the replay stops inside a joined frame, which is then not finished. The
+     * positions and running hashes that it gets mean nothing.
+     */
+    public LogReplay tellingEvents(FrameHandler handler) {
+        events = handler;
+        return this;
+    }
+
+    /** Tells the events that wait for the rest of their joined frame. A replay that stops does so by itself. */
+    public void tellHeldEvents() {
+        showHeldFrame((buffer, offset, length) -> {
+            tell(buffer, offset, length);
+            toldSeq = engine.eventSeq();
+        });
+    }
+
+    void showHeldFrame(FrameSink to) {
+        if (isInRows) {
+            engine.showHeldFrame(to);
+        }
+    }
+
+    private void tell(DirectBuffer buffer, int offset, int length) {
+        if (toldSeq == 0) {
+            events.onFrame(0, 0, buffer, offset, length);
+        } else if (parts.wrap(buffer, offset, length).skipTo(toldSeq + 1)) {
+            while (parts.hasNext()) {
+                DirectBuffer part = parts.next();
+                events.onFrame(0, 0, part, 0, part.capacity());
+            }
+        }
+    }
+
     /** The last entry that was applied or held; valid until the next. */
     public LogEntry entry() {
         return entry;
@@ -116,10 +163,12 @@ public final class LogReplay implements AutoCloseable {
     /** Applies the next entry if the gate lets it pass; otherwise the next call asks about the same entry. */
     public boolean next(Predicate<LogEntry> gate) {
         if (!isHeld && !log.next(entry)) {
+            tellHeldEvents();
             return false;
         }
         isHeld = !gate.test(entry);
         if (isHeld) {
+            tellHeldEvents();
             return false;
         }
         apply();
@@ -185,8 +234,14 @@ public final class LogReplay implements AutoCloseable {
         }
         logPosition = position;
         // No method reference: EngineMain may run an engine that was built before bundles, and lacks the method.
-        log = new LogReader(node.frames(recording, position, limit), limit, () -> engine.takesBundles());
+        log = new LogReader(node.frames(recording, position, limit), limit, () -> engine.takesBundles())
+                .takingRows(end -> takesRows());
         return this;
+    }
+
+    /** The engines of earlier releases, which EngineMain may run, lack the methods for rows. */
+    private boolean takesRows() {
+        return engine.hasGenesis() && engine.venue().genesis().rulesVersion() > LAST_RULES_WITHOUT_ROWS;
     }
 
     /** Loads the exchange's messages, which follow the container's own; false if the last is missing. */
@@ -213,6 +268,22 @@ public final class LogReplay implements AutoCloseable {
         long begin = EventStreamFormat.beginOf(eventPosition, length);
         eventPosition = begin + EventStreamFormat.alignedLength(length);
         frames.onFrame(begin, eventPosition, buffer, offset, length);
+        tell(buffer, offset, length);
+        toldSeq = 0;
+    }
+
+    private void applyMessage(long connectionId, long timeNs, long position, DirectBuffer bytes) {
+        DirectBuffer rows = log.rows();
+        int index = log.indexInBundle();
+        isInRows = rows != null && (index == 0 || isInRows) && engine.onRow(connectionId, timeNs, position, rows, index);
+        if (isInRows) {
+            return;
+        }
+        if (index >= 0 && takesRows()) {
+            engine.onBundledMessage(connectionId, timeNs, position, bytes);
+        } else {
+            engine.onCommand(connectionId, timeNs, position, bytes, 0, bytes.capacity());
+        }
     }
 
     private void apply() {
@@ -224,7 +295,7 @@ public final class LogReplay implements AutoCloseable {
             case CONNECTION_OPENED ->
                 engine.onConnectionOpen(connectionId, timeNs, position, bytes, 0, bytes.capacity());
             case CONNECTION_CLOSED -> engine.onConnectionClose(connectionId, timeNs, position);
-            case MESSAGE -> engine.onCommand(connectionId, timeNs, position, bytes, 0, bytes.capacity());
+            case MESSAGE -> applyMessage(connectionId, timeNs, position, bytes);
             case TIMER -> engine.onTimer(timeNs, position);
             case NEW_TERM -> engine.onNewTerm(timeNs, position);
             case ACTION -> {

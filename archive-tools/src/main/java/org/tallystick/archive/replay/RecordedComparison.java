@@ -32,6 +32,7 @@ final class RecordedComparison implements FrameHandler, AutoCloseable {
     private long framesBefore;
     private long framesBehind;
     private boolean hasRecordEnded;
+    private boolean endsInFrame;
 
     /** Begins at a position of the node's event stream; a {@link StorageException} if there is none. */
     RecordedComparison(NodeSource node, long from) {
@@ -64,9 +65,28 @@ final class RecordedComparison implements FrameHandler, AutoCloseable {
         }
     }
 
+    /** The replay has ended inside a frame. The next recorded one must begin with its events. */
+    void onHeldFrame(DirectBuffer buffer, int offset, int length) {
+        endsInFrame = true;
+        if (isDifferent || hasRecordEnded || framesBefore > 0 && comparedFrames == 0) {
+            return;
+        }
+        int at = EventFrame.EVENTS_OFFSET;
+        int bytes = length - at;
+        if (!frames.next()) {
+            hasRecordEnded = true;
+        } else if (frames.dataLength() >= length
+                && Frames.mismatch(buffer, offset + at, frames.buffer(), frames.dataOffset() + at, bytes) == bytes) {
+            comparedEvents += frame.wrap(buffer, offset, length).header().count();
+        } else {
+            differ();
+            keep(buffer, offset, length);
+        }
+    }
+
     /** The log was applied up to a position: further recorded events of commands up to there are a difference, too. */
     void finish(long logPosition) {
-        if (isDifferent || hasRecordEnded) {
+        if (isDifferent || hasRecordEnded || endsInFrame) {
             return;
         }
         if (!frames.next()) {

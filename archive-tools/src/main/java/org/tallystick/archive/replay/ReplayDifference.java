@@ -38,6 +38,11 @@ public record ReplayDifference(
     static ReplayDifference of(NodeSource node, RecordedComparison comparison, LogReplay replay) {
         List<UnsafeBuffer> recorded = comparison.recorded();
         List<UnsafeBuffer> regenerated = comparison.kept;
+        if (!regenerated.isEmpty()) {
+            FramePair pair = new FramePair(recorded.get(0), regenerated.get(0)).narrowed();
+            recorded.set(0, pair.first());
+            regenerated.set(0, pair.second());
+        }
         FrameHeaderDecoder theirs = header(recorded);
         FrameHeaderDecoder ours = header(regenerated);
         FrameDetail frames = regenerated.isEmpty()

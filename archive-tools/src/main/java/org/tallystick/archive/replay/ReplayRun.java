@@ -33,6 +33,7 @@ public final class ReplayRun {
     private HashRequests hashRequests = new HashRequests(0, 0, 0, 0, 0);
     private long events;
     private long trades;
+    private long frameEnd;
     private RecordedComparison comparison;
     private ReplayFiles files;
 
@@ -46,7 +47,7 @@ public final class ReplayRun {
     public ReplayResult run() throws IOException {
         long committed = node.committed();
         long wanted = plan.end(node, committed);
-        try (LogReplay replay = open(wanted);
+        try (LogReplay replay = open(wanted).tellingEvents(this::onEvents);
                 RecordedComparison recorded =
                         plan.isCompared() ? new RecordedComparison(node, replay.eventPosition()) : null;
                 ReplayFiles written =
@@ -119,6 +120,13 @@ public final class ReplayRun {
     }
 
     private void onFrame(long begin, long end, DirectBuffer buffer, int offset, int length) {
+        frameEnd = end;
+        if (comparison != null) {
+            comparison.onFrame(begin, end, buffer, offset, length);
+        }
+    }
+
+    private void onEvents(long begin, long end, DirectBuffer buffer, int offset, int length) {
         frame.wrap(buffer, offset, length);
         while (frame.next()) {
             events++;
@@ -129,11 +137,8 @@ public final class ReplayRun {
                 reported.wrap(
                         buffer, frame.block(), HashReportedDecoder.BLOCK_LENGTH, HashReportedDecoder.SCHEMA_VERSION);
                 hashRequests = new HashRequests(
-                        hashRequests.count() + 1, frame.seq(), end, reported.marketHash(), reported.stateHash());
+                        hashRequests.count() + 1, frame.seq(), frameEnd, reported.marketHash(), reported.stateHash());
             }
-        }
-        if (comparison != null) {
-            comparison.onFrame(begin, end, buffer, offset, length);
         }
         if (files != null) {
             files.onFrame(begin, end, buffer, offset, length);
@@ -144,6 +149,7 @@ public final class ReplayRun {
         if (comparison == null) {
             return null;
         }
+        replay.showHeldFrame(comparison::onHeldFrame);
         comparison.finish(replay.logPosition());
         return comparison.result(comparison.isDifferent ? ReplayDifference.of(node, comparison, replay) : null);
     }
@@ -153,7 +159,7 @@ public final class ReplayRun {
         HighWaterMark mark = node.mark();
         long begin = Math.max(LogReader.beginBefore(node.log(), committed), mark == null ? 0 : mark.logPosition());
         long entries = 0;
-        try (LogReader log = new LogReader(node.frames(node.log(), begin, Long.MAX_VALUE))) {
+        try (LogReader log = new LogReader(node.frames(node.log(), begin, Long.MAX_VALUE)).underRulesOf(node)) {
             LogEntry entry = new LogEntry();
             while (log.next(entry)) {
                 entries += log.end() > committed ? 1 : 0;

@@ -9,6 +9,7 @@ import org.tallystick.client.EventStreamConfig.Checkpoint;
 import org.tallystick.client.EventStreamException;
 import org.tallystick.client.FrameReader;
 import org.tallystick.codecs.FrameSplitter;
+import org.tallystick.codecs.Rules;
 import org.tallystick.codecs.events.FrameHeaderDecoder;
 import org.tallystick.codecs.events.MessageHeaderDecoder;
 import org.tallystick.codecs.schema.Names;
@@ -183,6 +184,20 @@ public final class EventReader implements RecordedStream.Reader {
     @Override
     public void close() {
         frames.close();
+    }
+
+    /** The log position from which on a node's rules take rows; 0 if no event tells of older rules. */
+    static long firstPositionOfRows(NodeSource node) {
+        if (node.events() == null) {
+            return 0;
+        }
+        try (EventReader reader = new EventReader(node)) {
+            reader.seek(frame -> !new Rules(frame.rulesVersion()).has(Rules.Feature.ROWS));
+            if (reader.logPositionBefore == 0) {
+                return 0;
+            }
+            return reader.logPositionBehind == UNKNOWN ? Long.MAX_VALUE : reader.logPositionBehind;
+        }
     }
 
     /** Log position of the last frame that a node recorded; 0 if there is none. */

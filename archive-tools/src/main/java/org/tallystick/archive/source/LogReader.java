@@ -9,16 +9,18 @@ import io.aeron.cluster.codecs.SessionMessageHeaderDecoder;
 import io.aeron.cluster.codecs.SessionOpenEventDecoder;
 import io.aeron.cluster.codecs.TimerEventDecoder;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongPredicate;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.tallystick.archive.source.LogEntry.Kind;
 import org.tallystick.codecs.bundle.BundleReader;
+import org.tallystick.codecs.bundle.BundledRows;
 import org.tallystick.node.storage.Frames;
 import org.tallystick.node.storage.RecordedMessages;
 import org.tallystick.node.storage.Recording;
 
 /**
- * Reads the entries of the Raft log, in order. Each message of a well-formed bundle is handed out as an entry of its own, with
+ * Reads the entries of the Raft log, in order. Each message of a well-formed bundle, and each row, is handed out as an entry of its own, with
  * the position that the exchange gives it. Reading cannot begin at a position inside a bundle.
  */
 public final class LogReader implements AutoCloseable {
@@ -35,6 +37,11 @@ public final class LogReader implements AutoCloseable {
     private final ClusterActionRequestDecoder action = new ClusterActionRequestDecoder();
     private final BundleReader bundle = new BundleReader();
     private final BooleanSupplier takesBundles;
+    private final UnsafeBuffer rows = new UnsafeBuffer(0, 0);
+    private LongPredicate takesRows = position -> true;
+    private long firstPositionOfRows = EventReader.UNKNOWN;
+    private boolean areRows;
+    private boolean isBundled;
     /** Messages of the bundle that were not handed out yet. */
     private int leftOfBundle;
 
@@ -61,6 +68,22 @@ public final class LogReader implements AutoCloseable {
         this.end = frames.end();
     }
 
+    /** Also asks, with the position behind their entry, whether to expand rows; otherwise they are one message. */
+    public LogReader takingRows(LongPredicate areTaken) {
+        takesRows = areTaken;
+        return this;
+    }
+
+    /** Expands rows only where a node's events state rules that take them. */
+    public LogReader underRulesOf(NodeSource node) {
+        return takingRows(position -> {
+            if (firstPositionOfRows == EventReader.UNKNOWN) {
+                firstPositionOfRows = EventReader.firstPositionOfRows(node);
+            }
+            return position >= firstPositionOfRows;
+        });
+    }
+
     /** Where to begin reading to find a position: every term begins with one, since no message lies in two. */
     public static long beginBefore(Recording log, long position) {
         return Math.max(log.startPosition(), position <= 0 ? 0 : position - 1 & -log.termLength());
@@ -75,7 +98,8 @@ public final class LogReader implements AutoCloseable {
         }
         int length = messages.length();
         message.wrap(messages.buffer(), messages.offset(), length);
-        if (unpack(length)) {
+        isBundled = unpack(length);
+        if (isBundled) {
             isHeld = false;
             leftOfBundle = bundle.count();
             return nextOfBundle(entry);
@@ -93,6 +117,20 @@ public final class LogReader implements AutoCloseable {
         }
         read(entry, length);
         return damage == null;
+    }
+
+    /** The place of the last entry in its bundle or rows, from 0; -1 if it came alone. */
+    public int indexInBundle() {
+        return isBundled ? bundle.count() - leftOfBundle - 1 : -1;
+    }
+
+    /** The message of which the last entry is a row; null if it is none. */
+    public DirectBuffer rows() {
+        if (!isBundled || !areRows) {
+            return null;
+        }
+        rows.wrap(message, AeronCluster.SESSION_HEADER_LENGTH, message.capacity() - AeronCluster.SESSION_HEADER_LENGTH);
+        return rows;
     }
 
     /** Changes the limit; an entry that was held back comes next if it is within the new one. */
@@ -127,7 +165,8 @@ public final class LogReader implements AutoCloseable {
 
     private boolean unpack(int length) {
         int begin = AeronCluster.SESSION_HEADER_LENGTH;
-        boolean isBundle = BundleReader.isBundle(message, begin, length - begin)
+        areRows = BundledRows.isRows(message, begin, length - begin);
+        boolean isBundle = (areRows ? takesRows.test(messages.end()) : BundleReader.isBundle(message, begin, length - begin))
                 && header.wrap(message, 0).schemaId() == MessageHeaderDecoder.SCHEMA_ID
                 && header.templateId() == SessionMessageHeaderDecoder.TEMPLATE_ID
                 && BODY + header.blockLength() <= length;

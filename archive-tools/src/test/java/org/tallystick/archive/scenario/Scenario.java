@@ -30,6 +30,7 @@ import org.tallystick.codecs.EngineTime;
 import org.tallystick.codecs.EventStreamFormat;
 import org.tallystick.codecs.HighWaterMark;
 import org.tallystick.codecs.bundle.BundleWriter;
+import org.tallystick.codecs.bundle.RowWriter;
 import org.tallystick.codecs.keys.KeyPrincipal;
 import org.tallystick.codecs.keys.VerifyingKey;
 import org.tallystick.codecs.snapshot.EventStreamStateEncoder;
@@ -74,6 +75,9 @@ public final class Scenario implements NodeSource {
     private long terms;
     /** Null while messages are entries of their own. */
     private BundleWriter bundle;
+
+    private RowWriter rows;
+    private long entryIntervalNs = ENTRY_INTERVAL_NS;
 
     private long lastRecordedEvent = Long.MAX_VALUE;
 
@@ -227,6 +231,10 @@ public final class Scenario implements NodeSource {
 
     /** A message of a client. */
     public Scenario message(long connection, DirectBuffer buffer, int offset, int length) {
+        if (rows != null) {
+            assertTrue(rows.add(buffer, offset, length), "the command is no row");
+            return this;
+        }
         if (bundle != null) {
             assertTrue(bundle.add(buffer, offset, length), "the bundle is full");
             return this;
@@ -255,6 +263,22 @@ public final class Scenario implements NodeSource {
         bundle.message().getBytes(0, bytes);
         bundle = null;
         return bytes;
+    }
+
+    /** The same for plain commands of one session, as rows. */
+    public byte[] rows(Runnable commands) {
+        rows = new RowWriter();
+        commands.run();
+        byte[] bytes = new byte[rows.asRows().capacity()];
+        rows.asRows().getBytes(0, bytes);
+        rows = null;
+        return bytes;
+    }
+
+    /** From now on, entries take no time. */
+    public Scenario stopClock() {
+        entryIntervalNs = 0;
+        return this;
     }
 
     /** The node is killed before it records the events behind this one. */
@@ -323,7 +347,7 @@ public final class Scenario implements NodeSource {
     }
 
     private long append(IntSupplier writer) {
-        timeNs += ENTRY_INTERVAL_NS;
+        timeNs += entryIntervalNs;
         int length = writer.getAsInt();
         return log.add(entry, 0, length);
     }

@@ -183,7 +183,8 @@ public final class FrameReader {
      */
     public void open(DirectBuffer buffer, int offset, int length) {
         check(buffer, offset, length);
-        if (header.format() == EventStreamFormat.JOINED_FORMAT) {
+        if (header.format() == EventStreamFormat.JOINED_FORMAT
+                || messageHeader.templateId() == EventStreamFormat.JOINED_TEMPLATE_ID) {
             joined.putBytes(0, buffer, offset, length);
             frame.wrap(joined, 0, length);
             if (parts.wrap(frame, 0, length).damage() != null || isInTransaction) {

@@ -165,24 +165,62 @@ public final class ExchangeEngine {
         events.rows().deferReports(areDeferred);
     }
 
+    /**
+     * Lets a replay stop between rows. It gives each row of a message in turn, and the result is that of {@link #onCommand}.
+     *
+     * @return false, only for row 0, if nothing was done: the rows are to be given as the messages that they stand for
+     */
+    public boolean onRow(long connectionId, long logTimeNs, long logPosition, DirectBuffer message, int row) {
+        if (row == 0) {
+            if (!takesRows || !rows.read(message, 0, message.capacity()) || !rowCommands.admit(connectionId, rows)) {
+                return false;
+            }
+            beginRows(connectionId, logTimeNs, logPosition + rows.count() - 1);
+        }
+        applyRow(row, logPosition);
+        venue.sessions().acceptUpTo(rows.sessionId(), transaction.clientSeq);
+        if (row == rows.count() - 1) {
+            events.rows().end();
+        }
+        return true;
+    }
+
+    /** Between two calls of {@link #onRow}, shows the frame that is not finished yet, if any. It has no running hash. */
+    public void showHeldFrame(FrameSink to) {
+        events.rows().showHeld(to);
+    }
+
+    /** A message that a replay has taken out of a bundle. It is never unpacked further. */
+    public void onBundledMessage(long connectionId, long logTimeNs, long logPosition, DirectBuffer message) {
+        apply(connectionId, logTimeNs, logPosition, message, 0, message.capacity());
+    }
+
     private void applyRows(long connectionId, long logTimeNs, long entryPosition) {
+        beginRows(connectionId, logTimeNs, entryPosition);
         int count = rows.count();
+        for (int row = 0; row < count; row++) {
+            applyRow(row, entryPosition - (count - 1 - row));
+        }
+        events.rows().end();
+    }
+
+    private void beginRows(long connectionId, long logTimeNs, long entryPosition) {
         egress.onBundle(connectionId);
         BundlePrefetch.run(rows, venue.exchange().prefetch());
         begin(CauseKind.CONNECTION, logTimeNs, entryPosition);
-        counts.commands += count;
         events.rows().begin(venue.sessions().joinsFrames());
-        for (int row = 0; row < count; row++) {
-            transaction.logPosition = entryPosition - (count - 1 - row);
-            transaction.causedBy(rows.sessionId(), rows.firstClientSeq() + row);
-            venue.exchange().advance(engineTimeNs);
-            dueEventSeq = events.eventSeq();
-            rowCommands.apply(rows, row);
-            venue.settle();
-            events.rows().endTransaction();
-            egress.onBundledCommand();
-        }
-        events.rows().end();
+    }
+
+    private void applyRow(int row, long logPosition) {
+        counts.commands++;
+        transaction.logPosition = logPosition;
+        transaction.causedBy(rows.sessionId(), rows.firstClientSeq() + row);
+        venue.exchange().advance(engineTimeNs);
+        dueEventSeq = events.eventSeq();
+        rowCommands.apply(rows, row);
+        venue.settle();
+        events.rows().endTransaction();
+        egress.onBundledCommand();
     }
 
     private void applyBundle(long connectionId, long logTimeNs, long bundlePosition) {

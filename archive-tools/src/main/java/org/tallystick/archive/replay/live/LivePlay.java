@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 import org.agrona.IoUtil;
+import org.tallystick.archive.replay.FrameHandler;
 import org.tallystick.archive.replay.LogReplay;
 import org.tallystick.archive.replay.ReplayPlan;
 import org.tallystick.archive.source.DeletedOnExit;
@@ -53,8 +54,9 @@ public record LivePlay(NodeSource node, ReplayPlan plan, Speed speed, Path into,
         long limit = plan.end(node, committed);
         CommandPlayer player = new CommandPlayer(speed, folder);
         try (player;
-                LogReplay replay = LogReplay.fromBeginning(node, limit, player)) {
+                LogReplay replay = LogReplay.fromBeginning(node, limit, FrameHandler.NONE).tellingEvents(player)) {
             while (replay.next()) {
+                replay.tellHeldEvents();
                 player.play(replay.entry(), replay.engine());
                 if (replay.entries() % ENTRIES_BETWEEN == 0) {
                     progress.onProgress("playing", "bytes", replay.logPosition(), Math.min(limit, committed));

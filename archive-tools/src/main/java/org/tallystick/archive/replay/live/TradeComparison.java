@@ -43,7 +43,7 @@ final class TradeComparison {
         private final LogReplay replay;
 
         private Trades(NodeSource node, long limit) {
-            replay = LogReplay.fromBeginning(node, limit, this);
+            replay = LogReplay.fromBeginning(node, limit, FrameHandler.NONE).tellingEvents(this);
         }
 
         private Trade next() {

@@ -137,8 +137,8 @@ final class FrameWriter {
 
     /** Emits the transactions that were held back. The events of the present one move to the front. */
     private void flushHeld() {
-        int format = firstHeldSeq == lastHeldSeq ? EventStreamFormat.FORMAT : EventStreamFormat.JOINED_FORMAT;
-        emit(heldLimit, heldCount, FIRST | LAST, format, transaction.clientSeq - firstHeldSeq);
+        describeHeld();
+        emit(heldLimit);
         System.arraycopy(bytes, heldLimit, bytes, EVENTS_OFFSET, limit - heldLimit);
         limit -= heldLimit - EVENTS_OFFSET;
         count -= heldCount;
@@ -146,16 +146,28 @@ final class FrameWriter {
         heldCount = 0;
     }
 
+    void showHeld(FrameSink to) {
+        if (heldCount > 0) {
+            describeHeld();
+            to.onFrame(buffer, 0, heldLimit);
+        }
+    }
+
+    private void describeHeld() {
+        int format = firstHeldSeq == lastHeldSeq ? EventStreamFormat.FORMAT : EventStreamFormat.JOINED_FORMAT;
+        describe(heldCount, FIRST | LAST, format, transaction.clientSeq - firstHeldSeq);
+    }
+
     private void flush(boolean isLast) {
-        emit(limit, count, (isFirst ? FIRST : 0) | (isLast ? LAST : 0), EventStreamFormat.FORMAT, 0);
+        describe(count, (isFirst ? FIRST : 0) | (isLast ? LAST : 0), EventStreamFormat.FORMAT, 0);
+        emit(limit);
         limit = EVENTS_OFFSET;
         count = 0;
         isFirst = false;
     }
 
-    /** Makes a frame of the first events. Its cause is the command so many rows before the present one. */
-    private void emit(int length, int events, int flags, int format, long rowsBack) {
-        runningHash = Xxh64.hash(buffer, EVENTS_OFFSET, length - EVENTS_OFFSET, runningHash);
+    /** Writes the header for the first events. Its cause is the command so many rows before the present one. */
+    private void describe(int events, int flags, int format, long rowsBack) {
         byte[] bytes = this.bytes;
         Transaction cause = transaction;
         OwnBytes.putByte(bytes, HEADER + FrameHeaderEncoder.flagsEncodingOffset(), flags);
@@ -176,6 +188,10 @@ final class FrameWriter {
         OwnBytes.putLong(bytes, HEADER + FrameHeaderEncoder.logTimeEncodingOffset(), cause.logTimeNs);
         OwnBytes.putLong(bytes, HEADER + FrameHeaderEncoder.logPositionEncodingOffset(), cause.logPosition - rowsBack);
         OwnBytes.putLong(bytes, HEADER + FrameHeaderEncoder.firstSeqEncodingOffset(), eventSeq - count + 1);
+    }
+
+    private void emit(int length) {
+        runningHash = Xxh64.hash(buffer, EVENTS_OFFSET, length - EVENTS_OFFSET, runningHash);
         OwnBytes.putLong(bytes, HEADER + FrameHeaderEncoder.runningHashEncodingOffset(), runningHash);
         if (copies != null) {
             copies.onFrame(buffer, 0, length);

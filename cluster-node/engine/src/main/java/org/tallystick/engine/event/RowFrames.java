@@ -1,5 +1,7 @@
 package org.tallystick.engine.event;
 
+import org.tallystick.engine.FrameSink;
+
 /** Frames the transactions of one message of rows, and decides whether their reports are written now or derived later. */
 public final class RowFrames {
     private final FrameWriter writer;
@@ -32,6 +34,11 @@ public final class RowFrames {
     /** Ends the transaction of a row, and begins the next. */
     public void endTransaction() {
         writer.next(joins);
+    }
+
+    /** Shows the transactions that wait for their frame to be finished. */
+    public void showHeld(FrameSink to) {
+        writer.showHeld(to);
     }
 
     /** Takes the place of {@link FrameEncoder#end}. */

@@ -115,6 +115,11 @@ public final class Sessions {
         return areNext;
     }
 
+    /** For a replay that stops between rows: of the numbers that {@link #acceptAll} took, only those up to this one count. */
+    public void acceptUpTo(int sessionId, long clientSeq) {
+        get(sessionId).nextClientSeq = clientSeq + 1;
+    }
+
     /** Whether the commands that a session sends as rows share a frame. */
     public boolean joinsFrames() {
         return joinsFrames;
