@@ -6,6 +6,7 @@ import org.agrona.BitUtil;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.tallystick.codecs.MessageLimits;
+import org.tallystick.codecs.Urgency;
 import org.tallystick.codecs.entry.CommandHeaderEncoder;
 import org.tallystick.codecs.entry.MessageHeaderEncoder;
 import org.tallystick.codecs.entry.RequestKeyEncoder;
@@ -27,7 +28,10 @@ public final class ExchangeSession extends ExchangeCommands {
     /** Result: the connection cannot take more now. */
     public static final long BACK_PRESSURED = -1;
 
-    /** Result: too many messages without an answer, or messages are being sent again. */
+    /**
+     * Result: too many messages without an answer, or messages are being sent again. Cancels, reduces, mass cancels, blocks
+     * and kills have a reserve beyond the window, and get this result only when that is used up too.
+     */
     public static final long WINDOW_FULL = -2;
 
     /** Result: the session is not established, or between two connections. */
@@ -52,6 +56,8 @@ public final class ExchangeSession extends ExchangeCommands {
 
     /** What follows the next message; null for nothing. */
     private UnsafeBuffer trailer;
+
+    private boolean isAheadOfCancel;
 
     ExchangeSession(Outbound connection, SessionConfig config, SessionListener listener) {
         this.config = config;
@@ -86,6 +92,22 @@ public final class ExchangeSession extends ExchangeCommands {
     public long numbered(long requestNumber, int kind, CharSequence text, LongSupplier send) {
         number.requestNumber(requestNumber).requestKind((short) kind).requestText(text);
         return sendWith(numberBytes, send);
+    }
+
+    /**
+     * For a queue that must keep its order: sends a message behind which a cancel or kill waits. The window is twice as
+     * large for it, unless an earlier cancel has exceeded the window and is still unanswered.
+     *
+     * @param send sends one message on this session, and does not poll
+     * @return what {@code send} returns
+     */
+    public long aheadOfCancel(LongSupplier send) {
+        isAheadOfCancel = true;
+        try {
+            return send.getAsLong();
+        } finally {
+            isAheadOfCancel = false;
+        }
     }
 
     private long sendWith(UnsafeBuffer following, LongSupplier send) {
@@ -180,9 +202,7 @@ public final class ExchangeSession extends ExchangeCommands {
 
     @Override
     protected int claim() {
-        return isEstablished() && !dialog.isResending()
-                ? dialog.unacknowledged().claim(MessageLimits.MAX_CLIENT_MESSAGE_LENGTH)
-                : -1;
+        return isEstablished() ? dialog.unacknowledged().claimWithReserve(MessageLimits.MAX_CLIENT_MESSAGE_LENGTH) : -1;
     }
 
     @Override
@@ -199,6 +219,10 @@ public final class ExchangeSession extends ExchangeCommands {
 
     @Override
     protected long send(int offset, int length) {
+        if (!dialog.unacknowledged().admits(offset, length, isAheadOfCancel)
+                || dialog.isResending() && Urgency.of(buffer(), offset, length) == Urgency.NONE) {
+            return WINDOW_FULL;
+        }
         return trailer == null ? dialog.send(offset, length) : sendWithTrailer(offset, length);
     }
 

@@ -42,6 +42,9 @@ public final class RequestClient {
     private final Deque<Request> waiting = new ArrayDeque<>();
     private final NavigableMap<Long, Request> sent = new TreeMap<>();
 
+    /** The newest cancel or kill, or null. */
+    private Request lastUrgent;
+
     /** How the final report of a mass cancel is known. */
     private record MassCancel(int reportTemplateId, long id) {}
 
@@ -113,6 +116,22 @@ public final class RequestClient {
     }
 
     /**
+     * {@return the outcome of a cancel, mass cancel or kill} It keeps its place, but a full window does not stop it: the
+     * requests that wait before it are sent with {@link ExchangeSession#aheadOfCancel}.
+     *
+     * @param writer            see {@link #submit(LongSupplier, int, boolean)}
+     * @param maxOpen           the request is {@code OVERLOADED} if so many are open; choose more than for orders
+     * @param endsAtFirstReport whether the first report that answers it is its outcome
+     */
+    public CompletableFuture<RequestOutcome> submitUrgent(LongSupplier writer, int maxOpen, boolean endsAtFirstReport) {
+        CompletableFuture<RequestOutcome> outcome = submit(writer, maxOpen, endsAtFirstReport);
+        if (!outcome.isDone()) {
+            lastUrgent = waiting.getLast();
+        }
+        return outcome;
+    }
+
+    /**
      * {@return the outcome of a request that has ended} It throws what the writer has thrown.
      *
      * @param done a result of {@link #submit}
@@ -176,10 +195,12 @@ public final class RequestClient {
 
     /** Returns whether a request has left the queue. */
     private boolean sendNext(long nowNs) {
+        boolean isCancelWaiting = lastUrgent != null && lastUrgent.clientSeq <= 0 && !lastUrgent.future.isDone();
         for (Iterator<Request> queue = waiting.iterator(); queue.hasNext(); ) {
             Request request = queue.next();
             try {
-                request.clientSeq = request.writer.getAsLong();
+                request.clientSeq =
+                        isCancelWaiting ? session.aheadOfCancel(request.writer) : request.writer.getAsLong();
             } catch (IllegalArgumentException | IllegalStateException e) {
                 queue.remove();
                 request.future.completeExceptionally(e);

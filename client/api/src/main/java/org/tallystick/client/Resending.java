@@ -86,8 +86,13 @@ final class Resending {
         end = unacknowledged.nextSeq();
     }
 
-    void onOffered(long seq) {
-        offeredBelow = seq + 1;
+    /** A new message was sent, or else waits behind those that are being sent again. */
+    void onKept(long seq) {
+        if (isPending()) {
+            end = seq + 1;
+        } else {
+            offeredBelow = seq + 1;
+        }
     }
 
     /** Sends until there is nothing left, the round is full, or the connection is. */

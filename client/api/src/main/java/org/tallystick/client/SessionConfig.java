@@ -16,7 +16,8 @@ import org.tallystick.codecs.types.CancelOnDisconnect;
  * @param maxUnacknowledged  messages sent and not yet answered, at most; a power of two. The reports that answer them should fit in
  *                           the ring that the exchange keeps for the session (genesis, {@code ringBytesPerSession}), or a client
  *                           that sends much before it reads can lose some. Each order of a pair or a bracket counts. Once a
- *                           session has orders with terms, whose reports are twice as long, it sends half as many
+ *                           session has orders with terms, whose reports are twice as long, it sends half as many. Cancels may
+ *                           exceed it by an eighth, and mass cancels and kills by a quarter
  * @param bufferLength       bytes kept for them at most, a power of two, so that they can be sent again
  * @param retryAfter         silence after which something is asked again, more than 0
  * @param idleInterval       silence after which a session that waits for nothing asks whether it missed something

@@ -152,7 +152,7 @@ final class SessionDialog {
 
     /** Sends and keeps the message that was encoded at this offset; returns its number, or why it was not sent. */
     long send(int offset, int length) {
-        long result = connection.offerCommand(unacknowledged.buffer(), offset, length);
+        long result = isResending() ? 0 : connection.offerCommand(unacknowledged.buffer(), offset, length);
         if (result < 0) {
             return result;
         }
@@ -161,7 +161,7 @@ final class SessionDialog {
             deadlineNs = connection.nowNs() + retryAfterNs;
         }
         unacknowledged.keep(offset, length, connection.nowNs());
-        resending.onOffered(seq);
+        resending.onKept(seq);
         return seq;
     }
 

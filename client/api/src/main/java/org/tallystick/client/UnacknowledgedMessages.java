@@ -2,11 +2,15 @@ package org.tallystick.client;
 
 import org.agrona.BitUtil;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.tallystick.codecs.Urgency;
 
 /** Messages that the exchange has not answered yet, in order. One that is given up keeps its number. */
 final class UnacknowledgedMessages {
     private static final int FIRST_MESSAGES = 16;
     private static final int FIRST_LENGTH = 2048;
+
+    /** The reserve for cancels is one part in so many of the window. Mass cancels and kills have as much again. */
+    private static final int RESERVE_PART = 8;
 
     private final int maxMessages;
     private final int maxLength;
@@ -25,11 +29,18 @@ final class UnacknowledgedMessages {
     /** Answers that may be outstanding, so that they fit in the session's ring. */
     private int maxAnswers;
 
+    /** Of all messages ever kept, those that used the reserve. */
+    private long reserved;
+
+    /** Whether the last claim found the window full. */
+    private boolean isFull;
+
     private static final class Message {
         private int offset;
         private int length;
         private long sentNs;
         private long answersBefore;
+        private long reservedBefore;
         private boolean isGivenUp;
         private boolean isUnsupported;
     }
@@ -73,14 +84,49 @@ final class UnacknowledgedMessages {
 
     /** Where the next message may be encoded, -1 where there is no room for one of that length. */
     int claim(int length) {
-        if (!isEmpty() && answers - at(firstSeq).answersBefore >= maxAnswers) {
-            return -1;
+        boolean isOpen = isEmpty() || outstandingAnswers() < maxAnswers && usedBytes() + length <= maxLength;
+        int at = isOpen ? claim(length, maxLength) : -1;
+        isFull = at < 0;
+        return at;
+    }
+
+    /** The same beyond a full window. Once the message is encoded, {@link #admits} decides whether it may be sent. */
+    int claimWithReserve(int length) {
+        int at = claim(length);
+        return at < 0 && !isEmpty() ? claim(length, (int) Math.min(Integer.MAX_VALUE, 4L * maxLength)) : at;
+    }
+
+    /** Whether the message of the last claim fits in the window, or may exceed it. */
+    boolean admits(int offset, int length, boolean isAheadOfCancel) {
+        if (!isFull) {
+            return true;
         }
+        long used = reserved - at(firstSeq).reservedBefore;
+        int reserve = Math.max(1, maxAnswers / RESERVE_PART);
+        return switch (Urgency.of(buffer, offset, length)) {
+            case STOP -> used < 2L * reserve;
+            case CANCEL -> used < reserve;
+            // With a cancel in flight, the leader is already draining the window.
+            case NONE ->
+                isAheadOfCancel && used == 0 && outstandingAnswers() < 2L * maxAnswers && usedBytes() < 2L * maxLength;
+        };
+    }
+
+    private long outstandingAnswers() {
+        return answers - at(firstSeq).answersBefore;
+    }
+
+    private int usedBytes() {
+        int head = at(firstSeq).offset;
+        return tail > head ? tail - head : buffer.capacity() - head + tail;
+    }
+
+    private int claim(int length, int maxCapacity) {
         if (nextSeq - firstSeq == messages.length) {
             growMessages(2 * messages.length);
         }
         int at = room(length);
-        while (at < 0 && growBuffer()) {
+        while (at < 0 && growBuffer(maxCapacity)) {
             at = room(length);
         }
         return at;
@@ -101,12 +147,12 @@ final class UnacknowledgedMessages {
         return tail + length < head ? tail : -1;
     }
 
-    private boolean growBuffer() {
+    private boolean growBuffer(int maxCapacity) {
         int length = buffer.capacity();
-        if (length >= maxLength) {
+        if (length >= maxCapacity) {
             return false;
         }
-        byte[] grown = new byte[(int) Math.min(maxLength, 2L * length)];
+        byte[] grown = new byte[(int) Math.min(maxCapacity, 2L * length)];
         int at = 0;
         for (long seq = firstSeq; seq < nextSeq; seq++) {
             Message message = at(seq);
@@ -128,6 +174,10 @@ final class UnacknowledgedMessages {
         message.isGivenUp = false;
         message.isUnsupported = false;
         message.answersBefore = answers;
+        message.reservedBefore = reserved;
+        if (isFull && Urgency.of(buffer, offset, length) != Urgency.NONE) {
+            reserved++;
+        }
         answers += Math.max(1, orders(nextSeq).count());
         if (orders.haveTerms()) {
             expectLongReports();

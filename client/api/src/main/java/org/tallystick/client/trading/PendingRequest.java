@@ -3,7 +3,10 @@ package org.tallystick.client.trading;
 import java.util.concurrent.CompletableFuture;
 import org.agrona.ExpandableArrayBuffer;
 import org.tallystick.codecs.entry.AlertCancelRequestDecoder;
+import org.tallystick.codecs.entry.MassCancelRequestDecoder;
+import org.tallystick.codecs.entry.MassCancelRequestEncoder;
 import org.tallystick.codecs.entry.MassQuoteDecoder;
+import org.tallystick.codecs.entry.MessageHeaderDecoder;
 import org.tallystick.codecs.entry.NewAlertDecoder;
 import org.tallystick.codecs.types.ChangeKind;
 
@@ -34,6 +37,39 @@ final class PendingRequest {
     CompletableFuture<Dialog> whenAnswered;
 
     Dialog awaitedOrder;
+
+    /** Of a mass cancel: what its copy did, which went past a full window. Else null. */
+    CompletableFuture<CancelCounts> earlyCounts;
+
+    PendingRequest copyMassCancel(PendingRequest original, long newId) {
+        length = original.length;
+        templateId = original.templateId;
+        id = newId;
+        orders = 0;
+        change = null;
+        clientSeq = 0;
+        bytes.putBytes(0, original.bytes, 0, length);
+        new MassCancelRequestEncoder()
+                .wrap(bytes, MessageHeaderDecoder.ENCODED_LENGTH)
+                .massCancelId(newId);
+        return this;
+    }
+
+    /** The counts of a mass cancel and its copy together. */
+    CompletableFuture<CancelCounts> withEarlyCounts(CancelCounts own) {
+        if (earlyCounts == null) {
+            return CompletableFuture.completedFuture(own);
+        }
+        MassCancelRequestDecoder request =
+                new MassCancelRequestDecoder().wrapAndApplyHeader(bytes, 0, new MessageHeaderDecoder());
+        // In a list, the request has counted each order that its copy cancelled as too late.
+        boolean isList = request.ids().count() > 0;
+        return earlyCounts
+                .thenApply(early -> new CancelCounts(
+                        own.cancelled() + early.cancelled(),
+                        isList ? Math.max(0, own.tooLate() - early.cancelled()) : own.tooLate() + early.tooLate()))
+                .exceptionally(failure -> own);
+    }
 
     boolean isForAlert() {
         return templateId == NewAlertDecoder.TEMPLATE_ID || templateId == AlertCancelRequestDecoder.TEMPLATE_ID;

@@ -22,9 +22,15 @@ import org.tallystick.codecs.types.ListKind;
 import org.tallystick.codecs.types.RefusalDecoder;
 import org.tallystick.codecs.types.RejectReason;
 
-/** Requests in the order of their calls: held until the session takes them, then kept until they are answered. */
+/**
+ * Requests in the order of their calls: held until the session takes them, then kept until they are answered. While the
+ * session's window is full, cancels overtake the held requests, but never their own order.
+ */
 final class RequestQueue {
     private static final int BODY = MessageHeaderDecoder.ENCODED_LENGTH;
+
+    /** Mass cancels that are taken beyond {@code maxHeld}. */
+    private static final int MASS_CANCEL_RESERVE = 16;
 
     private final ExchangeConnection connection;
     private final ExchangeSession session;
@@ -40,6 +46,15 @@ final class RequestQueue {
 
     /** An OrderChangeRequest names its order in the same place. */
     private final OrderCancelRequestEncoder naming = new OrderCancelRequestEncoder();
+
+    /** Cancels, and copies of mass cancels, that leave before the held requests. */
+    private final ArrayDeque<PendingRequest> urgent = new ArrayDeque<>();
+
+    /** By the id of a held order: its cancel, which becomes urgent when the order leaves. */
+    private final Long2ObjectHashMap<PendingRequest> cancelsOfHeld = new Long2ObjectHashMap<>();
+
+    /** What the session answered to the last request that was offered in its turn. */
+    private long lastResult;
 
     private long barrierSeq;
     private long barrierEventSeq;
@@ -65,16 +80,21 @@ final class RequestQueue {
         return pool.isEmpty() ? new PendingRequest() : pool.pop();
     }
 
-    boolean isFull() {
-        return held.size() >= maxHeld;
+    boolean isFull(boolean isForMassCancel) {
+        return held.size() - (isForMassCancel ? MASS_CANCEL_RESERVE : 0) >= maxHeld;
     }
 
     boolean isHolding() {
-        return !held.isEmpty();
+        return !held.isEmpty() || !urgent.isEmpty();
+    }
+
+    /** Whether requests are held because too many are unanswered. */
+    boolean isWindowFull() {
+        return !urgent.isEmpty() || !held.isEmpty() && lastResult == ExchangeSession.WINDOW_FULL;
     }
 
     int size() {
-        return held.size() + sent.size();
+        return held.size() + urgent.size() + cancelsOfHeld.size() + sent.size();
     }
 
     /** Asks for the number of the newest event; returns whether the session took the question. */
@@ -99,20 +119,54 @@ final class RequestQueue {
     /** Calls no listener. */
     void add(PendingRequest request, boolean maySend) {
         request.clientSeq = 0;
-        if (!maySend || !held.isEmpty() || !offer(request)) {
+        if (maySend && isWindowFull() && overtake(request)) {
+            return;
+        }
+        if (!maySend || isHolding() || !offerInTurn(request)) {
             request.heldSinceNs = System.nanoTime();
             held.addLast(request);
         }
     }
 
+    /** Returns whether the request needs no place among the held ones. */
+    private boolean overtake(PendingRequest request) {
+        if (request.templateId == MassCancelRequestDecoder.TEMPLATE_ID) {
+            // A copy ends the live orders now. The request keeps its place, to end the orders that are held before it.
+            PendingRequest copy = spare().copyMassCancel(request, dialogs.newId());
+            request.earlyCounts = new CompletableFuture<>();
+            trader.cancelFutures.put(copy.id, request.earlyCounts);
+            if (offer(copy) <= 0) {
+                urgent.addLast(copy);
+            }
+        }
+        if (request.change != ChangeKind.CANCEL || !nameOrder(request)) {
+            return false;
+        }
+        OrderDialog order = dialogs.get(request.id);
+        if (!order.isSent && !order.isPlaced()) {
+            cancelsOfHeld.put(request.id, request);
+        } else if (!urgent.isEmpty() || offer(request) <= 0) {
+            urgent.addLast(request);
+        }
+        return true;
+    }
+
+    private void releaseCancelOf(long orderId) {
+        PendingRequest cancel = cancelsOfHeld.isEmpty() ? null : cancelsOfHeld.remove(orderId);
+        if (cancel != null) {
+            urgent.addLast(cancel);
+        }
+    }
+
     /** Sends what is held, and drops what has lost its point. What listeners add meanwhile waits for the next call. */
     int flush(boolean maySend) {
-        if (held.size() < 2) {
-            return flush(held.size(), maySend);
+        int count = size() - sent.size();
+        if (count < 2) {
+            return flush(count, maySend);
         }
         connection.beginBundle();
         try {
-            return flush(held.size(), maySend);
+            return flush(count, maySend);
         } finally {
             connection.endBundle();
         }
@@ -120,13 +174,14 @@ final class RequestQueue {
 
     private int flush(int count, boolean maySend) {
         for (int i = 0; i < count; i++) {
-            PendingRequest request = held.getFirst();
+            ArrayDeque<PendingRequest> queue = urgent.isEmpty() ? held : urgent;
+            PendingRequest request = queue.getFirst();
             if (request.orders > 0 && System.nanoTime() - request.heldSinceNs > maxAgeNs) {
-                endOrders(held.removeFirst(), null);
+                endOrders(queue.removeFirst(), null);
             } else if (request.change != null && isOver(dialogs.get(request.id))) {
-                answerChange(held.removeFirst(), RejectReason.UNKNOWN_ORDER, null);
-            } else if (maySend && offer(request)) {
-                held.removeFirst();
+                answerChange(queue.removeFirst(), RejectReason.UNKNOWN_ORDER, null);
+            } else if (maySend && offerInTurn(request)) {
+                queue.removeFirst();
             } else {
                 return i;
             }
@@ -134,26 +189,34 @@ final class RequestQueue {
         return count;
     }
 
-    private boolean offer(PendingRequest request) {
+    private boolean offerInTurn(PendingRequest request) {
+        lastResult = offer(request);
+        return lastResult > 0;
+    }
+
+    /** Returns the session's result, or 0 for a change that must wait for its order's acknowledgement. */
+    private long offer(PendingRequest request) {
         if (request.change != null && !nameOrder(request)) {
-            return false;
+            return 0;
         }
         // After dropped orders the names are ahead of the session, and a restarted program would give them again.
         while (request.orders > 0 && session.nextClientSeq() < request.namingSeq) {
-            if (filler.requestPage() < 0) {
-                return false;
+            long result = filler.requestPage();
+            if (result < 0) {
+                return result;
             }
         }
         long clientSeq = session.sendAgain(request.bytes, 0, request.length);
         if (clientSeq < 0) {
-            return false;
+            return clientSeq;
         }
         request.clientSeq = clientSeq;
         sent.put(clientSeq, request);
         for (int i = 0; i < request.orders; i++) {
             dialogs.get(request.id + i).isSent = true;
+            releaseCancelOf(request.id + i);
         }
-        return true;
+        return clientSeq;
     }
 
     /** An id of the user's may belong to another order, so that change waits for the acknowledgement. */
@@ -243,9 +306,11 @@ final class RequestQueue {
         for (PendingRequest request : sent.values()) {
             if (request.id == report.massCancelId() && request.templateId == MassCancelRequestDecoder.TEMPLATE_ID) {
                 CompletableFuture<CancelCounts> future = trader.cancelFutures.remove(request.id);
+                CompletableFuture<CancelCounts> counts =
+                        request.withEarlyCounts(new CancelCounts(report.cancelled(), report.tooLate()));
                 release(request);
                 if (future != null) {
-                    future.complete(new CancelCounts(report.cancelled(), report.tooLate()));
+                    counts.thenAccept(future::complete);
                 }
                 return;
             }
@@ -292,6 +357,7 @@ final class RequestQueue {
         for (int i = 0; i < request.orders; i++) {
             // No listener of one leg shall cancel the next, which will never be placed either.
             dialogs.get(request.id + i).isOver = true;
+            releaseCancelOf(request.id + i);
         }
         for (int i = 0; i < request.orders; i++) {
             if (reason == null) {
@@ -344,8 +410,10 @@ final class RequestQueue {
 
     void abandonAll(String why) {
         abandonSent(why, true);
-        while (!held.isEmpty()) {
-            abandon(held.removeFirst(), why);
+        urgent.addAll(cancelsOfHeld.values());
+        cancelsOfHeld.clear();
+        while (isHolding()) {
+            abandon((urgent.isEmpty() ? held : urgent).removeFirst(), why);
         }
     }
 
@@ -372,6 +440,7 @@ final class RequestQueue {
         sent.remove(request.clientSeq);
         request.whenAnswered = null;
         request.awaitedOrder = null;
+        request.earlyCounts = null;
         pool.push(request);
     }
 

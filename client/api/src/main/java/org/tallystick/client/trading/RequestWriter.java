@@ -97,7 +97,7 @@ final class RequestWriter extends ExchangeCommands {
             venue.trader.lastAway = venue;
             return ExchangeSession.NOT_CONNECTED;
         }
-        return queue.isFull() ? ExchangeSession.BACK_PRESSURED : 0;
+        return queue.isFull(false) ? ExchangeSession.BACK_PRESSURED : 0;
     }
 
     @Override
@@ -115,11 +115,11 @@ final class RequestWriter extends ExchangeCommands {
             return sendChange(
                     changedId, change.wrapAndApplyHeader(next.bytes, 0, header).kind());
         }
-        // Like a cancel, a mass cancel waits for a lost connection.
+        // Like a cancel, a mass cancel waits for a lost connection, and gets into a queue that is full of orders.
         boolean isHeld = templateId == MassCancelRequestDecoder.TEMPLATE_ID
-                && refusal() == ExchangeSession.NOT_CONNECTED
+                && refusal() != ExchangeSession.CLOSED
                 && venue.hasBeenReady()
-                && !queue.isFull();
+                && !queue.isFull(true);
         if (refusal() < 0 && !isHeld) {
             return refusal();
         }

@@ -61,7 +61,15 @@ final class PendingCommand {
     /** When the message was last offered to its session. */
     long sentNs;
 
+    /** Whether it is a cancel, mass cancel, block or kill. */
+    private final boolean isUrgent;
+
     PendingCommand(String participant, Kind kind, ToLongFunction<ExchangeSession> message) {
+        this(participant, kind, false, message);
+    }
+
+    PendingCommand(String participant, Kind kind, boolean isUrgent, ToLongFunction<ExchangeSession> message) {
+        this.isUrgent = isUrgent;
         this.participant = participant;
         this.kind = kind;
         this.message = message;
@@ -69,11 +77,11 @@ final class PendingCommand {
 
     /** {@return the receipt of the message that the writer sends; it fails with an {@link ApiException} if there is none} */
     CompletableFuture<Receipt> submit(RequestClient client, LongSupplier writer) {
-        return client.submit(
-                        writer,
-                        kind == Kind.ORDER || kind == Kind.QUOTE ? MAX_UNDER_WAY : MAX_WITH_CANCELS,
-                        kind.isAboutOrder())
-                .thenApply(this::receipt);
+        int maxOpen = kind == Kind.ORDER || kind == Kind.QUOTE ? MAX_UNDER_WAY : MAX_WITH_CANCELS;
+        CompletableFuture<RequestOutcome> outcome = isUrgent
+                ? client.submitUrgent(writer, maxOpen, kind.isAboutOrder())
+                : client.submit(writer, maxOpen, kind.isAboutOrder());
+        return outcome.thenApply(this::receipt);
     }
 
     private Receipt receipt(RequestOutcome outcome) {

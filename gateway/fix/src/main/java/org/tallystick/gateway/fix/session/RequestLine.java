@@ -19,6 +19,7 @@ import org.tallystick.gateway.fix.session.RequestStep.Later;
 import org.tallystick.gateway.fix.session.RequestStep.Reply;
 import quickfix.Message;
 import quickfix.field.MsgSeqNum;
+import quickfix.field.MsgType;
 
 /**
  * Sends what a client's messages lead to, in their order. Each command or note carries the number of its message, so the
@@ -43,11 +44,15 @@ final class RequestLine {
 
     private long movedNs;
 
+    /** Cancels and mass cancels among the entries. */
+    private int cancels;
+
     private static final class Entry {
         /** Null for what the session layer has decided. */
         private Message request;
 
         private RequestStep step;
+        private boolean isCancel;
         private long number;
         private long mark = ExchangeSession.ABSENT;
 
@@ -68,6 +73,9 @@ final class RequestLine {
         Entry entry = add(null, FixFields.number(request.getHeader(), MsgSeqNum.FIELD));
         entry.request = request;
         entry.reading = reference.next();
+        String type = FixFields.typeOf(request);
+        entry.isCancel = MsgType.ORDER_CANCEL_REQUEST.equals(type) || MsgType.ORDER_MASS_CANCEL_REQUEST.equals(type);
+        cancels += entry.isCancel ? 1 : 0;
     }
 
     /** Adds a step of the session layer. */
@@ -101,6 +109,7 @@ final class RequestLine {
     void dropUnsent() {
         if (!entries.isEmpty()) {
             entries.clear();
+            cancels = 0;
             processed = NO_NUMBER;
         }
     }
@@ -108,7 +117,7 @@ final class RequestLine {
     int work(long nowNs) {
         int sent = 0;
         while (!entries.isEmpty() && advance(entries.peek(), nowNs)) {
-            entries.remove();
+            cancels -= entries.remove().isCancel ? 1 : 0;
             sent++;
         }
         movedNs = sent > 0 || entries.isEmpty() ? nowNs : movedNs;
@@ -138,11 +147,13 @@ final class RequestLine {
 
     private boolean send(Entry entry) {
         // The library halves its window once a session has orders with terms.
-        if (session.unacknowledged() >= session.config().maxUnacknowledged() / 2) {
+        int window = session.config().maxUnacknowledged() / 2;
+        // A cancel cannot overtake, so it takes the entries before it past a full window.
+        if (session.unacknowledged() >= (cancels > 0 ? 2 * window : window)) {
             return false;
         }
         if (entry.step instanceof Command command) {
-            return command.sender().getAsLong() > 0;
+            return offer(command.sender()) > 0;
         }
         if (entry.step instanceof Reply reply) {
             byte[] text = reply.message().toNote();
@@ -156,6 +167,10 @@ final class RequestLine {
                         entry.number,
                         () -> session.note(answers.count(), answers.isReset(), entry.mark, NO_TEXT),
                         answers.messages());
+    }
+
+    private long offer(LongSupplier sender) {
+        return cancels > 0 ? session.aheadOfCancel(sender) : sender.getAsLong();
     }
 
     /** Whether {@link #push} may pass what waits. Market data must not pass its snapshot. */
@@ -173,7 +188,7 @@ final class RequestLine {
     }
 
     private boolean note(long number, LongSupplier sender, Supplier<? extends List<? extends Outgoing>> messages) {
-        long clientSeq = number == NO_NUMBER ? sender.getAsLong() : session.numbered(number, 0, "", sender);
+        long clientSeq = offer(number == NO_NUMBER ? sender : () -> session.numbered(number, 0, "", sender));
         return clientSeq > 0 && notes.add(new Note(clientSeq, messages));
     }
 
