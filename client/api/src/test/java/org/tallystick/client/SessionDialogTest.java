@@ -36,6 +36,7 @@ import org.tallystick.codecs.entry.SequenceDecoder;
 import org.tallystick.codecs.entry.SequenceEncoder;
 import org.tallystick.codecs.entry.SequenceFillDecoder;
 import org.tallystick.codecs.entry.TerminateDecoder;
+import org.tallystick.codecs.schema.OperatorCommand;
 import org.tallystick.codecs.types.CancelOnDisconnect;
 import org.tallystick.codecs.types.OrdType;
 import org.tallystick.codecs.types.RejectReason;
@@ -157,6 +158,37 @@ class SessionDialogTest implements Outbound, SessionListener {
 
         report(1, 2);
         assertEquals(9, session.hash());
+    }
+
+    @Test
+    void shouldKeepAReserveForACancelAndAnotherForAKill() {
+        establish(1, 1);
+        for (int i = 1; i <= 8; i++) {
+            session.hash();
+        }
+        OperatorCommand kill = OperatorCommand.of("KillRequest").set("participantId", 1);
+
+        assertEquals(9, session.cancel(1, 1, ExchangeSession.ABSENT, 1));
+        assertEquals(ExchangeSession.WINDOW_FULL, session.cancel(1, 2, ExchangeSession.ABSENT, 1));
+        assertEquals(ExchangeSession.WINDOW_FULL, session.aheadOfCancel(session::hash));
+        assertEquals(10, session.command(kill));
+        assertEquals(ExchangeSession.WINDOW_FULL, session.command(kill));
+    }
+
+    @Test
+    void shouldTakeACancelBehindWhatItSendsAgain() {
+        establish(1, 1);
+        session.hash();
+        sent.clear();
+        isBlocked = true;
+        notApplied(1, 1);
+
+        assertEquals(2, session.cancel(1, 1, ExchangeSession.ABSENT, 1));
+        isBlocked = false;
+        run();
+
+        assertEquals(2, sent.size());
+        assertEquals("command 1", sent.get(0));
     }
 
     @Test

@@ -255,6 +255,22 @@ class RequestClientTest {
     }
 
     @Test
+    void shouldTakeWhatWaitsBeforeAMassCancelPastAFullWindow() {
+        open(1, LARGE_RING, 3, CONFIG.maxUnacknowledged(4));
+        for (int i = 0; i < 8; i++) {
+            client.submit(() -> buy(1, 100), 100, false);
+        }
+        assertEquals(4, client.work());
+
+        CompletableFuture<RequestOutcome> all = client.submitUrgent(session.cancelWhere()::send, 100, false);
+        client.submit(() -> buy(1, 100), 100, false);
+
+        assertEquals(5, client.work());
+        assertEquals(8, await(all).first(MassCancelReportDecoder::new).cancelled());
+        assertEquals(1, liveOrders());
+    }
+
+    @Test
     void shouldSendLaterRequestsPastOneThatIsHeldOrFails() {
         open();
         boolean[] isHeld = {true};

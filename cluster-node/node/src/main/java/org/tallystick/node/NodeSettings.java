@@ -90,7 +90,7 @@ public final class NodeSettings {
         SHARED_MESSAGE_RATE(
                 "sharedMessageRate",
                 "number",
-                "5000",
+                "fair queuing",
                 "0 for no bound",
                 "messages a second that the leader takes from a participant while another one trades"),
         MAX_MESSAGE_RATE(
@@ -314,7 +314,8 @@ public final class NodeSettings {
                 of(Key.NODE_KEY, null, value -> SigningKey.read(Path.of(value))),
                 new MessageRates(
                         intOf(Key.SHARED_MESSAGE_RATE, MessageRates.DEFAULT.shared(), 0, Integer.MAX_VALUE),
-                        intOf(Key.MAX_MESSAGE_RATE, MessageRates.DEFAULT.max(), 0, Integer.MAX_VALUE)));
+                        intOf(Key.MAX_MESSAGE_RATE, MessageRates.DEFAULT.max(), 0, Integer.MAX_VALUE),
+                        of(Key.SHARED_MESSAGE_RATE, MessageRates.DEFAULT.costly(), stated -> 0)));
     }
 
     private <T> T of(Key key, T defaultValue, Function<String, T> parser) {

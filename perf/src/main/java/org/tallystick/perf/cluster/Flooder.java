@@ -103,7 +103,7 @@ final class Flooder implements Agent, SessionListener, AutoCloseable {
         long nowNs = System.nanoTime();
         int sent = 0;
         while (sent < BURST
-                && session.unacknowledged() < UNANSWERED - 1
+                && session.unacknowledged() < UNANSWERED
                 && nowNs - schedule.dueNs(sentOfSchedule) >= 0
                 && order() > 0) {
             sentOfSchedule++;

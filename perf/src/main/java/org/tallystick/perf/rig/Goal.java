@@ -33,6 +33,7 @@ public record Goal(
             new Goal("failover", "", "", 0, "first answer after the kill", "ms", true, 1_000),
             new Goal("snapshot", "", "", 0, "pause, 1,000,000 orders", "ms", true, 250),
             new Goal("snapshot", "", "", 0, "restore, 1,000,000 orders", "ms", true, 1_000),
+            new Goal("flood", "", "", 0, "flood: flooder's orders answered", "1/s", false, 27_500),
             new Goal("flood", "", "", 0, "p99 of", "ratio", true, 2),
             new Goal("feed", "", "", 0, "p50 of the own report to baseline", "ratio", true, 0.6),
             new Goal("feed", "", "", 0, "p50 of the public feed to the own report", "ratio", true, 3),

@@ -34,6 +34,7 @@ public enum NodeCounter {
             "messages_shed_total",
             "Messages that this node dropped before the log, because too many of their participant waited."),
     MESSAGES_WAITING(58, "messages_waiting", "Messages that this node holds back now."),
+    MESSAGES_WINDOW(99, "messages_window", "Messages that busy participants may have in the log ahead of the engine."),
     SESSIONS(12, "sessions", "Sessions that exist."),
     SESSIONS_ATTACHED(13, "sessions_attached", "Sessions that a connection has."),
     SESSIONS_BLOCKED(14, "sessions_blocked", "Sessions that cannot take their reports now."),

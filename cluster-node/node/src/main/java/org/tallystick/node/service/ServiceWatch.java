@@ -78,6 +78,7 @@ final class ServiceWatch {
         counters.set(NodeCounter.MESSAGES_DELAYED, throttle.delayed());
         counters.set(NodeCounter.MESSAGES_SHED, throttle.shed());
         counters.set(NodeCounter.MESSAGES_WAITING, throttle.waiting());
+        counters.set(NodeCounter.MESSAGES_WINDOW, throttle.window());
     }
 
     void onMemory(MemoryWatch memory) {

@@ -5,70 +5,82 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.tallystick.codecs.MessageLimits;
 import org.tallystick.codecs.bundle.BundleWriter;
+import org.tallystick.codecs.bundle.RowWriter;
 
 /**
  * The leader's log, which packs consecutive messages of one connection into one entry. Nothing waits for more messages:
  * the throttle flushes it whenever it has no more to append.
  */
 final class BundlingLog {
-    /** Stands for the position of a message whose bundle is not appended yet. */
-    static final long NOT_YET = Long.MAX_VALUE;
-
     private static final int HEADER = AeronCluster.SESSION_HEADER_LENGTH;
 
     private final Throttle.Log log;
+    private final CommitWindow window;
+    private final RowWriter rows = new RowWriter();
     private final BundleWriter bundle = new BundleWriter();
     private final UnsafeBuffer entry = new UnsafeBuffer(new byte[HEADER + MessageLimits.MAX_CLIENT_MESSAGE_LENGTH]);
-    /** Who pays for each message of the bundle. */
-    private final Allowance[] payers = new Allowance[MessageLimits.MAX_BUNDLE_COUNT];
 
     private long bundleConnectionId;
 
-    BundlingLog(Throttle.Log log) {
+    BundlingLog(Throttle.Log log, CommitWindow window) {
         this.log = log;
+        this.window = window;
     }
 
-    /** Returns the position behind the message, {@link #NOT_YET}, or a negative number if the log takes nothing now. */
-    long append(HeldMessages queue, ClientMessage message, boolean mayBundle) {
-        if (mayBundle && queue.connectionId == bundleConnectionId && add(queue, message)) {
-            return NOT_YET;
+    /** False if the log takes nothing now. Rows are never packed: they stay rows, also where they are split. */
+    boolean append(long connectionId, ClientMessage message, boolean mayBundle) {
+        boolean mayPack = mayBundle && !message.claimsRows();
+        if (mayPack && connectionId == bundleConnectionId && add(message)) {
+            return true;
         }
         if (!flush()) {
-            return -1;
+            return false;
         }
-        bundleConnectionId = queue.connectionId;
-        return mayBundle && add(queue, message)
-                ? NOT_YET
-                : log.append(queue.connectionId, message.buffer(), message.offset(), message.length());
+        bundleConnectionId = connectionId;
+        if (!message.isWhole()) {
+            entry.putBytes(0, message.buffer(), message.offset(), HEADER);
+            return writeEntry(message.copyRows(rows), message.cost());
+        }
+        return mayPack && add(message)
+                || write(connectionId, message.buffer(), message.offset(), message.length(), message.cost());
     }
 
-    private boolean add(HeldMessages queue, ClientMessage message) {
-        int index = bundle.count();
+    /** Appends a client's bundle as it came. */
+    boolean appendBundle(long connectionId, DirectBuffer buffer, int length, int cost) {
+        return flush() && write(connectionId, buffer, 0, length, cost);
+    }
+
+    private boolean add(ClientMessage message) {
         if (!bundle.add(message.buffer(), message.offset() + HEADER, message.length() - HEADER)) {
             return false;
         }
-        if (index == 0) {
+        if (bundle.count() == 1) {
             entry.putBytes(0, message.buffer(), message.offset(), HEADER);
         }
-        payers[index] = queue.allowance;
+        window.admit(message.cost());
         return true;
     }
 
     /** False if the log takes nothing now; then the bundle stays, and is appended before anything else. */
     boolean flush() {
-        if (isEmpty()) {
-            return true;
+        if (!isEmpty() && writeEntry(bundle.message(), 0)) {
+            bundle.clear();
         }
-        DirectBuffer message = bundle.message();
+        return isEmpty();
+    }
+
+    private boolean writeEntry(DirectBuffer message, int cost) {
         entry.putBytes(HEADER, message, 0, message.capacity());
-        long position = log.append(bundleConnectionId, entry, 0, HEADER + message.capacity());
+        return write(bundleConnectionId, entry, 0, HEADER + message.capacity(), cost);
+    }
+
+    private boolean write(long connectionId, DirectBuffer buffer, int offset, int length, int cost) {
+        long position = log.append(connectionId, buffer, offset, length);
         if (position < 0) {
             return false;
         }
-        for (int i = 0; i < bundle.count(); i++) {
-            payers[i].onAppended(position);
-        }
-        bundle.clear();
+        window.admit(cost);
+        window.onAppended(position);
         return true;
     }
 

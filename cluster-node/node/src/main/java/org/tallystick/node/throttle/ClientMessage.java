@@ -5,10 +5,13 @@ import static java.nio.ByteOrder.LITTLE_ENDIAN;
 import io.aeron.cluster.client.AeronCluster;
 import org.agrona.DirectBuffer;
 import org.tallystick.codecs.MessageLimits;
+import org.tallystick.codecs.Urgency;
+import org.tallystick.codecs.bundle.RowReader;
+import org.tallystick.codecs.bundle.RowWriter;
 import org.tallystick.codecs.entry.AuctionIndicativeRequestDecoder;
 import org.tallystick.codecs.entry.BlockHashDecoder;
-import org.tallystick.codecs.entry.BlockRequestDecoder;
 import org.tallystick.codecs.entry.CommandHeaderDecoder;
+import org.tallystick.codecs.entry.CommandRowsDecoder;
 import org.tallystick.codecs.entry.EstablishDecoder;
 import org.tallystick.codecs.entry.GenesisDecoder;
 import org.tallystick.codecs.entry.HashRequestDecoder;
@@ -24,11 +27,10 @@ import org.tallystick.codecs.entry.NewOrderExtendedDecoder;
 import org.tallystick.codecs.entry.NewOrderPairDecoder;
 import org.tallystick.codecs.entry.NewOrderSingleDecoder;
 import org.tallystick.codecs.entry.OrderCancelReplaceRequestDecoder;
-import org.tallystick.codecs.entry.OrderCancelRequestDecoder;
 import org.tallystick.codecs.entry.OrderChangeRequestDecoder;
 import org.tallystick.codecs.entry.OrderMassCancelRequestDecoder;
-import org.tallystick.codecs.entry.OrderReduceRequestDecoder;
 import org.tallystick.codecs.entry.RetransmitRequestDecoder;
+import org.tallystick.codecs.entry.RowKind;
 import org.tallystick.codecs.entry.RulesUpgradeDecoder;
 import org.tallystick.codecs.entry.SequenceDecoder;
 import org.tallystick.codecs.entry.SequenceFillDecoder;
@@ -36,7 +38,10 @@ import org.tallystick.codecs.entry.TerminateDecoder;
 import org.tallystick.codecs.types.ChangeKind;
 import org.tallystick.codecs.types.ListKind;
 
-/** What the throttle reads of a message that nobody has validated yet. The bytes begin with Aeron's session header. */
+/**
+ * What the throttle reads of a message that nobody has validated yet. The bytes begin with Aeron's session header. Of
+ * {@code CommandRows}, it shows a range of rows: at first all.
+ */
 final class ClientMessage {
     /** No session has this number. */
     static final int NO_SESSION = 0;
@@ -48,19 +53,84 @@ final class ClientMessage {
     private static final int HEADER = AeronCluster.SESSION_HEADER_LENGTH;
     private static final int BODY = HEADER + MessageHeaderDecoder.ENCODED_LENGTH;
 
+    private final RowReader rows = new RowReader();
     private DirectBuffer buffer;
     private int offset;
     private int length;
     private int templateId;
+    private MessageKind kind;
 
-    ClientMessage wrap(DirectBuffer bytes, int first, int count) {
+    /** Whether it holds undamaged rows, whatever the rules are. */
+    private boolean isRows;
+
+    private int firstRow;
+    private int count;
+    private boolean areRowsKnown;
+    private boolean isAttached;
+
+    ClientMessage wrap(DirectBuffer bytes, int first, int size) {
         buffer = bytes;
         offset = first;
-        length = count;
-        templateId = count < BODY
+        length = size;
+        templateId = size < BODY
                 ? 0
                 : bytes.getShort(first + HEADER + MessageHeaderDecoder.templateIdEncodingOffset(), LITTLE_ENDIAN);
+        isRows = claimsRows() && rows.read(bytes, first + HEADER, size - HEADER);
+        firstRow = 0;
+        count = isRows ? rows.count() : 1;
+        kind = kindOfTemplate();
         return this;
+    }
+
+    /** Adds what the bytes do not say: whether its session is attached to its connection, and the rules know rows. */
+    void inContext(boolean hasAttachment, boolean takesRows) {
+        isAttached = hasAttachment;
+        areRowsKnown = takesRows;
+    }
+
+    /** Whether it has the template of rows; they may be damaged. */
+    boolean claimsRows() {
+        return templateId == CommandRowsDecoder.TEMPLATE_ID;
+    }
+
+    /** Whether the engine will take each row as a command. Otherwise it rejects the whole as one message. */
+    boolean hasRowCommands() {
+        return isRows && areRowsKnown;
+    }
+
+    /** Its rows, or 1. An upgrade of the rules does not change this while it waits. */
+    int count() {
+        return count;
+    }
+
+    int commands() {
+        return hasRowCommands() ? count : 1;
+    }
+
+    void skipRows(int skipped) {
+        firstRow += skipped;
+        count -= skipped;
+    }
+
+    void keepCommands(int kept) {
+        count = hasRowCommands() ? kept : count;
+    }
+
+    boolean isWhole() {
+        return !isRows || count == rows.count();
+    }
+
+    boolean reachesEnd() {
+        return !isRows || firstRow + count == rows.count();
+    }
+
+    /** The range as a message of its own, without a session header. */
+    DirectBuffer copyRows(RowWriter to) {
+        to.clear();
+        for (int i = 0; i < count; i++) {
+            to.add(rows, firstRow + i);
+        }
+        return to.asRows();
     }
 
     DirectBuffer buffer() {
@@ -97,12 +167,43 @@ final class ClientMessage {
             case SequenceFillDecoder.TEMPLATE_ID -> SequenceFillDecoder.sessionIdEncodingOffset();
             case RetransmitRequestDecoder.TEMPLATE_ID -> RetransmitRequestDecoder.sessionIdEncodingOffset();
             case TerminateDecoder.TEMPLATE_ID -> TerminateDecoder.sessionIdEncodingOffset();
+            case CommandRowsDecoder.TEMPLATE_ID -> CommandRowsDecoder.sessionIdEncodingOffset();
             default -> CommandHeaderDecoder.sessionIdEncodingOffset();
         };
         return BODY + field + Integer.BYTES > length ? NO_SESSION : buffer.getInt(offset + BODY + field, LITTLE_ENDIAN);
     }
 
-    MessageKind kind() {
+    /** The kind of one of its {@link #commands}. */
+    MessageKind kind(int command) {
+        if (!hasRowCommands()) {
+            return kind;
+        }
+        return isCancelRow(command) ? MessageKind.CANCEL : MessageKind.ORDER;
+    }
+
+    /** How many of its {@link #count} cancel or reduce an order. */
+    int cancels() {
+        int cancels = kind == MessageKind.CANCEL ? 1 : 0;
+        for (int i = 0; isRows && i < count; i++) {
+            cancels += isCancelRow(i) ? 1 : 0;
+        }
+        return cancels;
+    }
+
+    boolean isStop() {
+        return kind == MessageKind.STOP;
+    }
+
+    boolean isTrading() {
+        return isAttached && (hasRowCommands() || kind == MessageKind.ORDER || kind == MessageKind.CANCEL);
+    }
+
+    private boolean isCancelRow(int index) {
+        RowKind ofRow = rows.shape(firstRow + index).kind();
+        return ofRow == RowKind.CANCEL || ofRow == RowKind.REDUCE;
+    }
+
+    private MessageKind kindOfTemplate() {
         return switch (templateId) {
             case NewOrderSingleDecoder.TEMPLATE_ID,
                     NewOrderExtendedDecoder.TEMPLATE_ID,
@@ -110,34 +211,38 @@ final class ClientMessage {
                     NewOrderBracketDecoder.TEMPLATE_ID,
                     OrderCancelReplaceRequestDecoder.TEMPLATE_ID,
                     MassQuoteDecoder.TEMPLATE_ID -> MessageKind.ORDER;
-            case OrderCancelRequestDecoder.TEMPLATE_ID, OrderReduceRequestDecoder.TEMPLATE_ID -> MessageKind.CANCEL;
-            case OrderChangeRequestDecoder.TEMPLATE_ID -> kindOfChange();
-            case OrderMassCancelRequestDecoder.TEMPLATE_ID,
-                    MassCancelRequestDecoder.TEMPLATE_ID,
-                    BlockRequestDecoder.TEMPLATE_ID,
-                    KillRequestDecoder.TEMPLATE_ID,
-                    TerminateDecoder.TEMPLATE_ID -> MessageKind.STOP;
-            default -> MessageKind.OTHER;
+            default ->
+                switch (Urgency.of(buffer, offset + HEADER, length - HEADER)) {
+                    case CANCEL -> MessageKind.CANCEL;
+                    case STOP -> MessageKind.STOP;
+                    case NONE -> isReplacingChange() ? MessageKind.ORDER : MessageKind.OTHER;
+                };
         };
     }
 
-    private MessageKind kindOfChange() {
+    private boolean isReplacingChange() {
         int field = BODY + OrderChangeRequestDecoder.kindEncodingOffset();
-        int kind = field < length ? buffer.getByte(offset + field) : 0;
-        if (kind == ChangeKind.CANCEL.value() || kind == ChangeKind.REDUCE.value()) {
-            return MessageKind.CANCEL;
-        }
-        return kind == ChangeKind.REPLACE.value() ? MessageKind.ORDER : MessageKind.OTHER;
+        return templateId == OrderChangeRequestDecoder.TEMPLATE_ID
+                && field < length
+                && buffer.getByte(offset + field) == ChangeKind.REPLACE.value();
     }
 
     /** How many plain orders it weighs, in the engine's time or in the log's bytes. */
     int cost() {
+        if (isRows) {
+            return count;
+        }
         int ofLength = Math.max(1, (length - HEADER) / BYTES_PER_COST);
         return isSearch() ? Math.max(COST_OF_A_SEARCH, ofLength) : ofLength;
     }
 
-    /** How many messages it counts as under a rate limit. */
-    int count() {
+    /** Whether it gets no spare capacity: a search may take far longer than its cost, and no trade needs the others. */
+    boolean isCostly() {
+        return !isAttached || isSearch();
+    }
+
+    /** How many messages each of its commands counts as under a rate limit. */
+    int tokensOfCommand() {
         return 1 + (length - HEADER - 1) / MessageLimits.MAX_CLIENT_MESSAGE_LENGTH;
     }
 

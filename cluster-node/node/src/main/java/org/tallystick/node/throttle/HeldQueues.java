@@ -1,15 +1,24 @@
 package org.tallystick.node.throttle;
 
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 
 /** The queues that hold messages, in the order of their participants' turns, and the memory of all queues. */
 final class HeldQueues {
     static final long BYTES_OF_A_PARTICIPANT = 2L * HeldMessages.MOST_BYTES;
     static final long BYTES_IN_ALL = 64L << 20;
 
+    private static final long TRIM_NS = TimeUnit.SECONDS.toNanos(5);
+
     private final Deque<Allowance> turns = new ArrayDeque<>();
+
+    /** The queues with more than the least memory. */
+    private final List<HeldMessages> grown = new ArrayList<>();
+
+    private long trimmedNs;
     private long bytes;
     private long messages;
 
@@ -23,15 +32,18 @@ final class HeldQueues {
         return turns.size();
     }
 
-    /** The participant whose turn it is; it goes to the back. Null if none of its messages waits any more. */
-    Allowance nextTurn() {
-        Allowance next = turns.removeFirst();
-        next.isInTurn = !next.waiting.isEmpty();
-        if (!next.isInTurn) {
-            return null;
+    /** The participant whose turn it is. */
+    Allowance current() {
+        return turns.getFirst();
+    }
+
+    /** The current participant goes to the back, or leaves if none of its messages waits any more. */
+    void endTurn() {
+        Allowance done = turns.removeFirst();
+        done.isInTurn = !done.waiting.isEmpty();
+        if (done.isInTurn) {
+            turns.addLast(done);
         }
-        turns.addLast(next);
-        return next;
     }
 
     /** False where the queue has no room. */
@@ -42,25 +54,41 @@ final class HeldQueues {
             return false;
         }
         account(owner, queue.capacity() - before);
-        messages++;
-        if (queue.count() == 1) {
+        if (before <= HeldMessages.LEAST_BYTES && queue.capacity() > HeldMessages.LEAST_BYTES) {
+            grown.add(queue);
+        }
+        messages += message.count();
+        if (queue.count() == message.count()) {
             owner.waitsSinceNs = owner.waiting.isEmpty() ? nowNs : owner.waitsSinceNs;
             enlist(queue);
         }
-        // The new message may have a budget that those before it lack.
-        owner.nextTurnNs = nowNs;
         return true;
     }
 
-    /** The first message of a queue has entered the log. The participant's other queues come first now. */
-    void removeFirst(HeldMessages queue) {
-        queue.removeFirst();
-        messages--;
+    /** The first message of a queue, or some of its rows, have entered the log. */
+    void remove(HeldMessages queue, ClientMessage first) {
+        queue.remove(first);
+        messages -= first.count();
+    }
+
+    /** A queue was served, so the participant's other queues come first now. */
+    void rotate(HeldMessages queue) {
         queue.allowance.waiting.remove(queue);
         if (queue.count() > 0) {
             queue.allowance.waiting.add(queue);
-        } else {
-            clear(queue);
+        }
+    }
+
+    /** Takes back memory that is no longer needed. A busy queue often empties, and must not allocate each time. */
+    void trim(long nowNs) {
+        if (nowNs - trimmedNs < TRIM_NS) {
+            return;
+        }
+        trimmedNs = nowNs;
+        for (int i = grown.size() - 1; i >= 0; i--) {
+            if (grown.get(i).hasBeenShort()) {
+                clear(grown.get(i));
+            }
         }
     }
 
@@ -94,6 +122,7 @@ final class HeldQueues {
         int before = queue.capacity();
         messages -= queue.count();
         queue.clear();
+        grown.remove(queue);
         queue.allowance.waiting.remove(queue);
         account(queue.allowance, queue.capacity() - before);
     }
@@ -101,6 +130,8 @@ final class HeldQueues {
     private void enlist(HeldMessages queue) {
         Allowance owner = queue.allowance;
         owner.waiting.add(queue);
+        // This queue may have a budget that the others lack.
+        owner.nextTurnNs = 0;
         if (!owner.isInTurn) {
             owner.isInTurn = true;
             turns.addLast(owner);

@@ -34,8 +34,4 @@ enum MessageKind {
         long rate = limit + limit * TOLERANCE_PERCENT / 100 + LEAST_RATE + extraRate;
         return new TokenBucket(rate, limit + extraBurst, nowNs);
     }
-
-    boolean isUrgent() {
-        return this == CANCEL || this == STOP;
-    }
 }

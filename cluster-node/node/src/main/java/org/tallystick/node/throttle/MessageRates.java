@@ -5,13 +5,20 @@ package org.tallystick.node.throttle;
  *
  * @param shared holds while another participant trades
  * @param max    always holds, as a participant's limit {@code MESSAGE_RATE} does
+ * @param costly takes the place of a {@code shared} of 0, but only for searches and for messages without a session
  */
-public record MessageRates(int shared, int max) {
-    public static final MessageRates DEFAULT = new MessageRates(5_000, 0);
+public record MessageRates(int shared, int max, int costly) {
+    public static final MessageRates DEFAULT = new MessageRates(0, 0, 5_000);
 
     public MessageRates {
-        if (shared < 0 || max < 0) {
-            throw new IllegalArgumentException("message rates must not be negative: " + shared + ", " + max);
+        if (shared < 0 || max < 0 || costly < 0) {
+            throw new IllegalArgumentException(
+                    "message rates must not be negative: " + shared + ", " + max + ", " + costly);
         }
+    }
+
+    /** With one shared rate, or none, for all messages. */
+    public MessageRates(int shared, int max) {
+        this(shared, max, 0);
     }
 }

@@ -6,6 +6,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.agrona.collections.Int2ObjectHashMap;
 import org.agrona.collections.Long2ObjectHashMap;
+import org.tallystick.codecs.Rules;
 import org.tallystick.codecs.types.ClockMode;
 
 /**
@@ -33,6 +34,7 @@ final class Senders {
     private final HeldQueues queues;
     private Map<Integer, Long> limits = Map.of();
     private boolean isLive;
+    private boolean takesRows;
     private int attachedParticipants;
     private Allowance lastTrader;
     private long lastTradeNs;
@@ -42,15 +44,29 @@ final class Senders {
     static final class Connection {
         final HeldMessages own;
         final Int2ObjectHashMap<HeldMessages> represented = new Int2ObjectHashMap<>();
-        boolean isClosing;
         long closingSinceNs;
-        /** Whether its client has sent a bundle. Only then are its messages packed into one entry of the log. */
+        /** Whether its client has sent a bundle or rows. Only then are its messages packed into one entry of the log. */
         boolean sendsBundles;
         /** Messages that were taken of a bundle whose rest got back pressure. Aeron offers that bundle again. */
         int takenOfBundle;
 
         private Connection(HeldMessages own) {
             this.own = own;
+        }
+
+        /** The attachment may be null. */
+        HeldMessages queueOf(Attachment attachment) {
+            return attachment == null || attachment.allowance.equals(own.allowance)
+                    ? own
+                    : represented.getOrDefault(attachment.allowance.participantId, own);
+        }
+
+        void beginClosing(long nowNs) {
+            if (!own.isClosing) {
+                closingSinceNs = nowNs;
+                own.isClosing = true;
+                represented.values().forEach(queue -> queue.isClosing = true);
+            }
         }
 
         boolean holdsMessages() {
@@ -99,6 +115,10 @@ final class Senders {
         onLimits(limits);
     }
 
+    void onRules(Rules rules) {
+        takesRows = rules.has(Rules.Feature.ROWS);
+    }
+
     void onLimits(Map<Integer, Long> messageRates) {
         limits = messageRates;
         allowances.values().forEach(this::applyLimit);
@@ -107,7 +127,7 @@ final class Senders {
     private void applyLimit(Allowance allowance) {
         long own = isLive ? limits.getOrDefault(allowance.participantId, 0L) : 0;
         long limit = own == 0 || rates.max() == 0 ? own + rates.max() : Math.min(own, rates.max());
-        allowance.limit(limit, clock.getAsLong());
+        allowance.budgets.limit(limit, clock.getAsLong());
     }
 
     void onConnection(long connectionId, int participantId) {
@@ -157,16 +177,21 @@ final class Senders {
         return connection;
     }
 
-    /** Null unless the session is attached to this connection: nobody spends another's allowance by naming its session. */
-    Attachment attachment(long connectionId, int sessionId) {
-        Attachment attachment = attachments.get(sessionId);
-        return attachment != null && attachment.connectionId == connectionId ? attachment : null;
+    /**
+     * Finds a message's session, and gives the message its context. Null unless the session is attached to this connection:
+     * nobody spends another's allowance by naming its session.
+     */
+    Attachment identify(long connectionId, ClientMessage message) {
+        Attachment attachment = attachments.get(message.sessionId());
+        boolean isAttached = attachment != null && attachment.connectionId == connectionId;
+        message.inContext(isAttached, takesRows);
+        return isAttached ? attachment : null;
     }
 
     private Allowance allowance(int participantId) {
         Allowance allowance = allowances.get(participantId);
         if (allowance == null) {
-            allowance = new Allowance(participantId, rates.shared(), clock.getAsLong());
+            allowance = new Allowance(participantId, rates, clock.getAsLong());
             applyLimit(allowance);
             allowances.put(participantId, allowance);
         }
@@ -179,19 +204,23 @@ final class Senders {
             lastTrader = trader;
         }
         lastTradeNs = nowNs;
+        trader.tradesUntilNs = nowNs + TRADING_NS;
     }
 
     boolean isAnotherTrading(Allowance than, long nowNs) {
         return isLive && nowNs - (than.equals(lastTrader) ? otherTradeNs : lastTradeNs) < TRADING_NS;
     }
 
-    boolean isAnotherAttached(Allowance than) {
-        return isLive && attachedParticipants > (than.attachedSessions > 0 ? 1 : 0);
+    /** Whether nobody else could be delayed by what this participant appends. */
+    boolean isAlone(Allowance sender, long nowNs) {
+        return !isLive
+                || attachedParticipants == (sender.attachedSessions > 0 ? 1 : 0)
+                        && queues.turns() == (sender.isInTurn ? 1 : 0)
+                        && !isAnotherTrading(sender, nowNs);
     }
 
     /** A connection whose opening was never committed is not closed by the log, so it is forgotten here. */
     void onNewTerm() {
-        allowances.values().forEach(Allowance::forgetBacklog);
         for (long id : List.copyOf(connections.keySet())) {
             connections.get(id).takenOfBundle = 0;
             if (connections.get(id).own.allowance.participantId == STRANGERS

@@ -11,24 +11,27 @@ import org.tallystick.node.throttle.Senders.Attachment;
 import org.tallystick.node.throttle.Senders.Connection;
 
 /**
- * Decides when a leader appends each message of a client to the log, so that one participant's flood neither delays the
- * others nor fills the disk. {@code docs/protection.md} has the rules.
+ * Decides when a leader appends each message of a client to the log, so that participants share the exchange fairly
+ * and keep to their rates. {@code docs/protection.md} has the rules.
+ *
+ * <p>The {@link CommitWindow} keeps the queue before the service short. While it is full, busy participants wait and are
+ * served by deficit round robin, and light ones pass them. {@link Budgets} hold even where capacity is spare.
  *
  * <p>A message that may not pass yet waits in a queue of its participant and connection. Leaving it in the transport would
  * hold up a gateway's other participants, and would hide the cancels behind it. A session's messages cannot overtake each
  * other, so a cancel speeds up those ahead of it. Only a full queue causes back pressure.
  *
- * <p>Each message of a bundle is judged as if it had come alone, so a bundle gains its sender nothing here. Those that pass
- * together are packed again, and are one entry of the log.
+ * <p>A bundle costs what its messages cost. Rows enter the log as they came, unless a rate splits them. So does a packed
+ * bundle of which all may pass; otherwise its messages wait singly, and are packed again when they leave.
  *
  * <p>It runs on the consensus module's thread, and has no clock but the time that {@link #onRound} is given.
  */
 public final class Throttle {
-    /** The cost that a participant may have in the log ahead of the service, while another trades. */
-    static final int BACKLOG_WHILE_TRADING = 256;
+    /** The cost that a light participant may have in the log ahead of the service, however full the window is. */
+    static final int LIGHT_BACKLOG = 256;
 
-    /** The same while others only have sessions. It keeps nearly full speed, and bounds the wait of their first order. */
-    static final int BACKLOG_WHILE_ATTACHED = 2_048;
+    /** The cost that a participant gains with each turn. */
+    static final int QUANTUM = 32;
 
     /** Back pressure hides a kill, a close, and the death of the client. After this time the rest is read and shed. */
     static final long BACK_PRESSURE_NS = TimeUnit.SECONDS.toNanos(5);
@@ -43,14 +46,19 @@ public final class Throttle {
 
     private static final long WARN_AFTER_NS = TimeUnit.SECONDS.toNanos(5);
     private static final long WARN_EVERY_NS = TimeUnit.SECONDS.toNanos(60);
-    private static final int MESSAGES_OF_A_TURN = 256;
+
+    /** After releasing this cost, a round goes on to read what has arrived. */
+    private static final int COST_OF_A_ROUND = 2_048;
+
     private static final int HEADER = AeronCluster.SESSION_HEADER_LENGTH;
 
     private final ThrottleLink link;
     private final BundlingLog log;
     private final Consumer<String> warnings;
     private final HeldQueues queues = new HeldQueues();
-    private final ClientMessage arrived = new ClientMessage();
+    private final CommitWindow window = new CommitWindow();
+    private final Usage usage = new Usage();
+    private final ClientMessage view = new ClientMessage();
     private final BundleReader bundle = new BundleReader();
     /** One message of a bundle, behind a copy of the bundle's session header. */
     private final UnsafeBuffer unpacked = new UnsafeBuffer(new byte[HEADER + MessageLimits.MAX_CLIENT_MESSAGE_LENGTH]);
@@ -58,6 +66,12 @@ public final class Throttle {
     private final Senders senders;
     private long nowNs;
     private long quietUntilNs;
+
+    /** Whether the last round left participants waiting for their turn, and not just for a budget. */
+    private boolean isContended;
+
+    /** What the window had admitted after the last message that was held. */
+    private long releasedEnd;
 
     /** The leader's log. */
     @FunctionalInterface
@@ -68,7 +82,7 @@ public final class Throttle {
 
     public Throttle(MessageRates rates, ThrottleLink link, Log log, Consumer<String> warnings) {
         this.link = link;
-        this.log = new BundlingLog(log);
+        this.log = new BundlingLog(log, window);
         this.warnings = warnings;
         this.senders = new Senders(rates, queues, () -> nowNs);
     }
@@ -77,6 +91,14 @@ public final class Throttle {
     public void onRound(long elapsedNs) {
         nowNs += elapsedNs;
         link.update(senders);
+        window.onRound(link.appliedPosition(), nowNs);
+        usage.onRound(nowNs);
+        window.narrow(usage.hasLightTrader());
+        queues.trim(nowNs);
+        isContended &= queues.messages() > 0;
+        if (link.window.getPlain() != window.limit()) {
+            link.window.setRelease(window.limit());
+        }
         if (link.waiting.getPlain() != queues.messages()) {
             link.waiting.setRelease(queues.messages());
         }
@@ -86,25 +108,30 @@ public final class Throttle {
     public void onNewTerm() {
         queues.clearAll();
         log.clear();
+        window.clear();
         senders.onNewTerm();
     }
 
     /** Appends, holds or sheds a message that begins with Aeron's session header. False asks for back pressure. */
     public boolean offer(long connectionId, DirectBuffer buffer, int length) {
         Connection connection = senders.connection(connectionId);
-        boolean isTaken = bundle.read(buffer, HEADER, length - HEADER)
-                ? offerBundle(connection, buffer)
-                : offer(connection, arrived.wrap(buffer, 0, length));
+        boolean isTaken =
+                BundleReader.isBundle(buffer, HEADER, length - HEADER) && bundle.read(buffer, HEADER, length - HEADER)
+                        ? offerBundle(connection, buffer, length)
+                        : offer(connection, view.wrap(buffer, 0, length), false);
         log.flush();
         return isTaken;
     }
 
-    private boolean offerBundle(Connection connection, DirectBuffer sessionHeader) {
+    private boolean offerBundle(Connection connection, DirectBuffer buffer, int length) {
         connection.sendsBundles = true;
-        unpacked.putBytes(0, sessionHeader, 0, HEADER);
+        if (connection.takenOfBundle == 0 && appendWhole(connection, buffer, length)) {
+            return true;
+        }
+        unpacked.putBytes(0, buffer, 0, HEADER);
         for (int i = connection.takenOfBundle; i < bundle.count(); i++) {
             unpacked.putBytes(HEADER, bundle.buffer(), bundle.offset(i), bundle.length(i));
-            if (!offer(connection, arrived.wrap(unpacked, 0, HEADER + bundle.length(i)))) {
+            if (!offer(connection, view.wrap(unpacked, 0, HEADER + bundle.length(i)), true)) {
                 connection.takenOfBundle = i;
                 return false;
             }
@@ -113,84 +140,166 @@ public final class Throttle {
         return true;
     }
 
-    private boolean offer(Connection connection, ClientMessage message) {
-        Attachment attachment = senders.attachment(connection.own.connectionId, message.sessionId());
-        HeldMessages queue = attachment == null || attachment.allowance.equals(connection.own.allowance)
-                ? connection.own
-                : connection.represented.getOrDefault(attachment.allowance.participantId, connection.own);
+    /** Appends the bundle as it came, if it is certain that all its messages may pass. */
+    private boolean appendWhole(Connection connection, DirectBuffer buffer, int length) {
+        int cost = 0;
+        for (int i = 0; i < bundle.count(); i++) {
+            HeldMessages queue = viewBundled(connection, i);
+            Allowance sender = queue.allowance;
+            if (queue.count() > 0
+                    || view.isHeartbeat()
+                    || view.claimsRows()
+                    || view.isCostly()
+                    || !mayPass(sender)
+                    || !sender.budgets.covers(view, cost, senders.isAnotherTrading(sender, nowNs), nowNs)) {
+                return false;
+            }
+            cost += view.cost();
+        }
+        if (!log.appendBundle(connection.own.connectionId, buffer, length, cost)) {
+            return false;
+        }
+        for (int i = 0; i < bundle.count(); i++) {
+            HeldMessages queue = viewBundled(connection, i);
+            queue.allowance.budgets.affordable(view, queue, false, nowNs);
+            charge(queue.allowance, view);
+        }
+        return true;
+    }
+
+    /** Views a message of the bundle in place, so without a session header, and returns its queue. */
+    private HeldMessages viewBundled(Connection connection, int index) {
+        view.wrap(bundle.buffer(), bundle.offset(index) - HEADER, HEADER + bundle.length(index));
+        return connection.queueOf(senders.identify(connection.own.connectionId, view));
+    }
+
+    private boolean offer(Connection connection, ClientMessage message, boolean mayBundle) {
+        Attachment attachment = senders.identify(connection.own.connectionId, message);
+        HeldMessages queue = connection.queueOf(attachment);
+        connection.sendsBundles |= message.hasRowCommands();
         if (queue.count() == 0) {
             if (isFree(message, attachment)) {
-                return log.append(queue, message, connection.sendsBundles) >= 0;
+                return log.append(queue.connectionId, message, mayBundle);
             }
-            MessageKind payer = mayAppend(queue.allowance) ? payer(queue, message.kind()) : null;
-            if (payer != null) {
-                return append(queue, message, attachment, payer, connection.sendsBundles);
+            if (affordable(queue, message) == message.commands()
+                    && (mayPass(queue.allowance) || takeExpress(queue.allowance, message))) {
+                return append(queue, message, mayBundle);
             }
         }
         if (!message.isTooLong() && queues.add(queue, message, nowNs)) {
-            link.delayed.setRelease(link.delayed.getPlain() + 1);
+            link.delayed.setRelease(link.delayed.getPlain() + message.count());
         } else if (!message.isTooLong() && connection.represented.isEmpty() && mayPushBack(queue)) {
             return false;
         } else {
-            link.shed.setRelease(link.shed.getPlain() + 1);
+            link.shed.setRelease(link.shed.getPlain() + message.count());
         }
         return true;
+    }
+
+    /** Whether a participant may append without waiting for a turn. */
+    private boolean mayPass(Allowance sender) {
+        return !isContended && window.isOpen()
+                || isAlone(sender)
+                || usage.isLight(sender) && sender.backlog(window) < LIGHT_BACKLOG;
+    }
+
+    private boolean isAlone(Allowance sender) {
+        boolean isAlone = senders.isAlone(sender, nowNs);
+        if (isAlone) {
+            window.lift();
+        }
+        return isAlone;
+    }
+
+    private boolean takeExpress(Allowance sender, ClientMessage message) {
+        boolean isTaken = (message.isStop() || message.cancels() == message.count())
+                && sender.express.tokens(nowNs) >= message.cost();
+        if (isTaken) {
+            sender.express.take(message.cost());
+        }
+        return isTaken;
     }
 
     /** Whether a connection's request to close may pass. If not, it needs back pressure. */
     public boolean mayClose(long connectionId) {
         Connection connection = senders.connection(connectionId);
-        if (!connection.isClosing) {
-            connection.isClosing = true;
-            connection.closingSinceNs = nowNs;
-        }
+        connection.beginClosing(nowNs);
         return log.flush() && !connection.holdsMessages() || nowNs - connection.closingSinceNs >= CLOSING_NS;
     }
 
     public boolean holdsMessages() {
-        return queues.messages() > 0 || !log.isEmpty();
+        return queues.turns() > 0 || !log.isEmpty();
     }
 
-    /** Gives each participant with waiting messages a turn. Only while the log takes messages of clients. */
+    /** Serves the participants with waiting messages in turn. Only while the log takes messages of clients. */
     public void appendHeld() {
-        for (int turns = queues.turns(); turns > 0; turns--) {
-            Allowance allowance = queues.nextTurn();
-            if (allowance != null && nowNs >= allowance.nextTurnNs) {
-                warnOfLongWait(allowance);
-                if (!takeTurn(allowance)) {
-                    return;
-                }
+        long start = window.admitted();
+        int paused = 0;
+        isContended = false;
+        while (paused < queues.turns() && !isContended) {
+            Allowance next = queues.current();
+            if (next.waiting.isEmpty() || nowNs < next.nextTurnNs) {
+                paused += next.waiting.isEmpty() ? 0 : 1;
+                queues.endTurn();
+            } else if (window.admitted() - start < COST_OF_A_ROUND && hasTurn(next) && takeTurn(next)) {
+                paused = 0;
+                queues.endTurn();
+            } else {
+                isContended = true;
             }
         }
         log.flush();
+        link.hasReleased |= window.admitted() > start;
     }
 
-    /** False if the log takes no more. */
-    private boolean takeTurn(Allowance allowance) {
-        int left = MESSAGES_OF_A_TURN;
+    /** Light participants may keep the window full, so one turn is always in flight beside them. */
+    private boolean hasTurn(Allowance sender) {
+        return window.isOpen() || window.applied() >= releasedEnd || isAlone(sender);
+    }
+
+    /** False if the log takes no more; then the turn continues in the next round. */
+    private boolean takeTurn(Allowance sender) {
+        warnOfLongWait(sender);
+        sender.deficit += sender.deficit > 0 ? 0 : QUANTUM;
         int index = 0;
-        while (left > 0 && index < allowance.waiting.size() && mayAppend(allowance)) {
-            HeldMessages queue = allowance.waiting.get(index);
-            ClientMessage message = queue.first();
-            Attachment attachment = senders.attachment(queue.connectionId, message.sessionId());
-            boolean isFree = isFree(message, attachment);
-            MessageKind payer = payer(queue, message.kind());
-            if (!isFree && payer == null) {
-                index++;
-                continue;
+        while (sender.deficit > 0 && index < sender.waiting.size()) {
+            HeldMessages queue = sender.waiting.get(index);
+            int before = queue.count();
+            if (!serve(queue)) {
+                return false;
             }
-            boolean mayBundle = senders.connection(queue.connectionId).sendsBundles;
-            boolean isTaken = isFree
-                    ? log.append(queue, message, mayBundle) >= 0
-                    : append(queue, message, attachment, payer, mayBundle);
+            if (queue.count() < before) {
+                queues.rotate(queue);
+            } else {
+                index++;
+            }
+        }
+        if (sender.deficit > 0) {
+            sender.deficit = 0;
+            sender.nextTurnNs = nowNs + PAUSE_NS;
+        }
+        return true;
+    }
+
+    /** Appends a queue's messages while the turn and the budgets last. False if the log takes no more. */
+    private boolean serve(HeldMessages queue) {
+        boolean mayBundle = senders.connection(queue.connectionId).sendsBundles;
+        while (queue.allowance.deficit > 0 && queue.count() > 0) {
+            ClientMessage message = queue.first(view);
+            boolean isFree = isFree(message, senders.identify(queue.connectionId, message));
+            int commands = isFree ? 1 : affordable(queue, message);
+            if (commands == 0) {
+                break;
+            }
+            message.keepCommands(commands);
+            boolean isTaken =
+                    isFree ? log.append(queue.connectionId, message, mayBundle) : append(queue, message, mayBundle);
             if (!isTaken) {
                 return false;
             }
-            queues.removeFirst(queue);
-            left--;
-        }
-        if (index > 0 && index == allowance.waiting.size()) {
-            allowance.nextTurnNs = nowNs + PAUSE_NS;
+            queue.allowance.deficit -= message.cost();
+            releasedEnd = window.admitted();
+            queues.remove(queue, message);
         }
         return true;
     }
@@ -199,40 +308,27 @@ public final class Throttle {
         return attachment != null && message.isHeartbeat() && attachment.takeFreeHeartbeat(nowNs);
     }
 
-    /** Whether the participant leaves the others enough of the exchange. */
-    private boolean mayAppend(Allowance allowance) {
-        long backlog = allowance.backlog(link.appliedPosition());
-        if (senders.isAnotherTrading(allowance, nowNs)) {
-            return backlog < BACKLOG_WHILE_TRADING && allowance.hasSharedToken(nowNs);
-        }
-        return backlog < BACKLOG_WHILE_ATTACHED || !senders.isAnotherAttached(allowance);
+    private int affordable(HeldMessages queue, ClientMessage message) {
+        Allowance sender = queue.allowance;
+        return sender.budgets.affordable(message, queue, senders.isAnotherTrading(sender, nowNs), nowNs);
     }
 
-    /** The budget that pays for a queue's next message under a rate limit; null if none can. */
-    private MessageKind payer(HeldMessages queue, MessageKind kind) {
-        Allowance allowance = queue.allowance;
-        if (allowance.hasBudget(kind, nowNs)) {
-            return kind;
+    private boolean append(HeldMessages queue, ClientMessage message, boolean mayBundle) {
+        boolean isTaken = log.append(queue.connectionId, message, mayBundle);
+        if (isTaken) {
+            charge(queue.allowance, message);
         }
-        if (queue.holds(MessageKind.CANCEL) && allowance.hasBudget(MessageKind.CANCEL, nowNs)) {
-            return MessageKind.CANCEL;
-        }
-        boolean isStopping = queue.holds(MessageKind.STOP) || senders.connection(queue.connectionId).isClosing;
-        return isStopping && allowance.hasBudget(MessageKind.STOP, nowNs) ? MessageKind.STOP : null;
+        return isTaken;
     }
 
-    private boolean append(
-            HeldMessages queue, ClientMessage message, Attachment attachment, MessageKind payer, boolean mayBundle) {
-        long position = log.append(queue, message, mayBundle);
-        if (position < 0) {
-            return false;
+    private void charge(Allowance sender, ClientMessage message) {
+        int cost = message.cost();
+        sender.budgets.pay(message, nowNs);
+        sender.onAdmitted(window, cost);
+        usage.add(sender, cost);
+        if (message.isTrading()) {
+            senders.onTrading(sender, nowNs);
         }
-        queue.allowance.charge(message, payer, position, nowNs);
-        MessageKind kind = message.kind();
-        if (attachment != null && (kind == MessageKind.ORDER || kind == MessageKind.CANCEL)) {
-            senders.onTrading(queue.allowance, nowNs);
-        }
-        return true;
     }
 
     private boolean mayPushBack(HeldMessages queue) {

@@ -20,6 +20,10 @@ public final class ThrottleLink {
     final AtomicLong delayed = new AtomicLong();
     final AtomicLong shed = new AtomicLong();
     final AtomicLong waiting = new AtomicLong();
+    final AtomicLong window = new AtomicLong();
+
+    /** Whether held messages have entered the log since {@link #takeWork}. */
+    boolean hasReleased;
 
     private final Queue<Consumer<Senders>> changes = new ConcurrentLinkedQueue<>();
     private final AtomicLong appliedPosition = new AtomicLong();
@@ -28,6 +32,7 @@ public final class ThrottleLink {
 
     public void onRules(Genesis genesis) {
         tell(senders -> senders.onClockMode(genesis.clockMode()));
+        tell(senders -> senders.onRules(genesis.rules()));
     }
 
     /** A connection was opened, or restored from a snapshot. */
@@ -97,6 +102,21 @@ public final class ThrottleLink {
     /** Messages that wait before the log now. */
     public long waiting() {
         return waiting.get();
+    }
+
+    /** The cost that busy participants may have in the log ahead of the service now. */
+    public long window() {
+        return window.get();
+    }
+
+    /**
+     * The throttle's work count, which Aeron's leaves out. Without it a node would sleep on what it has just appended.
+     * On the throttle's thread.
+     */
+    public int takeWork() {
+        int work = hasReleased ? 1 : 0;
+        hasReleased = false;
+        return work;
     }
 
     void tell(Consumer<Senders> change) {

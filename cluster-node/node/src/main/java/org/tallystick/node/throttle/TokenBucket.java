@@ -16,12 +16,13 @@ final class TokenBucket {
         this.filledNs = nowNs;
     }
 
-    boolean hasToken(long nowNs) {
+    /** Whole tokens; 0 while it is in debt. */
+    long tokens(long nowNs) {
         if (nowNs != filledNs) {
             tokens = Math.min(burst, tokens + (nowNs - filledNs) * tokensPerNs);
             filledNs = nowNs;
         }
-        return tokens >= 1;
+        return Math.max(0, (long) tokens);
     }
 
     /** May leave a debt, so that a costly message does not wait for ever behind cheap ones. */

@@ -11,11 +11,17 @@ import java.util.Map;
 import java.util.function.BooleanSupplier;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.tallystick.codecs.MessageLimits;
+import org.tallystick.codecs.Rules;
 import org.tallystick.codecs.bundle.BundleReader;
 import org.tallystick.codecs.bundle.BundleWriter;
+import org.tallystick.codecs.bundle.BundledRows;
 import org.tallystick.codecs.entry.CommandHeaderDecoder;
+import org.tallystick.codecs.entry.CommandRowsEncoder;
 import org.tallystick.codecs.entry.MessageHeaderDecoder;
+import org.tallystick.codecs.entry.MessageHeaderEncoder;
 import org.tallystick.codecs.entry.NewOrderSingleDecoder;
+import org.tallystick.codecs.entry.RowKind;
 import org.tallystick.codecs.entry.SequenceDecoder;
 import org.tallystick.codecs.types.ClockMode;
 
@@ -38,6 +44,9 @@ final class PlayedLeader {
     /** Entries of the log; a bundle is one. */
     int entries;
 
+    /** The bytes of the last entry, with its session header. */
+    UnsafeBuffer lastEntry;
+
     private final UnsafeBuffer buffer = new UnsafeBuffer(new byte[4096]);
     private final BundleReader appended = new BundleReader();
     /** By connection, the bundle that got back pressure. */
@@ -51,6 +60,7 @@ final class PlayedLeader {
     PlayedLeader(MessageRates rates, ClockMode mode) {
         throttle = new Throttle(rates, link, this::append, warnings::add);
         link.tell(senders -> senders.onClockMode(mode));
+        link.tell(senders -> senders.onRules(Rules.NEWEST));
         join(FLOODER, FLOODER);
     }
 
@@ -59,6 +69,8 @@ final class PlayedLeader {
             return -1;
         }
         entries++;
+        lastEntry = new UnsafeBuffer(new byte[length]);
+        lastEntry.putBytes(0, bytes, offset, length);
         if (appended.read(bytes, offset + HEADER, length - HEADER)) {
             for (int i = 0; i < appended.count(); i++) {
                 logBundled(connectionId, appended.buffer(), appended.offset(i));
@@ -96,7 +108,32 @@ final class PlayedLeader {
             order.putLong(BODY + CommandHeaderDecoder.clientSeqEncodingOffset(), ++lastNumber, LITTLE_ENDIAN);
             assertTrue(writer.add(order, HEADER, order.capacity() - HEADER));
         }
-        DirectBuffer packed = writer.message();
+        return entryOf(writer.message());
+    }
+
+    /** Rows with an order for each {@code o} of the text, and a cancel for each other letter. */
+    UnsafeBuffer rowsOf(int sessionId, String kinds) {
+        UnsafeBuffer bytes = new UnsafeBuffer(new byte[MessageLimits.MAX_CLIENT_MESSAGE_LENGTH]);
+        CommandRowsEncoder encoder = new CommandRowsEncoder().wrapAndApplyHeader(bytes, 0, new MessageHeaderEncoder());
+        new MessageHeaderEncoder().wrap(bytes, 0).version(BundledRows.VERSION);
+        CommandRowsEncoder.RowsEncoder rows =
+                encoder.sessionId(sessionId).firstClientSeq(lastNumber + 1).rowsCount(kinds.length());
+        for (char kind : kinds.toCharArray()) {
+            long value = kind == 'o' ? 1 : Long.MIN_VALUE;
+            rows.next().rowKind(kind == 'o' ? RowKind.BUY : RowKind.CANCEL).id(++lastNumber).price(value).quantity(value);
+        }
+        return entryOf(new UnsafeBuffer(bytes, 0, encoder.limit()));
+    }
+
+    boolean rows(int id, String kinds) {
+        return offer(id, rowsOf(id, kinds));
+    }
+
+    boolean offer(long connectionId, DirectBuffer entry) {
+        return throttle.offer(connectionId, entry, entry.capacity());
+    }
+
+    static UnsafeBuffer entryOf(DirectBuffer packed) {
         UnsafeBuffer entry = new UnsafeBuffer(new byte[HEADER + packed.capacity()]);
         entry.putLong(0, OF_A_BUNDLE);
         entry.putBytes(HEADER, packed, 0, packed.capacity());

@@ -55,6 +55,7 @@ class ThrottleTest {
 
     @Test
     void shouldKeepAFloodToTheSharedRateWhileAnotherTrades() {
+        leader = new PlayedLeader(new MessageRates(5_000, 0), ClockMode.LOG);
         leader.join(OTHER, OTHER);
 
         leader.run(2_000, () -> {
@@ -70,6 +71,7 @@ class ThrottleTest {
 
     @Test
     void shouldGiveFullSpeedBackWhenTheOthersStopTrading() {
+        leader = new PlayedLeader(new MessageRates(5_000, 0), ClockMode.LOG);
         leader.join(OTHER, OTHER);
         tradeAsOther();
         leader.run(2_200, this::flood);
@@ -87,12 +89,40 @@ class ThrottleTest {
         leader.isApplying = false;
 
         leader.run(100, this::flood);
-        assertEquals(Throttle.BACKLOG_WHILE_ATTACHED, leader.countOf(FLOODER));
+        assertEquals(CommitWindow.FIRST_WIDE, leader.countOf(FLOODER), Throttle.QUANTUM);
 
         tradeAsOther();
+        leader.run(10);
+        long before = leader.countOf(FLOODER);
         leader.link.onApplied(leader.log.size());
         leader.run(500, this::flood);
-        assertEquals(Throttle.BACKLOG_WHILE_ATTACHED + Throttle.BACKLOG_WHILE_TRADING, leader.countOf(FLOODER));
+        assertEquals(2 * CommitWindow.LEAST, leader.countOf(FLOODER) - before, Throttle.QUANTUM);
+    }
+
+    @Test
+    void shouldPassAKillButNoFloodOfCancelsThroughAFullWindow() {
+        leader.join(OTHER, OTHER);
+        leader.join(10, FLOODER);
+        leader.isApplying = false;
+        leader.run(100, this::flood);
+
+        leader.send(10, 10, KillRequestDecoder.TEMPLATE_ID);
+        assertTrue(leader.hasJustLogged());
+
+        repeat(1_000, () -> leader.send(10, 10, OrderCancelRequestDecoder.TEMPLATE_ID));
+        assertEquals(1 + 48, leader.countOf(10));
+    }
+
+    @Test
+    void shouldGiveMessagesWithoutASessionNoSpareCapacity() {
+        leader.join(OTHER, OTHER);
+
+        leader.run(1_000, () -> {
+            tradeAsOther();
+            repeat(10, () -> leader.send(10, FLOODER, ORDER));
+        });
+
+        assertEquals(1_024 + 5_000, leader.countOf(10), 10);
     }
 
     @ParameterizedTest
@@ -265,6 +295,7 @@ class ThrottleTest {
 
     @Test
     void shouldNotHoldUpTheOtherParticipantsOfAGateway() {
+        leader = new PlayedLeader(new MessageRates(5_000, 0), ClockMode.LOG);
         leader.join(GATEWAY, GATEWAY);
         leader.attach(20, GATEWAY, FLOODER);
         leader.attach(30, GATEWAY, OTHER);
@@ -386,7 +417,7 @@ class ThrottleTest {
         ThrottleLink link = leader.link;
         long[] position = {0};
         Throttle throttle =
-                new Throttle(MessageRates.DEFAULT, link, (id, bytes, offset, length) -> ++position[0], line -> {});
+                new Throttle(new MessageRates(5_000, 0), link, (id, bytes, offset, length) -> ++position[0], line -> {});
         link.tell(senders -> {
             senders.onClockMode(ClockMode.LOG);
             senders.onConnection(1_000, GATEWAY);

@@ -7,10 +7,13 @@ import static org.tallystick.node.throttle.PlayedLeader.FLOODER;
 import static org.tallystick.node.throttle.PlayedLeader.OTHER;
 import static org.tallystick.node.throttle.PlayedLeader.repeat;
 
+import io.aeron.cluster.client.AeronCluster;
 import java.util.Random;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
+import org.tallystick.codecs.bundle.BundleWriter;
 import org.tallystick.codecs.types.ClockMode;
 
 /** A bundle gains its sender nothing over the others. The figures are those of {@link ThrottleTest}. */
@@ -20,7 +23,7 @@ final class ThrottledBundlesTest {
     private static final int[] ORDERS =
             IntStream.generate(() -> FLOODER).limit(SIZE).toArray();
 
-    private final PlayedLeader leader = new PlayedLeader(MessageRates.DEFAULT, ClockMode.LOG);
+    private PlayedLeader leader = new PlayedLeader(MessageRates.DEFAULT, ClockMode.LOG);
 
     private void flood() {
         repeat(2, () -> leader.bundle(FLOODER, ORDERS));
@@ -42,6 +45,7 @@ final class ThrottledBundlesTest {
 
     @Test
     void shouldKeepBundlesToTheSharedRate() {
+        leader = new PlayedLeader(new MessageRates(5_000, 0), ClockMode.LOG);
         leader.join(OTHER, OTHER);
         leader.run(2_000, () -> {
             leader.order(OTHER);
@@ -58,12 +62,22 @@ final class ThrottledBundlesTest {
         leader.join(OTHER, OTHER);
         leader.isApplying = false;
         leader.run(100, this::flood);
-        assertEquals(Throttle.BACKLOG_WHILE_ATTACHED, leader.countOf(FLOODER));
+        assertEquals(CommitWindow.FIRST_WIDE, leader.countOf(FLOODER), SIZE + Throttle.QUANTUM);
+    }
 
-        leader.order(OTHER);
-        leader.link.onApplied(leader.log.size());
-        leader.run(500, this::flood);
-        assertEquals(Throttle.BACKLOG_WHILE_ATTACHED + Throttle.BACKLOG_WHILE_TRADING, leader.countOf(FLOODER));
+    @Test
+    void shouldNotRepackABundleOfWhichAllMayPass() {
+        leader.limit(FLOODER, 100);
+        UnsafeBuffer order = PlayedLeader.orderOf(FLOODER);
+        BundleWriter writer = new BundleWriter();
+        writer.add(order, AeronCluster.SESSION_HEADER_LENGTH, order.capacity() - AeronCluster.SESSION_HEADER_LENGTH);
+        // The leader would never make a bundle of one.
+        UnsafeBuffer bundle = PlayedLeader.entryOf(writer.asBundle());
+
+        repeat(2_000, () -> leader.offer(FLOODER, bundle));
+
+        assertEquals(bundle, leader.lastEntry);
+        assertEquals(1_100, leader.log.size());
     }
 
     @Test

@@ -1,0 +1,59 @@
+package org.tallystick.node.throttle;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+
+/** Tells light participants from busy ones, by a moving average of the cost that each gets into the log. */
+final class Usage {
+    /** A participant is light up to this cost a second. */
+    private static final int LIGHT_RATE = 2_000;
+
+    /** It is also light while the busiest one sends so many times as much. */
+    private static final int LIGHT_RATIO = 8;
+
+    private static final double AVERAGE_SECONDS = 0.25;
+    private static final long REVIEW_NS = TimeUnit.MILLISECONDS.toNanos(10);
+
+    private final List<Allowance> active = new ArrayList<>();
+    private double busiest;
+    private boolean hasLightTrader;
+    private long reviewedNs;
+
+    void add(Allowance sender, int cost) {
+        if (sender.rate == 0) {
+            active.add(sender);
+        }
+        sender.rate += cost / AVERAGE_SECONDS;
+    }
+
+    boolean isLight(Allowance sender) {
+        return sender.waiting.isEmpty() && (sender.rate <= LIGHT_RATE || sender.rate * LIGHT_RATIO <= busiest);
+    }
+
+    boolean hasLightTrader() {
+        return hasLightTrader;
+    }
+
+    void onRound(long nowNs) {
+        if (nowNs - reviewedNs < REVIEW_NS) {
+            return;
+        }
+        double decay = Math.exp((reviewedNs - nowNs) / 1e9 / AVERAGE_SECONDS);
+        reviewedNs = nowNs;
+        hasLightTrader = false;
+        busiest *= decay;
+        for (int i = active.size() - 1; i >= 0; i--) {
+            Allowance sender = active.get(i);
+            sender.rate *= decay;
+            busiest = Math.max(busiest, sender.rate);
+            if (nowNs < sender.tradesUntilNs) {
+                hasLightTrader |= isLight(sender);
+            } else if (sender.rate < 1) {
+                sender.rate = 0;
+                active.set(i, active.get(active.size() - 1));
+                active.remove(active.size() - 1);
+            }
+        }
+    }
+}
