@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.tallystick.node.throttle.MessageRates;
 
 class NodeSettingsTest {
     @TempDir
@@ -34,6 +35,7 @@ class NodeSettingsTest {
         assertEquals(
                 Duration.ofMillis(300), read("folder=/data\ndurability=memory").heartbeatTimeout());
         assertEquals(NodeConfig.Buffers.DEFAULT, config.buffers());
+        assertEquals(MessageRates.DEFAULT, config.access().rates());
         assertEquals(new NodeConfig.Snapshots(Duration.ZERO, 128L << 20, false, 2), config.snapshots());
         assertEquals(
                 NodeConfig.Snapshots.DEFAULT,
