@@ -47,6 +47,15 @@ class NodeSettingsTest {
     }
 
     @Test
+    void shouldApplyAStatedSharedRateToAllMessages() throws IOException {
+        for (int rate : new int[] {0, 5_000}) {
+            assertEquals(
+                    new MessageRates(rate, 0),
+                    read("folder=/data\nsharedMessageRate=" + rate).access().rates());
+        }
+    }
+
+    @Test
     void shouldReadEverySetting() throws IOException {
         NodeConfig config = read("""
                 folder=/data
