@@ -77,7 +77,7 @@ public final class ExchangeEngine {
     private boolean takesRows;
 
     private long engineTimeNs;
-    private long dueEventSeq;
+
     private long logPosition;
     private long timerFirings;
 
@@ -137,8 +137,9 @@ public final class ExchangeEngine {
     public void onCommand(
             long connectionId, long logTimeNs, long logPosition, DirectBuffer buffer, int offset, int length) {
         boolean areRows = takesRows && rows.read(buffer, offset, length);
-        if (areRows && rowCommands.admit(connectionId, rows)) {
-            applyRows(connectionId, logTimeNs, logPosition);
+        if (areRows && beginRows(connectionId, logTimeNs, logPosition)) {
+            counts.commands += rows.count();
+            rowCommands.apply(rows, 0, rows.count(), transaction);
         } else if ((areRows || takesBundles && BundleReader.isBundle(buffer, offset, length))
                 && bundle.read(buffer, offset, length)) {
             applyBundle(connectionId, logTimeNs, logPosition);
@@ -171,17 +172,15 @@ public final class ExchangeEngine {
      * @return false, only for row 0, if nothing was done: the rows are to be given as the messages that they stand for
      */
     public boolean onRow(long connectionId, long logTimeNs, long logPosition, DirectBuffer message, int row) {
-        if (row == 0) {
-            if (!takesRows || !rows.read(message, 0, message.capacity()) || !rowCommands.admit(connectionId, rows)) {
-                return false;
-            }
-            beginRows(connectionId, logTimeNs, logPosition + rows.count() - 1);
+        if (row == 0
+                && !(takesRows
+                        && rows.read(message, 0, message.capacity())
+                        && beginRows(connectionId, logTimeNs, logPosition + rows.count() - 1))) {
+            return false;
         }
-        applyRow(row, logPosition);
+        counts.commands++;
+        rowCommands.apply(rows, row, row + 1, transaction);
         venue.sessions().acceptUpTo(rows.sessionId(), transaction.clientSeq);
-        if (row == rows.count() - 1) {
-            events.rows().end();
-        }
         return true;
     }
 
@@ -195,32 +194,15 @@ public final class ExchangeEngine {
         apply(connectionId, logTimeNs, logPosition, message, 0, message.capacity());
     }
 
-    private void applyRows(long connectionId, long logTimeNs, long entryPosition) {
-        beginRows(connectionId, logTimeNs, entryPosition);
-        int count = rows.count();
-        for (int row = 0; row < count; row++) {
-            applyRow(row, entryPosition - (count - 1 - row));
+    /** False if the rows that were read must be judged as messages. */
+    private boolean beginRows(long connectionId, long logTimeNs, long entryPosition) {
+        boolean areAdmitted = rowCommands.admit(connectionId, rows);
+        if (areAdmitted) {
+            egress.onBundle(connectionId);
+            begin(CauseKind.CONNECTION, logTimeNs, entryPosition);
+            rowCommands.begin(rows, entryPosition);
         }
-        events.rows().end();
-    }
-
-    private void beginRows(long connectionId, long logTimeNs, long entryPosition) {
-        egress.onBundle(connectionId);
-        BundlePrefetch.run(rows, venue.exchange().prefetch());
-        begin(CauseKind.CONNECTION, logTimeNs, entryPosition);
-        events.rows().begin(venue.sessions().joinsFrames());
-    }
-
-    private void applyRow(int row, long logPosition) {
-        counts.commands++;
-        transaction.logPosition = logPosition;
-        transaction.causedBy(rows.sessionId(), rows.firstClientSeq() + row);
-        venue.exchange().advance(engineTimeNs);
-        dueEventSeq = events.eventSeq();
-        rowCommands.apply(rows, row);
-        venue.settle();
-        events.rows().endTransaction();
-        egress.onBundledCommand();
+        return areAdmitted;
     }
 
     private void applyBundle(long connectionId, long logTimeNs, long bundlePosition) {
@@ -260,7 +242,7 @@ public final class ExchangeEngine {
         if (hasGenesis()) {
             timerFirings++;
             venue.exchange().advanceByTimer(engineTimeNs);
-            dueEventSeq = events.eventSeq();
+            transaction.dueEventSeq = events.eventSeq();
             venue.sessions().onTimer(venue.genesis().maxWorkPerStep());
             venue.exchange().onTimer(timerFirings);
             venue.alerts().trigger();
@@ -278,7 +260,7 @@ public final class ExchangeEngine {
      * no part of the state.
      */
     public long dueEventSeq() {
-        return dueEventSeq;
+        return transaction.dueEventSeq;
     }
 
     /** A new term of leadership began: clients had nobody to attach to, so cancel-on-disconnect windows begin anew. */
@@ -364,7 +346,7 @@ public final class ExchangeEngine {
         } else {
             venue.exchange().advance(engineTimeNs);
         }
-        dueEventSeq = events.eventSeq();
+        transaction.dueEventSeq = events.eventSeq();
         return RejectReason.NONE;
     }
 
@@ -382,7 +364,7 @@ public final class ExchangeEngine {
             if (validator.templateId() == TerminateDecoder.TEMPLATE_ID) {
                 // Its cancels may move pegs, which must not meet an order that is due.
                 venue.exchange().advance(engineTimeNs, false);
-                dueEventSeq = events.eventSeq();
+                transaction.dueEventSeq = events.eventSeq();
             }
             sessionCommands.dispatch(
                     connectionId,
@@ -478,7 +460,7 @@ public final class ExchangeEngine {
         dispatcher = new CommandDispatcher(
                 venue, new AdminCommands(this, venue, keys, events), new ListPages(this, events), events);
         keyed = new KeyedCommands(venue, dispatcher, events);
-        rowCommands = new RowCommands(venue);
+        rowCommands = new RowCommands(venue, events, egress);
     }
 
     private void refuse(long connectionId, RejectReason reason) {

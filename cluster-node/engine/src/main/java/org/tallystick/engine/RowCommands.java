@@ -7,6 +7,8 @@ import org.tallystick.codecs.entry.RowKind;
 import org.tallystick.codecs.types.ClockMode;
 import org.tallystick.codecs.types.OrdType;
 import org.tallystick.engine.book.Orders;
+import org.tallystick.engine.event.FrameEncoder;
+import org.tallystick.engine.event.RowFrames;
 import org.tallystick.engine.market.Exchange;
 import org.tallystick.engine.request.NewOrder;
 import org.tallystick.engine.request.OrderChange;
@@ -23,11 +25,17 @@ final class RowCommands {
 
     private final TradingVenue venue;
     private final Exchange exchange;
+    private final FrameEncoder events;
+    private final EgressSink egress;
     // A request for each shape, so that a row stores only its values.
     private final NewOrder[] newOrders = new NewOrder[RowShape.CODES];
     private final OrderChange[] changes = new OrderChange[RowShape.CODES];
 
-    RowCommands(TradingVenue venue) {
+    private long firstPosition;
+
+    RowCommands(TradingVenue venue, FrameEncoder events, EgressSink egress) {
+        this.events = events;
+        this.egress = egress;
         this.venue = venue;
         exchange = venue.exchange();
         for (int code = 0; code < RowShape.CODES; code++) {
@@ -76,7 +84,32 @@ final class RowCommands {
         return (session.roles() & ROLES) != 0 && venue.participants().hasRole(participantId, Participant.TRADER);
     }
 
-    void apply(RowReader rows, int row) {
+    /** The transaction of the first admitted row has begun. */
+    void begin(RowReader rows, long entryPosition) {
+        firstPosition = entryPosition - (rows.count() - 1);
+        BundlePrefetch.run(rows, exchange.prefetch());
+        events.rows().begin(venue.sessions().joinsFrames());
+    }
+
+    /** Applies the next rows, each as a transaction. */
+    void apply(RowReader rows, int from, int to, Transaction transaction) {
+        RowFrames frames = events.rows();
+        for (int row = from; row < to; row++) {
+            transaction.logPosition = firstPosition + row;
+            transaction.causedBy(rows.sessionId(), rows.firstClientSeq() + row);
+            exchange.advance(transaction.engineTimeNs);
+            transaction.dueEventSeq = events.eventSeq();
+            dispatch(rows, row);
+            venue.settle();
+            frames.endTransaction();
+            egress.onBundledCommand();
+        }
+        if (to == rows.count()) {
+            frames.end();
+        }
+    }
+
+    private void dispatch(RowReader rows, int row) {
         int code = rows.code(row);
         NewOrder order = newOrders[code];
         if (order == null) {

@@ -15,6 +15,8 @@ public final class Transaction {
     public long logPosition;
     public long logTimeNs;
     public long engineTimeNs;
+    /** See {@link ExchangeEngine#dueEventSeq}. */
+    long dueEventSeq;
 
     public void begin(CauseKind causeKind, long logPosition, long logTimeNs, long engineTimeNs) {
         // Storing a reference costs a barrier of the collector, with G1 a fence.

@@ -99,6 +99,7 @@ public enum NodeCounter {
     LEADER(27, "leader", "Member that leads."),
     RULES_VERSION(40, "rules_version", "Version of the rules in force, 0 before the genesis."),
     RULES_VERSION_KNOWN(41, "rules_version_known", "Newest version of the rules that the node knows."),
+    JOINS_FRAMES(79, "joins_frames", "1 while commands that came as rows share frames of the event stream."),
 
     /** {@code System.nanoTime()} of this machine when the timer last fired. */
     TIMER_FIRED(2),

@@ -57,6 +57,7 @@ public final class NodeCounters {
         set(NodeCounter.RING_BYTES, venue.sessions().budget().bytes());
         set(NodeCounter.RING_BYTES_BOUND, engine.hasGenesis() ? venue.genesis().ringBytesTotal() : 0);
         set(NodeCounter.RULES_VERSION, engine.hasGenesis() ? venue.genesis().rulesVersion() : 0);
+        set(NodeCounter.JOINS_FRAMES, engine.takesRows() && venue.sessions().joinsFrames() ? 1 : 0);
         set(NodeCounter.SESSIONS, venue.sessions().count());
         set(NodeCounter.BOOKS, venue.exchange().instruments().count());
         set(NodeCounter.LIVE_ORDERS, venue.exchange().openOrders());
