@@ -14,6 +14,11 @@
   <description>The tally command line.</description>
 
   <dependencies>
+    <!-- Java opens the jars in this order until it finds a class, so those of the short commands come first. -->
+    <dependency>
+      <groupId>info.picocli</groupId>
+      <artifactId>picocli</artifactId>
+    </dependency>
     <dependency>
       <groupId>org.tallystick</groupId>
       <artifactId>tallystick-codecs</artifactId>
@@ -79,10 +84,6 @@
     <dependency>
       <groupId>org.jline</groupId>
       <artifactId>jline-terminal-jni</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>info.picocli</groupId>
-      <artifactId>picocli</artifactId>
     </dependency>
     <dependency>
       <groupId>com.tngtech.archunit</groupId>

@@ -18,6 +18,7 @@ import org.tallystick.terminal.bench.BenchCommand;
 import org.tallystick.terminal.cluster.ClusterCommand;
 import org.tallystick.terminal.cluster.FeedProcessCommand;
 import org.tallystick.terminal.cluster.NodeCommand;
+import org.tallystick.terminal.console.ClassArchive;
 import org.tallystick.terminal.console.CommandTree;
 import org.tallystick.terminal.console.ExitCodes;
 import org.tallystick.terminal.console.Failures;
@@ -104,14 +105,27 @@ public final class Tally implements Runnable {
      * @param args the command line
      */
     public static void main(final String[] args) {
-        HostNames.shortenJvmCache();
+        if (args.length == 1 && List.of("-V", "--version").contains(args[0])) {
+            System.out.println(String.join(System.lineSeparator(), new TallyVersion().getVersion()));
+            return;
+        }
+        // Otherwise picocli opens every jar in search of Groovy.
+        System.setProperty("picocli.disable.closures", "true");
         final List<String> words = new ArrayList<>(List.of(args));
-        final CommandLine command = COMMANDS.take(words);
+        final boolean wantsList =
+                args.length == 0 || args.length == 1 && List.of("-h", "--help").contains(args[0]);
+        if (!wantsList) {
+            // Java looks for a logger in every jar when a security property changes.
+            HostNames.shortenJvmCache();
+        }
+        final CommandLine command = wantsList ? COMMANDS.outline() : COMMANDS.take(words);
         // The commands keep the stream itself for colours and progress, and escape their own text.
         command.setErr(command.getErr());
         System.setErr(PlainWriter.ofErrors(System.err));
         HeapWatch.startFor(command.getCommandName());
-        System.exit(command.execute(words.toArray(String[]::new)));
+        final int exitCode = command.execute(words.toArray(String[]::new));
+        ClassArchive.updateAfter(exitCode);
+        System.exit(exitCode);
     }
 
     /** All commands. */

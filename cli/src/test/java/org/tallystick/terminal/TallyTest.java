@@ -46,6 +46,16 @@ final class TallyTest {
     }
 
     @Test
+    void shouldSayTheSameWithoutBuildingTheCommands() {
+        StringWriter said = new StringWriter();
+        CommandLine outline = Tally.COMMANDS.outline().setErr(new PrintWriter(said, true));
+
+        assertEquals(tally.getUsageMessage(), outline.getUsageMessage());
+        assertEquals(tally.execute(), outline.execute());
+        assertEquals(err.toString(), said.toString());
+    }
+
+    @Test
     void shouldNameItsVersion() {
         assertEquals(ExitCodes.DONE, tally.execute("--version"));
         assertTrue(out.toString().startsWith("tally "), out::toString);

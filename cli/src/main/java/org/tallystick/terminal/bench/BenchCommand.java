@@ -33,6 +33,7 @@ import picocli.CommandLine.Command;
             ShardsBenchCommand.class,
             ReaderBenchCommands.Feed.class,
             ReaderBenchCommands.Age.class,
+            StartBenchCommand.class,
             SuiteCommands.Report.class,
             SuiteCommands.Compare.class
         },

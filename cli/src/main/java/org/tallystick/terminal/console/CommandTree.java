@@ -9,6 +9,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.IFactory;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.UsageMessageSpec;
 
 /** A root command and all below it. Through it a command can run another without knowing the root's class. */
 public final class CommandTree implements IFactory {
@@ -49,6 +50,29 @@ public final class CommandTree implements IFactory {
     /** Builds all commands. */
     public CommandLine all() {
         return build(root, nameOf(root));
+    }
+
+    /** Builds the root for its help alone: the commands below it have only their names and descriptions. */
+    public CommandLine outline() {
+        Command annotation = root.getAnnotation(Command.class);
+        CommandLine commandLine = new CommandLine(new CommandGroup() {}, this).setCommandName(annotation.name());
+        commandLine
+                .getCommandSpec()
+                .usageMessage()
+                .description(annotation.description())
+                .exitCodeList(UsageMessageSpec.keyValuesMap(annotation.exitCodeList()));
+        for (Class<?> type : annotation.subcommands()) {
+            CommandSpec below = CommandSpec.create();
+            below.usageMessage().description(type.getAnnotation(Command.class).description());
+            commandLine.addSubcommand(nameOf(type), below);
+        }
+        generatedBelow(root, annotation.name()).forEach((word, group) -> {
+            if (!has(word)) {
+                commandLine.addSubcommand(word, group.get());
+            }
+        });
+        setUp.accept(commandLine);
+        return commandLine;
     }
 
     /** Removes the words that name a command, and builds only that one. Building all takes longer than many run. */

@@ -11,6 +11,7 @@ import org.tallystick.codecs.keys.KeyRole;
 import org.tallystick.codecs.schema.CommandDefinition;
 import org.tallystick.codecs.schema.CommandParameter;
 import org.tallystick.codecs.schema.DataDictionary;
+import org.tallystick.codecs.schema.DictionaryRows;
 import org.tallystick.codecs.schema.FieldKind;
 import org.tallystick.terminal.console.CommandGroup;
 import org.tallystick.terminal.desk.DeskCommand;
@@ -40,35 +41,29 @@ public final class DictionaryCommand extends DeskCommand {
         this.definition = definition;
     }
 
-    /** The operator commands of each group, by the group's name. */
-    public static Map<String, List<CommandDefinition>> byGroup() {
-        return DataDictionary.operatorCommands().stream()
-                .filter(command -> command.terminal() != null)
-                .collect(Collectors.groupingBy(
-                        command -> command.terminal().split(" ")[0], LinkedHashMap::new, Collectors.toList()));
+    /** The names of each group's operator commands, by the group's name. */
+    public static Map<String, List<String>> byGroup() {
+        Map<String, List<String>> groups = new LinkedHashMap<>();
+        for (String command : DictionaryRows.terminalCommands().keySet()) {
+            String[] words = command.split(" ");
+            groups.computeIfAbsent(words[0], group -> new ArrayList<>()).add(words[1]);
+        }
+        return groups;
     }
 
-    /** What makes each group and each command, by its words. */
+    /** What makes each group and each command, by its words. Only making a command reads the schemas. */
     public static Map<String, Supplier<CommandSpec>> all() {
         Map<String, Supplier<CommandSpec>> all = new LinkedHashMap<>();
-        byGroup().forEach((group, commands) -> {
-            all.put(group, () -> group(commands));
-            commands.forEach(command -> all.put(command.terminal(), () -> new DictionaryCommand(command).describe()));
-        });
+        byGroup().forEach((group, commands) -> all.put(group, () -> group(commands)));
+        DictionaryRows.terminalCommands()
+                .forEach((words, message) -> all.put(
+                        words, () -> new DictionaryCommand(DataDictionary.operatorCommand(message)).describe()));
         return all;
     }
 
-    /** The names of a group's commands, joined. */
-    public static String names(List<CommandDefinition> commands, String separator) {
-        return commands.stream()
-                .map(command -> command.terminal().split(" ")[1])
-                .distinct()
-                .collect(Collectors.joining(separator));
-    }
-
-    private static CommandSpec group(List<CommandDefinition> commands) {
+    private static CommandSpec group(List<String> commands) {
         CommandSpec spec = CommandSpec.forAnnotatedObject(new Group());
-        spec.usageMessage().description("Sends operator commands (" + names(commands, ", ") + ").");
+        spec.usageMessage().description("Sends operator commands (" + String.join(", ", commands) + ").");
         return spec;
     }
 

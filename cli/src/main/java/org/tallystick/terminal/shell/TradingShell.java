@@ -83,7 +83,7 @@ final class TradingShell implements AutoCloseable {
             as ALICE                     act for another participant from now on
             help COMMAND                 its options and examples
             exit""".formatted(DictionaryCommand.byGroup().entrySet().stream()
-            .map(group -> group.getKey() + " " + DictionaryCommand.names(group.getValue(), "|"))
+            .map(group -> group.getKey() + " " + String.join("|", group.getValue()))
             .collect(Collectors.joining("\n")));
 
     private final Desks desks = new Desks();

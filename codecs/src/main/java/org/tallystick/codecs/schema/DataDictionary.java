@@ -1,11 +1,10 @@
 package org.tallystick.codecs.schema;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
-import java.util.HashMap;
+import static org.tallystick.codecs.schema.DictionaryRows.COMMAND;
+import static org.tallystick.codecs.schema.DictionaryRows.FIELD;
+import static org.tallystick.codecs.schema.DictionaryRows.FILE;
+import static org.tallystick.codecs.schema.DictionaryRows.ROWS;
+
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -18,10 +17,6 @@ import org.tallystick.codecs.types.OrderField;
  * interface. Validation and all interfaces read it.
  */
 public final class DataDictionary {
-    private static final String FILE = "/sbe/dictionary.txt";
-    private static final String FIELD = "field";
-    private static final String COMMAND = "command";
-    private static final String PARAMETER = "parameter";
     private static final String KIND = "kind";
     private static final String ROLE = "role";
     private static final String RULES = "rules";
@@ -29,7 +24,6 @@ public final class DataDictionary {
     private static final WireSchema SCHEMA = WireSchema.orderEntry();
     private static final Map<String, WireField> ENTERED = SCHEMA.parts("orderEntry");
     private static final Map<String, WireField> REPORTED = SCHEMA.parts("orderTerms");
-    private static final List<Map<String, String>> ROWS = readRows();
     private static final List<FieldDefinition> FIELDS = ROWS.stream()
             .filter(row -> row.containsKey(FIELD))
             .map(DataDictionary::toField)
@@ -139,14 +133,7 @@ public final class DataDictionary {
                 row.get("terminal"),
                 row.get("http"),
                 description,
-                description == null ? List.of() : CommandParameters.of(message, DataDictionary::parameterRow));
-    }
-
-    private static Map<String, String> parameterRow(String name) {
-        return ROWS.stream()
-                .filter(row -> name.equals(row.get(PARAMETER)))
-                .findFirst()
-                .orElse(Map.of());
+                description == null ? List.of() : CommandParameters.of(message, DictionaryRows::parameter));
     }
 
     private static int roles(String words) {
@@ -166,44 +153,5 @@ public final class DataDictionary {
                 .filter(each -> each.name().equals(name))
                 .findFirst()
                 .orElseThrow(() -> new IllegalStateException(FILE + ": " + type.getSimpleName() + " has no " + name));
-    }
-
-    /** Each row by the headings of its section. A cell with a dash is left out. */
-    private static List<Map<String, String>> readRows() {
-        List<Map<String, String>> rows = new ArrayList<>();
-        String[] headings = {};
-        for (String line : readText().lines().toList()) {
-            if (line.isBlank() || line.startsWith("#")) {
-                continue;
-            }
-            String[] cells = Stream.of(line.split("\\|")).map(String::strip).toArray(String[]::new);
-            if (List.of(FIELD, COMMAND, PARAMETER).contains(cells[0])) {
-                headings = cells;
-            } else {
-                rows.add(toRow(headings, cells));
-            }
-        }
-        return rows;
-    }
-
-    private static Map<String, String> toRow(String[] headings, String[] cells) {
-        if (cells.length != headings.length) {
-            throw new IllegalStateException(FILE + ": " + cells[0] + " needs " + headings.length + " cells");
-        }
-        Map<String, String> row = new HashMap<>();
-        for (int i = 0; i < cells.length; i++) {
-            if (!"-".equals(cells[i])) {
-                row.put(headings[i], cells[i]);
-            }
-        }
-        return row;
-    }
-
-    private static String readText() {
-        try (InputStream in = DataDictionary.class.getResourceAsStream(FILE)) {
-            return new String(in.readAllBytes(), StandardCharsets.US_ASCII);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 }

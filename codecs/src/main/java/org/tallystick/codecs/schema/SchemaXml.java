@@ -98,12 +98,10 @@ final class SchemaXml {
             if (in == null) {
                 throw new IllegalStateException("there is no schema " + resource + " beside the codecs");
             }
-            read(
-                    DocumentBuilderFactory.newDefaultNSInstance()
-                            .newDocumentBuilder()
-                            .parse(in)
-                            .getDocumentElement(),
-                    messages);
+            DocumentBuilderFactory factory = DocumentBuilderFactory.newDefaultNSInstance();
+            // Every node is visited, so deferring them only adds work.
+            factory.setFeature("http://apache.org/xml/features/dom/defer-node-expansion", false);
+            read(factory.newDocumentBuilder().parse(in).getDocumentElement(), messages);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         } catch (ParserConfigurationException | SAXException e) {

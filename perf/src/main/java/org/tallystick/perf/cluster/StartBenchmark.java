@@ -1,0 +1,72 @@
+package org.tallystick.perf.cluster;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.tallystick.node.Durability;
+import org.tallystick.node.Threading;
+import org.tallystick.node.local.LocalCluster;
+import org.tallystick.node.local.LocalClusterConfig;
+import org.tallystick.perf.rig.BenchNotes;
+import org.tallystick.perf.rig.Benchmark;
+
+/** The CPU time of short commands, with their launcher, in turns with a JVM that only prints its version. */
+public record StartBenchmark(Path launcher, int rounds) implements Benchmark {
+    private static final List<String> COMMANDS = List.of("order buy 1 ABC at 10", "--version", "--help");
+    private static final Path JDK = Path.of(System.getProperty("java.home"));
+
+    /** The launcher archives a command's classes in its third run. */
+    private static final int FIRST_RUNS = 3;
+
+    /** Bash reports milliseconds, where {@code /proc} has hundredths of a second. */
+    private static final String TIMED = "TIMEFORMAT='%3U %3S'; { time \"$@\" >\"$0\" 2>&1; } 2>&1";
+
+    @Override
+    public void run(Path folder, BenchNotes notes, Listener listener) throws IOException {
+        notes.remark("user and system time of %s and all its processes; the bare JVM is 'java -version'", launcher);
+        try (LocalCluster cluster = LocalCluster.start(LocalClusterConfig.builder(folder.resolve("cluster"))
+                .nodes(1)
+                .durability(Durability.MEMORY)
+                .threading(Threading.QUIET)
+                .build())) {
+            cpuMs(cluster, launcher, "instrument add ABC");
+            for (int round = -FIRST_RUNS; round < rounds; round++) {
+                listener.onProgress("measuring", "rounds", FIRST_RUNS + round, FIRST_RUNS + rounds);
+                for (String command : COMMANDS) {
+                    double bareMs = cpuMs(cluster, JDK.resolve("bin/java"), "-version");
+                    double ownMs = cpuMs(cluster, launcher, command);
+                    String name = command.split(" ")[0];
+                    if (round < 0) {
+                        notes.figure("first three runs of " + name, "ms").add(ownMs);
+                    } else {
+                        notes.figure("a bare JVM", "ms").add(bareMs);
+                        notes.figure(name, "ms").add(ownMs);
+                        notes.figure(name + " to a bare JVM", "ratio").add(ownMs / bareMs);
+                    }
+                }
+            }
+        }
+    }
+
+    private static double cpuMs(LocalCluster cluster, Path program, String words) throws IOException {
+        Path log = cluster.folder().resolveSibling("command.log");
+        ProcessBuilder builder = new ProcessBuilder("bash", "-c", TIMED, log.toString(), program.toString());
+        builder.command().addAll(List.of(words.split(" ")));
+        // The user's own key and participant belong to another cluster.
+        builder.environment().keySet().removeIf(name -> name.startsWith("TALLY_"));
+        builder.environment().put("TALLY_CLUSTER", cluster.folder().toString());
+        builder.environment().put("JAVA_HOME", JDK.toString());
+        Process process = builder.start();
+        String seconds = new String(process.getInputStream().readAllBytes(), StandardCharsets.US_ASCII);
+        if (process.onExit().join().exitValue() != 0) {
+            throw new IOException(program + " " + words + " failed: " + Files.readString(log));
+        }
+        // The decimal separator is that of the locale.
+        return Stream.of(seconds.split(" "))
+                .mapToLong(time -> Long.parseLong(time.replaceAll("\\D", "")))
+                .sum();
+    }
+}
