@@ -28,8 +28,10 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.agrona.CloseHelper;
+import org.agrona.DirectBuffer;
 import org.agrona.concurrent.IdleStrategy;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -38,6 +40,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.client.BlockingClient;
 import org.tallystick.client.ConnectionConfig;
+import org.tallystick.client.EventHandler;
 import org.tallystick.client.EventStreamConfig;
 import org.tallystick.client.EventStreamListener;
 import org.tallystick.client.EventsPurgedException;
@@ -57,6 +60,7 @@ import org.tallystick.client.market.ReaderState;
 import org.tallystick.client.market.ReplicaBook;
 import org.tallystick.client.market.ReplicaLevel;
 import org.tallystick.client.market.ReplicaOrder;
+import org.tallystick.client.order.OrderBuilder;
 import org.tallystick.client.transport.FeedAddress;
 import org.tallystick.client.transport.ReaderLink;
 import org.tallystick.codecs.entry.AlertReportDecoder;
@@ -65,6 +69,7 @@ import org.tallystick.codecs.entry.HashReportDecoder;
 import org.tallystick.codecs.entry.LiquidationReportDecoder;
 import org.tallystick.codecs.entry.OrderCancelRejectDecoder;
 import org.tallystick.codecs.entry.TradeBustReportDecoder;
+import org.tallystick.codecs.events.FrameHeaderDecoder;
 import org.tallystick.codecs.feed.ReaderFrame;
 import org.tallystick.codecs.feed.ReaderRequestKind;
 import org.tallystick.codecs.keys.KeyRole;
@@ -232,6 +237,62 @@ class OwnViewTest {
         assertEquals(wholeReports.of(Venue.FIRST_FIRM + BOB), reports.of(Venue.FIRST_FIRM + BOB));
         assertEquals(Set.of(Venue.FIRST_FIRM + BOB), reports.byParticipant.keySet());
         assertEquals(whole.feed().ledger().balances(BOB + 1), resumed.ledger().balances());
+    }
+
+    @Test
+    void shouldFollowJoinedFramesAndResumeInsideOne() {
+        Reports reports = new Reports();
+        MarketFeed bob = connect(new MarketFeed(), venue.keys.get(BOB));
+        bob.dropCopy().subscribe("BOB", reports);
+        assertIsViewOf(BOB, bob);
+        List<Long> causes = new ArrayList<>();
+        List<Long> lastSeqs = new ArrayList<>();
+        bob.tap(new EventHandler() {
+            @Override
+            public void onEvent(long seq, int topic, int templateId, DirectBuffer buffer, int offset, int length) {}
+
+            @Override
+            public void onCommit(FrameHeaderDecoder header) {
+                if (header.causeClientSeq() > 0) {
+                    causes.add(header.causeClientSeq());
+                    lastSeqs.add(bob.seq());
+                }
+            }
+        });
+        sendRows(ALICE, order -> order.sell(2));
+        List<Long> sent = sendRows(BOB, order -> order.buy(3));
+        assertIsViewOf(BOB, bob);
+        assertEquals(sent, causes);
+        assertEquals(wholeReports.of(Venue.FIRST_FIRM + BOB), reports.of(Venue.FIRST_FIRM + BOB));
+
+        MarketFeed first = new MarketFeed().connect(embedded.eventStreamConfig());
+        opened.add(first);
+        assertTrue(first.pollUntil(lastSeqs.get(3), Venue.TIMEOUT));
+        assertEquals(lastSeqs.get(3), first.seq());
+        MarketFeed resumed = MarketFeed.restore(first.save()).connect(embedded.eventStreamConfig());
+        opened.add(resumed);
+        assertTrue(resumed.pollUntil(lastSeqs.get(4), Venue.TIMEOUT));
+        assertEquals(first.checkpoint().position(), resumed.checkpoint().position(), "both are in one frame");
+        for (MarketFeed feed : List.of(first, resumed)) {
+            assertTrue(feed.pollUntil(whole.feed().seq(), Venue.TIMEOUT));
+            assertEquals(whole.feed().checkpoint(), feed.checkpoint());
+            assertEquals(whole.feed().market().marketHash(), feed.market().marketHash());
+        }
+    }
+
+    /** Returns their numbers. */
+    private List<Long> sendRows(int firm, Consumer<OrderBuilder> side) {
+        BlockingClient<IllegalStateException> client = venue.firms.get(firm);
+        List<Long> sent = new ArrayList<>();
+        client.connection().beginBundle();
+        for (int i = 0; i < 10; i++) {
+            OrderBuilder order = client.session().order(Venue.SPOT).account(firm + 1);
+            side.accept(order);
+            sent.add(order.limit(10_00).send());
+        }
+        client.connection().endBundle();
+        client.request(client.session().listing()::requestPage);
+        return sent;
     }
 
     @Test
