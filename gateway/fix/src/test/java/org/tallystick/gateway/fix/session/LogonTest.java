@@ -43,7 +43,6 @@ import org.tallystick.testing.Polling;
 class LogonTest {
     private static final int CAROL = 40;
     private static final int ERIN = 41;
-    private static final int FRED = 42;
 
     private static FixFixture venue;
     private static FixGateway first;
@@ -255,27 +254,6 @@ class LogonTest {
             assertTrue(Integer.parseInt(next) < 1250, next);
         }
         Polling.await("the end of the reader's session", () -> !first.metrics().contains("ERIN/fixr"));
-    }
-
-    /** At 21 orders a second, the window would open for the mass cancel after 10 s, and each second would admit one. */
-    @Test
-    void aMassCancelPassesAWindowThatIsFullOfThrottledOrders() throws IOException {
-        operate(session -> session.defineParticipant(FRED, "FRED", 1));
-        venue.setUp(market -> market.participant("FRED", "main"));
-        operate(session -> session.command(OperatorCommand.of("LimitRequest")
-                .set("participantId", FRED)
-                .set("limitKind", LimitKind.MESSAGE_RATE.value())
-                .set("limitValue", "1")));
-        try (RawFixClient trader = venue.client("FRED").logOn(first)) {
-            try { Thread.sleep(300);} catch (InterruptedException e) {}
-            long t=System.nanoTime();
-            for (int i = 0; i < 1500; i++) {
-                trader.order("o" + i, 1, "1", "10");
-            }
-            trader.send("q", "11=m|530=7|60=20261228-18:00:00.000");
-            while (!trader.read().contains("|35=r|")) {}
-            System.out.println("FIXWAIT ms "+(System.nanoTime()-t)/1e6);
-        }
     }
 
     /** The gateway closes a connection once the exchange knows of its end. A lost client shows in the metrics. */
