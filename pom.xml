@@ -444,6 +444,9 @@
             <argLine>${jvm.opens} --add-opens java.base/sun.nio.ch=ALL-UNNAMED -XX:+EnableDynamicAgentLoading ${test.jvm}
               -XX:+UseSerialGC -Dtallystick.ports=${test.ports} ${fuzz.jvm} ${quick.jvm}</argLine>
             <trimStackTrace>false</trimStackTrace>
+            <environmentVariables>
+              <TALLYSTICK_WARM_UP>off</TALLYSTICK_WARM_UP>
+            </environmentVariables>
             <systemPropertyVariables>
               <tallystick.root>${tallystick.root}</tallystick.root>
               <tallystick.data>${tallystick.data}</tallystick.data>

@@ -22,6 +22,7 @@ import picocli.CommandLine.Command;
             RigCommands.Soak.class,
             RigCommands.Idle.class,
             ClusterBenchCommands.Failover.class,
+            ColdBenchCommand.class,
             ClusterBenchCommands.Snapshot.class,
             ClusterBenchCommands.Recovery.class,
             EngineCommands.Replay.class,

@@ -32,6 +32,7 @@ import org.tallystick.gateway.Gateway;
 import org.tallystick.gateway.GatewayConfig;
 import org.tallystick.gateway.door.ApiTokens;
 import org.tallystick.node.Durability;
+import org.tallystick.node.NodeSettings;
 import org.tallystick.node.Threading;
 import org.tallystick.node.local.LocalCluster;
 import org.tallystick.node.local.LocalClusterConfig;
@@ -155,6 +156,7 @@ public final class PaperCommand extends TallyCommand {
                         .nodes(1)
                         .durability(Durability.MEMORY)
                         .threading(Threading.QUIET)
+                        .setting(NodeSettings.Key.WARM_UP.text, "off")
                         .build());
                 RemoteExchange exchange = RemoteExchange.at(cluster).open();
                 FlowPlayer player = FlowPlayer.open(exchange, flow, ClockMode.FLOW);

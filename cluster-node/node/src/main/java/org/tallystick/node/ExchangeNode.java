@@ -1,12 +1,15 @@
 package org.tallystick.node;
 
 import io.aeron.cluster.ClusterControl;
+import io.aeron.cluster.client.AeronCluster;
 import io.aeron.cluster.service.Cluster;
 import java.net.InetAddress;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.CancellationException;
+import java.util.function.BooleanSupplier;
 import org.agrona.CloseHelper;
 import org.agrona.ErrorHandler;
 import org.agrona.concurrent.Agent;
@@ -55,6 +58,7 @@ public final class ExchangeNode implements Agent {
     private SnapshotSchedule schedule;
     private PurgedLogWatch purgedLog;
     private boolean isCopied;
+    private boolean isScratch;
     private long beganNs;
     private volatile boolean isStarted;
     private volatile Duration startTime;
@@ -85,6 +89,19 @@ public final class ExchangeNode implements Agent {
         node.metrics = page;
         node.ownAddress = own;
         node.isCopied = isCopied;
+        return node;
+    }
+
+    /** A node of a warm-up, whose data is in shared memory. It fails as soon as {@code isOver} holds. */
+    static ExchangeNode scratch(NodeConfig config, NodeLog log, BooleanSupplier isOver) {
+        ExchangeNode node = new ExchangeNode(config, config.storage(), null, log, true);
+        node.isScratch = true;
+        node.dutyCycle.add("the warm-up", 1, () -> {
+            if (isOver.getAsBoolean()) {
+                throw new CancellationException();
+            }
+            return 0;
+        });
         return node;
     }
 
@@ -120,6 +137,11 @@ public final class ExchangeNode implements Agent {
     /** Launches all parts. Throws an {@link IllegalStateException} where it must not start: a port is taken, say. */
     @Override
     public void onStart() {
+        startAfter(() -> true);
+    }
+
+    /** The same with a step between the checks and the launch. If that returns false, so does this, and the node is closed. */
+    boolean startAfter(BooleanSupplier step) {
         beganNs = System.nanoTime();
         JvmFlags.checkNode();
         SharedMemory.removeOrphans();
@@ -129,7 +151,9 @@ public final class ExchangeNode implements Agent {
             // Whoever holds the folder knows that the node that ran here is dead: its shared memory would stay for
             // ever.
             RunningFile.read(config.folder()).map(RunningFile::aeronFolder).ifPresent(SharedMemory::remove);
-            ownAddress = MachineCheck.check(config, Path.of(aeronFolder), ownAddress);
+            ownAddress = isScratch
+                    ? MachineCheck.checkWithoutDisk(config, Path.of(aeronFolder), null)
+                    : MachineCheck.check(config, Path.of(aeronFolder), ownAddress);
             launchMetrics();
             if (!config.isSharedMemoryAlone()) {
                 statusServer = StatusServer.launch(
@@ -139,6 +163,10 @@ public final class ExchangeNode implements Agent {
             new RunningFile(ProcessHandle.current().pid(), config.memberId(), Path.of(aeronFolder))
                     .write(config.folder());
             storage = NodeStorage.open(folder, config, storageConfig, failStop, log::warn);
+            if (!step.getAsBoolean()) {
+                onClose();
+                return false;
+            }
             List<LogEntries.Snapshot> snapshots = storage.logEntries().snapshots();
             schedule = new SnapshotSchedule(
                     config.snapshots(),
@@ -159,6 +187,22 @@ public final class ExchangeNode implements Agent {
             purgedLog = new PurgedLogWatch(this, storage, failStop);
             purgedLog.start();
         }
+        return true;
+    }
+
+    /** Runs a task before the launch. Meanwhile the metrics page says that the node is alive, and why it is not ready. */
+    void whileNotReady(String reason, Runnable task) {
+        if (metrics != null) {
+            metrics.onStarting(new Health(this::failure, System::nanoTime));
+            metrics.onWaiting(reason);
+        }
+        task.run();
+        launchMetrics();
+    }
+
+    /** For a client on this node's thread and media driver. The caller closes its Aeron client. */
+    AeronCluster.Context clientContext() {
+        return parts.clientContext();
     }
 
     /** Starts and drives the node until it leads; for a node that is alone. Throws as {@link #onStart} does. */

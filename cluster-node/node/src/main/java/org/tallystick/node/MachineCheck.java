@@ -35,7 +35,15 @@ final class MachineCheck {
                 "the data folder",
                 config.folder(),
                 Math.max(LEAST_DISK_BYTES, config.diskReserve() + LEAST_BEYOND_RESERVE_BYTES));
+        return checkWithoutDisk(config, aeronFolder, known);
+    }
+
+    static void checkSharedMemory(Path aeronFolder) {
         checkRoom("shared memory", aeronFolder.toAbsolutePath().getParent(), LEAST_SHARED_MEMORY_BYTES);
+    }
+
+    static InetAddress checkWithoutDisk(NodeConfig config, Path aeronFolder, InetAddress known) {
+        checkSharedMemory(aeronFolder);
         if (config.isSharedMemoryAlone()) {
             config.access().check(null);
             return null;

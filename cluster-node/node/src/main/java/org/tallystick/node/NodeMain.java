@@ -4,6 +4,7 @@ import io.aeron.AeronCounters;
 import java.io.PrintStream;
 import java.net.InetAddress;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.concurrent.CountDownLatch;
@@ -24,6 +25,7 @@ import org.tallystick.node.driver.HostNames;
 import org.tallystick.node.driver.QuietRest;
 import org.tallystick.node.log.NodeLog;
 import org.tallystick.node.status.OwnStatus;
+import org.tallystick.node.status.StatusReader;
 import org.tallystick.node.status.StatusServer;
 import org.tallystick.node.storage.CopyNote;
 import org.tallystick.node.storage.DiskRoom;
@@ -45,7 +47,11 @@ public final class NodeMain {
     private boolean hasFailedToCatchUp;
     private boolean hasCopied;
 
-    private NodeMain(NodeConfig config, ServiceFactory service, RecordCopier copier, PrintStream out) {
+    /** Zero once the process is warm. */
+    private Duration warmUp;
+
+    private NodeMain(NodeConfig config, Duration warmUp, ServiceFactory service, RecordCopier copier, PrintStream out) {
+        this.warmUp = warmUp;
         this.config = config;
         this.copier = config.whenEmpty() == WhenEmpty.RESEED ? copier : null;
         this.service = service;
@@ -74,17 +80,20 @@ public final class NodeMain {
     private static ExitCode run(String[] arguments, ServiceFactory service, RecordCopier copier, PrintStream out) {
         HostNames.shortenJvmCache();
         NodeConfig config;
+        Duration warmUp;
         try {
             if (arguments.length > 1) {
                 throw new IllegalArgumentException("one configuration file was expected, not " + arguments.length);
             }
             Path file = arguments.length == 0 ? null : Path.of(arguments[0]);
-            config = NodeSettings.read(file, System.getenv(), System.getProperties());
+            NodeSettings settings = NodeSettings.from(file, System.getenv(), System.getProperties());
+            config = settings.config();
+            warmUp = service == null ? settings.warmUp() : Duration.ZERO;
         } catch (IllegalArgumentException e) {
             out.println("tallystick node: " + e.getMessage());
             return ExitCode.CONFIGURATION;
         }
-        return new NodeMain(config, service, copier, out).run();
+        return new NodeMain(config, warmUp, service, copier, out).run();
     }
 
     private ExitCode run() {
@@ -179,7 +188,10 @@ public final class NodeMain {
                 + (config.isSharedMemoryAlone() ? ", alone" : ", members " + config.members())
                 + "; " + AccessConfig.describe(config.access().areKeysRequired(config.self())));
         try {
-            node.onStart();
+            if (!node.startAfter(() -> warmUp(node))) {
+                log.info("stopped as told");
+                return ExitCode.STOPPED;
+            }
         } catch (IllegalStateException e) {
             // A power cut may have damaged what an earlier process had got from the others.
             hasFailedToCatchUp = e instanceof StorageException && isReseeding() && !hasCopied;
@@ -218,6 +230,17 @@ public final class NodeMain {
         close(node::handOver);
         log.info("stopped as told");
         return ExitCode.STOPPED;
+    }
+
+    /** False if the process was told to stop meanwhile. */
+    private boolean warmUp(ExchangeNode node) {
+        if (warmUp.isZero()) {
+            return true;
+        }
+        WarmUp once = new WarmUp(config, WarmUp.COMMANDS, warmUp, log, () -> isStopping);
+        warmUp = Duration.ZERO;
+        node.whileNotReady(StatusReader.WARMING_UP, () -> once.run(Path.of(node.aeronFolder())));
+        return !isStopping;
     }
 
     private static ExitCode codeOf(NodeFailedException failure) {

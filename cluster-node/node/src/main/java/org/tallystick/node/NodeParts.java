@@ -5,6 +5,7 @@ import io.aeron.archive.Archive;
 import io.aeron.archive.client.AeronArchive;
 import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.ElectionState;
+import io.aeron.cluster.client.AeronCluster;
 import io.aeron.cluster.service.ClusteredService;
 import io.aeron.cluster.service.ClusteredServiceContainer;
 import io.aeron.driver.MediaDriver;
@@ -66,6 +67,7 @@ final class NodeParts {
     /** Whether somebody starts the node again after a {@link StartAnewException}. */
     private final boolean isStartedAnew;
 
+    private NodeContexts launched;
     private MediaDriver driver;
 
     /** Null where the driver has threads, or only shared memory, which takes all that has come in one round. */
@@ -156,6 +158,7 @@ final class NodeParts {
     }
 
     void launchOthers(NodeContexts contexts, NodeStorage storage, EmptyStart emptyStart) {
+        launched = contexts;
         launchArchive(contexts, storage);
         launchOwnConnections(contexts);
         launchService(contexts, storage);
@@ -252,6 +255,14 @@ final class NodeParts {
      */
     private boolean mayWaitInVain() {
         return exchangeService != null && exchangeService.isInFrame() && isInElection();
+    }
+
+    AeronCluster.Context clientContext() {
+        ErrorHandler errors = failStop.strict("a client in the node");
+        return launched.ownConnection("", false)
+                .aeron(launched.aeron("client", driver.sharedAgentInvoker(), errors))
+                .errorHandler(errors)
+                .ownsAeronClient(false);
     }
 
     private OwnConnection connect(NodeContexts contexts, String principal) {

@@ -157,6 +157,12 @@ public final class NodeSettings {
                 "join",
                 "join, reseed, refuse",
                 "what a member does whose folder is empty; only with join can a majority of them begin a new cluster"),
+        WARM_UP(
+                "warmUp",
+                "duration",
+                "12s",
+                "off, or up to 30s",
+                "longest time for which a node's process warms up before it joins its cluster"),
         METRICS("metrics", "host:port", "none", "a loopback address unless openNetwork", "where the metrics page is"),
         LOG(
                 "log",
@@ -195,13 +201,25 @@ public final class NodeSettings {
 
     /** Reads all sources; the file may be null. Throws what is wrong, with source, key and what was expected. */
     public static NodeConfig read(Path file, Map<String, String> environment, Properties system) {
+        return from(file, environment, system).config();
+    }
+
+    static NodeSettings from(Path file, Map<String, String> environment, Properties system) {
         NodeSettings settings = new NodeSettings();
         if (file != null) {
             settings.readFile(file, system);
         }
         settings.readEnvironment(environment);
         settings.readSystem(system);
-        return settings.config();
+        settings.warmUp();
+        return settings;
+    }
+
+    /** Zero for none. It belongs to the process, so it is no part of {@link NodeConfig}. */
+    Duration warmUp() {
+        return "off".equals(values.get(Key.WARM_UP))
+                ? Duration.ZERO
+                : durationOf(Key.WARM_UP, Key.WARM_UP.defaultValue, "0", "30s");
     }
 
     private void readFile(Path file, Properties system) {
@@ -250,7 +268,7 @@ public final class NodeSettings {
         sources.put(key, source);
     }
 
-    private NodeConfig config() {
+    NodeConfig config() {
         String folder = values.get(Key.FOLDER);
         if (folder == null || folder.isEmpty()) {
             throw new IllegalArgumentException("'folder' is not set: where should the node keep its data?");

@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import org.tallystick.codecs.types.Side;
+import org.tallystick.node.NodeSettings;
 import org.tallystick.node.Threading;
 import org.tallystick.node.local.LocalCluster;
 import org.tallystick.node.local.LocalClusterConfig;
@@ -44,7 +45,7 @@ public record RecoveryBenchmark(ClusterTerms terms, List<Long> commands, List<Lo
     }
 
     private LocalClusterConfig config(Path folder) {
-        return terms.config(folder).heap("2g").build();
+        return terms.config(folder).heap("2g").setting(NodeSettings.Key.WARM_UP.text, "off").build();
     }
 
     private static void write(LocalClusterConfig config, Market market, long commands, Listener listener)

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 import org.tallystick.codecs.types.Side;
+import org.tallystick.node.NodeSettings;
 import org.tallystick.node.counters.NodeCounter;
 import org.tallystick.node.local.LocalCluster;
 import org.tallystick.node.local.LocalClusterConfig;
@@ -30,7 +31,7 @@ public record SnapshotBenchmark(ClusterTerms terms, long orders) implements Benc
                 "the pause is what a snapshot added to the longest wait for an acknowledgement; the restore, what it"
                         + " added to a start, from the launch of the processes until all take part");
         LocalClusterConfig config =
-                terms.config(folder.resolve("cluster")).heap("2g").build();
+                terms.config(folder.resolve("cluster")).heap("2g").setting(NodeSettings.Key.WARM_UP.text, "off").build();
         LocalCluster.start(config).close();
         long[] emptyNs = new long[terms.rounds()];
         for (int i = 0; i < emptyNs.length; i++) {

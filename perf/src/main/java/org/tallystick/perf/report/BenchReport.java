@@ -32,6 +32,7 @@ public final class BenchReport {
             "throughput",
             "knee",
             "failover",
+            "cold",
             "recovery",
             "snapshot",
             "replay",

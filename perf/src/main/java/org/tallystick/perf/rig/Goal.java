@@ -31,6 +31,7 @@ public record Goal(
             new Goal("throughput", "3", "memory", 0, "throughput of tallystick-disk", "ratio", false, 0.2),
             new Goal("throughput", "", "", 0, "tallystick: disk a command", "bytes", true, 130),
             new Goal("failover", "", "", 0, "first answer after the kill", "ms", true, 1_000),
+            new Goal("cold", "", "", 0, "first to later p50", "ratio", true, 1.5),
             new Goal("snapshot", "", "", 0, "pause, 1,000,000 orders", "ms", true, 250),
             new Goal("snapshot", "", "", 0, "restore, 1,000,000 orders", "ms", true, 1_000),
             new Goal("flood", "", "", 0, "flood: flooder's orders answered", "1/s", false, 27_500),

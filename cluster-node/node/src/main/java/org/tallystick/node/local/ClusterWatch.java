@@ -116,11 +116,10 @@ record ClusterWatch(List<LocalNode> nodes, List<NodeProcess> processes) {
     private NodeStatus statusOf(int id, long diskBytes, String diskShortage) {
         NodeProcess process = processes.get(id);
         Optional<ProcessHandle> handle = process.find();
-        StatusReader reader = StatusReader.of(
-                id,
-                handle.flatMap(alive -> process.runningFile())
-                        .map(RunningFile::aeronFolder)
-                        .orElse(null));
+        Path aeronFolder = handle.flatMap(alive -> process.runningFile())
+                .map(RunningFile::aeronFolder)
+                .orElse(null);
+        StatusReader reader = StatusReader.of(id, aeronFolder);
         NodeStatus.State state = handle.isEmpty()
                 ? stateOfDead(process)
                 : process.isPaused()
@@ -132,6 +131,7 @@ record ClusterWatch(List<LocalNode> nodes, List<NodeProcess> processes) {
                 diskBytes,
                 process.uptime(),
                 state == NodeStatus.State.WAITING ? "started empty; its log says what it waits for" : null,
+                StatusReader.warmingUp(aeronFolder),
                 diskShortage);
     }
 

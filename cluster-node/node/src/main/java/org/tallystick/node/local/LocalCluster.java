@@ -11,6 +11,7 @@ import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -227,7 +228,7 @@ public final class LocalCluster implements AutoCloseable {
                 if (!process.isRunning()) {
                     process.clean();
                     writeSettings(file, nodes.get(id));
-                    process.start(file.command(nodes.get(id)), whenEmpty(file));
+                    process.start(file.command(nodes.get(id)), environment(file));
                     started.add(id);
                 }
             }
@@ -408,6 +409,16 @@ public final class LocalCluster implements AutoCloseable {
             kill(all);
             throw e;
         }
+    }
+
+    /** Only the warm-up is inherited from the caller, unless the cluster sets it: a test suite turns it off once. */
+    private Map<String, String> environment(ClusterFile file) {
+        Map<String, String> variables = new HashMap<>(whenEmpty(file));
+        NodeSettings.Key key = NodeSettings.Key.WARM_UP;
+        if (!file.settings().containsKey(key.text)) {
+            variables.computeIfAbsent(key.variable(), System::getenv);
+        }
+        return variables;
     }
 
     /** Where any node has a log, empty ones must not begin a new cluster while that node is slow to start. */

@@ -60,6 +60,7 @@ public final class OwnStatus {
                 diskBytes(),
                 uptime,
                 reason,
+                StatusReader.warmingUp(aeronFolder),
                 config.diskRoom().shortage());
         if (isSnapshot) {
             answer.put(MemberAnswer.SNAPSHOT_BEGUN, status.isLeading() && StatusReader.requestSnapshot(aeronFolder));

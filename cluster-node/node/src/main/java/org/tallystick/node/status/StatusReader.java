@@ -3,6 +3,7 @@ package org.tallystick.node.status;
 import io.aeron.AeronCounters;
 import io.aeron.cluster.ClusterControl;
 import io.aeron.cluster.ElectionState;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -20,6 +21,8 @@ import org.tallystick.node.storage.LogEntries;
 
 /** Reads a node's status from its counters and its folder. Any thread and process of its machine may, also the node's own. */
 public record StatusReader(int id, CounterValues counters) {
+    public static final String WARMING_UP = "warming up";
+
     /** Aeron's stream of the Raft log. */
     private static final int LOG_STREAM_ID = 100;
 
@@ -33,6 +36,16 @@ public record StatusReader(int id, CounterValues counters) {
                         ? CounterValues.NONE
                         : CountersFile.read(aeronFolder, counters -> CounterValues.read(counters, id))
                                 .orElse(CounterValues.NONE));
+    }
+
+    /** Exists while the node warms up. */
+    public static Path warmUpFolder(Path aeronFolder) {
+        return aeronFolder.resolve("warm-up");
+    }
+
+    /** The warning of a node that warms up; null for any other. The folder may be null. */
+    public static String warmingUp(Path aeronFolder) {
+        return aeronFolder != null && Files.exists(warmUpFolder(aeronFolder)) ? WARMING_UP : null;
     }
 
     /** The state of a node whose process runs; {@code isEmpty} says that it has started empty, and lacks the log. */

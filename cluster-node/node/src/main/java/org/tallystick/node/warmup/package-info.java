@@ -1,0 +1,2 @@
+/** The traders and orders with which a node warms up. */
+package org.tallystick.node.warmup;
