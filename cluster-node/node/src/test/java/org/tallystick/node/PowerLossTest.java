@@ -103,6 +103,18 @@ class PowerLossTest {
     }
 
     @Test
+    void shouldLeaveNoShortFile() {
+        StoredNode copy = original.copyTo(folder.resolve("short")).killed();
+        copy.events().files().values().forEach(file -> shorten(file, SEGMENT_LENGTH - 1));
+
+        check(copy);
+
+        for (Path file : copy.events().files().values()) {
+            assertEquals(SEGMENT_LENGTH, file.toFile().length(), file::toString);
+        }
+    }
+
+    @Test
     void shouldReportAHoleInTheForcedPart() {
         StoredNode copy = original.copyTo(folder.resolve("before-mark")).killed();
         StoredRecording.zero(copy.events(), forced - 2 * PAGE, forced - PAGE);
@@ -152,10 +164,12 @@ class PowerLossTest {
                         MessageHeaderDecoder.ENCODED_LENGTH + FrameHeaderDecoder.runningHashEncodingOffset());
             case TORN_FRAME -> StoredRecording.cut(events, at & -SECTOR);
             case MISSING_FILE -> TestFiles.delete(events.segment(random.nextLong(1, 3) * SEGMENT_LENGTH));
-            case SHORT_FILE ->
-                TestFiles.io(() ->
-                        Files.write(file, Arrays.copyOf(Files.readAllBytes(file), (int) at % SEGMENT_LENGTH & -PAGE)));
+            case SHORT_FILE -> shorten(file, (int) at % SEGMENT_LENGTH & -PAGE);
         }
+    }
+
+    private static void shorten(Path file, int length) {
+        TestFiles.io(() -> Files.write(file, Arrays.copyOf(Files.readAllBytes(file), length)));
     }
 
     private static void zeroPage(Recording events, long position) {

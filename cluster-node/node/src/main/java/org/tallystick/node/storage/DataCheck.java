@@ -273,6 +273,9 @@ public final class DataCheck {
         if (events.exist() && events.end().isTorn()) {
             mend("event stream", events.end());
         }
+        if (events.exist()) {
+            events.end().restoreLengths(reliedEventPosition());
+        }
         long end = events.position();
         if (verdict.events() == MarkVerdict.Events.REGENERATE) {
             notes.add("the event stream's recording is short: it ends at " + end + ", noted was "

@@ -66,6 +66,19 @@ public record RecordingEnd(Recording recording, long position, String damage, bo
         catalog.writeStopPosition(recording, position);
     }
 
+    /** Gives the files from a position on their length again. One that ends within its last padding has lost no frame. */
+    void restoreLengths(long from) {
+        for (Path file : recording.files().tailMap(recording.segmentBegin(from)).values()) {
+            if (file.toFile().length() < recording.segmentLength()) {
+                try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
+                    channel.write(ByteBuffer.allocate(1), recording.segmentLength() - 1L);
+                } catch (IOException e) {
+                    throw new UncheckedIOException("cannot extend " + file + ": " + e.getMessage(), e);
+                }
+            }
+        }
+    }
+
     private static RecordingEnd read(Recording recording, long from, Consumer<RecordingFrames> handler) {
         long limit = recording.isStopped() ? recording.stopPosition() : Long.MAX_VALUE;
         try (RecordingFrames frames = new RecordingFrames(recording, from, limit)) {
