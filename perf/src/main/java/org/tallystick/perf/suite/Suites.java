@@ -30,6 +30,7 @@ public final class Suites {
             --heartbeat 3s
             throughput-1-disk 130 bench throughput --nodes 1 --durability disk --rounds 4 --seconds 2 --warm-up 1
             failover-3 150 bench failover --nodes 3 --runs 10
+            cold-3 190 bench cold --nodes 3 --rounds 2
             knee-3 200 bench knee --nodes 3 --rates 10000,50000,100000,200000,500000,1000000 --rounds 2 --seconds 3 \
             --warm-up 3 --heartbeat 1s
             snapshot-1 80 bench snapshot --nodes 1 --durability memory --orders 1000000 --rounds 3
