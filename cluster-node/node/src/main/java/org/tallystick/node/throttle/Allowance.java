@@ -32,6 +32,7 @@ final class Allowance {
     double rate;
 
     long tradesUntilNs;
+    long busyUntilNs;
     long waitsSinceNs;
     long nextTurnNs;
 

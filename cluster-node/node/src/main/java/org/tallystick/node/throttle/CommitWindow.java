@@ -19,6 +19,9 @@ final class CommitWindow {
     private static final long LEAST_WIDE_DELAY_NS = TimeUnit.MILLISECONDS.toNanos(20);
     private static final int WIDE_DELAY_IN_BASES = 8;
 
+    /** However erratic trips are, the narrow limit admits a cost of 1 for each such time in the base: 50,000 a second. */
+    private static final long LEAST_PACE_NS = TimeUnit.MICROSECONDS.toNanos(20);
+
     /** After so many loaded trips, the limit is the least for two: one drains the log, and the next measures the base. */
     private static final int TRIPS_BETWEEN_BASES = 64;
 
@@ -38,9 +41,14 @@ final class CommitWindow {
     /** The limit beside a light trader. */
     private int narrow = 2 * LEAST;
 
+    private int leastNarrow = LEAST;
     private int wide = FIRST_WIDE;
     private boolean isNarrow;
     private long baseNs;
+
+    /** The mean deviation of unloaded trips from the base. A delay of that size is not the load's doing. */
+    private long jitterNs;
+
     private int loadedTrips;
 
     private long roundNs;
@@ -52,7 +60,7 @@ final class CommitWindow {
     private long tripPeak;
 
     int limit() {
-        return isNarrow ? narrow : wide;
+        return isNarrow ? Math.max(narrow, leastNarrow) : wide;
     }
 
     void narrow(boolean hasLightTrader) {
@@ -113,17 +121,24 @@ final class CommitWindow {
     }
 
     private void onTrip(long tripNs) {
-        if (tripPeak <= LEAST || loadedTrips > TRIPS_BETWEEN_BASES || baseNs == 0) {
+        if (tripPeak <= LEAST || loadedTrips > TRIPS_BETWEEN_BASES) {
             // A pause of the node must hardly raise it, and one quick trip shows that a slow spell is over.
-            long averageNs = (3 * baseNs + Math.min(tripNs, 2 * baseNs)) / 4;
-            baseNs = baseNs == 0 ? tripNs : Math.min(averageNs, 2 * tripNs);
+            long errorNs = Math.min(tripNs - baseNs, baseNs);
+            jitterNs += (Math.abs(errorNs) - jitterNs) / 4;
+            baseNs = baseNs == 0 ? tripNs : Math.min(baseNs + errorNs / 4, 2 * tripNs);
+            jitterNs = Math.min(jitterNs, baseNs / 2);
             loadedTrips = 0;
+            leastNarrow = (int) Math.max(LEAST, Math.min(FIRST_WIDE, baseNs / LEAST_PACE_NS));
         } else {
-            loadedTrips++;
+            loadedTrips = baseNs == 0 && loadedTrips == 0 ? TRIPS_BETWEEN_BASES : loadedTrips + 1;
+        }
+        if (baseNs == 0 || tripPeak < LEAST) {
+            return;
         }
         long delayNs = tripNs - baseNs;
         if (isNarrow) {
-            narrow = adapt(narrow, LEAST, delayNs > Math.max(LEAST_NARROW_DELAY_NS, baseNs / 2));
+            long allowedNs = Math.max(LEAST_NARROW_DELAY_NS, baseNs / 2 + jitterNs);
+            narrow = adapt(limit(), leastNarrow, delayNs > allowedNs);
         } else {
             wide = adapt(wide, LEAST_WIDE, delayNs > Math.max(LEAST_WIDE_DELAY_NS, WIDE_DELAY_IN_BASES * baseNs));
         }
@@ -132,8 +147,8 @@ final class CommitWindow {
     private int adapt(int limit, int least, boolean isTooSlow) {
         if (isTooSlow) {
             if (limit == least && loadedTrips > 0) {
-                // The load may not be the cause, so the base is measured now.
-                loadedTrips = Math.max(loadedTrips, TRIPS_BETWEEN_BASES);
+                // The load may not be the cause, so the base is measured soon.
+                loadedTrips = Math.max(loadedTrips, TRIPS_BETWEEN_BASES - TRIPS_BETWEEN_BASES / 8);
             }
             return tripPeak > least ? Math.max(least, limit - limit / 4) : limit;
         }

@@ -15,6 +15,9 @@ final class Usage {
     private static final double AVERAGE_SECONDS = 0.25;
     private static final long REVIEW_NS = TimeUnit.MILLISECONDS.toNanos(10);
 
+    /** For so long after its messages had to wait, the window is not narrowed for a participant. */
+    private static final long BUSY_NS = TimeUnit.MILLISECONDS.toNanos(500);
+
     private final List<Allowance> active = new ArrayList<>();
     private double busiest;
     private boolean hasLightTrader;
@@ -47,8 +50,10 @@ final class Usage {
             Allowance sender = active.get(i);
             sender.rate *= decay;
             busiest = Math.max(busiest, sender.rate);
+            sender.busyUntilNs = sender.waiting.isEmpty() ? sender.busyUntilNs : nowNs + BUSY_NS;
             if (nowNs < sender.tradesUntilNs) {
-                hasLightTrader |= isLight(sender);
+                // Busy participants have low rates too while the exchange is slow. A narrow window would keep it so.
+                hasLightTrader |= isLight(sender) && nowNs >= sender.busyUntilNs && 2 * sender.rate <= busiest;
             } else if (sender.rate < 1) {
                 sender.rate = 0;
                 active.set(i, active.get(active.size() - 1));

@@ -9,6 +9,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Random;
 import java.util.stream.IntStream;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -32,7 +33,9 @@ class FairQueuingTest {
     private final ClientMessage appended = new ClientMessage();
     private final List<Client> clients = new ArrayList<>();
     private final Deque<Entry> log = new ArrayDeque<>();
+    private final Random random = new Random(1);
     private long commitNs = 1_000_000;
+    private long jitterNs;
     private long nowNs;
 
     /** When the engine will have applied the whole log. It also serves as the log's position. */
@@ -102,6 +105,9 @@ class FairQueuingTest {
                 clients.forEach(client -> client.longestNs = 0);
                 clients.forEach(client -> client.totalNs = 0);
             }
+            if (jitterNs > 0 && nowNs % jitterNs == 0) {
+                commitNs = 1_000_000 + random.nextLong(jitterNs);
+            }
             while (!log.isEmpty() && log.peek().doneNs <= nowNs) {
                 Client client = log.remove().client;
                 client.answered += client.orders;
@@ -155,6 +161,26 @@ class FairQueuingTest {
         commitNs /= 10;
         run(4);
         assertTrue(light.longestNs < 4 * commitNs, light.longestNs + " ns");
+    }
+
+    @Test
+    void shouldNotLetALightTraderStallTheOthersOnAnErraticDisk() {
+        steady(1, 10);
+        Client flood = busy(2, 2, 30);
+        jitterNs = 5_000_000;
+
+        run(3);
+
+        assertTrue(flood.answered > CAPACITY / 2, flood.answered + " orders");
+    }
+
+    @Test
+    void shouldKeepTheWindowWideAmongEqualsWithLowRates() {
+        IntStream.rangeClosed(1, 8).forEach(id -> steady(id, 1_000));
+
+        run(1);
+
+        assertEquals(CommitWindow.FIRST_WIDE, link.window());
     }
 
     @Test
