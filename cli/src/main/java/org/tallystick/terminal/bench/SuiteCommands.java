@@ -60,7 +60,7 @@ final class SuiteCommands {
     @Command(
             name = "quick",
             description = {
-                "Runs short benchmarks, in less than three minutes on two cores.",
+                "Runs short benchmarks, in less than five minutes on two cores.",
                 "Each runs in a JVM of its own, with few rounds. Prints a verdict on each target and names those that",
                 "were not measured. Quote figures from 'tally bench full' only. Progress goes to standard error."
             },

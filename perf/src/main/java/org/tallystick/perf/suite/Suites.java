@@ -6,11 +6,12 @@ import java.util.Map;
 
 /** The suites. A line has the name of a step, its planned seconds on two idle cores, and its command. */
 public final class Suites {
-    /** Fits into three minutes; its rounds are too short and too few for figures to quote. */
+    /** Fits into five minutes; its rounds are too short and too few for figures to quote. */
     private static final String QUICK = """
-            rtt-embedded 11 bench rtt --nodes embedded --rate 10000 --rounds 1 --seconds 1 --warm-up 1
+            defaults 60 bench defaults --rounds 1 --seconds 1
+            rtt-embedded 18 bench rtt --nodes embedded --rate 10000 --rounds 1 --seconds 1 --warm-up 1
             rtt-3 64 bench rtt --nodes 3 --rate 10000 --rounds 1 --seconds 1 --warm-up 1 --heartbeat 500ms
-            throughput-3 44 bench throughput --nodes 3 --rounds 1 --seconds 1 --warm-up 1 --heartbeat 500ms
+            throughput-3 70 bench throughput --nodes 3 --rounds 1 --seconds 1 --warm-up 1 --heartbeat 500ms
             idle-3 22 bench idle --nodes 3 --no-echo --rounds 1 --seconds 2
             engine 15 bench engine --profile equity,reprice --rounds 2 --count 200000 --resting 1000,10000 --instruments 1,10
             replay 6 bench replay --commands 1000000 --rounds 2
@@ -19,11 +20,12 @@ public final class Suites {
 
     /** All targets but those of FIX. On two cores a follower may wait for its turn for longer than the default heartbeat timeout. */
     private static final String FULL = """
-            rtt-3 340 bench rtt --nodes 3 --rate 10000 --rounds 9 --seconds 8 --warm-up 3 --heartbeat 1s
+            defaults 170 bench defaults --rounds 6
+            rtt-3 240 bench rtt --nodes 3 --rate 10000 --rounds 9 --seconds 5 --warm-up 1 --heartbeat 1s
             rtt-embedded 90 bench rtt --nodes embedded --rate 10000 --rounds 5 --seconds 4 --warm-up 1
-            rtt-3-disk 130 bench rtt --nodes 3 --durability disk --rate 2000 --rounds 3 --seconds 4 --warm-up 2
-            rtt-3-100000 350 bench rtt --nodes 3 --rate 100000 --rounds 8 --seconds 5 --warm-up 3 --heartbeat 1s
-            throughput-3 460 bench throughput --nodes 3 --rounds 10 --seconds 2 --warm-up 2 --heartbeat 1s
+            rtt-3-disk 160 bench rtt --nodes 3 --durability disk --rate 2000 --rounds 6 --seconds 3 --warm-up 1
+            rtt-3-100000 250 bench rtt --nodes 3 --rate 100000 --rounds 8 --seconds 5 --warm-up 1 --heartbeat 1s
+            throughput-3 350 bench throughput --nodes 3 --rounds 8 --seconds 2 --warm-up 1 --heartbeat 1s
             throughput-3-forced 130 bench throughput --nodes 3 --durability memory,disk --no-echo --rounds 4 \
             --seconds 2 --warm-up 2 --heartbeat 3s
             throughput-3-disk 160 bench throughput --nodes 3 --durability disk --rounds 3 --seconds 2 --warm-up 2 \

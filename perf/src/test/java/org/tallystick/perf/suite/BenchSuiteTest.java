@@ -198,7 +198,7 @@ final class BenchSuiteTest {
 
     @Test
     void shouldPlanLessThanTheTimeThatIsPromised() {
-        assertTrue(Suites.quick().stream().mapToInt(Step::plannedSeconds).sum() <= 3 * 60);
+        assertTrue(Suites.quick().stream().mapToInt(Step::plannedSeconds).sum() <= 5 * 60);
         assertTrue(Suites.full(dir).stream().mapToInt(Step::plannedSeconds).sum() <= 60 * 60);
     }
 
