@@ -131,7 +131,7 @@ final class BenchSuiteCommandTest {
                 "bench recovery --nodes 3          | --nodes must be one of [1] but was 3",
                 "bench recovery --orders 5,5       | --orders must differ",
                 "bench full                        | --out",
-                "bench full --out x --only rtt     | there is no step 'rtt', there are rtt-3, ",
+                "bench full --out x --only rtt     | there is no step 'rtt', there are defaults, rtt-3, ",
                 "bench full --out x --rounds 0     | --rounds must be 1 to 1000",
             })
     void shouldCallWrongUsageWrong(String arguments, String expected) {

@@ -52,7 +52,7 @@ public final class Suites {
 
     /** The steps in which a baseline has a target, with the seconds that its turns add. */
     private static final Map<String, Integer> BASELINE_SECONDS =
-            Map.of("rtt-3", 145, "throughput-3", 150, "idle-3", 85);
+            Map.of("rtt-3", 105, "throughput-3", 110, "idle-3", 85);
 
     private Suites() {}
 
