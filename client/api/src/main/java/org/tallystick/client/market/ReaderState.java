@@ -1,5 +1,6 @@
 package org.tallystick.client.market;
 
+import java.io.BufferedOutputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
@@ -222,13 +223,14 @@ public final class ReaderState {
         byte[] savedFeed = feed.save();
         ByteArrayOutputStream bytes = new ByteArrayOutputStream(savedFeed.length);
         CRC32 crc = new CRC32();
-        try (DataOutputStream out = new DataOutputStream(new CheckedOutputStream(bytes, crc))) {
+        try (DataOutputStream out = new DataOutputStream(new BufferedOutputStream(new CheckedOutputStream(bytes, crc)))) {
             out.writeLong(MARK);
             out.writeInt(savedFeed.length);
             out.write(savedFeed);
             out.writeLong(packets.packetSeq);
             out.writeLong(packets.timeNs);
             kept.write(out);
+            out.flush();
             out.writeInt((int) crc.getValue());
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -17,6 +17,7 @@ import java.util.Set;
 import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
 import org.agrona.collections.Long2LongHashMap;
+import org.agrona.collections.LongArrayList;
 import org.tallystick.codecs.feed.OwnRecordEncoder;
 
 /**
@@ -35,6 +36,12 @@ final class ParticipantHistory {
     private Long2LongHashMap offsets = new Long2LongHashMap(Records.NONE);
     private ExpandableArrayBuffer pending = new ExpandableArrayBuffer();
     private int pendingLength;
+    /** For each link that the pending records still lack: its key, and then where record and link begin. */
+    private LongArrayList unlinked = new LongArrayList();
+    /** The keys that {@link History} has been told of. */
+    private int countedKeys;
+    /** The keys for which the index still has room from an earlier segment. They count as if they were there. */
+    private int reservedKeys;
 
     /** Null until the next record begins one. */
     private Segment last;
@@ -78,6 +85,7 @@ final class ParticipantHistory {
                 channel.truncate(length);
             }
         }
+        countedKeys = offsets.size();
         if (saved != null && saved.firstSeq >= firstSeq && damage == null && !saved.equals(end())) {
             damage = last == null
                     ? new DamageException(null, folder + " lacks its last segment")
@@ -118,12 +126,12 @@ final class ParticipantHistory {
     /** Records of one event stay in one segment. Returns by how many keys its index in memory has grown. */
     synchronized int append(long seq, long timeNs, int topic, DirectBuffer message, boolean isMemoryShort)
             throws IOException {
-        int keys = offsets.size();
+        int keys = countedKeys;
         if (last != null && seq != lastSeq && (length >= segmentLength || isMemoryShort && keys > History.FEW_KEYS)) {
             flush();
             new SegmentIndex(last).write(offsets, length);
             written.add(last.index());
-            offsets = new Long2LongHashMap(Records.NONE);
+            emptyIndex(!isMemoryShort);
             last = null;
         }
         if (last == null) {
@@ -138,21 +146,47 @@ final class ParticipantHistory {
             Records.Chain chain = Records.Chain.ALL.get(i);
             long key = record.key(chain, salt);
             if (key != Records.NONE) {
-                pending.putInt(at + chain.offset(), (int) offsets.put(key, length), ByteOrder.LITTLE_ENDIAN);
+                unlinked.addLong(key);
+                unlinked.addLong((long) length << Integer.SIZE | at + chain.offset());
             }
         }
-        pending.putInt(at + OwnRecordEncoder.checksumEncodingOffset(), record.checksum(), ByteOrder.LITTLE_ENDIAN);
         length += record.length();
         lastSeq = seq;
         lastReportSeq = Math.max(lastReportSeq, record.reportSeq());
         if (pendingLength >= History.CHUNK_LENGTH) {
             flush();
         }
-        return offsets.size() - keys;
+        countedKeys = Math.max(reservedKeys, offsets.size() + unlinked.size() / 2);
+        return countedKeys - keys;
+    }
+
+    /** An index that grew again for each segment would fill the old generation of the heap. */
+    private void emptyIndex(boolean keepsRoom) {
+        reservedKeys = keepsRoom ? Math.max(reservedKeys, offsets.size()) : 0;
+        if (keepsRoom) {
+            offsets.clear();
+        } else {
+            offsets = new Long2LongHashMap(Records.NONE);
+        }
+    }
+
+    /** Indexes the pending records. Nearly every key misses the cache, and in one short loop these misses overlap. */
+    private void link() {
+        for (int i = 0; i < unlinked.size(); i += 2) {
+            long places = unlinked.getLong(i + 1);
+            long previous = offsets.put(unlinked.getLong(i), places >>> Integer.SIZE);
+            pending.putInt((int) places, (int) previous, ByteOrder.LITTLE_ENDIAN);
+        }
+        unlinked.clear();
+        for (int at = 0; at < pendingLength; at += record.length()) {
+            int checksum = record.wrap(pending, at).checksum();
+            pending.putInt(at + OwnRecordEncoder.checksumEncodingOffset(), checksum, ByteOrder.LITTLE_ENDIAN);
+        }
     }
 
     private void flush() throws IOException {
         if (pendingLength > 0) {
+            link();
             try (OutputStream out =
                     Files.newOutputStream(last.file(), StandardOpenOption.CREATE, StandardOpenOption.APPEND)) {
                 out.write(pending.byteArray(), 0, pendingLength);
@@ -167,6 +201,7 @@ final class ParticipantHistory {
         flush();
         if (written.isEmpty()) {
             pending = new ExpandableArrayBuffer();
+            unlinked = new LongArrayList();
         }
         changed.addAll(written);
         written.clear();
@@ -255,13 +290,14 @@ final class ParticipantHistory {
             }
         }
         damage = null;
-        int keys = offsets.size();
+        int keys = countedKeys;
         if (firstSeq == nextSeq) {
             last = null;
-            offsets = new Long2LongHashMap(Records.NONE);
+            emptyIndex(false);
             lastReportSeq = reportSeq;
         }
-        return keys - offsets.size();
+        countedKeys = Math.max(reservedKeys, offsets.size());
+        return keys - countedKeys;
     }
 
     /** The events whose records are to be rebuilt; null for none. */
@@ -280,6 +316,6 @@ final class ParticipantHistory {
     }
 
     synchronized int keys() {
-        return offsets.size();
+        return countedKeys;
     }
 }

@@ -1,12 +1,12 @@
 package org.tallystick.gateway.feed;
 
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
-import java.util.Arrays;
 import java.util.OptionalInt;
 import org.agrona.ExpandableArrayBuffer;
 import org.agrona.MutableDirectBuffer;
@@ -31,7 +31,7 @@ final class SegmentIndex {
 
     void write(Long2LongHashMap offsets, int segmentLength) throws IOException {
         int places = offsets.size() + offsets.size() / 2 + 1;
-        ExpandableArrayBuffer table = new ExpandableArrayBuffer((places + 2) * SLOT);
+        ExpandableArrayBuffer table = new ExpandableArrayBuffer((places + SLOTS_A_READ) * SLOT);
         put(table, 0, places, segmentLength);
         MutableInteger end = new MutableInteger((places + 1) * SLOT);
         offsets.forEachLong((key, offset) -> {
@@ -49,7 +49,12 @@ final class SegmentIndex {
         for (int at = 0; at < end.get(); at += SLOT) {
             slots.putInt(at + CHECK, check(at, slots.getLong(at), slots.getInt(at + Long.BYTES)));
         }
-        Files.write(segment.index(), Arrays.copyOf(table.byteArray(), end.get()));
+        try (OutputStream out = Files.newOutputStream(segment.index())) {
+            // Java copies through a direct buffer as large as what it is given.
+            for (int at = 0; at < end.get(); at += History.CHUNK_LENGTH) {
+                out.write(table.byteArray(), at, Math.min(History.CHUNK_LENGTH, end.get() - at));
+            }
+        }
     }
 
     private static void put(MutableDirectBuffer table, int at, long key, int offset) {

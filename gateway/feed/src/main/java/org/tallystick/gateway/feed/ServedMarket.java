@@ -19,6 +19,9 @@ import org.tallystick.codecs.feed.ReaderRequestKind;
 /** One history of the exchange, on the feed's thread: its state, the public feed, the history, and the readers that follow. */
 final class ServedMarket implements AutoCloseable {
     private static final long EVENTS_A_SAVE = 100_000;
+    /** A save forces a file for each participant, on a disk that may hold a node's log too. */
+    private static final long LEAST_SAVE_PAUSE_NS = TimeUnit.SECONDS.toNanos(2);
+
     private static final long SAVE_INTERVAL_NS = TimeUnit.MINUTES.toNanos(1);
     private static final long PROGRESS_INTERVAL_NS = TimeUnit.SECONDS.toNanos(5);
 
@@ -143,7 +146,7 @@ final class ServedMarket implements AutoCloseable {
         if (isSaveDue(nowNs) && !folder.isSaving()) {
             save();
             savedNs = nowNs;
-            saveDueNs = nowNs + SAVE_SHARE * (System.nanoTime() - nowNs);
+            saveDueNs = nowNs + Math.max(LEAST_SAVE_PAUSE_NS, SAVE_SHARE * (System.nanoTime() - nowNs));
         }
         tellProgress(nowNs);
         return work;
