@@ -90,7 +90,7 @@ final class EveryEventTest {
         addSessions();
         addBlocks(day.client(Scenario.OPERATOR, "hashes"));
         addProtection(operator);
-        new SolventDay(new ClearedDay(day).withReset());
+        new SolventDay(new ClearedDay(day).withReset()).withoutJoining();
         VerifyingKey key = new VerifyingKey("b".repeat(64));
         ScenarioClient admin = day.client(Scenario.OPERATOR, "keys", new VerifyingKey("a".repeat(64)), true);
         admin.registerKey("ALICE", "desk", key, Set.of(KeyRole.VIEW));

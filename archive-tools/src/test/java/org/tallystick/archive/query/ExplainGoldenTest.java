@@ -70,7 +70,7 @@ class ExplainGoldenTest {
         TEXTS.put(
                 "solvency",
                 differing(
-                        new SolventDay(ClockMode.LOG).withForgottenReferences().node,
+                        new SolventDay(ClockMode.LOG).withoutJoining().withForgottenReferences().node,
                         "(PRICE_HELD|POSITION_REDUCED|TRIGGERED #\\d+ SWAP S).*"));
         Scenario day = new OrderTypesDay(ClockMode.LOG).node;
         List<Explanation> types = LongStream.rangeClosed(1, day.lastEvent())

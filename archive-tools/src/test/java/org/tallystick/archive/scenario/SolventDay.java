@@ -163,6 +163,12 @@ public final class SolventDay {
         return pay(105);
     }
 
+    /** The operator turns joined frames off. */
+    public SolventDay withoutJoining() {
+        ops.command("FrameJoiningRequest joining=OFF");
+        return this;
+    }
+
     /** A transfer between two accounts. */
     public SolventDay pay(long reference) {
         fund.command(TRANSFER + reference);
