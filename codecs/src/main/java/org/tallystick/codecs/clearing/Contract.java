@@ -69,8 +69,12 @@ public final class Contract {
         private final int[] rates;
         private final ExactNumber[] below;
 
+        /** Up to this value, only the first rate applies. */
+        private final long firstEnd;
+
         Tiers(List<ClearingTerms.Tier> tiers, ToIntFunction<ClearingTerms.Tier> rate) {
             from = new long[tiers.size()];
+            firstEnd = (from.length > 1 ? tiers.get(1).fromValue() : Long.MAX_VALUE) - 1;
             rates = new int[from.length];
             below = new ExactNumber[from.length];
             for (int i = 0; i < from.length; i++) {
@@ -86,6 +90,11 @@ public final class Contract {
         }
 
         ExactNumber marginOn(ExactNumber value) {
+            long small = value.orElse(Long.MAX_VALUE);
+            return small <= firstEnd ? value.set(fee(small, rates[0])) : tieredMarginOn(value);
+        }
+
+        private ExactNumber tieredMarginOn(ExactNumber value) {
             int tier = 0;
             while (tier + 1 < from.length && value.isAbove(from[tier + 1])) {
                 tier++;

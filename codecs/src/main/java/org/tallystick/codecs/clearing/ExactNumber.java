@@ -94,17 +94,17 @@ public final class ExactNumber {
 
     /** Changes its sign. */
     public ExactNumber negate() {
-        return multiply(-1);
+        return orElse(Long.MIN_VALUE) == Long.MIN_VALUE ? multiply(-1) : set(-small);
     }
 
     /** Drops its sign. */
     public ExactNumber abs() {
-        return signum() < 0 ? negate() : this;
+        return orElse(Long.MIN_VALUE) == Long.MIN_VALUE ? set(toBigInteger().abs()) : set(Math.abs(small));
     }
 
     /** Becomes 0 if it is negative. */
     public ExactNumber atLeastZero() {
-        return signum() < 0 ? set(0) : this;
+        return big == null ? set(small & ~(small >> Long.SIZE - 1)) : set(big.max(BigInteger.ZERO));
     }
 
     /** Becomes another number if that is less. */

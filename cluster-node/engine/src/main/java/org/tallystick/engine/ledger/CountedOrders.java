@@ -85,7 +85,7 @@ public final class CountedOrders {
         if (change == 0) {
             instrument.reviewLosses(position);
         } else {
-            positions.add(position, Positions.counted(orders.isBuy(order)), scratch.set(change));
+            positions.add(position, Positions.counted(orders.sideIndex(order)), scratch.set(change));
             instrument.reviewExposure(position);
         }
         return position;
@@ -104,7 +104,7 @@ public final class CountedOrders {
 
     private void countOpening(int position, int order, int change) {
         if ((orders.flags(order) & NewOrder.REDUCE_ONLY) == 0) {
-            positions.addOpeningOrders(position, orders.isBuy(order), change);
+            positions.addOpeningOrders(position, orders.sideIndex(order), change);
         }
     }
 
@@ -113,24 +113,23 @@ public final class CountedOrders {
         if (lots == 0) {
             return;
         }
-        boolean isBuy = orders.isBuy(order);
         long mark = instrument.prices().mark;
-        int against = isBuy ? -1 : 1;
-        addStress(instrument, position, order, lots, against);
+        // The side is unpredictable, so nothing branches on it.
+        int against = 2 * orders.sideIndex(order) - 1;
+        long through = (mark - limits[order]) * against;
+        addStress(instrument, position, against, scratch.set(through).add(instrument.step()), lots);
         // Most orders are behind the mark, and lose only if it moves against them.
-        if ((mark - limits[order]) * against > 0) {
-            positions.addOrderLoss(
-                    position, instrument.contract().orderLoss(scratch.set(lots), isBuy, limits[order], mark));
-            addStress(instrument, position, order, lots, -against);
+        if (through > 0) {
+            positions.addOrderLoss(position, instrument.contract().value(scratch.set(lots), through));
+            addStress(instrument, position, -against, scratch.set(through - instrument.step()), lots);
         }
     }
 
-    private void addStress(ClearedInstrument instrument, int position, int order, long lots, int direction) {
+    /** After a step in this direction, the limit is so many ticks through the mark. */
+    private void addStress(ClearedInstrument instrument, int position, int direction, ExactNumber ticks, long lots) {
         if (instrument.keepsCover()) {
-            positions.add(
-                    position,
-                    Positions.lossAtStep(direction),
-                    instrument.lossAtStep(direction, lots, orders.isBuy(order), limits[order], scratch));
+            ExactNumber loss = instrument.contract().value(ticks.atLeastZero(), lots);
+            positions.add(position, Positions.lossAtStep(direction), loss);
         }
     }
 

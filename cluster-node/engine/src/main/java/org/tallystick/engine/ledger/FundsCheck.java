@@ -154,7 +154,7 @@ public final class FundsCheck {
         boolean isBuy = order.side == 0;
         long more = instrument.lots(order.quantity) - counted.of(order.order);
         earlier[order.side].add(more);
-        findSide(position, isBuy).add(earlier[order.side]);
+        findSide(position, order.side).add(earlier[order.side]);
         canSideOpen |= isOpening(order) || firstLots > 0 && isFirstOpening && isFirstBuy == isBuy;
         if (instrument.guard().isStale() && !fitsInto(position, isBuy)) {
             return STALE;
@@ -166,9 +166,9 @@ public final class FundsCheck {
                 : null;
     }
 
-    private ExactNumber findSide(int position, boolean isBuy) {
-        canSideOpen = positions.hasOpeningOrders(position, isBuy);
-        return positions.get(position, Positions.counted(isBuy), sideLots);
+    private ExactNumber findSide(int position, int side) {
+        canSideOpen = positions.hasOpeningOrders(position, side);
+        return positions.get(position, Positions.counted(side), sideLots);
     }
 
     /** With the orders of the message. */
@@ -245,10 +245,11 @@ public final class FundsCheck {
         instrument.initialMargin(findExposure(position));
         counted.lossOf(instrument, order.order, other).subtract(earlierLoss);
         slack.set(available).add(positions.operand(position, INITIAL)).subtract(scratch).add(other);
-        if (positions.isOpposedBy(position, isBuy)) {
+        instrument.contract().orderLoss(need.set(lots), isBuy, ticks, instrument.prices().mark);
+        // Only an order that lacks margin or a limit is asked whether it reduces.
+        if (slack.isBelow(need) || order.limit == Orders.NO_PRICE) {
             findBearable(position, other);
         }
-        instrument.contract().orderLoss(need.set(lots), isBuy, ticks, instrument.prices().mark);
         earlierLoss.add(need);
         if (order.leg == 0) {
             firstLots = lots;
@@ -301,7 +302,7 @@ public final class FundsCheck {
     /** Whether a counted order of a derivative reduces, as it stands. */
     public boolean reduces(ClearedInstrument instrument, int order) {
         int position = instrument.positions().row(orders.accountId(order));
-        findSide(position, orders.isBuy(order));
+        findSide(position, orders.sideIndex(order));
         findBearable(position, counted.lossOf(instrument, order, need));
         return reduces(instrument, position, orders.isBuy(order), counted.limitTicks(order));
     }

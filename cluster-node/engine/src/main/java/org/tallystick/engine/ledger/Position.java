@@ -37,7 +37,7 @@ public final class Position {
 
     /** The lots of its counted orders of one side. */
     public ExactNumber counted(boolean isBuy) {
-        return copyOf(Positions.counted(isBuy));
+        return copyOf(Positions.counted(isBuy ? 0 : 1));
     }
 
     public ExactNumber settledValue() {

@@ -49,14 +49,14 @@ public final class Positions extends ExactTable {
         this.balances = balances;
     }
 
-    /** The column for the counted orders of a side. */
-    static int counted(boolean isBuy) {
-        return isBuy ? BUYS : SELLS;
+    /** The column for the counted orders of a side: 0 for buys, 1 for sells. */
+    static int counted(int side) {
+        return BUYS + side;
     }
 
     /** The column for a step below the mark (-1) or above it (1). */
     static int lossAtStep(int direction) {
-        return direction < 0 ? LOSS_ON_FALL : LOSS_ON_RISE;
+        return LOSS_ON_RISE + (direction >> 1);
     }
 
     int begin(int instrumentId, int accountId, int balance, int holding) {
@@ -89,12 +89,12 @@ public final class Positions extends ExactTable {
         cells[position + SESSION] = id;
     }
 
-    void addOpeningOrders(int position, boolean isBuy, long change) {
-        cells[position + OPENING] += change << (isBuy ? 0 : Integer.SIZE);
+    void addOpeningOrders(int position, int side, long change) {
+        cells[position + OPENING] += change << side * Integer.SIZE;
     }
 
-    boolean hasOpeningOrders(int position, boolean isBuy) {
-        return (int) (cells[position + OPENING] >> (isBuy ? 0 : Integer.SIZE)) > 0;
+    boolean hasOpeningOrders(int position, int side) {
+        return (int) (cells[position + OPENING] >> side * Integer.SIZE) > 0;
     }
 
     /** 1 for a long, -1 for a short, else 0. */

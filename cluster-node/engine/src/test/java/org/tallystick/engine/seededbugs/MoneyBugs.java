@@ -47,8 +47,8 @@ final class MoneyBugs {
         bug(bugs, "several orders together reduce more than the position")
                 .in(
                         "ledger/FundsCheck.java",
-                        "findSide(position, isBuy).add(earlier[order.side]);",
-                        "findSide(position, isBuy).set(instrument.lots(order.quantity));");
+                        "findSide(position, order.side).add(earlier[order.side]);",
+                        "findSide(position, order.side).set(instrument.lots(order.quantity));");
         bug(bugs, "the limit of a market buy forgets the fee")
                 .fromSeed(3)
                 .in("ledger/FundsCheck.java", "MILLION + contract.terms().takerFeePpm()", "MILLION");
