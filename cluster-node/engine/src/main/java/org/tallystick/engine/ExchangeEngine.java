@@ -82,6 +82,7 @@ public final class ExchangeEngine {
     private long timerFirings;
 
     private SnapshotReader snapshotReader;
+    private SnapshotSink hashed = (buffer, offset, length) -> {};
 
     /** Makes an engine without a past. The seed scatters hash indexes and never changes a result. */
     public ExchangeEngine(FrameSink frames, EgressSink egress, long indexSeed) {
@@ -542,7 +543,12 @@ public final class ExchangeEngine {
 
     /** Hash of the complete state: equal on all nodes at the same log position, and after snapshot and replay. */
     public long stateHash() {
-        return writeRecords((buffer, offset, length) -> {});
+        return writeRecords(hashed);
+    }
+
+    /** Shows each record of a state hash to a sink, for work that cannot wait. It must not touch the engine. */
+    public void whileHashing(SnapshotSink sink) {
+        hashed = sink;
     }
 
     public void writeSnapshot(SnapshotSink sink) {

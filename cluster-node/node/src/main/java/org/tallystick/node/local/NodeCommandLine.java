@@ -12,20 +12,25 @@ import org.tallystick.node.driver.KnownSenders;
 
 /** The command that runs a node in a JVM like this one's, in a session of its own. */
 final class NodeCommandLine {
-    /** One thread that collects, on a machine whose cores the nodes need themselves. Most of the heap is for the state. */
-    private static final List<String> COLLECTOR = List.of("-XX:+UseSerialGC", "-XX:NewRatio=4");
+    /**
+     * One thread that collects, on a machine whose cores the nodes need themselves. Nearly all that a growing state
+     * allocates survives, so the size of the young generation bounds a pause.
+     */
+    private static final List<String> COLLECTOR = List.of("-XX:+UseSerialGC", "-XX:NewRatio=4", "-XX:MaxNewSize=16m");
 
     /**
      * No stop of all threads once a second
      * for want of a reason. No pause by a write of statistics to a file, which would also stay after a kill. Less
      * inlining, since every election makes the compiler begin again. Large arrays where no young collection copies them.
+     * No full collection only because more classes were loaded.
      */
     private static final List<String> FLAGS = List.of(
             "-XX:+PerfDisableSharedMem",
             "-XX:+UnlockDiagnosticVMOptions",
             "-XX:GuaranteedSafepointInterval=0",
             "-XX:FreqInlineSize=80",
-            "-XX:PretenureSizeThreshold=1m");
+            "-XX:PretenureSizeThreshold=1m",
+            "-XX:MetaspaceSize=128m");
 
     private static final Path HUGE_PAGES = Path.of("/sys/kernel/mm/transparent_hugepage/enabled");
 

@@ -59,7 +59,7 @@ public record MemoryLimits(long heap, long oldGeneration, long direct, long mach
      * most three quarters of the heap. A collector without a fixed old generation needs a third as free space.
      */
     public long heapFor(Genesis genesis) {
-        double heapForAByte = Math.max(oldGeneration < heap * 0.9 ? 4.0 / 3 : 1.5, (double) heap / oldGeneration);
+        double heapForAByte = Math.max(oldGeneration < heap ? 4.0 / 3 : 1.5, (double) heap / oldGeneration);
         return (long) Math.ceil((MemoryNeed.of(genesis) + NODE_BYTES) * heapForAByte / MIB) * MIB;
     }
 }

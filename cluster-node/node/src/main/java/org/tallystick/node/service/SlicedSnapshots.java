@@ -16,6 +16,7 @@ import org.agrona.ExpandableRingBuffer;
 import org.agrona.collections.LongLongConsumer;
 import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.status.CountersReader;
+import org.tallystick.engine.EgressSink;
 import org.tallystick.engine.ExchangeEngine;
 import org.tallystick.engine.ledger.Ledger;
 import org.tallystick.engine.snapshot.StateCopy;
@@ -80,6 +81,7 @@ final class SlicedSnapshots implements AutoCloseable {
     private long progressNs = System.nanoTime();
     private long lookedNs = progressNs;
     private long waitedNs;
+    private int hashedBytes;
 
     // Of the snapshot under way.
     private ExclusivePublication publication;
@@ -115,6 +117,27 @@ final class SlicedSnapshots implements AutoCloseable {
         this.maxCopyLength = maxCopyLength;
         this.areEventsForced = areEventsForced;
         this.onWhole = onWhole;
+        engine.whileHashing((buffer, offset, length) -> onHashed(length));
+        rehearse();
+    }
+
+    /** Loading and linking the code of a copy takes longer than the copy, and would be part of the first pause. */
+    private void rehearse() {
+        if (maxCopyLength >= LEAST_COPY_LENGTH) {
+            try (StateCopy scratch = new StateCopy(() -> {})) {
+                new ExchangeEngine((buffer, offset, length) -> {}, new EgressSink() {}, 0)
+                        .copySnapshot(scratch, (buffer, offset, length) -> {});
+            }
+        }
+    }
+
+    /** A request for the state hash encodes a whole snapshot within its transaction. */
+    private void onHashed(int length) {
+        hashedBytes += length;
+        if (hashedBytes >= SLICE_LENGTH) {
+            hashedBytes = 0;
+            keepHeartbeats();
+        }
     }
 
     /** Lets the copy grow with the state, and answers the bytes that it has now. */
