@@ -96,7 +96,8 @@ public record EngineBenchmark(
             FlowGenerator flow = new FlowGenerator(profile, Long.MAX_VALUE, seed);
             long wanted = StreamMaker.resting(profile);
             byProfile.set(
-                    profile.label(), compare(profile.label(), flow, wanted, Purpose.PROFILE, Contender.ALL, books, notes));
+                    profile.label(),
+                    compare(profile.label(), flow, wanted, Purpose.PROFILE, Contender.ALL, books, notes));
         }
         if (!profiles.isEmpty()) {
             FlowProfile first = profiles.contains(FlowProfile.EQUITY) ? FlowProfile.EQUITY : profiles.get(0);
@@ -162,7 +163,13 @@ public record EngineBenchmark(
     }
 
     private ObjectNode series(
-            String name, long size, long markets, long restingInEach, List<Contender> contenders, IsolatedBooks books, BenchNotes notes) {
+            String name,
+            long size,
+            long markets,
+            long restingInEach,
+            List<Contender> contenders,
+            IsolatedBooks books,
+            BenchNotes notes) {
         FlowGenerator flow = FlowGenerator.ofMarkets((int) markets, (int) restingInEach, seed);
         // Books keep about their size; not all have reached it at the same moment.
         long wanted = markets * restingInEach * 19 / 20;

@@ -119,7 +119,8 @@ public final class FolderDiff {
         LogEntry own = new LogEntry();
         LogEntry other = new LogEntry();
         try (LogReader ownLog = new LogReader(first.frames(first.log(), a.begin(), a.end())).underRulesOf(first);
-                LogReader otherLog = new LogReader(second.frames(second.log(), b.begin(), b.end())).underRulesOf(second)) {
+                LogReader otherLog =
+                        new LogReader(second.frames(second.log(), b.begin(), b.end())).underRulesOf(second)) {
             boolean isSame = true;
             while (isSame) {
                 boolean hasOwn = ownLog.next(own);

@@ -18,8 +18,9 @@ public final class EntryText {
         Recording log = node.log();
 
         LogEntry entry = new LogEntry();
-        try (LogReader reader =
-                new LogReader(node.frames(log, LogReader.beginBefore(log, position), Long.MAX_VALUE), position).underRulesOf(node)) {
+        try (LogReader reader = new LogReader(
+                        node.frames(log, LogReader.beginBefore(log, position), Long.MAX_VALUE), position)
+                .underRulesOf(node)) {
             while (reader.next(entry)) {
                 if (entry.position() == position) {
                     return text(entry, names);

@@ -275,7 +275,8 @@ public final class LogReplay implements AutoCloseable {
     private void applyMessage(long connectionId, long timeNs, long position, DirectBuffer bytes) {
         DirectBuffer rows = log.rows();
         int index = log.indexInBundle();
-        isInRows = rows != null && (index == 0 || isInRows) && engine.onRow(connectionId, timeNs, position, rows, index);
+        isInRows =
+                rows != null && (index == 0 || isInRows) && engine.onRow(connectionId, timeNs, position, rows, index);
         if (isInRows) {
             return;
         }

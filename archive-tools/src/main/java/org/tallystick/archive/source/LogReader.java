@@ -166,10 +166,11 @@ public final class LogReader implements AutoCloseable {
     private boolean unpack(int length) {
         int begin = AeronCluster.SESSION_HEADER_LENGTH;
         areRows = BundledRows.isRows(message, begin, length - begin);
-        boolean isBundle = (areRows ? takesRows.test(messages.end()) : BundleReader.isBundle(message, begin, length - begin))
-                && header.wrap(message, 0).schemaId() == MessageHeaderDecoder.SCHEMA_ID
-                && header.templateId() == SessionMessageHeaderDecoder.TEMPLATE_ID
-                && BODY + header.blockLength() <= length;
+        boolean isBundle =
+                (areRows ? takesRows.test(messages.end()) : BundleReader.isBundle(message, begin, length - begin))
+                        && header.wrap(message, 0).schemaId() == MessageHeaderDecoder.SCHEMA_ID
+                        && header.templateId() == SessionMessageHeaderDecoder.TEMPLATE_ID
+                        && BODY + header.blockLength() <= length;
         return isBundle && takesBundles.getAsBoolean() && bundle.read(message, begin, length - begin);
     }
 

@@ -145,11 +145,12 @@ final class JoinedLogTest extends BundledLogContract {
     /** Leaves out the second column, the log position. */
     private static void addRows(TableRows table, List<String> to) {
         IntStream.range(0, table.count())
-                .forEach(row -> to.add(IntStream.range(0, table.table().columns().size())
-                        .filter(column -> column != 1)
-                        .mapToObj(column -> table.shown(row, column))
-                        .toList()
-                        .toString()));
+                .forEach(
+                        row -> to.add(IntStream.range(0, table.table().columns().size())
+                                .filter(column -> column != 1)
+                                .mapToObj(column -> table.shown(row, column))
+                                .toList()
+                                .toString()));
     }
 
     @Test
@@ -275,7 +276,8 @@ final class JoinedLogTest extends BundledLogContract {
 
         assertTrue(result.isSame(), result::toString);
         assertEquals(0, result.notPlayed().notApplied());
-        assertEquals(replay(bundled.log, plan).work().trades(), result.original().trades());
+        assertEquals(
+                replay(bundled.log, plan).work().trades(), result.original().trades());
     }
 
     @Test

@@ -44,6 +44,10 @@ final class DefaultsBenchCommand extends BenchmarkCommand {
         checkPositive("--seconds", seconds);
         check(warmUp >= 0, "--warm-up must be 0 or more but was " + warmUp);
         return new DefaultsBenchmark(
-                rounds, Duration.ofSeconds(warmUp), Duration.ofSeconds(seconds), !isAlone, commands().mainClass());
+                rounds,
+                Duration.ofSeconds(warmUp),
+                Duration.ofSeconds(seconds),
+                !isAlone,
+                commands().mainClass());
     }
 }

@@ -116,7 +116,8 @@ public final class FeedProcessCommand extends TallyCommand {
     @Option(
             names = "--threading",
             paramLabel = "PROFILE",
-            description = "How it waits: quiet sleeps until an event comes, local yields, dedicated spins; default: quiet.")
+            description =
+                    "How it waits: quiet sleeps until an event comes, local yields, dedicated spins; default: quiet.")
     private Threading threading = Threading.QUIET;
 
     @Mixin

@@ -79,7 +79,8 @@ final class BenchRigCommandTest {
         assertTrue(out.toString().startsWith("defaults; nodes 3, durability disk, profile local;"), out::toString);
         assertTrue(out.toString().contains("feed process: lag after a round"), out::toString);
         assertTrue(
-                BenchRun.read(run).values().stream().anyMatch(each -> each.name().startsWith("trades") && each.value() > 0),
+                BenchRun.read(run).values().stream()
+                        .anyMatch(each -> each.name().startsWith("trades") && each.value() > 0),
                 out::toString);
     }
 

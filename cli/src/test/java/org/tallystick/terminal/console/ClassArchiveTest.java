@@ -84,7 +84,8 @@ final class ClassArchiveTest {
         for (int exitCode : List.of(0, 0, 1, 0)) {
             assertFalse(isShared("order", exitCode));
         }
-        assertEquals(List.of(true, true, false), List.of(isShared("order", 0), isShared("log", 0), isShared("node", 0)));
+        assertEquals(
+                List.of(true, true, false), List.of(isShared("order", 0), isShared("log", 0), isShared("node", 0)));
         assertFalse(isShared("order", 0, "-J-Xshare:auto"));
         assertFalse(isShared("order", 0, "-J-XX:ObjectAlignmentInBytes=16"));
 

@@ -208,7 +208,10 @@ final class FrameChain {
             frames.adopt(buffer, offset, length);
             isToAdopt = false;
         } else {
-            if (!hasRead && isPlaced && frames.firstSeqOf(buffer, offset, length) != frames.nextSeq() && !holdsStart()) {
+            if (!hasRead
+                    && isPlaced
+                    && frames.firstSeqOf(buffer, offset, length) != frames.nextSeq()
+                    && !holdsStart()) {
                 searchInstead();
                 return false;
             }

@@ -70,6 +70,7 @@ class FullWindowTest {
     void shouldCountEachListedOrderOnce() {
         assertEquals(
                 new CancelCounts(2, 1),
-                trader.cancel(trader.cancelWhere("ABC").orderIds(1, ORDERS, 999)).join());
+                trader.cancel(trader.cancelWhere("ABC").orderIds(1, ORDERS, 999))
+                        .join());
     }
 }

@@ -205,7 +205,8 @@ class ClearingTest {
     @Test
     void shouldStopSoonWhereMoneyHasAppeared() {
         log.timer().timer();
-        LedgerDamage.addCash(scenario.apply().engine.venue().exchange().clearing().ledger(), USD, BOB);
+        LedgerDamage.addCash(
+                scenario.apply().engine.venue().exchange().clearing().ledger(), USD, BOB);
         assertThrows(SnapshotException.class, () -> scenario.output.restored(1));
         log.timer();
         assertEquals(

@@ -44,7 +44,8 @@ class LedgerCopyTest {
         ExchangeEngine engine = scenario.apply().engine;
         Ledger ledger = engine.venue().exchange().clearing().ledger();
         assertEquals(ACCOUNTS + 130, ledger.positionCount());
-        assertTrue(ledger.instruments().get(WIDE).positions().get(idOf(0)).cost().isAbove(Long.MAX_VALUE));
+        assertTrue(
+                ledger.instruments().get(WIDE).positions().get(idOf(0)).cost().isAbove(Long.MAX_VALUE));
         byte[] direct = scenario.output.snapshot();
         long estimate = StateCopy.lengthOf(engine.venue(), engine.orders());
 

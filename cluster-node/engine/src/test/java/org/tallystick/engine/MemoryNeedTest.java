@@ -150,7 +150,10 @@ class MemoryNeedTest {
         bytes = growth(OTHERS, i -> log.account(i + 2, name(i)));
         assertEquals(OTHERS + 1, engine.venue().accounts().count());
         assertEstimate(
-                "accounts", bytes + OTHERS * MemoryNeed.MASS_CANCEL_BYTES, OTHERS, count -> MemoryNeed.ofOwners(0, count));
+                "accounts",
+                bytes + OTHERS * MemoryNeed.MASS_CANCEL_BYTES,
+                OTHERS,
+                count -> MemoryNeed.ofOwners(0, count));
     }
 
     @Test

@@ -243,7 +243,15 @@ final class NodeParts {
             if (consensus.dutyCycleTracker() instanceof TermGuard guard) {
                 guard.install(consensusInvoker.agent());
             }
-            dutyCycle.add(CONSENSUS, 1, step(consensusInvoker, () -> mayWaitInVain() ? 0 : consensusInvoker.invoke() + node.gate().throttle().takeWork()));
+            dutyCycle.add(
+                    CONSENSUS,
+                    1,
+                    step(
+                            consensusInvoker,
+                            () -> mayWaitInVain()
+                                    ? 0
+                                    : consensusInvoker.invoke()
+                                            + node.gate().throttle().takeWork()));
             // What the consensus module commits is applied in the same round.
             dutyCycle.moveToEnd(SERVICE);
         }

@@ -74,7 +74,10 @@ final class ScratchCluster implements AutoCloseable {
                 .heartbeatTimeout(HEARTBEAT_TIMEOUT)
                 .connectionTimeout(PATIENCE)
                 .buffers(new NodeConfig.Buffers(
-                        NodeConfig.Buffers.DEFAULT.mtuLength(), TERM_LENGTH, TERM_LENGTH, EventStreamFormat.TERM_LENGTH))
+                        NodeConfig.Buffers.DEFAULT.mtuLength(),
+                        TERM_LENGTH,
+                        TERM_LENGTH,
+                        EventStreamFormat.TERM_LENGTH))
                 .build();
         nodes[id] = ExchangeNode.scratch(config, silence, isOver);
         nodes[id].onStart();
@@ -113,9 +116,8 @@ final class ScratchCluster implements AutoCloseable {
 
     /** Traders on the media driver of a member, which must outlive them. */
     SampleTraders tradersAt(int id) {
-        AeronCluster.Context context = nodes[id].clientContext()
-                .messageTimeoutNs(PATIENCE.toNanos())
-                .newLeaderTimeoutNs(PATIENCE.toNanos());
+        AeronCluster.Context context =
+                nodes[id].clientContext().messageTimeoutNs(PATIENCE.toNanos()).newLeaderTimeoutNs(PATIENCE.toNanos());
         return new SampleTraders(context.egressChannel(StatedSchema.addTo(context.egressChannel())), key);
     }
 

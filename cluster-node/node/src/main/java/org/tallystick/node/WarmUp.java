@@ -70,7 +70,8 @@ final class WarmUp {
         }
         long commands = answered();
         discard();
-        String outcome = commands + " commands in " + TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - beganNs) + " ms";
+        String outcome =
+                commands + " commands in " + TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - beganNs) + " ms";
         if (failure == null) {
             log.info("warmed up with " + outcome);
         } else {

@@ -98,8 +98,8 @@ class WarmUpTest {
     }
 
     private Process startProcess() throws IOException {
-        List<String> flags =
-                List.of("-Xmx256m", "-Dtallystick.folder=" + folder.resolve("data"), "-Dtallystick.metrics=127.0.0.1:0");
+        List<String> flags = List.of(
+                "-Xmx256m", "-Dtallystick.folder=" + folder.resolve("data"), "-Dtallystick.metrics=127.0.0.1:0");
         ProcessBuilder builder = TestJvm.of(flags, NodeMain.class);
         builder.environment().remove(NodeSettings.Key.WARM_UP.variable());
         return builder.redirectError(folder.resolve("stderr").toFile()).start();

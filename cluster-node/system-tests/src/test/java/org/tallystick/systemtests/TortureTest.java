@@ -30,7 +30,8 @@ class TortureTest {
     @RegisterExtension
     final TestClusters clusters = new TestClusters();
 
-    private void torture(int nodes, int kills, boolean areAllKilled, int rows, long ratePerSecond, ClockMode clock) throws IOException {
+    private void torture(int nodes, int kills, boolean areAllKilled, int rows, long ratePerSecond, ClockMode clock)
+            throws IOException {
         TestFlow flow = TestFlow.generate(clusters.folder(), FlowProfile.AUCTION_DAY, rows, 5);
         ClusterTorture.Terms terms = new ClusterTorture.Terms(
                 Set.of(),

@@ -73,9 +73,27 @@ public final class ClusterTorture implements AutoCloseable {
             Map<String, String> settings,
             ClockMode clock) {
         /** Under the flow's own clock. */
-        public Terms(Set<FaultKind> kinds, int kills, boolean areAllKilled, int nodes, Durability durability,
-                long ratePerSecond, Path flow, Path instruments, Map<String, String> settings) {
-            this(kinds, kills, areAllKilled, nodes, durability, ratePerSecond, flow, instruments, settings, ClockMode.FLOW);
+        public Terms(
+                Set<FaultKind> kinds,
+                int kills,
+                boolean areAllKilled,
+                int nodes,
+                Durability durability,
+                long ratePerSecond,
+                Path flow,
+                Path instruments,
+                Map<String, String> settings) {
+            this(
+                    kinds,
+                    kills,
+                    areAllKilled,
+                    nodes,
+                    durability,
+                    ratePerSecond,
+                    flow,
+                    instruments,
+                    settings,
+                    ClockMode.FLOW);
         }
     }
 

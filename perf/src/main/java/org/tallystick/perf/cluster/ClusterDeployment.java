@@ -87,7 +87,8 @@ final class ClusterDeployment implements Deployment {
         long calmSinceNs = beganNs;
         long term = NodeStatus.NONE;
         boolean isHelped = false;
-        while (System.nanoTime() - calmSinceNs < (term > heldTerm || cluster.nodes().size() == 1 ? SHORT_CALM_NS : CALM_NS)) {
+        while (System.nanoTime() - calmSinceNs
+                < (term > heldTerm || cluster.nodes().size() == 1 ? SHORT_CALM_NS : CALM_NS)) {
             ClusterStatus status = cluster.glance();
             long now = status.leader().map(NodeStatus::term).orElse(NodeStatus.NONE);
             boolean isWhole = status.nodes().stream().allMatch(node -> status.takesPart(node.id()));

@@ -241,7 +241,8 @@ final class Contest implements AutoCloseable {
      */
     private void runIn(Entrant entrant, int round, boolean isNewLeader) {
         Compilers compilers = Compilers.of(entrant.deployment.processes());
-        Duration limit = Duration.ofSeconds(Math.min(MOST_RUN_IN_SECONDS, (long) RUN_IN_SECONDS_A_ROUND * terms.rounds()));
+        Duration limit =
+                Duration.ofSeconds(Math.min(MOST_RUN_IN_SECONDS, (long) RUN_IN_SECONDS_A_ROUND * terms.rounds()));
         Round slice = entrant.fit(terms.round()).lasting(Duration.ZERO, RUN_IN_SLICE);
         long beganNs = System.nanoTime();
         boolean areResting = false;
@@ -256,9 +257,14 @@ final class Contest implements AutoCloseable {
                     () -> OpenLoop.run(entrant.peer(), entrant.idle(), slice.lasting(RUN_IN_SLICE, RUN_IN_SLICE)),
                     limit.minusNanos(System.nanoTime() - beganNs));
         }
-        notes.details().withObject("/warm_up_ms").withArrayProperty(entrant.name).add((System.nanoTime() - beganNs) / 1_000_000);
+        notes.details()
+                .withObject("/warm_up_ms")
+                .withArrayProperty(entrant.name)
+                .add((System.nanoTime() - beganNs) / 1_000_000);
         if (!areResting) {
-            notes.remark("%s, round %d: the compilers were not seen to rest in %d s", entrant.name, round, limit.toSeconds());
+            notes.remark(
+                    "%s, round %d: the compilers were not seen to rest in %d s",
+                    entrant.name, round, limit.toSeconds());
         }
     }
 

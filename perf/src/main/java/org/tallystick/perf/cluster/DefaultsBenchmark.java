@@ -33,7 +33,8 @@ public record DefaultsBenchmark(int rounds, Duration warmUp, Duration steady, bo
             notes.remark(
                     "%d participants trade with each other, each on its own connection; a feed process reads the events",
                     Crowd.PARTICIPANTS);
-            notes.remark("genesis, sessions and nodes have their defaults, except stallTimeout for the waits between turns");
+            notes.remark(
+                    "genesis, sessions and nodes have their defaults, except stallTimeout for the waits between turns");
             contest.expectGreatLoad();
             contest.keepSnapshots();
             ClusterDeployment nodes = new ClusterDeployment(
@@ -56,8 +57,8 @@ public record DefaultsBenchmark(int rounds, Duration warmUp, Duration steady, bo
                         return result;
                     });
                 } else {
-                    int window =
-                            windows.computeIfAbsent(entrant.name, any -> ThroughputBenchmark.findWindow(entrant, round));
+                    int window = windows.computeIfAbsent(
+                            entrant.name, any -> ThroughputBenchmark.findWindow(entrant, round));
                     contest.measureLegs(entrant, number, peer -> ClosedLoop.run(peer, entrant.idle(), round, window));
                 }
             });

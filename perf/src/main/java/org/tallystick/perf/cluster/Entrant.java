@@ -30,7 +30,12 @@ final class Entrant implements AutoCloseable {
     }
 
     private Entrant(
-            String name, Deployment deployment, MixChoice mix, int maxSessions, Connector connector, boolean hasBundles) {
+            String name,
+            Deployment deployment,
+            MixChoice mix,
+            int maxSessions,
+            Connector connector,
+            boolean hasBundles) {
         this.hasBundles = hasBundles;
         this.name = name;
         this.deployment = deployment;

@@ -62,8 +62,10 @@ public record FeedBenchmark(ClusterTerms terms, Duration warmUp, Duration steady
         double bestNs = runBaseline(folder).spread().min();
         runOwn(folder, notes, listener);
         notes.remark(
-                "the baseline, %s, ran first, with its own client; each round is compared with its best", baseline.jar());
-        notes.figure("baseline: " + OWN_REPORT + ", p50 of its best round", "ns").add(bestNs);
+                "the baseline, %s, ran first, with its own client; each round is compared with its best",
+                baseline.jar());
+        notes.figure("baseline: " + OWN_REPORT + ", p50 of its best round", "ns")
+                .add(bestNs);
         for (double ownNs : notes.figure(OWN_REPORT + ", p50", "ns").readings()) {
             notes.figure("p50 of the own report to baseline", "ratio").add(ownNs / bestNs);
         }
@@ -76,8 +78,8 @@ public record FeedBenchmark(ClusterTerms terms, Duration warmUp, Duration steady
         List<String> flags = ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
                 .filter(flag -> flag.matches("--add-opens.*|-Xm.*|-XX:(\\+Use.*GC|FreqInlineSize.*)"))
                 .toList();
-        Process process = TallyProcess.ofJar(baseline.jar(), flags, arguments(out), log)
-                .start();
+        Process process =
+                TallyProcess.ofJar(baseline.jar(), flags, arguments(out), log).start();
         Thread hook = new Thread(process::destroy, "end of the baseline");
         Runtime.getRuntime().addShutdownHook(hook);
         int exitCode = process.onExit().join().exitValue();

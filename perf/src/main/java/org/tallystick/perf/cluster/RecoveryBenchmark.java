@@ -45,7 +45,10 @@ public record RecoveryBenchmark(ClusterTerms terms, List<Long> commands, List<Lo
     }
 
     private LocalClusterConfig config(Path folder) {
-        return terms.config(folder).heap("2g").setting(NodeSettings.Key.WARM_UP.text, "off").build();
+        return terms.config(folder)
+                .heap("2g")
+                .setting(NodeSettings.Key.WARM_UP.text, "off")
+                .build();
     }
 
     private static void write(LocalClusterConfig config, Market market, long commands, Listener listener)

@@ -30,8 +30,10 @@ public record SnapshotBenchmark(ClusterTerms terms, long orders) implements Benc
         notes.remark(
                 "the pause is what a snapshot added to the longest wait for an acknowledgement; the restore, what it"
                         + " added to a start, from the launch of the processes until all take part");
-        LocalClusterConfig config =
-                terms.config(folder.resolve("cluster")).heap("2g").setting(NodeSettings.Key.WARM_UP.text, "off").build();
+        LocalClusterConfig config = terms.config(folder.resolve("cluster"))
+                .heap("2g")
+                .setting(NodeSettings.Key.WARM_UP.text, "off")
+                .build();
         LocalCluster.start(config).close();
         long[] emptyNs = new long[terms.rounds()];
         for (int i = 0; i < emptyNs.length; i++) {

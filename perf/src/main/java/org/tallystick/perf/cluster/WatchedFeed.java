@@ -19,7 +19,8 @@ import org.tallystick.node.local.LocalCluster;
 final class WatchedFeed {
     private static final Duration TIMEOUT = Duration.ofMinutes(1);
     private static final long LOOK_NS = TimeUnit.MILLISECONDS.toNanos(20);
-    private static final Pattern SEQUENCE = Pattern.compile("^tallystick_feed_event_sequence (\\d+)$", Pattern.MULTILINE);
+    private static final Pattern SEQUENCE =
+            Pattern.compile("^tallystick_feed_event_sequence (\\d+)$", Pattern.MULTILINE);
 
     private final LocalCluster cluster;
     private final String address;
@@ -38,7 +39,8 @@ final class WatchedFeed {
 
     /** The events that the nodes have and it has not read. */
     long lag() throws IOException {
-        URLConnection page = URI.create("http://" + address + "/metrics").toURL().openConnection(Proxy.NO_PROXY);
+        URLConnection page =
+                URI.create("http://" + address + "/metrics").toURL().openConnection(Proxy.NO_PROXY);
         page.setReadTimeout((int) TIMEOUT.toMillis());
         try (InputStream in = page.getInputStream()) {
             Matcher metric = SEQUENCE.matcher(new String(in.readAllBytes(), StandardCharsets.US_ASCII));
@@ -60,6 +62,7 @@ final class WatchedFeed {
     }
 
     private IOException failure(String what) {
-        return new IOException("the feed process " + what + "; its log ends with: " + cluster.feed().lastLine());
+        return new IOException("the feed process " + what + "; its log ends with: "
+                + cluster.feed().lastLine());
     }
 }

@@ -35,7 +35,8 @@ public final class Compilers {
     public static Compilers of(List<Long> others) {
         List<Long> processes = new ArrayList<>(others);
         processes.add(ProcessHandle.current().pid());
-        return new Compilers(() -> processes.stream().mapToLong(Compilers::cpuNsOf).sum(), System::nanoTime);
+        return new Compilers(
+                () -> processes.stream().mapToLong(Compilers::cpuNsOf).sum(), System::nanoTime);
     }
 
     /** Repeats a load until they rest during it, and returns whether they did within the limit. */

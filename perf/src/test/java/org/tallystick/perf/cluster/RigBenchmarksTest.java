@@ -40,7 +40,9 @@ final class RigBenchmarksTest extends TinyRuns {
         BenchRun run =
                 run("throughput", new ThroughputBenchmark(terms(Topology.EMBEDDED, "orders", 1, true, true), true));
 
-        assertEquals(List.of("echo", "echo+bundles", "echo+bundles+record", "echo+record", "tallystick", "tallystick-disk"), names(run));
+        assertEquals(
+                List.of("echo", "echo+bundles", "echo+bundles+record", "echo+record", "tallystick", "tallystick-disk"),
+                names(run));
         assertTrue(run.isGood(), () -> "" + run.series());
         assertEquals(
                 5,
@@ -51,7 +53,8 @@ final class RigBenchmarksTest extends TinyRuns {
         assertTrue(value(run, "tallystick: disk a command").value()
                 > value(run, "echo+bundles: disk a command").value());
         double diskBytes = value(run, "tallystick: disk a command").value();
-        assertEquals(diskBytes, value(run, "echo+bundles+record: disk a command").value(), diskBytes / 4);
+        assertEquals(
+                diskBytes, value(run, "echo+bundles+record: disk a command").value(), diskBytes / 4);
         assertTrue(run.ratios().stream().anyMatch(ratio -> ratio.of().equals("tallystick-disk")));
     }
 

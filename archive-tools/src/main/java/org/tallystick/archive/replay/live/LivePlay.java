@@ -54,7 +54,8 @@ public record LivePlay(NodeSource node, ReplayPlan plan, Speed speed, Path into,
         long limit = plan.end(node, committed);
         CommandPlayer player = new CommandPlayer(speed, folder);
         try (player;
-                LogReplay replay = LogReplay.fromBeginning(node, limit, FrameHandler.NONE).tellingEvents(player)) {
+                LogReplay replay =
+                        LogReplay.fromBeginning(node, limit, FrameHandler.NONE).tellingEvents(player)) {
             while (replay.next()) {
                 replay.tellHeldEvents();
                 player.play(replay.entry(), replay.engine());

@@ -223,7 +223,8 @@ public final class ReaderState {
         byte[] savedFeed = feed.save();
         ByteArrayOutputStream bytes = new ByteArrayOutputStream(savedFeed.length);
         CRC32 crc = new CRC32();
-        try (DataOutputStream out = new DataOutputStream(new BufferedOutputStream(new CheckedOutputStream(bytes, crc)))) {
+        try (DataOutputStream out =
+                new DataOutputStream(new BufferedOutputStream(new CheckedOutputStream(bytes, crc)))) {
             out.writeLong(MARK);
             out.writeInt(savedFeed.length);
             out.write(savedFeed);

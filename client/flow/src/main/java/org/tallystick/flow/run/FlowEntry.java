@@ -69,7 +69,8 @@ final class FlowEntry implements AutoCloseable {
 
     private void connect(Instruments instruments, ClockMode clock, long startNs) throws IOException {
         client = new MarketClient(exchange, FlowGenesis.OPERATOR);
-        RejectReason answer = client.sendGenesis(FlowGenesis.parameters(clock, startNs).rulesVersion(rulesVersion));
+        RejectReason answer =
+                client.sendGenesis(FlowGenesis.parameters(clock, startNs).rulesVersion(rulesVersion));
         if (answer == RejectReason.GENESIS_EXISTS) {
             connectAfterOthers(instruments, startNs);
         } else if (answer != RejectReason.NONE) {

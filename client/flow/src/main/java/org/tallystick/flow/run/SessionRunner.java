@@ -80,8 +80,8 @@ public final class SessionRunner {
             RunFiles.clear(run.out());
             RowBatches.Batch batch = batches.next();
             long beganNs = System.nanoTime();
-            try (FlowEntry opened =
-                    FlowEntry.open(exchange, run, instruments, clock, batch.startNs(), MAX_UNANSWERED, roundTrips, listener)) {
+            try (FlowEntry opened = FlowEntry.open(
+                    exchange, run, instruments, clock, batch.startNs(), MAX_UNANSWERED, roundTrips, listener)) {
                 entry = opened;
                 implied.after(entry.participant(), entry.earlierOpenOrders());
                 feed = new RowFeed(

@@ -223,8 +223,10 @@ abstract class LedgerEventEncoder extends ControlEventEncoder {
                 .positionCause(cause)
                 .offset();
         quantityOf(instrument, change).write(buffer, body + PositionChangedEncoder.changeEncodingOffset());
-        quantityOf(instrument, numberOf(instrument, position, LOTS)).write(buffer, body + PositionChangedEncoder.positionEncodingOffset());
-        numberOf(instrument, position, SETTLED_VALUE).write(buffer, body + PositionChangedEncoder.settledValueEncodingOffset());
+        quantityOf(instrument, numberOf(instrument, position, LOTS))
+                .write(buffer, body + PositionChangedEncoder.positionEncodingOffset());
+        numberOf(instrument, position, SETTLED_VALUE)
+                .write(buffer, body + PositionChangedEncoder.settledValueEncodingOffset());
         numberOf(instrument, position, COST).write(buffer, body + PositionChangedEncoder.costEncodingOffset());
     }
 
@@ -295,7 +297,8 @@ abstract class LedgerEventEncoder extends ControlEventEncoder {
                 .accountId(instrument.table().accountId(position))
                 .price(markOf(instrument))
                 .cash(cash);
-        quantityOf(instrument, numberOf(instrument, position, LOTS)).write(buffer, body + ClosedOutEncoder.positionEncodingOffset());
+        quantityOf(instrument, numberOf(instrument, position, LOTS))
+                .write(buffer, body + ClosedOutEncoder.positionEncodingOffset());
         closing.money.write(buffer, body + ClosedOutEncoder.backingEncodingOffset());
         numberOf(instrument, position, MAINTENANCE).write(buffer, body + ClosedOutEncoder.maintenanceEncodingOffset());
         if (isExtended) {
@@ -314,7 +317,8 @@ abstract class LedgerEventEncoder extends ControlEventEncoder {
                 .markPrice(markOf(instrument))
                 .sessionId(closing.sessionId)
                 .offset();
-        quantityOf(instrument, numberOf(instrument, position, LOTS)).write(buffer, body + DeleveragedEncoder.positionEncodingOffset());
+        quantityOf(instrument, numberOf(instrument, position, LOTS))
+                .write(buffer, body + DeleveragedEncoder.positionEncodingOffset());
         quantityOf(instrument, closing.lots).write(buffer, body + DeleveragedEncoder.closedEncodingOffset());
         closing.money.write(buffer, body + DeleveragedEncoder.spareEncodingOffset());
         report(instrument, position, closing, PositionCause.DELEVERAGING);

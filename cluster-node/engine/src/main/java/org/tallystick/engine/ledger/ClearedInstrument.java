@@ -241,7 +241,8 @@ public final class ClearedInstrument {
     public long reducible(int accountId, boolean isBuy, long traded) {
         int position = byAccount.row(accountId);
         long lotSize = contract.units().lotSize();
-        return positions.get(position, LOTS, scratch)
+        return positions
+                .get(position, LOTS, scratch)
                 .multiply(isBuy ? -lotSize : lotSize)
                 .add(-traded)
                 .atLeastZero()
@@ -296,7 +297,8 @@ public final class ClearedInstrument {
         if (!positions.isOfAccount(position)) {
             return Orders.NO_PRICE;
         }
-        positions.backing(position, scratch)
+        positions
+                .backing(position, scratch)
                 .add(positions.operand(position, UNSETTLED_LOSS))
                 .atMost(positions.spare(position, other))
                 .subtract(positions.operand(position, SETTLED_VALUE));
@@ -315,7 +317,8 @@ public final class ClearedInstrument {
 
     /** Works out what an account's position needs at the present mark, as if its orders had no losses. */
     void revalue(int position) {
-        positions.addOrderLoss(position, positions.get(position, ORDER_LOSS, scratch).negate());
+        positions.addOrderLoss(
+                position, positions.get(position, ORDER_LOSS, scratch).negate());
         if (keepsCover) {
             positions.get(position, SETTLED_VALUE, other).subtract(value(position, scratch));
             contract.value(positions.get(position, LOTS, scratch), step);

@@ -173,16 +173,24 @@ public final class FundsCheck {
 
     /** With the orders of the message. */
     private ExactNumber findExposure(int position) {
-        return positions.get(position, LOTS, scratch)
+        return positions
+                .get(position, LOTS, scratch)
                 .add(positions.operand(position, BUYS))
                 .add(earlier[0])
-                .atLeast(positions.get(position, SELLS, other).add(earlier[1]).subtract(positions.operand(position, LOTS)));
+                .atLeast(positions
+                        .get(position, SELLS, other)
+                        .add(earlier[1])
+                        .subtract(positions.operand(position, LOTS)));
     }
 
     private boolean exceeds(Scope scope, OrderCandidate order, ClearedInstrument instrument) {
         LimitSetting limit = limits.positionLimit(scope, order);
         int position = instrument.positions().row(order.accountId);
-        if (limit == null || findExposure(position).subtract(positions.operand(position, EXPOSURE)).signum() <= 0) {
+        if (limit == null
+                || findExposure(position)
+                                .subtract(positions.operand(position, EXPOSURE))
+                                .signum()
+                        <= 0) {
             return false;
         }
         LimitBreach breach = order.breach.clear();
@@ -244,7 +252,10 @@ public final class FundsCheck {
         findAvailable(instrument.quote(), order.accountId);
         instrument.initialMargin(findExposure(position));
         counted.lossOf(instrument, order.order, other).subtract(earlierLoss);
-        slack.set(available).add(positions.operand(position, INITIAL)).subtract(scratch).add(other);
+        slack.set(available)
+                .add(positions.operand(position, INITIAL))
+                .subtract(scratch)
+                .add(other);
         instrument.contract().orderLoss(need.set(lots), isBuy, ticks, instrument.prices().mark);
         // Only an order that lacks margin or a limit is asked whether it reduces.
         if (slack.isBelow(need) || order.limit == Orders.NO_PRICE) {
@@ -294,7 +305,8 @@ public final class FundsCheck {
 
     /** The correction is what the account's sum of order losses has more than the other orders lose. */
     private void findBearable(int position, ExactNumber correction) {
-        positions.backing(position, bearable)
+        positions
+                .backing(position, bearable)
                 .subtract(balances.operand(positions.balance(position), Balances.ORDER_LOSSES))
                 .add(correction);
     }

@@ -175,8 +175,7 @@ public final class Ledger {
             return hasRoom(instrument, 1);
         }
         int own = instrument.holdings.row(participantId);
-        return shares.allows(
-                        maxPositions(instrument), instrument.positions().count(), holdings.positions(own), 1)
+        return shares.allows(maxPositions(instrument), instrument.positions().count(), holdings.positions(own), 1)
                 && shares.allows(
                         MessageLimits.MAX_POSITIONS,
                         positionCount,

@@ -53,10 +53,14 @@ public final class Liquidations {
         for (int id = index.nextId(HOUSE); id != 0; id = index.nextId(id)) {
             int each = index.row(id);
             if (positions.direction(each) != 0
-                    && positions.backing(each, closing.money).atMost(positions.spare(each, scratch)).isBelow(positions.operand(each, MAINTENANCE))) {
+                    && positions
+                            .backing(each, closing.money)
+                            .atMost(positions.spare(each, scratch))
+                            .isBelow(positions.operand(each, MAINTENANCE))) {
                 closed.set(id);
                 liquidate(instrument, each);
-            } else if (positions.hasOrders(each) && balances.available(positions.balance(each), scratch).signum() < 0) {
+            } else if (positions.hasOrders(each)
+                    && balances.available(positions.balance(each), scratch).signum() < 0) {
                 called.set(id);
             }
         }
@@ -99,7 +103,8 @@ public final class Liquidations {
     private void handToHouse(ClearedInstrument instrument, int position, PositionCause why) {
         ledger.change(instrument, position, scratch.set(closing.lots).negate(), closing.ticks, why);
         ledger.change(instrument, instrument.house().row, closing.lots, closing.ticks, why);
-        ledger.transfer(positions.balance(position), instrument.pool().row, closing.charge, TransferKind.CLOSE_OUT, cause);
+        ledger.transfer(
+                positions.balance(position), instrument.pool().row, closing.charge, TransferKind.CLOSE_OUT, cause);
         ledger.closeIfEmpty(instrument, position);
     }
 
@@ -116,7 +121,9 @@ public final class Liquidations {
         }
         sums.ticks = instrument.worsen(
                 mark, isBuy, Math.min(instrument.contract().range(mark), ticksPaidBy(sums.charges, instrument)));
-        long fund = instrument.pool().cash() - sums.charges + instrument.quote().commonPool().cash();
+        long fund = instrument.pool().cash()
+                - sums.charges
+                + instrument.quote().commonPool().cash();
         return instrument.worsen(
                 sums.ticks,
                 isBuy,
@@ -148,7 +155,10 @@ public final class Liquidations {
             int position = (int) opposite.remove();
             deleveraged.set(positions.accountId(position));
             positions.spare(position, closing.money);
-            positions.get(position, LOTS, closing.lots).abs().atMost(positions.get(house, LOTS, scratch).abs());
+            positions
+                    .get(position, LOTS, closing.lots)
+                    .abs()
+                    .atMost(positions.get(house, LOTS, scratch).abs());
             describe(position);
             events.deleveraged(instrument, position, closing);
             handToHouse(instrument, position, PositionCause.DELEVERAGING);
@@ -158,7 +168,8 @@ public final class Liquidations {
 
     /** Both positions are long, or both short. */
     private int compareSparePerLot(int first, int second) {
-        int order = positions.spare(first, scratch)
+        int order = positions
+                        .spare(first, scratch)
                         .multiply(positions.operand(second, LOTS))
                         .subtract(positions.spare(second, other).multiply(positions.operand(first, LOTS)))
                         .signum()
@@ -169,8 +180,7 @@ public final class Liquidations {
     /** Books what the house has spent of the budget, and throws if it has kept a position or spent more. */
     public void end(ClearedInstrument instrument) {
         if (instrument.house().lots(scratch).signum() != 0) {
-            throw new IllegalStateException(
-                    "the house has kept " + scratch + " lots of instrument " + instrument.id());
+            throw new IllegalStateException("the house has kept " + scratch + " lots of instrument " + instrument.id());
         }
         long loss = instrument.houseLoss();
         sums.spent = Math.max(0, loss - sums.charges);

@@ -35,7 +35,8 @@ public final class Payments {
         int from = asset.balances().row(accountId);
         Problem problem = checkOutgoing(ledger.balances().free(from), amount);
         if (problem == null) {
-            ledger.transfer(from, asset.outside.row, amount, TransferKind.WITHDRAWAL, cause.set(Owner.NO_ID, reference));
+            ledger.transfer(
+                    from, asset.outside.row, amount, TransferKind.WITHDRAWAL, cause.set(Owner.NO_ID, reference));
         }
         return problem;
     }
@@ -59,7 +60,8 @@ public final class Payments {
     public Problem insure(Asset asset, Balance pool, int instrumentId, long amount, long reference) {
         Problem problem = checkIncoming(asset, amount);
         if (problem == null) {
-            ledger.transfer(asset.outside.row, pool.row, amount, TransferKind.INSURANCE, cause.set(instrumentId, reference));
+            ledger.transfer(
+                    asset.outside.row, pool.row, amount, TransferKind.INSURANCE, cause.set(instrumentId, reference));
         }
         return problem;
     }
@@ -70,7 +72,8 @@ public final class Payments {
         long owed = insured != null && insured.keepsCover() ? insured.houseLoss() : 0;
         Problem problem = checkOutgoing(Math.max(0, from.cash() - owed), amount);
         if (problem == null) {
-            ledger.transfer(from.row, asset.outside.row, amount, TransferKind.PAYOUT, cause.set(instrumentId, reference));
+            ledger.transfer(
+                    from.row, asset.outside.row, amount, TransferKind.PAYOUT, cause.set(instrumentId, reference));
         }
         return problem;
     }

@@ -54,7 +54,8 @@ public final class Settlement {
         long money = asset.settlement.cash();
         distribute(instrument, money);
         sums.paid = money - asset.settlement.cash();
-        ledger.transfer(asset.settlement.row, instrument.pool().row, asset.settlement.cash(), TransferKind.SURPLUS, cause);
+        ledger.transfer(
+                asset.settlement.row, instrument.pool().row, asset.settlement.cash(), TransferKind.SURPLUS, cause);
         positions.set(instrument.house().row, SETTLED_VALUE, instrument.value(instrument.house(), scratch));
         events.runSettled(instrument, sums);
     }

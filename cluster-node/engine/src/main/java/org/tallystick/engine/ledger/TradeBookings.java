@@ -255,10 +255,11 @@ public final class TradeBookings {
         if (!ledger.hasRoom(instrument, lacking) || balanceCount > MessageLimits.MAX_BALANCES) {
             return Problem.of(RejectReason.BOUND_REACHED);
         }
-        boolean isCovered =
-                !scratch.set(fees[0]).add(fees[1]).isAbove(instrument.quote().fees().cash())
-                        && bearsBust(instrument, 0)
-                        && bearsBust(instrument, 1);
+        boolean isCovered = !scratch.set(fees[0])
+                        .add(fees[1])
+                        .isAbove(instrument.quote().fees().cash())
+                && bearsBust(instrument, 0)
+                && bearsBust(instrument, 1);
         return isCovered ? null : SHORT;
     }
 
@@ -275,7 +276,10 @@ public final class TradeBookings {
             instrument.initialMargin(
                     positions.get(position, LOTS, scratch).add(-change).add(positions.operand(position, BUYS)),
                     positions.get(position, LOTS, other).add(-change).subtract(positions.operand(position, SELLS)));
-            available.add(positions.operand(position, INITIAL)).subtract(scratch).add(positions.operand(position, UNSETTLED_LOSS));
+            available
+                    .add(positions.operand(position, INITIAL))
+                    .subtract(scratch)
+                    .add(positions.operand(position, UNSETTLED_LOSS));
             contract.value(scratch.set(change), instrument.prices().mark - ticks)
                     .add(positions.operand(position, SETTLED_VALUE))
                     .subtract(instrument.value(position, other));
@@ -303,7 +307,8 @@ public final class TradeBookings {
                     cause);
         }
         for (int side = 0; side < 2; side++) {
-            ledger.transfer(quote.fees().row, balanceOf(quote, side), Math.max(0, fees[side]), TransferKind.BUST, cause);
+            ledger.transfer(
+                    quote.fees().row, balanceOf(quote, side), Math.max(0, fees[side]), TransferKind.BUST, cause);
         }
         if (instrument.isDerivative()) {
             changePositions(instrument, -lots);

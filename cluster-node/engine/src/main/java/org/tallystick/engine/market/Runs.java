@@ -298,8 +298,7 @@ public final class Runs {
         order.clOrdId = live.ids().next();
         order.kind(OrdType.LIMIT, TimeInForce.IOC);
         order.price = cleared.price(limitTicks);
-        order.quantity =
-                Math.min(cleared.house().lots(scratch).abs().saturated(), Long.MAX_VALUE / lotSize) * lotSize;
+        order.quantity = Math.min(cleared.house().lots(scratch).abs().saturated(), Long.MAX_VALUE / lotSize) * lotSize;
         frequent.enter(order, instrument);
     }
 

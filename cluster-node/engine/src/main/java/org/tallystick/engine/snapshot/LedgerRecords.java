@@ -177,7 +177,9 @@ final class LedgerRecords implements SnapshotPart {
         ExactNumber cost = new ExactNumber();
         for (PositionChunkDecoder.PositionsDecoder each : chunk.positions()) {
             int accountId = each.accountId();
-            int at = chunk.limit() - PositionChunkDecoder.PositionsDecoder.sbeBlockLength() + LedgerWriter.POSITION_NUMBERS;
+            int at = chunk.limit()
+                    - PositionChunkDecoder.PositionsDecoder.sbeBlockLength()
+                    + LedgerWriter.POSITION_NUMBERS;
             require(
                     instrument != null
                             && instrument.hasMark()

@@ -32,7 +32,10 @@ final class MoneyBugs {
                         "orders.ordType(order) == OrdType.PEGGED",
                         "orders.ordType(order) == OrdType.PEGGED && orders.price(order) == Orders.NO_PRICE");
         bug(bugs, "a withdrawal takes the margin")
-                .in("ledger/Payments.java", "free(from), amount); if (problem == null)", "cash(from), amount); if (problem == null)");
+                .in(
+                        "ledger/Payments.java",
+                        "free(from), amount); if (problem == null)",
+                        "cash(from), amount); if (problem == null)");
         bug(bugs, "a refused payment uses up its reference")
                 .fromSeed(2)
                 .in("ClearingCommands.java", "if (problem == null && !hasKey) {", "if (!hasKey) {");
@@ -52,8 +55,7 @@ final class MoneyBugs {
         bug(bugs, "the limit of a market buy forgets the fee")
                 .fromSeed(3)
                 .in("ledger/FundsCheck.java", "MILLION + contract.terms().takerFeePpm()", "MILLION");
-        bug(bugs, "unsettled gains are available")
-                .in("ledger/ClearedInstrument.java", "other.atLeastZero()", "other");
+        bug(bugs, "unsettled gains are available").in("ledger/ClearedInstrument.java", "other.atLeastZero()", "other");
     }
 
     private static void addTrades(List<SeededBug> bugs) {
@@ -65,7 +67,10 @@ final class MoneyBugs {
                         "return -Math.min(2 * paidBefore + 1,");
         bug(bugs, "a fee takes the cash that a loss needs")
                 .fromSeed(14)
-                .in("ledger/TradeBookings.java", "balances.operand( balance,", "balances.operand(instrument.keepsCover() ? balance : 0,");
+                .in(
+                        "ledger/TradeBookings.java",
+                        "balances.operand( balance,",
+                        "balances.operand(instrument.keepsCover() ? balance : 0,");
         bug(bugs, "an own fee rate applies where it is higher")
                 .fromSeed(6)
                 .in("ledger/FeeRates.java", "Math.min(rate, usual)", "isTaker ? Math.min(rate, usual) : rate");

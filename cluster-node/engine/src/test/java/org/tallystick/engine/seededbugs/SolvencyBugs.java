@@ -34,7 +34,8 @@ final class SolvencyBugs {
         bug(bugs, "positions have no quota")
                 .fromSeed(56)
                 .in("ledger/Ledger.java", "if (!keepsCover) { return hasRoom(", "if (true) { return hasRoom(");
-        bug(bugs, "a payout takes what the house has lost").in("ledger/Payments.java", "from.cash() - owed", "from.cash()");
+        bug(bugs, "a payout takes what the house has lost")
+                .in("ledger/Payments.java", "from.cash() - owed", "from.cash()");
         bug(bugs, "a resting reduce-only order trades beyond its position")
                 .fromSeed(3)
                 .in("market/Executions.java", "|| !links.followPosition(maker)", "");
@@ -67,7 +68,10 @@ final class SolvencyBugs {
     private static void addRuns(List<SeededBug> bugs) {
         bug(bugs, "a loser pays with the cover of another derivative")
                 .fromSeed(27)
-                .in("ledger/Settlement.java", ".spare(each, scratch)", ".spare(each, scratch).set(ledger.balances().cash(positions.balance(each)))");
+                .in(
+                        "ledger/Settlement.java",
+                        ".spare(each, scratch)",
+                        ".spare(each, scratch).set(ledger.balances().cash(positions.balance(each)))");
         bug(bugs, "a partial liquidation forgets its charge")
                 .in(
                         "ledger/Liquidations.java",

@@ -185,12 +185,14 @@ class FairQueuingTest {
 
     @Test
     void shouldGiveNothingForMoreConnectionsOrLargerMessagesAndTakeNothingForAGateway() {
-        List<Client> many = IntStream.range(10, 15).mapToObj(id -> busy(1, id, 30)).toList();
+        List<Client> many =
+                IntStream.range(10, 15).mapToObj(id -> busy(1, id, 30)).toList();
         List<Client> others = List.of(busy(2, 2, 1), busy(3, GATEWAY, 7), busy(4, GATEWAY, 30));
 
         run(2);
 
-        assertEquals(CAPACITY / 4, many.stream().mapToLong(client -> client.answered).sum(), 1_000);
+        assertEquals(
+                CAPACITY / 4, many.stream().mapToLong(client -> client.answered).sum(), 1_000);
         many.forEach(client -> assertTrue(client.answered > CAPACITY / 4 / 6, "each connection has its turns"));
         others.forEach(client -> assertEquals(CAPACITY / 4, client.answered, 1_000));
     }
@@ -199,7 +201,8 @@ class FairQueuingTest {
     void shouldServeAllOfThoseBelowTheirShareAndLeaveTheRestToAFlood() {
         Client flood = busy(1, 1, 30);
         Client medium = steady(2, 20_000);
-        List<Client> light = IntStream.range(3, 53).mapToObj(id -> steady(id, 1_000)).toList();
+        List<Client> light =
+                IntStream.range(3, 53).mapToObj(id -> steady(id, 1_000)).toList();
 
         run(2);
 

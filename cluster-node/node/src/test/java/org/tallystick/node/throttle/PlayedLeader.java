@@ -120,7 +120,11 @@ final class PlayedLeader {
                 encoder.sessionId(sessionId).firstClientSeq(lastNumber + 1).rowsCount(kinds.length());
         for (char kind : kinds.toCharArray()) {
             long value = kind == 'o' ? 1 : Long.MIN_VALUE;
-            rows.next().rowKind(kind == 'o' ? RowKind.BUY : RowKind.CANCEL).id(++lastNumber).price(value).quantity(value);
+            rows.next()
+                    .rowKind(kind == 'o' ? RowKind.BUY : RowKind.CANCEL)
+                    .id(++lastNumber)
+                    .price(value)
+                    .quantity(value);
         }
         return entryOf(new UnsafeBuffer(bytes, 0, encoder.limit()));
     }

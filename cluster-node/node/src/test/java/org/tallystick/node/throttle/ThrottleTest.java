@@ -416,8 +416,8 @@ class ThrottleTest {
     void shouldAllocateNothingWhileItPassesAndHolds() {
         ThrottleLink link = leader.link;
         long[] position = {0};
-        Throttle throttle =
-                new Throttle(new MessageRates(5_000, 0), link, (id, bytes, offset, length) -> ++position[0], line -> {});
+        Throttle throttle = new Throttle(
+                new MessageRates(5_000, 0), link, (id, bytes, offset, length) -> ++position[0], line -> {});
         link.tell(senders -> {
             senders.onClockMode(ClockMode.LOG);
             senders.onConnection(1_000, GATEWAY);

@@ -69,7 +69,8 @@ class LoginFloodTest {
         }
 
         Client ask() throws IOException {
-            assertEquals(ReaderFrame.CHALLENGE, request(ReaderRequestKind.FOLLOW).receive());
+            assertEquals(
+                    ReaderFrame.CHALLENGE, request(ReaderRequestKind.FOLLOW).receive());
             return this;
         }
 

@@ -166,7 +166,8 @@ public record OrderRequests(ExchangeLink link, CommandTrail trail, MarketState m
                 : RequestIdentity.of(
                                 part + key, call.route().path() + (asset == null ? 0 : asset.id()) + fields.meaning())
                         .around(message);
-        return link.send(new PendingCommand(call.caller().participant(), kind, call.route().isCancel(), once))
+        return link.send(new PendingCommand(
+                        call.caller().participant(), kind, call.route().isCancel(), once))
                 .thenApply(receipt -> {
                     // An AdminReport with this reason speaks of the command's own reference.
                     if (receipt.reason() == RejectReason.REQUEST_KEY_REUSED

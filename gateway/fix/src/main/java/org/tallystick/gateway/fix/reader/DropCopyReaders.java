@@ -24,6 +24,7 @@ public final class DropCopyReaders implements AutoCloseable {
 
     /** The sockets of the views end it early. */
     private static final long PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(1);
+
     private static final long SILENCE_NS = TimeUnit.SECONDS.toNanos(10);
 
     private final ExchangeEndpoint exchange;
