@@ -17,8 +17,8 @@ import org.tallystick.engine.session.Sessions;
  * add up. Objects are counted with references of eight bytes. No result of the engine depends on this.
  */
 public final class MemoryNeed {
-    /** Storage that an empty engine has, its buffers, and the first chunk of each table. */
-    private static final long EMPTY_BYTES = 4 << 20;
+    /** Storage that an empty engine has, its buffers, and the first chunk of each table; and a follower's recent frames. */
+    private static final long EMPTY_BYTES = (4 + 10) << 20;
 
     // For each order, with the bound rounded up to a power of two: arrays that grow by doubling or by half.
     private static final long RECORD_BYTES = 64;
