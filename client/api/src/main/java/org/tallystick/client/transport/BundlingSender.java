@@ -2,17 +2,21 @@ package org.tallystick.client.transport;
 
 import org.agrona.DirectBuffer;
 import org.tallystick.client.ExchangeSession;
+import org.tallystick.codecs.bundle.BundleWriter;
 import org.tallystick.codecs.bundle.CommandBundler;
 
 /** Sends the messages of a connection in order, and packs the commands into bundles while it is told to collect them. */
 public final class BundlingSender {
     /** So many messages in a row without a word from the exchange mean that it is behind, and that more would only queue. */
     private static final int MOST_UNHEARD = 8;
+    /** After so many, a single command leaves as a bundle. That allows the exchange to pack commands and reports. */
+    private static final int BURST = 64;
 
     private static final long LONGEST_HOLD_NS = 1_000_000;
 
     private final ClusterLink link;
     private final CommandBundler bundle = new CommandBundler();
+    private final BundleWriter wrapper = new BundleWriter();
 
     private int unheard;
     private boolean isHolding;
@@ -71,14 +75,26 @@ public final class BundlingSender {
 
     /** Sends or collects a sequenced message; returns a positive number, or a negative result of {@link ExchangeSession}. */
     public long offerCommand(DirectBuffer buffer, int offset, int length) {
-        if (!isCollecting || !isTaken || isLeaderMissing) {
+        if (!isTaken || isLeaderMissing) {
             return offer(buffer, offset, length);
+        }
+        if (!isCollecting) {
+            return unheard == BURST ? offerWrapped(buffer, offset, length) : offer(buffer, offset, length);
         }
         if (bundle.add(buffer, offset, length)) {
             return 1;
         }
         long result = flush();
         return result < 0 || bundle.add(buffer, offset, length) ? result : offer(buffer, offset, length);
+    }
+
+    private long offerWrapped(DirectBuffer buffer, int offset, int length) {
+        wrapper.clear();
+        if (!wrapper.add(buffer, offset, length)) {
+            return offer(buffer, offset, length);
+        }
+        DirectBuffer wrapped = wrapper.asBundle();
+        return offer(wrapped, 0, wrapped.capacity());
     }
 
     /** Sends a message alone, behind those that were collected. */
@@ -107,7 +123,7 @@ public final class BundlingSender {
 
     private long send(DirectBuffer buffer, int offset, int length) {
         long result = link.offer(buffer, offset, length);
-        unheard = result < 0 ? unheard : Math.min(unheard + 1, MOST_UNHEARD);
+        unheard = result < 0 ? unheard : Math.min(unheard + 1, BURST + 1);
         isLeaderMissing = result < 0 && result != ExchangeSession.BACK_PRESSURED;
         return result;
     }

@@ -49,6 +49,8 @@ public final class Throttle {
 
     /** After releasing this cost, a round goes on to read what has arrived. */
     private static final int COST_OF_A_ROUND = 2_048;
+    /** Beside another trader, the rest of a burst is packed, and appended in the next round at the latest. */
+    private static final int SINGLES_OF_A_BURST = 2;
 
     private static final int HEADER = AeronCluster.SESSION_HEADER_LENGTH;
 
@@ -72,6 +74,9 @@ public final class Throttle {
 
     /** What the window had admitted after the last message that was held. */
     private long releasedEnd;
+    // The messages that one connection has sent in a row, in this round.
+    private long burstConnectionId;
+    private int burst;
 
     /** The leader's log. */
     @FunctionalInterface
@@ -90,6 +95,7 @@ public final class Throttle {
     /** A round of the consensus module begins, so long after the last. It must be called on followers too. */
     public void onRound(long elapsedNs) {
         nowNs += elapsedNs;
+        burst = 0;
         link.update(senders);
         window.onRound(link.appliedPosition(), nowNs);
         usage.onRound(nowNs);
@@ -115,11 +121,18 @@ public final class Throttle {
     /** Appends, holds or sheds a message that begins with Aeron's session header. False asks for back pressure. */
     public boolean offer(long connectionId, DirectBuffer buffer, int length) {
         Connection connection = senders.connection(connectionId);
+        burst = connectionId == burstConnectionId ? burst + 1 : 1;
+        burstConnectionId = connectionId;
+        boolean mayPack = burst > SINGLES_OF_A_BURST
+                && connection.sendsBundles
+                && senders.isAnotherTrading(connection.own.allowance, nowNs);
         boolean isTaken =
                 BundleReader.isBundle(buffer, HEADER, length - HEADER) && bundle.read(buffer, HEADER, length - HEADER)
                         ? offerBundle(connection, buffer, length)
-                        : offer(connection, view.wrap(buffer, 0, length), false);
-        log.flush();
+                        : offer(connection, view.wrap(buffer, 0, length), mayPack);
+        if (!mayPack) {
+            log.flush();
+        }
         return isTaken;
     }
 
@@ -234,6 +247,7 @@ public final class Throttle {
     /** Serves the participants with waiting messages in turn. Only while the log takes messages of clients. */
     public void appendHeld() {
         long start = window.admitted();
+        link.hasReleased |= !log.isEmpty();
         int paused = 0;
         isContended = false;
         while (paused < queues.turns() && !isContended) {
