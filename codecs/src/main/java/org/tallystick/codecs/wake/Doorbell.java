@@ -11,10 +11,7 @@ import java.util.List;
 public final class Doorbell {
     private volatile Sleeper[] listeners = {};
 
-    /** A bell that nobody listens to yet. */
-    public Doorbell() {
-        // Threads join when they first listen.
-    }
+    
 
     /** Wakes all threads that have ever listened. */
     public void ring() {

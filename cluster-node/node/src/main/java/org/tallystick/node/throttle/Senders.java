@@ -65,7 +65,7 @@ final class Senders {
             if (!own.isClosing) {
                 closingSinceNs = nowNs;
                 own.isClosing = true;
-                represented.values().forEach(queue -> queue.isClosing = true);
+                for (HeldMessages queue : represented.values()) { queue.isClosing = true; }
             }
         }
 

@@ -162,13 +162,13 @@ final class ThrottledBundlesTest {
         PlayedLeader played = new PlayedLeader(MessageRates.DEFAULT, ClockMode.LOG);
         played.join(OTHER, OTHER);
         played.order(OTHER);
-        PlayedLeader.repeat(20, () -> played.order(FLOODER));
+        repeat(20, () -> played.order(FLOODER));
         assertEquals(21, played.entries, "an older client could not read bundles of reports");
         played.bundle(FLOODER, FLOODER, FLOODER);
         played.run(1);
         played.entries = 0;
 
-        PlayedLeader.repeat(20, () -> played.order(FLOODER));
+        repeat(20, () -> played.order(FLOODER));
         played.run(1);
 
         assertEquals(3, played.entries);
