@@ -200,7 +200,9 @@ public final class ExchangeNode implements Agent {
         launchMetrics();
     }
 
-    /** For a client on this node's thread and media driver. The caller closes its Aeron client. */
+    boolean hadLogAtStart() { return storage.logEndAtStart() > 0; }
+
+/** For a client on this node's thread and media driver. The caller closes its Aeron client. */
     AeronCluster.Context clientContext() {
         return parts.clientContext();
     }

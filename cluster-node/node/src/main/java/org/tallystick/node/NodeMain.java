@@ -237,9 +237,11 @@ public final class NodeMain {
         if (warmUp.isZero()) {
             return true;
         }
-        WarmUp once = new WarmUp(config, WarmUp.COMMANDS, warmUp, log, () -> isStopping);
-        warmUp = Duration.ZERO;
-        node.whileNotReady(StatusReader.WARMING_UP, () -> once.run(Path.of(node.aeronFolder())));
+        try (OutageWatch others = new OutageWatch()) {
+if (node.hadLogAtStart() && config.members().size() > 1) { others.start(config); }
+WarmUp once = new WarmUp(config, WarmUp.COMMANDS, warmUp, log, () -> isStopping || others.isOutage());
+warmUp = Duration.ZERO;
+node.whileNotReady(StatusReader.WARMING_UP, () -> once.run(Path.of(node.aeronFolder()))); }
         return !isStopping;
     }
 

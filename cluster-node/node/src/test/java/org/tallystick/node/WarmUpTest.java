@@ -1,5 +1,6 @@
 package org.tallystick.node;
 
+import org.tallystick.node.local.NodeStatus.State;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -62,7 +63,18 @@ class WarmUpTest {
         assertEquals(List.of(), filesIn(folder.resolve("driver")));
     }
 
-    @Test
+    @Test void shouldTakeOnlyALastingElectionForAnOutage() {
+List<State> electing = List.of(State.STARTING, State.UNREACHABLE, State.ELECTION);
+List<State> catchingUp = List.of(State.STARTING, State.UP, State.ELECTION);
+List<State> allStarting = Collections.nCopies(3, State.STARTING);
+try (OutageWatch watch = new OutageWatch()) {
+List.of(allStarting, allStarting, electing, catchingUp, catchingUp, electing).forEach(watch::onStates);
+assertFalse(watch.isOutage());
+
+watch.onStates(electing);
+assertTrue(watch.isOutage()); } }
+
+@Test
     void shouldOnlyWarnOfAFailure() throws IOException {
         Files.createFile(folder.resolve("driver"));
 
