@@ -21,6 +21,9 @@ public record MemoryLimits(long heap, long oldGeneration, long direct, long mach
 
     private static final long MIB = 1 << 20;
 
+    /** What the launchers give young objects. It does not grow with the heap. */
+    private static final long FIXED_YOUNG_BYTES = 16 * MIB;
+
     /** Asks this JVM, which takes some milliseconds the first time. */
     public static MemoryLimits ofThisProcess() {
         if (ModuleLayer.boot().findModule("jdk.management").isEmpty()) {
@@ -59,7 +62,8 @@ public record MemoryLimits(long heap, long oldGeneration, long direct, long mach
      * most three quarters of the heap. A collector without a fixed old generation needs a third as free space.
      */
     public long heapFor(Genesis genesis) {
-        double heapForAByte = Math.max(oldGeneration < heap ? 4.0 / 3 : 1.5, (double) heap / oldGeneration);
+        double heapToOld = heap - oldGeneration == FIXED_YOUNG_BYTES ? 1 : (double) heap / oldGeneration;
+        double heapForAByte = Math.max(oldGeneration < heap ? 4.0 / 3 : 1.5, heapToOld);
         return (long) Math.ceil((MemoryNeed.of(genesis) + NODE_BYTES) * heapForAByte / MIB) * MIB;
     }
 }
