@@ -200,9 +200,11 @@ public final class ExchangeNode implements Agent {
         launchMetrics();
     }
 
-    boolean hadLogAtStart() { return storage.logEndAtStart() > 0; }
+    boolean hadLogAtStart() {
+        return storage.logEndAtStart() > 0;
+    }
 
-/** For a client on this node's thread and media driver. The caller closes its Aeron client. */
+    /** For a client on this node's thread and media driver. The caller closes its Aeron client. */
     AeronCluster.Context clientContext() {
         return parts.clientContext();
     }

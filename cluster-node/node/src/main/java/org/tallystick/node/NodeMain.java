@@ -238,10 +238,13 @@ public final class NodeMain {
             return true;
         }
         try (OutageWatch others = new OutageWatch()) {
-if (node.hadLogAtStart() && config.members().size() > 1) { others.start(config); }
-WarmUp once = new WarmUp(config, WarmUp.COMMANDS, warmUp, log, () -> isStopping || others.isOutage());
-warmUp = Duration.ZERO;
-node.whileNotReady(StatusReader.WARMING_UP, () -> once.run(Path.of(node.aeronFolder()))); }
+            if (node.hadLogAtStart() && config.members().size() > 1) {
+                others.start(config);
+            }
+            WarmUp once = new WarmUp(config, WarmUp.COMMANDS, warmUp, log, () -> isStopping || others.isOutage());
+            warmUp = Duration.ZERO;
+            node.whileNotReady(StatusReader.WARMING_UP, () -> once.run(Path.of(node.aeronFolder())));
+        }
         return !isStopping;
     }
 

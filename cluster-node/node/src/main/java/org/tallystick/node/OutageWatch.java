@@ -24,8 +24,14 @@ final class OutageWatch implements AutoCloseable {
 
     /** Asks the members from another thread, until it is closed or their answers contradict each other. */
     void start(NodeConfig config) {
-        RemoteCluster cluster = new RemoteCluster(config.members(), config.access().nodeKey());
-        looks.scheduleWithFixedDelay(() -> onStates(cluster.look().nodes().stream().map(NodeStatus::state).toList()), 0, INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
+        RemoteCluster cluster =
+                new RemoteCluster(config.members(), config.access().nodeKey());
+        looks.scheduleWithFixedDelay(
+                () -> onStates(
+                        cluster.look().nodes().stream().map(NodeStatus::state).toList()),
+                0,
+                INTERVAL.toMillis(),
+                TimeUnit.MILLISECONDS);
     }
 
     void onStates(List<NodeStatus.State> states) {

@@ -1,6 +1,5 @@
 package org.tallystick.node;
 
-import org.tallystick.node.local.NodeStatus.State;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -25,6 +24,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.tallystick.node.local.NodeStatus.State;
 import org.tallystick.node.local.TestPorts;
 import org.tallystick.node.log.NodeLog;
 import org.tallystick.node.status.StatusReader;
@@ -63,18 +63,22 @@ class WarmUpTest {
         assertEquals(List.of(), filesIn(folder.resolve("driver")));
     }
 
-    @Test void shouldTakeOnlyALastingElectionForAnOutage() {
-List<State> electing = List.of(State.STARTING, State.UNREACHABLE, State.ELECTION);
-List<State> catchingUp = List.of(State.STARTING, State.UP, State.ELECTION);
-List<State> allStarting = Collections.nCopies(3, State.STARTING);
-try (OutageWatch watch = new OutageWatch()) {
-List.of(allStarting, allStarting, electing, catchingUp, catchingUp, electing).forEach(watch::onStates);
-assertFalse(watch.isOutage());
+    @Test
+    void shouldTakeOnlyALastingElectionForAnOutage() {
+        List<State> electing = List.of(State.STARTING, State.UNREACHABLE, State.ELECTION);
+        List<State> catchingUp = List.of(State.STARTING, State.UP, State.ELECTION);
+        List<State> allStarting = Collections.nCopies(3, State.STARTING);
+        try (OutageWatch watch = new OutageWatch()) {
+            List.of(allStarting, allStarting, electing, catchingUp, catchingUp, electing)
+                    .forEach(watch::onStates);
+            assertFalse(watch.isOutage());
 
-watch.onStates(electing);
-assertTrue(watch.isOutage()); } }
+            watch.onStates(electing);
+            assertTrue(watch.isOutage());
+        }
+    }
 
-@Test
+    @Test
     void shouldOnlyWarnOfAFailure() throws IOException {
         Files.createFile(folder.resolve("driver"));
 

@@ -11,8 +11,6 @@ import java.util.List;
 public final class Doorbell {
     private volatile Sleeper[] listeners = {};
 
-    
-
     /** Wakes all threads that have ever listened. */
     public void ring() {
         // A thread that joins just now either sees the work, or is seen here.

@@ -39,7 +39,8 @@ final class Journal implements EgressSink, SessionEvents, SessionOrders {
         String message = text.substring(1, text.indexOf(']'));
         String fields = text.substring(text.indexOf("):") + 2);
         // The decoder prints a field that the message lacks as its null value.
-        String present = fields.replace("|maxBundleCount=" + EstablishmentAckDecoder.maxBundleCountNullValue(), "").replace("|maxRowCount=" + EstablishmentAckDecoder.maxRowCountNullValue(), "");
+        String present = fields.replace("|maxBundleCount=" + EstablishmentAckDecoder.maxBundleCountNullValue(), "")
+                .replace("|maxRowCount=" + EstablishmentAckDecoder.maxRowCountNullValue(), "");
         lines.add("reply " + connectionId + " " + message + " " + present.replace('|', ' '));
     }
 

@@ -65,7 +65,9 @@ final class Senders {
             if (!own.isClosing) {
                 closingSinceNs = nowNs;
                 own.isClosing = true;
-                for (HeldMessages queue : represented.values()) { queue.isClosing = true; }
+                for (HeldMessages queue : represented.values()) {
+                    queue.isClosing = true;
+                }
             }
         }
 

@@ -101,7 +101,11 @@ class FairQueuingTest {
     private void run(int seconds) {
         for (long endNs = nowNs + seconds * SECOND_NS; nowNs < endNs; nowNs += ROUND_NS) {
             if (nowNs % SECOND_NS == 0) {
-                clients.forEach(client -> { client.answered = 0; client.longestNs = 0; client.totalNs = 0; });
+                clients.forEach(client -> {
+                    client.answered = 0;
+                    client.longestNs = 0;
+                    client.totalNs = 0;
+                });
             }
             if (jitterNs > 0 && nowNs % jitterNs == 0) {
                 commitNs = 1_000_000 + random.nextLong(jitterNs);

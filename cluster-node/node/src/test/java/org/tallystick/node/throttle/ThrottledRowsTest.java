@@ -43,7 +43,9 @@ class ThrottledRowsTest {
         repeat(100, () -> leader.rows(FLOODER, ORDERS));
         Random random = new Random(1);
 
-        leader.run(3_000, () -> { leader.isLogFull = random.nextBoolean(); });
+        leader.run(3_000, () -> {
+            leader.isLogFull = random.nextBoolean();
+        });
 
         assertEquals(1_100 + 3 * 130, leader.log.size(), 3);
         assertEquals(3_000, leader.log.size() + leader.link.waiting());
