@@ -517,9 +517,6 @@
         <field name="reservePercent" id="5642" type="Decimal"/>
         <field name="guaranteedPercent" id="5643" type="Decimal"/>
     </sbe:message>
-    <sbe:message name="FrameJoiningSet" id="75" sinceVersion="3" description="Whether later frames may be joined">
-        <field name="joining" id="6209" type="FrameJoining"/>
-    </sbe:message>
 
     <!-- Topic BLOCKS -->
     <sbe:message name="BlockEnded" id="80" description="Every tenth firing of the timer">
@@ -678,5 +675,8 @@
         <field name="toShard" id="5950" type="ShardNumber"/>
         <field name="otherClusterId" id="5953" type="Hash64"/>
         <field name="endedNumber" id="5961" type="Count" description="The transfers go on behind this one"/>
+    </sbe:message>
+    <sbe:message name="FrameJoiningSet" id="270" sinceVersion="3" description="Whether later frames may be joined">
+        <field name="joining" id="6209" type="FrameJoining"/>
     </sbe:message>
 </sbe:messageSchema>

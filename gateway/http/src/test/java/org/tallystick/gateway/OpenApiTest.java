@@ -58,7 +58,7 @@ class OpenApiTest {
             release {'participant':'ALICE'}
             sessionRemoval {'participant':'OPERATOR','session':'cancel-after'}
             shares {'reservePercent':10,'guaranteedPercent':1}
-            joinFrames {'joining':'on'}
+            frameJoining {'joining':'on'}
             previewOrder BID
             assetDefinition {'symbol':'EUR','decimals':2}
             defineAsset {'ticker':'NEW','tickSize':1,'lotSize':1,'clearing':{'kind':'spot','currency':'USD','baseCurrency':'GOLD'}}

@@ -11,6 +11,7 @@ import org.tallystick.client.EventStreamReader;
 import org.tallystick.codecs.EventStreamFormat;
 import org.tallystick.codecs.events.FrameHeaderDecoder;
 import org.tallystick.codecs.events.MessageHeaderDecoder;
+import org.tallystick.codecs.schema.WireSchema;
 
 /**
  * A consumer that is attached to the event stream from the first event on, on a thread of its own, and holds what it
@@ -19,7 +20,7 @@ import org.tallystick.codecs.events.MessageHeaderDecoder;
 public final class AttachedReader implements EventHandler, AutoCloseable {
     private static final long NONE = FrameHeaderDecoder.causeClientSeqNullValue();
     private static final int MAX_SESSIONS = 1024;
-    private static final int MAX_TEMPLATES = 256;
+    private static final int MAX_TEMPLATES = WireSchema.events().templates();
 
     private final long[] lastClientSeq = new long[MAX_SESSIONS];
     private final EventStreamReader reader;

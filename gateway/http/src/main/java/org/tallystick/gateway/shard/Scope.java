@@ -55,6 +55,7 @@ public enum Scope {
         FIRST.is("/calendars/{calendar}");
         ALL.is("/orders/cancelAll", "/orders/massCancel", "/orders/cancelAfter");
         ALL.is("/admin/block", "/admin/kill", "/admin/release", "/admin/limit", "/admin/shares");
+        ALL.is("/admin/joinFrames");
         ALL.is("/admin/selfTradeDefault", "/admin/removeSession", "/admin/feeRates");
         ALL.is("/admin/halt", "/admin/resume", "/admin/calendar");
         ROWS.is("/health", "/assets/all", "/currencies", "/calendars", "/alerts/open", "/limits", "/admin/books");

@@ -162,7 +162,7 @@ final class MarketFromStateTest {
             saved.save(server.market);
             ByteBuffer bytes = ByteBuffer.wrap(Files.readAllBytes(file));
             assertEquals(
-                    -2_041_543_777_672_583_333L,
+                    5_885_344_306_250_275_904L,
                     bytes.getLong(Long.BYTES),
                     "the tables have changed: SavedMarket must still read the files of every release");
 
