@@ -50,6 +50,10 @@ abstract class ExecutionReports implements EventSink {
 
     private final Orders orders;
     private final TermsCodec terms;
+    private final SpecialTerms noTerms = new SpecialTerms();
+    /** Block and group of a report with a fee but no terms. Most fills of cleared instruments copy its end. */
+    private final byte[] withFee = new byte[ExecutionReportEncoder.BLOCK_LENGTH + TermsCodec.groupLength(noTerms)];
+
     private final UnsafeBuffer view = new UnsafeBuffer(0, 0);
     private final ExecutionReportEncoder encoder = new ExecutionReportEncoder();
     private Rules rules = new Rules(0);
@@ -62,6 +66,7 @@ abstract class ExecutionReports implements EventSink {
         this.sink = sink;
         this.orders = orders;
         terms = new TermsCodec(orders);
+        extend(withFee, 0, noTerms, new LimitBreach());
     }
 
     final void rulesVersion(int rulesVersion) {
@@ -136,7 +141,7 @@ abstract class ExecutionReports implements EventSink {
                 .rejectReason(reason);
         putByte(ring.bytes(), block + ExecutionReportEncoder.flagsEncodingOffset(), request.flags);
         if (repeated != null) {
-            extend(ring, block, repeated, breach).rejectField(TermsCodec.optional(request.rejectField));
+            extend(ring.bytes(), block, repeated, breach).rejectField(TermsCodec.optional(request.rejectField));
         }
         sink.onReport(request.sessionId);
     }
@@ -297,7 +302,7 @@ abstract class ExecutionReports implements EventSink {
 
     /** Writes a report of the order as it stands, with terms if it has some or they are wanted; answers where its block is. */
     private int begin(ReportRing ring, int sessionId, int order, byte execType, byte status, boolean wantsTerms) {
-        SpecialTerms of = wantsTerms || orders.hasTerms(order) ? terms.of(order) : null;
+        SpecialTerms of = orders.hasTerms(order) ? terms.of(order) : wantsTerms ? noTerms : null;
         int block = claim(
                 ring, sessionId, of, of != null && fee != NO_LONG ? TaggedTerms.VERSION : TermsCodec.versionOf(of));
         long orderId = orders.orderId(order);
@@ -320,8 +325,12 @@ abstract class ExecutionReports implements EventSink {
         putByte(bytes, block + ExecutionReportEncoder.execTypeEncodingOffset(), execType);
         putByte(bytes, block + ExecutionReportEncoder.ordStatusEncodingOffset(), status);
         putInt(bytes, block + ExecutionReportEncoder.sideEncodingOffset(), kind);
-        if (of != null) {
-            extend(ring, block, of, null);
+        if (fee != NO_LONG && !orders.hasTerms(order)) {
+            int plain = PlainReports.BLOCK_LENGTH;
+            System.arraycopy(withFee, plain, bytes, block + plain, withFee.length - plain);
+            putLong(bytes, block + ExecutionReportEncoder.feeEncodingOffset(), fee);
+        } else if (of != null) {
+            extend(bytes, block, of, null);
         }
         return block;
     }
@@ -361,8 +370,9 @@ abstract class ExecutionReports implements EventSink {
     }
 
     /** Writes the terms and the breach, which may be null, and the other fields of schema version 1 as absent. */
-    private ExecutionReportEncoder extend(ReportRing ring, int block, SpecialTerms of, LimitBreach breach) {
-        ExecutionReportEncoder report = wrap(ring, block);
+    private ExecutionReportEncoder extend(byte[] bytes, int block, SpecialTerms of, LimitBreach breach) {
+        view.wrap(bytes);
+        ExecutionReportEncoder report = encoder.wrap(view, block);
         TermsCodec.write(of, report.terms());
         if (breach != null || fee != NO_LONG || !of.tagged.isEmpty()) {
             TermsCodec.write(breach, report.fee(fee).refusal());

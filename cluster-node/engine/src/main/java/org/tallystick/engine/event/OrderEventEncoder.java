@@ -58,7 +58,6 @@ abstract class OrderEventEncoder implements EventSink {
     private final OrderRestatedEncoder orderRestated = new OrderRestatedEncoder();
     private final OrderExpiredEncoder orderExpired = new OrderExpiredEncoder();
     private final OrderChangeRejectedEncoder orderChangeRejected = new OrderChangeRejectedEncoder();
-    private final TradeEncoder trade = new TradeEncoder();
 
     OrderEventEncoder(FrameSink sink, Orders orders, ReportEncoder reports, Consumer<RejectReason> rejects) {
         this.orders = orders;
@@ -294,10 +293,9 @@ abstract class OrderEventEncoder implements EventSink {
         putSide(body + TradeEncoder.buyEncodingOffset(), buy);
         putSide(body + TradeEncoder.sellEncodingOffset(), sell);
         if (isExtended) {
-            trade.wrap(buffer, body)
-                    .putBuyClOrdText(terms.textOf(buy), 0)
-                    .putSellClOrdText(terms.textOf(sell), 0)
-                    .selfTrade((short) (isSelfTrade ? 1 : 0));
+            putText(body + TradeEncoder.buyClOrdTextEncodingOffset(), buy);
+            putText(body + TradeEncoder.sellClOrdTextEncodingOffset(), sell);
+            putByte(bytes, body + TradeEncoder.selfTradeEncodingOffset(), isSelfTrade ? 1 : 0);
         }
         if (hasFees) {
             reports.tradeWithFees(tradeId, price, quantity, buy, sell, aggressor, isSelfTrade);
@@ -306,10 +304,15 @@ abstract class OrderEventEncoder implements EventSink {
         }
     }
 
+    private void putText(int at, int order) {
+        System.arraycopy(terms.textOf(order), 0, bytes, at, TradeEncoder.buyClOrdTextLength());
+    }
+
     private int claimTradeWithFees() {
         int body =
                 writer.claim(Topic.TRADES, TradeEncoder.TEMPLATE_ID, TaggedTerms.VERSION, TradeEncoder.BLOCK_LENGTH, 0);
-        trade.wrap(buffer, body).buyFee(reports.buyFee).sellFee(reports.sellFee);
+        putLong(bytes, body + TradeEncoder.buyFeeEncodingOffset(), reports.buyFee);
+        putLong(bytes, body + TradeEncoder.sellFeeEncodingOffset(), reports.sellFee);
         return body;
     }
 
