@@ -1,20 +1,47 @@
 package org.tallystick.node.service;
 
 import io.aeron.archive.client.AeronArchive;
+import java.io.IOException;
+import java.nio.channels.ClosedByInterruptException;
+import java.nio.channels.FileChannel;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import org.agrona.CloseHelper;
 import org.tallystick.node.NodeStorage;
 import org.tallystick.node.storage.LogEntries;
 
 /**
  * Removes the recordings of snapshots that newer ones have made superfluous, each marked as invalid before, so that no
  * start can choose it. What is left is removed in the next run.
+ *
+ * <p>Forcing that mark, and freeing a file, can take seconds on a busy disk. A silent node would cause an election, so
+ * another thread does both.
  */
 final class SnapshotRetention implements AutoCloseable {
     /** The consensus module lists a snapshot a little after the service has written its part. */
     private static final long INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);
 
+    private static final long HOLD_STEP_MS = 50;
+    private static final int HOLD_STEPS = 40;
+
+    private final ExecutorService disk = Executors.newSingleThreadExecutor(task -> {
+        Thread thread = new Thread(task, "snapshot-retention");
+        thread.setDaemon(true);
+        return thread;
+    });
+    private final Queue<LogEntries.Snapshot> removable = new ConcurrentLinkedQueue<>();
+    private final NodeStorage storage;
     private final LogEntries entries;
     private final RecordingPurge purge;
     private final int keep;
@@ -24,6 +51,7 @@ final class SnapshotRetention implements AutoCloseable {
     private int attemptsLeft;
 
     SnapshotRetention(NodeStorage storage, AeronArchive.Context archive) {
+        this.storage = storage;
         this.entries = storage.logEntries();
         this.purge = new RecordingPurge(archive, storage::say);
         this.keep = storage.config.snapshotsToKeep();
@@ -40,6 +68,9 @@ final class SnapshotRetention implements AutoCloseable {
 
     /** Finds out what is superfluous, once the snapshot is listed. */
     void onTimer() {
+        while (!removable.isEmpty()) {
+            purge(removable.remove());
+        }
         long nowNs = System.nanoTime();
         if (keep > 0 && attemptsLeft > 0 && nowNs - lastNs >= INTERVAL_NS) {
             lastNs = nowNs;
@@ -58,6 +89,7 @@ final class SnapshotRetention implements AutoCloseable {
 
     @Override
     public void close() {
+        disk.shutdownNow();
         purge.close();
     }
 
@@ -65,8 +97,33 @@ final class SnapshotRetention implements AutoCloseable {
         leftBefore.forEach(purge::add);
         leftBefore.clear();
         for (LogEntries.Snapshot old : snapshots.subList(Math.min(keep, snapshots.size()), snapshots.size())) {
-            entries.invalidate(old);
-            purge(old);
+            entries.invalidate(old, false);
+            disk.execute(() -> retire(old));
+        }
+    }
+
+    /** Holds the files open while the archive removes their names, so that closing them here frees their blocks. */
+    private void retire(LogEntries.Snapshot old) {
+        Map<Path, FileChannel> held = new HashMap<>();
+        String names = "{" + old.consensusRecordingId() + "," + old.serviceRecordingId() + "}-*.rec";
+        try (FileChannel list = FileChannel.open(entries.file(), StandardOpenOption.WRITE);
+                DirectoryStream<Path> files = Files.newDirectoryStream(storage.archiveFolder(), names)) {
+            list.force(true);
+            for (Path file : files) {
+                held.put(file, FileChannel.open(file));
+            }
+            removable.add(old);
+            for (int i = 0; i < HOLD_STEPS && held.keySet().stream().anyMatch(Files::exists); i++) {
+                Thread.sleep(HOLD_STEP_MS);
+            }
+            // The archive renames a file, and removes it in a later round.
+            Thread.sleep(HOLD_STEP_MS);
+        } catch (InterruptedException | ClosedByInterruptException e) {
+            Thread.currentThread().interrupt();
+        } catch (IOException e) {
+            storage.say("an old snapshot stays until the next start: " + e);
+        } finally {
+            CloseHelper.quietCloseAll(held.values());
         }
     }
 

@@ -142,7 +142,12 @@ public final class LogEntries {
 
     /** Marks a snapshot as invalid, so that it is not loaded. */
     public void invalidate(Snapshot snapshot) {
-        edit((entry, channel) -> {
+        invalidate(snapshot, true);
+    }
+
+    /** The same. Without {@code isForced}, the caller forces the {@link #file} before it relies on that. */
+    public void invalidate(Snapshot snapshot, boolean isForced) {
+        edit(isForced, (entry, channel) -> {
             if (!entry.isTerm
                     && (entry.recordingId == snapshot.consensusRecordingId
                             || entry.recordingId == snapshot.serviceRecordingId)) {
@@ -203,7 +208,7 @@ public final class LogEntries {
 
     /** Forgets the snapshots and the terms that lie behind a position, where the log has come to end. */
     public void endAt(long logPosition) {
-        edit((entry, channel) -> {
+        edit(true, (entry, channel) -> {
             if ((entry.isTerm ? entry.termBase : entry.logPosition) > logPosition) {
                 invalidate(entry, channel);
             } else if (entry.logPosition > logPosition) {
@@ -214,7 +219,7 @@ public final class LogEntries {
 
     /** Lets terms begin at other positions, given by their ids; the term before each ends there. */
     void moveTerms(Map<Long, Long> bases) {
-        edit((entry, channel) -> {
+        edit(true, (entry, channel) -> {
             if (entry.isTerm && bases.containsKey(entry.termId)) {
                 write(channel, entry, RecordingLog.TERM_BASE_LOG_POSITION_OFFSET, Long.BYTES, bases.get(entry.termId));
             }
@@ -273,14 +278,16 @@ public final class LogEntries {
     }
 
     /** Hands over the valid entries. */
-    private void edit(Editor editor) {
+    private void edit(boolean isForced, Editor editor) {
         try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
             for (Entry entry : listed(this::refuse)) {
                 if (entry.isValid) {
                     editor.edit(entry, channel);
                 }
             }
-            channel.force(true);
+            if (isForced) {
+                channel.force(true);
+            }
         } catch (IOException e) {
             throw new UncheckedIOException("cannot write " + file + ": " + e.getMessage(), e);
         }
