@@ -1,9 +1,11 @@
 package org.tallystick.engine;
 
+import java.util.function.IntConsumer;
 import org.tallystick.codecs.bundle.RowReader;
 import org.tallystick.codecs.bundle.RowShape;
 import org.tallystick.codecs.entry.NewOrderSingleDecoder;
 import org.tallystick.codecs.entry.RowKind;
+import org.tallystick.codecs.entry.RowOptionsDecoder;
 import org.tallystick.codecs.types.ClockMode;
 import org.tallystick.codecs.types.OrdType;
 import org.tallystick.engine.book.Orders;
@@ -23,10 +25,17 @@ final class RowCommands {
     /** Whoever may enter an order may also change one. */
     private static final int ROLES = RequiredRoles.of(NewOrderSingleDecoder.TEMPLATE_ID);
 
+    // Codes are ordered by kind, and new orders come first.
+    private static final int FIRST_CANCEL = RowKind.CANCEL.value() << Byte.SIZE;
+    private static final int FIRST_REPLACE = RowKind.REPLACE.value() << Byte.SIZE;
+    private static final int FIRST_REDUCE = RowKind.REDUCE.value() << Byte.SIZE;
+
     private final TradingVenue venue;
     private final Exchange exchange;
     private final FrameEncoder events;
     private final EgressSink egress;
+    private final IntConsumer onReport;
+
     // A request for each shape, so that a row stores only its values.
     private final NewOrder[] newOrders = new NewOrder[RowShape.CODES];
     private final OrderChange[] changes = new OrderChange[RowShape.CODES];
@@ -36,6 +45,8 @@ final class RowCommands {
     RowCommands(TradingVenue venue, FrameEncoder events, EgressSink egress) {
         this.events = events;
         this.egress = egress;
+        onReport = egress::onReportsReady;
+
         this.venue = venue;
         exchange = venue.exchange();
         for (int code = 0; code < RowShape.CODES; code++) {
@@ -88,15 +99,17 @@ final class RowCommands {
     void begin(RowReader rows, long entryPosition) {
         firstPosition = entryPosition - (rows.count() - 1);
         BundlePrefetch.run(rows, exchange.prefetch());
-        events.rows().begin(venue.sessions().joinsFrames());
+        events.rows().begin(venue.sessions().joinsFrames(), rows.sessionId(), onReport);
     }
 
     /** Applies the next rows, each as a transaction. */
     void apply(RowReader rows, int from, int to, Transaction transaction) {
         RowFrames frames = events.rows();
+        int sessionId = rows.sessionId();
+        long firstClientSeq = rows.firstClientSeq();
         for (int row = from; row < to; row++) {
             transaction.logPosition = firstPosition + row;
-            transaction.causedBy(rows.sessionId(), rows.firstClientSeq() + row);
+            transaction.causedBy(sessionId, firstClientSeq + row);
             exchange.advance(transaction.engineTimeNs);
             transaction.dueEventSeq = events.eventSeq();
             dispatch(rows, row);
@@ -109,36 +122,45 @@ final class RowCommands {
         }
     }
 
+    /** The kind is mostly mispredicted. So the branches depend on the row alone, and its values are read before them. */
     private void dispatch(RowReader rows, int row) {
         int code = rows.code(row);
-        NewOrder order = newOrders[code];
-        if (order == null) {
-            change(rows, row, RowShape.of(code), changes[code]);
-            return;
+        int sessionId = rows.sessionId();
+        int accountId = rows.accountId(row);
+        int instrumentId = rows.instrumentId(row);
+        long id = rows.id(row);
+        long price = rows.price(row);
+        long quantity = rows.quantity(row);
+        if (code < FIRST_CANCEL) {
+            NewOrder order = newOrders[code];
+            order.sessionId = sessionId;
+            order.accountId = accountId;
+            order.instrumentId = instrumentId;
+            order.clOrdId = id;
+            order.price = price;
+            order.quantity = quantity;
+            order.rejectField = null;
+            exchange.newOrder(order);
+        } else {
+            OrderChange change = changes[code];
+            change.sessionId = sessionId;
+            change.accountId = accountId;
+            change.instrumentId = instrumentId;
+            change.price = price;
+            change.quantity = quantity;
+            change(code, id, change);
         }
-        order.sessionId = rows.sessionId();
-        order.accountId = rows.accountId(row);
-        order.instrumentId = rows.instrumentId(row);
-        order.clOrdId = rows.id(row);
-        order.price = rows.price(row);
-        order.quantity = rows.quantity(row);
-        order.rejectField = null;
-        exchange.newOrder(order);
     }
 
-    private void change(RowReader rows, int row, RowShape shape, OrderChange change) {
-        change.sessionId = rows.sessionId();
-        change.accountId = rows.accountId(row);
-        change.instrumentId = rows.instrumentId(row);
-        change.origClOrdId = shape.isByOrderId() ? NewOrder.ABSENT : rows.id(row);
-        change.orderId = shape.isByOrderId() ? rows.id(row) : NewOrder.ABSENT;
-        change.price = rows.price(row);
-        change.quantity = rows.quantity(row);
+    private void change(int code, long id, OrderChange change) {
+        boolean isByOrderId = RowOptionsDecoder.byOrderId((byte) code);
+        change.origClOrdId = isByOrderId ? NewOrder.ABSENT : id;
+        change.orderId = isByOrderId ? id : NewOrder.ABSENT;
         change.rejectField = null;
         change.found = Orders.NONE;
-        if (shape.kind() == RowKind.CANCEL) {
+        if (code < FIRST_REPLACE) {
             exchange.cancel(change);
-        } else if (shape.kind() == RowKind.REPLACE) {
+        } else if (code < FIRST_REDUCE) {
             exchange.replace(change);
         } else {
             exchange.reduce(change);

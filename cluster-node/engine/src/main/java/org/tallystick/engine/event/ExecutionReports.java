@@ -4,6 +4,7 @@ import static org.tallystick.engine.event.OwnBytes.putByte;
 import static org.tallystick.engine.event.OwnBytes.putInt;
 import static org.tallystick.engine.event.OwnBytes.putLong;
 
+import java.util.function.IntConsumer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.tallystick.codecs.Rules;
 import org.tallystick.codecs.TaggedTerms;
@@ -59,6 +60,11 @@ abstract class ExecutionReports implements EventSink {
     private Rules rules = new Rules(0);
     private int mutedSessionId;
 
+    // Of the session whose rows are being applied.
+    private int senderId;
+    private ReportRing senderRing;
+    private IntConsumer onSenderReport;
+
     /** Of the report that is being written. */
     private long fee = NO_LONG;
 
@@ -84,7 +90,25 @@ abstract class ExecutionReports implements EventSink {
 
     /** Null where a report goes to nobody. */
     final ReportRing ringOf(int sessionId) {
-        return sessionId > 0 && sessionId != mutedSessionId ? sink.ringOf(sessionId) : null;
+        if (sessionId <= 0 || sessionId == mutedSessionId) {
+            return null;
+        }
+        return sessionId == senderId ? senderRing : sink.ringOf(sessionId);
+    }
+
+    /** Saves two searches for each report to an attached session, until the next call; 0 for none. */
+    final void sender(int sessionId, IntConsumer onReport) {
+        senderId = sessionId;
+        senderRing = sessionId == 0 ? null : sink.ringOf(sessionId);
+        onSenderReport = onReport;
+    }
+
+    private void onReport(int sessionId) {
+        if (sessionId == senderId) {
+            onSenderReport.accept(sessionId);
+        } else {
+            sink.onReport(sessionId);
+        }
     }
 
     /** Defers the report of the latest event about an order, if that event has all that the report needs. */
@@ -110,7 +134,7 @@ abstract class ExecutionReports implements EventSink {
         ReportRing ring = ringOf(sessionId);
         if (ring != null && !(execType == ExecType.NEW && defers(ring, sessionId, order))) {
             begin(ring, sessionId, order, execType.value(), statusOf(order), false);
-            sink.onReport(sessionId);
+            onReport(sessionId);
         }
     }
 
@@ -173,7 +197,7 @@ abstract class ExecutionReports implements EventSink {
         if (!previousText.isEmpty()) {
             wrap(ring, block).putOrigClOrdText(previousText.bytes(), 0);
         }
-        sink.onReport(sessionId);
+        onReport(sessionId);
     }
 
     @Override
@@ -184,7 +208,7 @@ abstract class ExecutionReports implements EventSink {
             ExecType execType = reason == RestateReason.TRIGGERED ? ExecType.TRIGGERED : ExecType.RESTATED;
             wrap(ring, begin(ring, sessionId, order, execType.value(), statusOf(order), true))
                     .restateReason(reason);
-            sink.onReport(sessionId);
+            onReport(sessionId);
         }
     }
 
@@ -202,7 +226,7 @@ abstract class ExecutionReports implements EventSink {
         if (ring != null && !defers(ring, sessionId, order)) {
             int block = begin(ring, sessionId, order, ExecType.RESTATED.value(), statusOf(order), false);
             putLong(ring.bytes(), block + ExecutionReportEncoder.lastQtyEncodingOffset(), reducedQty);
-            sink.onReport(sessionId);
+            onReport(sessionId);
         }
     }
 
@@ -241,7 +265,7 @@ abstract class ExecutionReports implements EventSink {
         byte[] bytes = ring.bytes();
         putLong(bytes, block + ExecutionReportEncoder.orderQtyEncodingOffset(), orderQty);
         putByte(bytes, block + ExecutionReportEncoder.cancelReasonEncodingOffset(), reason.value());
-        sink.onReport(sessionId);
+        onReport(sessionId);
     }
 
     @Override
@@ -285,7 +309,7 @@ abstract class ExecutionReports implements EventSink {
         if (isSelfTrade) {
             wrap(ring, block).selfTrade((short) 1);
         }
-        sink.onReport(sessionId);
+        onReport(sessionId);
     }
 
     /** Tells a gateway which live order a refused request has named. */
@@ -302,9 +326,15 @@ abstract class ExecutionReports implements EventSink {
 
     /** Writes a report of the order as it stands, with terms if it has some or they are wanted; answers where its block is. */
     private int begin(ReportRing ring, int sessionId, int order, byte execType, byte status, boolean wantsTerms) {
-        SpecialTerms of = orders.hasTerms(order) ? terms.of(order) : wantsTerms ? noTerms : null;
-        int block = claim(
-                ring, sessionId, of, of != null && fee != NO_LONG ? TaggedTerms.VERSION : TermsCodec.versionOf(of));
+        if (wantsTerms || orders.hasTerms(order)) {
+            return beginExtended(ring, sessionId, order, execType, status);
+        }
+        int block = claim(ring, sessionId, null, 0);
+        putOrder(ring.bytes(), block, order, execType, status);
+        return block;
+    }
+
+    private void putOrder(byte[] bytes, int block, int order, byte execType, byte status) {
         long orderId = orders.orderId(order);
         long clOrdId = orders.clOrdId(order);
         long price = orders.price(order);
@@ -313,7 +343,6 @@ abstract class ExecutionReports implements EventSink {
         int accountId = orders.accountId(order);
         int instrumentId = orders.instrumentId(order);
         int kind = orders.kindBytes(order);
-        byte[] bytes = ring.bytes();
         putInt(bytes, block + ExecutionReportEncoder.accountIdEncodingOffset(), accountId);
         putLong(bytes, block + ExecutionReportEncoder.orderIdEncodingOffset(), orderId);
         putLong(bytes, block + ExecutionReportEncoder.clOrdIdEncodingOffset(), clOrdId);
@@ -325,11 +354,18 @@ abstract class ExecutionReports implements EventSink {
         putByte(bytes, block + ExecutionReportEncoder.execTypeEncodingOffset(), execType);
         putByte(bytes, block + ExecutionReportEncoder.ordStatusEncodingOffset(), status);
         putInt(bytes, block + ExecutionReportEncoder.sideEncodingOffset(), kind);
+    }
+
+    private int beginExtended(ReportRing ring, int sessionId, int order, byte execType, byte status) {
+        SpecialTerms of = orders.hasTerms(order) ? terms.of(order) : noTerms;
+        int block = claim(ring, sessionId, of, fee != NO_LONG ? TaggedTerms.VERSION : TermsCodec.versionOf(of));
+        byte[] bytes = ring.bytes();
+        putOrder(bytes, block, order, execType, status);
         if (fee != NO_LONG && !orders.hasTerms(order)) {
             int plain = PlainReports.BLOCK_LENGTH;
             System.arraycopy(withFee, plain, bytes, block + plain, withFee.length - plain);
             putLong(bytes, block + ExecutionReportEncoder.feeEncodingOffset(), fee);
-        } else if (of != null) {
+        } else {
             extend(bytes, block, of, null);
         }
         return block;

@@ -1,5 +1,6 @@
 package org.tallystick.engine.event;
 
+import java.util.function.IntConsumer;
 import org.tallystick.engine.FrameSink;
 
 /** Frames the transactions of one message of rows, and decides whether their reports are written now or derived later. */
@@ -19,8 +20,9 @@ public final class RowFrames {
         defers = areDeferred;
     }
 
-    /** The transaction that has just begun is that of the first row. */
-    public void begin(boolean isJoined) {
+    /** The transaction that has just begun is that of the first row. {@code onReport} follows each report to the sender. */
+    public void begin(boolean isJoined, int senderId, IntConsumer onReport) {
+        reports.sender(senderId, onReport);
         joins = isJoined;
         if (defers) {
             if (deferred == null) {
@@ -46,5 +48,6 @@ public final class RowFrames {
         writer.end();
         writer.copies = null;
         reports.deferred = null;
+        reports.sender(0, null);
     }
 }
