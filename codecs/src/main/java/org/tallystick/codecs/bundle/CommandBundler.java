@@ -7,9 +7,17 @@ public final class CommandBundler {
     /** Fewer rows are not worth an entry of the log, and are packed with the command that interrupts them. */
     private static final int LEAST_ROWS = 6;
 
+    /** Ending a packed bundle early costs another entry, so at most one in so many rows may do it. */
+    private static final int RETURN_COST = 2 * LEAST_ROWS;
+
+    private static final int MOST_CREDIT = 4 * RETURN_COST;
+
     private final RowWriter rows = new RowWriter();
     private final BundleWriter packed = new BundleWriter();
     private boolean makesRows;
+
+    /** Recent rows that have not paid for a return yet. */
+    private int credit;
 
     /**
      * Allows rows, from the next command on.
@@ -32,9 +40,10 @@ public final class CommandBundler {
      */
     public boolean add(DirectBuffer buffer, int offset, int length) {
         if (makesRows && packed.count() == 0 && rows.add(buffer, offset, length)) {
+            credit += rows.count() > 1 && credit < MOST_CREDIT ? 1 : 0;
             return true;
         }
-        if (rows.count() >= LEAST_ROWS) {
+        if (rows.count() >= LEAST_ROWS || returnsToRows(buffer, offset, length)) {
             return false;
         }
         for (int row = 0; row < rows.count(); row++) {
@@ -44,6 +53,16 @@ public final class CommandBundler {
         }
         rows.clear();
         return packed.add(buffer, offset, length);
+    }
+
+    /** Whether a plain command ends the packed bundle. Otherwise one market order would keep dozens from being rows. */
+    private boolean returnsToRows(DirectBuffer buffer, int offset, int length) {
+        boolean returns = makesRows && packed.count() > 0 && credit >= RETURN_COST && rows.add(buffer, offset, length);
+        if (returns) {
+            rows.clear();
+            credit -= RETURN_COST;
+        }
+        return returns;
     }
 
     /** {@return how many commands it holds} */

@@ -1,6 +1,7 @@
 package org.tallystick.codecs.bundle;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
@@ -13,6 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.tallystick.codecs.CommandValidator;
 import org.tallystick.codecs.MessageLimits;
+import org.tallystick.codecs.entry.CommandHeaderEncoder;
 import org.tallystick.codecs.entry.CommandRowsEncoder;
 import org.tallystick.codecs.entry.MessageHeaderEncoder;
 import org.tallystick.codecs.types.RejectReason;
@@ -103,5 +105,28 @@ final class RowFormatTest {
                 IntStream.range(0, bundler.count())
                         .mapToObj(i -> expand(bundle, i))
                         .toList());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"30, false", "8, true"})
+    void shouldReturnToRowsAfterARareInterruption(int rowsBefore, boolean staysPacked) {
+        CommandBundler bundler = new CommandBundler().rows(true);
+        for (int seq = 1; seq <= rowsBefore; seq++) {
+            assertTrue(add(bundler, seq, true));
+        }
+        assertFalse(add(bundler, rowsBefore + 1, false));
+        bundler.clear();
+        assertTrue(add(bundler, rowsBefore + 1, false));
+
+        assertEquals(staysPacked, add(bundler, rowsBefore + 2, true));
+        assertEquals(staysPacked ? 2 : 1, bundler.count());
+    }
+
+    private boolean add(CommandBundler bundler, int clientSeq, boolean isPlain) {
+        UnsafeBuffer message = expand(encode(SHAPES.get(0), 1, clientSeq), 0);
+        if (!isPlain) {
+            new CommandHeaderEncoder().wrap(message, RowShape.BLOCK).transactTime(1);
+        }
+        return bundler.add(message, 0, message.capacity());
     }
 }
