@@ -17,6 +17,8 @@ import org.agrona.concurrent.SystemNanoClock;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.tallystick.client.transport.AeronClusterLink;
 import org.tallystick.client.transport.ClusterLink;
 import org.tallystick.codecs.MessageLimits;
@@ -47,7 +49,7 @@ final class BundledReportsTest {
     private IdleStrategy idle;
     private long lastId;
 
-    private Desk open(long ringBytes) {
+    private Desk open(long ringBytes, int rulesVersion) {
         exchange = EmbeddedExchange.launch(
                 EmbeddedConfig.defaults().durability(Durability.MEMORY).threading(EmbeddedConfig.Threading.CALLER));
         idle = exchange.idleStrategy();
@@ -55,7 +57,7 @@ final class BundledReportsTest {
         first.await(() -> first.connection.sendGenesis(new GenesisParameters(
                         1,
                         0,
-                        3,
+                        rulesVersion,
                         ClockMode.LOG,
                         Long.MIN_VALUE,
                         OPERATOR,
@@ -95,7 +97,7 @@ final class BundledReportsTest {
 
     @Test
     void shouldKeepTheReportsOfASlowClientAndDelayNoOther() {
-        Desk fast = open(1 << 20);
+        Desk fast = open(1 << 20, 3);
         ExchangeSession maker = fast.attach();
         order(maker, Side.SELL, 200, 1);
         fast.awaitReports(maker, 1);
@@ -117,8 +119,25 @@ final class BundledReportsTest {
     }
 
     @Test
-    void shouldLoseNothingOfASmallRingThatAFullBundleHits() {
-        Desk makers = open(4096);
+    void shouldSendTheReportsOfRowsBeforeTheirSessionEnds() {
+        Desk desk = open(1 << 20, 4);
+        ExchangeSession session = desk.attach();
+        desk.connection.beginBundle();
+        for (int i = 0; i < 100; i++) {
+            order(session, Side.BUY, 1 + i, 1);
+        }
+
+        session.terminate();
+
+        desk.await(() ->
+                desk.reportSeqs.getOrDefault(session.sessionId(), List.of()).size() >= 100);
+        assertEquals(LongStream.rangeClosed(1, 100).boxed().toList(), desk.reportSeqs.get(session.sessionId()));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {3, 4})
+    void shouldLoseNothingOfASmallRingThatAFullBundleHits(int rulesVersion) {
+        Desk makers = open(4096, rulesVersion);
         ExchangeSession maker = makers.attach();
         order(maker, Side.SELL, 100, 1_000);
         makers.awaitReports(maker, 1);

@@ -57,7 +57,7 @@ final class Egress implements EgressSink {
     private final Cursor[] bundled = new Cursor[MessageLimits.MAX_BUNDLE_COUNT];
 
     private ClientSession bundleConnection;
-    /** Commands of the present bundle whose reports have not been sent. */
+    /** Commands of the latest bundles whose reports have not been sent. */
     private int undrainedCommands;
 
     private boolean isRingFilling;
@@ -83,6 +83,7 @@ final class Egress implements EgressSink {
         blocked.clear();
         for (Cursor cursor : cursors.values()) {
             cursor.nextReportSeq = engine.nextReportSeq(cursor.sessionId);
+            cursor.reportsThatMayWait = 1;
             cursor.isQueued = false;
             cursor.isBlocked = false;
         }
@@ -147,10 +148,8 @@ final class Egress implements EgressSink {
 
     @Override
     public void onReply(long connectionId, DirectBuffer buffer, int offset, int length) {
-        if (undrainedCommands > 0) {
-            // The reply must not overtake the reports of earlier commands.
-            drain();
-        }
+        // The reply must not overtake the reports of earlier commands.
+        drainHeld();
         ClientSession connection = cluster.getClientSession(connectionId);
         reply.wrap(buffer, offset, length);
         DirectBuffer message = connection == null ? null : prepare(olderClients.get(connectionId), connection, reply);
@@ -215,6 +214,13 @@ final class Egress implements EgressSink {
         undrainedCommands = 0;
         isRingFilling = false;
         return ready.isEmpty() ? 0 : drain(budget);
+    }
+
+    /** Sends the reports of bundled commands, before anything that could detach their session. */
+    void drainHeld() {
+        if (undrainedCommands > 0) {
+            drain();
+        }
     }
 
     /** Sends what is ready and what was blocked; at the end of every firing of the timer. */

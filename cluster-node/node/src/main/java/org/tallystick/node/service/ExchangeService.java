@@ -16,6 +16,7 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.tallystick.codecs.CommandValidator;
 import org.tallystick.codecs.Rules;
+import org.tallystick.codecs.bundle.BundledRows;
 import org.tallystick.codecs.schema.MessageVersions;
 import org.tallystick.codecs.schema.WireSchema;
 import org.tallystick.engine.ExchangeEngine;
@@ -135,6 +136,7 @@ public final class ExchangeService implements ClusteredService {
     @Override
     public void onSessionClose(ClientSession session, long timestamp, CloseReason closeReason) {
         guarded(() -> {
+            egress.drainHeld();
             engine.onConnectionClose(session.id(), timestamp, cluster.logPosition());
             gate.throttle().onClosed(session.id());
             egress.onClosed(session.id());
@@ -152,14 +154,22 @@ public final class ExchangeService implements ClusteredService {
             long began = watch.beginMessage();
             long commandsBefore = engine.counts().commands();
             message.wrap(buffer, offset, length);
+            // The driver sends nothing before its turn, so the reports of consecutive rows can share bundles.
+            boolean holdsReports = !isOnOwnThread && BundledRows.isRows(message, 0, length);
+            if (!holdsReports) {
+                egress.drainHeld();
+            }
             egress.onMessage(session.id(), message);
             engine.onCommand(session.id(), timestamp, cluster.logPosition(), message, 0, length);
-            egress.drain();
+            if (!holdsReports) {
+                egress.drain();
+            }
             gate.throttle().onApplied(cluster.logPosition());
             int commands = (int) (engine.counts().commands() - commandsBefore);
             watch.endMessage(began, commands);
             commandsOfRound += commands - 1;
             if (commandsOfRound >= COMMANDS_A_TURN) {
+                egress.drainHeld();
                 giveWay();
             }
         } catch (Throwable e) {
@@ -177,6 +187,7 @@ public final class ExchangeService implements ClusteredService {
             firings = firings + 1;
             long beganNs = System.nanoTime();
             long logPosition = cluster.logPosition();
+            egress.drainHeld();
             engine.onTimer(timestamp, logPosition);
             gate.throttle().onApplied(logPosition);
             gate.throttle().followLimits(engine);
