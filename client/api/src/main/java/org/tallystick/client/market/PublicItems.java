@@ -52,24 +52,23 @@ final class PublicItems {
     static final class Checksum {
         private static final int LEVELS = 10;
 
-        private final ByteBuffer level = ByteBuffer.allocate(3 * Long.BYTES).order(ByteOrder.LITTLE_ENDIAN);
+        private final ByteBuffer levels =
+                ByteBuffer.allocate(2 * LEVELS * 3 * Long.BYTES).order(ByteOrder.LITTLE_ENDIAN);
         private final CRC32 crc = new CRC32();
 
         long of(ReplicaBook book) {
-            crc.reset();
+            levels.clear();
             add(book.bestBid());
             add(book.bestAsk());
+            crc.reset();
+            crc.update(levels.flip());
             return crc.getValue();
         }
 
         private void add(ReplicaLevel best) {
             ReplicaLevel each = best;
             for (int i = 0; i < LEVELS && each != null; i++) {
-                crc.update(level.clear()
-                        .putLong(each.price)
-                        .putLong(each.quantity())
-                        .putLong(each.count)
-                        .array());
+                levels.putLong(each.price).putLong(each.quantity()).putLong(each.count);
                 each = each.next;
             }
         }
