@@ -283,7 +283,8 @@ public final class ExchangeConnection implements AutoCloseable {
         }
 
         @Override
-        public long offerCommand(DirectBuffer buffer, int offset, int length) {
+        public long offerCommand(DirectBuffer buffer, int offset, int length, long inFlight) {
+            sender.onInFlight(inFlight);
             return sender.offerCommand(buffer, offset, length);
         }
 

@@ -7,8 +7,8 @@ interface Outbound {
     /** Sends bytes; returns a positive number, or a negative result of {@link ExchangeSession}. */
     long offer(DirectBuffer buffer, int offset, int length);
 
-    /** The same for a sequenced message, which may travel in a bundle. */
-    default long offerCommand(DirectBuffer buffer, int offset, int length) {
+    /** The same for a sequenced message, which may travel in a bundle. Its session has so many in flight. */
+    default long offerCommand(DirectBuffer buffer, int offset, int length, long inFlight) {
         return offer(buffer, offset, length);
     }
 

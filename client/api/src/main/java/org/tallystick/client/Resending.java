@@ -128,7 +128,7 @@ final class Resending {
         UnsafeBuffer buffer = unacknowledged.buffer();
         int offset = unacknowledged.offset(next);
         command.wrap(buffer, offset + BODY).token(token).sessionId(sessionId);
-        if (connection.offerCommand(buffer, offset, unacknowledged.length(next)) < 0) {
+        if (connection.offerCommand(buffer, offset, unacknowledged.length(next), 0) < 0) {
             return false;
         }
         next++;

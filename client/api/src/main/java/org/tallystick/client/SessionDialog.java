@@ -152,11 +152,13 @@ final class SessionDialog {
 
     /** Sends and keeps the message that was encoded at this offset; returns its number, or why it was not sent. */
     long send(int offset, int length) {
-        long result = isResending() ? 0 : connection.offerCommand(unacknowledged.buffer(), offset, length);
+        long seq = unacknowledged.nextSeq();
+        long result = isResending()
+                ? 0
+                : connection.offerCommand(unacknowledged.buffer(), offset, length, seq - unacknowledged.firstSeq());
         if (result < 0) {
             return result;
         }
-        long seq = unacknowledged.nextSeq();
         if (unacknowledged.isEmpty()) {
             deadlineNs = connection.nowNs() + retryAfterNs;
         }

@@ -114,6 +114,27 @@ final class BundlingConnectionTest implements SessionListener {
         assertAllAnswered();
     }
 
+    @Test
+    void shouldFillABundleWhileItsSessionHasABacklog() {
+        connect(3);
+        orders(1);
+        assertAllAnswered();
+        venue.exchange.isBehind = true;
+        connection.beginBundle();
+        orders(256);
+        connection.endBundle();
+
+        ordersBetweenPolls(3);
+        assertUnderWay(64, 64, 64, 64);
+        venue.idle();
+        connection.poll();
+        assertUnderWay(64, 64, 64, 64, 3);
+
+        ordersBetweenPolls(2);
+        venue.exchange.isBehind = false;
+        assertAllAnswered();
+    }
+
     private void ordersBetweenPolls(int count) {
         for (int i = 0; i < count; i++) {
             connection.beginBundle();

@@ -2,6 +2,7 @@ package org.tallystick.client.transport;
 
 import org.agrona.DirectBuffer;
 import org.tallystick.client.ExchangeSession;
+import org.tallystick.codecs.MessageLimits;
 import org.tallystick.codecs.bundle.BundleWriter;
 import org.tallystick.codecs.bundle.CommandBundler;
 
@@ -12,6 +13,9 @@ public final class BundlingSender {
     /** After so many, a single command leaves as a bundle. That allows the exchange to pack commands and reports. */
     private static final int BURST = 64;
 
+    /** With so many commands in flight, the next of that session would only queue. */
+    private static final int BACKLOG = 256;
+
     private static final long LONGEST_HOLD_NS = 1_000_000;
 
     private final ClusterLink link;
@@ -19,6 +23,10 @@ public final class BundlingSender {
     private final BundleWriter wrapper = new BundleWriter();
 
     private int unheard;
+
+    /** At least so many commands are in flight ahead of the last that was collected. */
+    private long ahead;
+
     private boolean isHolding;
     private long holdsSinceNs;
     private boolean isTaken;
@@ -59,18 +67,25 @@ public final class BundlingSender {
      */
     public void endInPoll(long nowNs) {
         isCollecting = false;
-        if (unheard >= MOST_UNHEARD && bundle.count() > 0 && !isHolding) {
+        boolean isBehind = ahead >= BACKLOG || unheard >= MOST_UNHEARD;
+        if (isBehind && bundle.count() > 0 && !isHolding) {
             isHolding = true;
             holdsSinceNs = nowNs;
         }
-        if (unheard < MOST_UNHEARD || nowNs - holdsSinceNs >= LONGEST_HOLD_NS) {
+        if (!isBehind || nowNs - holdsSinceNs >= LONGEST_HOLD_NS) {
             flush();
         }
+    }
+
+    /** The session of the next command has so many in flight. The bundle waits only if all its commands would queue. */
+    public void onInFlight(long commands) {
+        ahead = ahead >= BACKLOG || bundle.count() == 0 ? commands : 0;
     }
 
     /** The exchange has sent something. */
     public void onHeard() {
         unheard = 0;
+        ahead -= MessageLimits.MAX_BUNDLE_COUNT;
     }
 
     /** Sends or collects a sequenced message; returns a positive number, or a negative result of {@link ExchangeSession}. */
