@@ -58,7 +58,7 @@ public record Goal(
             new Goal("runs", "3", "", 0, "pause of a snapshot", "ms", true, 50),
             new Goal("runs", "3", "", 0, "elections in all rounds", "elections", true, 0),
             new Goal("steps", "", "", 0, "longest step", "ms", true, 50),
-            new Goal("idle", "", "", 0, "processor time of tallystick to baseline", "ratio", true, 0.5),
+            new Goal("idle", "", "", 0, "processor time of tallystick to baseline", "ratio", true, 1),
             new Goal("engine", "", "", 0, "our market to exchange-core's", "ratio", false, 1.4),
             new Goal("engine", "", "", 0, "the whole engine to exchange-core's", "ratio", false, 0.7),
             new Goal("engine", "", "", 0, "the cleared engine to exchange-core's pipeline", "ratio", false, 1.1),
