@@ -15,6 +15,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.tallystick.client.trading.Trader;
+import org.tallystick.testing.Polling;
 import org.tallystick.testing.WebClient;
 
 /** What bots and researchers write into requests, and the lists that they get. */
@@ -73,6 +75,26 @@ class QueriesTest {
         assertEquals("400 UNKNOWN_FIELD symbol", refusal.error());
         assertTrue(
                 refusal.json().get("message").asText().matches(".* takes .*\\basset\\b.*"), refusal.json()::toString);
+    }
+
+    @Test
+    void shouldListEachCommandOfAJoinedFrame() {
+        fixture.setUp(market -> {
+            Trader trader = market.instrument("ROWS").participant("CAROL").trader("CAROL");
+            trader.together(() -> {
+                for (int quantity = 1; quantity <= 6; quantity++) {
+                    trader.order("ROWS").buy(quantity).limit(500).send();
+                }
+            });
+            trader.await(() -> trader.pendingRequests() == 0);
+        });
+        Polling.await(() -> bob.get("/orders/open?asset=ROWS").status() == 200);
+        bob.post("/assets/ROWS" + MAKE, "{'side':'sell','type':'limit','qty':21,'limit':5}")
+                .ok();
+
+        assertEquals(
+                List.of("1", "2", "3", "4", "5", "6"),
+                fixture.user("CAROL", gateway).get("/fills?order=asc").ok().findValuesAsText("qty"));
     }
 
     @Test

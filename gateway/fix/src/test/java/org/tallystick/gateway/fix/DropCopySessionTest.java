@@ -92,6 +92,31 @@ class DropCopySessionTest {
     }
 
     @Test
+    void itHasEachCommandOfAJoinedFrame() throws IOException {
+        venue.setUp(market -> market.participant("HANA").participant("IVAN").instrument("ROWS"));
+        try (RawFixClient drop = venue.client("HANA.drop").logOn(first);
+                RawFixClient maker = venue.client("IVAN").logOn(second)) {
+            maker.send("D", "11=ask|55=ROWS|60=" + RawFixClient.now() + "|38=55|40=2|44=5|54=2");
+            maker.expect("150=0");
+            venue.setUp(market -> {
+                Trader trader = market.trader("HANA");
+                trader.together(() -> {
+                    for (int quantity = 1; quantity <= 10; quantity++) {
+                        trader.order("ROWS").buy(quantity).limit(500).send();
+                    }
+                });
+                trader.await(() -> trader.pendingRequests() == 0);
+            });
+            for (int quantity = 1; quantity <= 10; quantity++) {
+                drop.expect("150=0|38=" + quantity);
+                drop.expect("150=F|32=" + quantity);
+                maker.expect("150=F|32=" + quantity);
+            }
+            expectNoMore(drop);
+        }
+    }
+
+    @Test
     void itGoesOnAtAnotherGatewayAndIsResent() throws IOException {
         venue.setUp(market -> market.participant("DAVE"));
         try (RawFixClient drop = venue.client("DAVE.drop");
