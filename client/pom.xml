@@ -16,6 +16,7 @@
 
   <modules>
     <module>api</module>
+    <module>admin</module>
     <module>embedded</module>
     <module>flow</module>
     <module>connector</module>

@@ -15,6 +15,7 @@
   <description>The servers that face outwards, a module each.</description>
 
   <modules>
+    <module>common</module>
     <module>feed</module>
     <module>fix</module>
     <module>http</module>

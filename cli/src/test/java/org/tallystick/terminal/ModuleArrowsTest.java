@@ -36,6 +36,7 @@ class ModuleArrowsTest {
             new Arrows(
                     "cluster-node/node", "node", "codecs engine", "io.aeron com.sun.net.httpserver com.sun.management"),
             new Arrows("client/api", "client-api", "codecs", "io.aeron"),
+            new Arrows("client/admin", "admin", "codecs client-api", ""),
             new Arrows("client/embedded", "embedded", "codecs engine node client-api", "io.aeron"),
             new Arrows(
                     "client/flow",
@@ -50,20 +51,22 @@ class ModuleArrowsTest {
                     "archive-tools",
                     "codecs engine node client-api embedded store",
                     "io.aeron" + JACKSON),
-            new Arrows("gateway/feed", "feed", "codecs client-api", ""),
-            new Arrows("gateway/fix", "fix", "codecs client-api", "quickfix org.apache.mina"),
-            new Arrows("gateway/http", "gateway", "codecs client-api store", "org.eclipse.jetty" + JACKSON),
+            new Arrows("gateway/common", "gateway-common", "codecs client-api", "io.prometheus org.slf4j com.sun.net.httpserver" + JACKSON),
+            new Arrows("gateway/feed", "feed", "codecs client-api gateway-common", ""),
+            new Arrows("gateway/fix", "fix", "codecs client-api gateway-common", "quickfix org.apache.mina"),
+            new Arrows("gateway/http", "gateway", "codecs client-api admin store gateway-common", "org.eclipse.jetty" + JACKSON),
             new Arrows(
                     "perf",
                     "perf",
-                    "codecs engine node client-api embedded flow store archive-tools feed gateway fix",
+                    "codecs engine node client-api embedded flow store archive-tools gateway-common feed gateway fix",
                     "io.aeron org.HdrHistogram com.sun.management com.sun.tools.attach org.openjdk.jmh exchange.core2"
                             + " org.eclipse.collections net.openhft quickfix org.apache.mina"
                             + JACKSON),
             new Arrows(
                     "cli",
                     "terminal",
-                    "codecs engine node client-api embedded flow connector store archive-tools feed gateway fix perf",
+                    "codecs engine node client-api embedded flow connector store archive-tools feed gateway fix perf"
+                            + " admin gateway-common",
                     "org.HdrHistogram picocli org.jline" + JACKSON));
 
     private static final String FOR_ALL = "java javax org.w3c.dom org.xml.sax org.agrona ";

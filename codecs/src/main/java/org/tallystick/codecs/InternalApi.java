@@ -1,0 +1,16 @@
+package org.tallystick.codecs;
+
+import java.lang.annotation.Documented;
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
+
+/**
+ * Marks a type that is public only because Tallystick's own servers and tools need it. What a release had of it keeps
+ * working, but new programs should not use it.
+ */
+@Documented
+@Retention(RetentionPolicy.CLASS)
+@Target(ElementType.TYPE)
+public @interface InternalApi {}

@@ -1,0 +1,2 @@
+/** What all servers share: credentials, login limits, TLS, probes and metrics. */
+package org.tallystick.gateway.common;
