@@ -5,11 +5,11 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.tallystick.codecs.Xxh64;
+import org.tallystick.codecs.internal.AtomicFile;
 import org.tallystick.codecs.snapshot.SnapshotHeaderDecoder;
 import org.tallystick.node.storage.StorageException;
 
@@ -89,12 +89,6 @@ record IndexCatalog(long clusterId, long builtTo, long builtEntries, List<Checkp
                     .putLong(each.checksum());
         }
         out.putLong(Xxh64.hash(new UnsafeBuffer(out), 0, out.position(), 0));
-        Path unfinished = folder.resolve(FILE_NAME + ".tmp");
-        Files.write(unfinished, out.array());
-        Files.move(
-                unfinished,
-                folder.resolve(FILE_NAME),
-                StandardCopyOption.ATOMIC_MOVE,
-                StandardCopyOption.REPLACE_EXISTING);
+        AtomicFile.of(folder.resolve(FILE_NAME), ".tmp").write(out.array());
     }
 }

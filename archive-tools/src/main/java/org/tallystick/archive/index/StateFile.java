@@ -12,7 +12,6 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -25,6 +24,7 @@ import java.util.zip.Deflater;
 import java.util.zip.DeflaterOutputStream;
 import java.util.zip.InflaterInputStream;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.tallystick.codecs.internal.AtomicFile;
 import org.tallystick.engine.ExchangeEngine;
 import org.tallystick.engine.SnapshotSink;
 import org.tallystick.engine.snapshot.SnapshotException;
@@ -147,13 +147,13 @@ final class StateFile {
         /** The file gets its name when it is complete. */
         private static Checkpoint store(InputStream state, Checkpoint place, Path folder) throws IOException {
             Path file = folder.resolve(place.fileName());
-            Path unfinished = folder.resolve(place.fileName() + ".tmp");
+            AtomicFile next = AtomicFile.of(file, ".tmp");
             CRC32C checksum = new CRC32C();
             Deflater deflater = new Deflater(Deflater.BEST_SPEED);
             byte[] buffer = new byte[BUFFER_BYTES];
             long stateBytes = 0;
             try (state;
-                    OutputStream raw = new CheckedOutputStream(Files.newOutputStream(unfinished), checksum);
+                    OutputStream raw = new CheckedOutputStream(Files.newOutputStream(next.draft()), checksum);
                     OutputStream out = new DeflaterOutputStream(raw, deflater, BUFFER_BYTES)) {
                 int read;
                 while ((read = state.readNBytes(buffer, 0, BUFFER_BYTES)) > 0) {
@@ -163,7 +163,7 @@ final class StateFile {
             } finally {
                 deflater.end();
             }
-            Files.move(unfinished, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+            next.commit();
             return place.stored(stateBytes, Files.size(file), checksum.getValue());
         }
     }

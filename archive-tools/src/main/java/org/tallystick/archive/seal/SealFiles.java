@@ -1,23 +1,20 @@
 package org.tallystick.archive.seal;
 
 import static java.nio.file.StandardOpenOption.CREATE;
-import static java.nio.file.StandardOpenOption.CREATE_NEW;
 import static java.nio.file.StandardOpenOption.WRITE;
 
 import java.io.IOException;
-import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.tallystick.archive.proof.SealFolder;
+import org.tallystick.codecs.internal.AtomicFile;
+import org.tallystick.node.storage.DataFolder;
 
 /** The folder of a seal for its one writer: the lock, files that survive a loss of power, and the earlier generations. */
 final class SealFiles implements AutoCloseable {
@@ -88,7 +85,7 @@ final class SealFiles implements AutoCloseable {
             throw new IllegalStateException(target + " is in the way of the present generation: move it elsewhere");
         }
         Files.createDirectories(folder.resolve(GENERATION + generation + UNFINISHED));
-        force(folder);
+        DataFolder.force(folder);
         finishRetiring();
     }
 
@@ -102,9 +99,9 @@ final class SealFiles implements AutoCloseable {
                         Files.move(folder.resolve(file), part.resolve(file));
                     }
                 }
-                force(part);
+                DataFolder.force(part);
                 Files.move(part, folder.resolve(name.substring(0, name.length() - UNFINISHED.length())));
-                force(folder);
+                DataFolder.force(folder);
             }
         }
     }
@@ -121,25 +118,12 @@ final class SealFiles implements AutoCloseable {
 
     /** Replaces a file at once and for good. The mode is as {@code ls} shows it. */
     void replace(String name, byte[] bytes, String mode) throws IOException {
-        Path draft = folder.resolve(name + ".draft");
-        Files.deleteIfExists(draft);
-        FileAttribute<?>[] attributes = folder.getFileSystem()
-                        .supportedFileAttributeViews()
-                        .contains("posix")
-                ? new FileAttribute<?>[] {PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(mode))}
-                : new FileAttribute<?>[0];
-        try (FileChannel file = FileChannel.open(draft, Set.of(CREATE_NEW, WRITE), attributes)) {
-            Channels.newOutputStream(file).write(bytes);
-            file.force(true);
+        AtomicFile next = AtomicFile.of(folder.resolve(name), AtomicFile.DRAFT).forced();
+        if (folder.getFileSystem().supportedFileAttributeViews().contains("posix")) {
+            Files.createFile(next.draft(), PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(mode)));
         }
-        Files.move(draft, folder.resolve(name), StandardCopyOption.ATOMIC_MOVE);
-        force(folder);
-    }
-
-    private static void force(Path directory) throws IOException {
-        try (FileChannel channel = FileChannel.open(directory)) {
-            channel.force(true);
-        }
+        next.write(bytes);
+        DataFolder.force(folder);
     }
 
     @Override

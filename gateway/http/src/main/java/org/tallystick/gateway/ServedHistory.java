@@ -1,15 +1,16 @@
 package org.tallystick.gateway;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.agrona.DirectBuffer;
 import org.tallystick.client.EventHandler;
 import org.tallystick.client.EventStreamConfig.Checkpoint;
 import org.tallystick.codecs.events.FrameHeaderDecoder;
+import org.tallystick.codecs.internal.AtomicFile;
 import org.tallystick.gateway.market.HistoryLoss;
 import org.tallystick.gateway.market.StreamProbe;
 
@@ -140,13 +141,7 @@ final class ServedHistory implements EventHandler {
 
     private void write(Path file, long first, long second) {
         try {
-            Path draft = Files.createTempFile(file.getParent(), ".", ".draft");
-            try {
-                Files.writeString(draft, first + " " + second + "\n");
-                Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
-            } finally {
-                Files.deleteIfExists(draft);
-            }
+            AtomicFile.ownerOnly(file).write((first + " " + second + "\n").getBytes(StandardCharsets.US_ASCII));
             hasFailed = false;
         } catch (IOException e) {
             if (!hasFailed) {

@@ -1,9 +1,7 @@
 package org.tallystick.archive.store;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -16,6 +14,7 @@ import org.tallystick.archive.table.Column;
 import org.tallystick.archive.table.ColumnKind;
 import org.tallystick.archive.table.ExportException;
 import org.tallystick.archive.table.ExportTable;
+import org.tallystick.codecs.internal.AtomicFile;
 import org.tallystick.codecs.schema.CsvText;
 
 /** Writes the rows of an open DuckDB store to files, each under another name until it is complete. Returns their numbers. */
@@ -35,14 +34,13 @@ public record RowFiles(RowStore store, FileFormat format) {
 
     /** The wide columns are numbers, though DuckDB has them as text. */
     private long copy(String select, String order, List<String> wide, Path file) {
-        Path unfinished = file.resolveSibling(file.getFileName() + ".unfinished");
-        try (Statement statement = store.connection().createStatement()) {
-            Files.deleteIfExists(unfinished);
+        try (AtomicFile next = AtomicFile.of(file, ".unfinished");
+                Statement statement = store.connection().createStatement()) {
             // By the stored values, not by their text in the file.
             String sorted = "(" + select + ") stored ORDER BY stored." + order.replace(", ", ", stored.");
             long rows = statement.executeUpdate("COPY (SELECT " + columns(select, wide) + " FROM " + sorted + ") TO "
-                    + DuckDbStore.literal(unfinished) + " (" + format.options + ")");
-            Files.move(unfinished, file, StandardCopyOption.REPLACE_EXISTING);
+                    + DuckDbStore.literal(next.draft()) + " (" + format.options + ")");
+            next.commit();
             return rows;
         } catch (SQLException | IOException e) {
             throw new ExportException("cannot write " + file + ": " + e.getMessage(), e);

@@ -1,13 +1,9 @@
 package org.tallystick.client.market;
 
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Objects;
@@ -22,6 +18,7 @@ import org.tallystick.client.EventStreamException;
 import org.tallystick.client.EventStreamListener;
 import org.tallystick.client.EventStreamReader;
 import org.tallystick.client.clearing.LedgerReplica;
+import org.tallystick.codecs.internal.AtomicFile;
 import org.tallystick.codecs.schema.Names;
 
 /**
@@ -391,17 +388,8 @@ public final class MarketFeed implements AutoCloseable {
      * @throws IOException where it cannot be written
      */
     public void save(Path file) throws IOException {
-        Path draft = Files.createTempFile(file.toAbsolutePath().getParent(), file.getFileName() + "-", ".tmp");
-        try (FileChannel channel = FileChannel.open(draft, StandardOpenOption.WRITE)) {
-            ByteBuffer bytes = ByteBuffer.wrap(save());
-            while (bytes.hasRemaining()) {
-                channel.write(bytes);
-            }
-            channel.force(true);
-            Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
-        } finally {
-            Files.deleteIfExists(draft);
-        }
+        byte[] saved = save();
+        AtomicFile.ownerOnly(file).forced().write(saved);
     }
 
     /** Stops reading. The state stays, and may be saved or connected again. */

@@ -6,7 +6,6 @@ import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -19,6 +18,7 @@ import java.util.Properties;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.tallystick.codecs.JvmFlags;
+import org.tallystick.codecs.internal.AtomicFile;
 import org.tallystick.node.Durability;
 import org.tallystick.node.Member;
 import org.tallystick.node.NodeSettings;
@@ -135,19 +135,12 @@ public final class LocalCluster implements AutoCloseable {
     private void writeSettings(ClusterFile file, LocalNode node) {
         Properties properties = file.node(node.id(), node.folder());
         ClusterFile.addKeys(folder, properties);
-        Path draft = node.settings().resolveSibling(node.settings().getFileName() + ".draft");
-        try {
-            ClusterFile.store(properties, draft, "Written at every start, from cluster.properties");
-            NodeSettings.read(draft, Map.of(), new Properties());
-            Files.move(draft, node.settings(), StandardCopyOption.REPLACE_EXISTING);
+        try (AtomicFile next = AtomicFile.of(node.settings(), AtomicFile.DRAFT)) {
+            ClusterFile.store(properties, next.draft(), "Written at every start, from cluster.properties");
+            NodeSettings.read(next.draft(), Map.of(), new Properties());
+            next.commit();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
-        } finally {
-            try {
-                Files.deleteIfExists(draft);
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            }
         }
     }
 

@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
+import org.tallystick.codecs.internal.AtomicFile;
 
 /** Writes small files so that a reader, and a process that was killed, finds the old text or the new one whole. */
 public final class WholeFile {
@@ -21,12 +21,6 @@ public final class WholeFile {
         }
         Path target = Files.exists(file) ? file.toRealPath() : file.toAbsolutePath();
         Files.createDirectories(target.getParent());
-        Path draft = target.resolveSibling(target.getFileName() + ".draft");
-        try {
-            Files.write(draft, text.toString().getBytes(StandardCharsets.UTF_8));
-            Files.move(draft, target, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
-        } finally {
-            Files.deleteIfExists(draft);
-        }
+        AtomicFile.of(target, AtomicFile.DRAFT).write(text.toString().getBytes(StandardCharsets.UTF_8));
     }
 }

@@ -22,6 +22,7 @@ import java.util.function.Consumer;
 import org.agrona.CloseHelper;
 import org.agrona.IoUtil;
 import org.tallystick.client.market.ReaderState;
+import org.tallystick.codecs.internal.AtomicFile;
 
 /**
  * The folder of a feed process: its last two states, and the history up to the newer one. A state is written only after the
@@ -180,10 +181,7 @@ final class FeedFolder implements AutoCloseable {
     }
 
     static void replace(Path file, byte[] bytes) throws IOException {
-        Path draft = file.resolveSibling(file.getFileName() + ".draft");
-        Files.write(draft, bytes);
-        force(draft);
-        Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
+        AtomicFile.of(file, AtomicFile.DRAFT).forced().write(bytes);
     }
 
     /** Removes states and history. */

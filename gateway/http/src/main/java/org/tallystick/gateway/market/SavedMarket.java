@@ -4,14 +4,10 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
-import java.nio.channels.Channels;
-import java.nio.channels.FileChannel;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.function.Consumer;
 import java.util.zip.CRC32;
@@ -19,6 +15,7 @@ import java.util.zip.CheckedOutputStream;
 import org.agrona.IoUtil;
 import org.tallystick.archive.table.Column;
 import org.tallystick.archive.table.ExportTable;
+import org.tallystick.codecs.internal.AtomicFile;
 
 /**
  * The file from which gateways start. All gateways of a cluster have the same market after the same event, so those of one folder
@@ -29,7 +26,6 @@ public final class SavedMarket {
     private static final long MARK = 0x5453_4741_5445_3031L;
 
     private static final String NAME = "market.state";
-    private static final String DRAFT = ".draft";
     private static final Duration OLDEST_DRAFT = Duration.ofHours(1);
 
     private final Path file;
@@ -163,11 +159,9 @@ public final class SavedMarket {
     /** Only the owner can read a temporary file, and the state has everybody's orders. */
     private void write(Taken taken) throws IOException {
         deleteOldDrafts();
-        Path draft = Files.createTempFile(file.getParent(), NAME, DRAFT);
-        try {
-            try (FileChannel channel = FileChannel.open(draft, StandardOpenOption.WRITE);
-                    CheckedOutputStream checked =
-                            new CheckedOutputStream(Channels.newOutputStream(channel), new CRC32())) {
+        try (AtomicFile next = AtomicFile.ownerOnly(file).forced()) {
+            try (CheckedOutputStream checked =
+                    new CheckedOutputStream(Files.newOutputStream(next.draft()), new CRC32())) {
                 checked.write(taken.head.bytes());
                 StateOutput out = new StateOutput(checked);
                 taken.market.write(out);
@@ -175,17 +169,14 @@ public final class SavedMarket {
                 checked.write(ByteBuffer.allocate(Long.BYTES)
                         .putLong(checked.getChecksum().getValue())
                         .array());
-                channel.force(true);
             }
-            Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
-        } finally {
-            Files.deleteIfExists(draft);
+            next.commit();
         }
     }
 
     /** A killed gateway leaves its draft. */
     private void deleteOldDrafts() throws IOException {
-        try (DirectoryStream<Path> drafts = Files.newDirectoryStream(file.getParent(), NAME + "*" + DRAFT)) {
+        try (DirectoryStream<Path> drafts = Files.newDirectoryStream(file.getParent(), NAME + "*" + AtomicFile.DRAFT)) {
             for (Path draft : drafts) {
                 if (System.currentTimeMillis() - draft.toFile().lastModified() > OLDEST_DRAFT.toMillis()) {
                     Files.deleteIfExists(draft);

@@ -3,9 +3,7 @@ package org.tallystick.gateway.shard;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
@@ -15,6 +13,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.tallystick.codecs.internal.AtomicFile;
 import org.tallystick.gateway.http.ApiException;
 import org.tallystick.gateway.http.ApiJson;
 import org.tallystick.gateway.market.HistoryLoss;
@@ -118,13 +117,7 @@ public final class ShardSlot {
             return;
         }
         saved = present;
-        Path draft = Files.createTempFile(file.getParent(), ".", ".draft");
-        try {
-            Files.write(draft, ApiJson.bytes(present.byTicker.values()));
-            Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
-        } finally {
-            Files.deleteIfExists(draft);
-        }
+        AtomicFile.ownerOnly(file).write(ApiJson.bytes(present.byTicker.values()));
     }
 
     public boolean isServing() {
