@@ -22,6 +22,8 @@ keys:
 # A Job for each shard. It sends the genesis, and registers the processes' keys for the operator.
 setup:
   enabled: true
+  # Capacity limits for `tally cluster genesis`, such as `maxInstruments: 5000`. The first installation fixes them.
+  limits: {}
   # With admin, the gateways can act for every participant. Leave it empty to register gateway.key yourself.
   gatewayRoles: [admin, view, trade, risk, market, money]
 

@@ -16,6 +16,11 @@ Each step is safe to repeat. The first sends the genesis, with the shard's numbe
 {{ include "tallystick.pod" . }}
   restartPolicy: OnFailure
   initContainers:
+    {{- with $values.setup.limits }}
+    {{- $args := list "cluster" "genesis" }}
+    {{- range $name, $value := . }}{{ $args = append $args (printf "--%s=%d" (kebabcase $name) (int64 $value)) }}{{ end }}
+    - {{ include "tallystick.container" (set (set $step "container" "genesis") "args" (concat $args $where)) | indent 6 | trim }}
+    {{- end }}
     {{- range $client, $role := $roles }}
     {{- $keys = append $keys (printf "%s.key" $client) }}
     {{- $args := list "keys" "register" (printf "/keys/%s.key" $client) "--participant=OPERATOR" (printf "--client=%s" $client) (printf "--roles=%s" $role) }}

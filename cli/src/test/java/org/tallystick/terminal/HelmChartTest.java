@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import org.tallystick.node.NodeSettings;
+import org.tallystick.node.status.CapacityLimit;
 import org.tallystick.testing.MonitoringFiles;
 import picocli.CommandLine;
 
@@ -52,6 +53,14 @@ final class HelmChartTest {
         List<String> known =
                 Arrays.stream(NodeSettings.Key.values()).map(key -> key.text).toList();
         assertEquals(new TreeSet<>(known), keys);
+    }
+
+    @Test
+    void shouldOfferEachCapacityLimit() throws IOException {
+        assertEquals(
+                JSON.valueToTree(Arrays.stream(CapacityLimit.values()).map(limit -> limit.field).toList()),
+                JSON.readTree(CHART.resolve("values.schema.json").toFile())
+                        .at("/properties/setup/properties/limits/propertyNames/enum"));
     }
 
     @Test

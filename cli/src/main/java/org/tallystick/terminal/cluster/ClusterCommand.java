@@ -8,6 +8,7 @@ import picocli.CommandLine.Command;
         name = "cluster",
         subcommands = {
             ClusterCommands.Start.class,
+            GenesisCommand.class,
             ClusterViewCommands.Status.class,
             ClusterCommands.Stop.class,
             ClusterCommands.Kill.class,
@@ -25,7 +26,7 @@ import picocli.CommandLine.Command;
         description = {
             "Runs a cluster on this machine, each node a process of its own.",
             "All of it is in one folder: the settings of the cluster, and for each node its settings, data and log.",
-            "status, snapshot, upgrade, reseed, purge and verify also work on any cluster, by --members."
+            "genesis, status, snapshot, upgrade, reseed, purge and verify also work on any cluster, by --members."
         },
         footerHeading = "%nExample:%n",
         footer = {

@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -294,14 +295,20 @@ public final class ConnectionOptions extends SharedOptions {
         }
         GenesisParameters genesis =
                 GenesisParameters.of(new SecureRandom().nextLong(1, Long.MAX_VALUE), ClockMode.LOG, OPERATOR);
+        return sendGenesis(exchange, genesis, timeout(), told -> challenge = told);
+    }
+
+    /** The same with any genesis. The consumer receives the connection's challenge. */
+    public static boolean sendGenesis(
+            ExchangeEndpoint exchange, GenesisParameters genesis, Duration timeout, Consumer<Handshake.Challenge> told) {
         RejectReason answer;
         try (BlockingClient<IllegalStateException> client = new BlockingClient<>(
                 exchange.connect("", new ConnectionListener() {}),
                 exchange.idleStrategy()::idle,
-                timeout(),
+                timeout,
                 why -> new IllegalStateException(
-                        "no answer to the genesis within " + timeout + " s; the command is safe to repeat"))) {
-            challenge = client.connection().challenge();
+                        "no answer to the genesis within " + timeout.toSeconds() + " s; the command is safe to repeat"))) {
+            told.accept(client.connection().challenge());
             if (hasGenesis(client.connection().challenge())) {
                 return false;
             }

@@ -47,7 +47,7 @@ final class MoneyCommandsTest {
         seat = new Seat(dir, LocalClusterConfig.builder(dir).setting("requireKeys", "true"));
         String page = Files.readString(Path.of(System.getProperty("tallystick.root"), "docs", "terminal.md"));
         String[] parts =
-                page.split("\n### From an empty exchange to a close-out\n")[1].split("\n##")[0].split("(?m)^```\n");
+                page.split("\n### From an empty exchange to a liquidation\n")[1].split("\n##")[0].split("(?m)^```\n");
         String printed = "";
         for (int i = 1; i < parts.length; i += 2) {
             if (parts[i].startsWith(LAUNCHER)) {

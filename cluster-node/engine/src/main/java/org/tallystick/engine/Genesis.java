@@ -125,7 +125,7 @@ public record Genesis(
                 header.maxConnections());
     }
 
-    static Genesis decode(GenesisDecoder message) {
+    public static Genesis decode(GenesisDecoder message) {
         return new Genesis(
                 message.clusterId(),
                 message.shard(),

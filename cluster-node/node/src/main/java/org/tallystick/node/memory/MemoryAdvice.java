@@ -20,7 +20,8 @@ public final class MemoryAdvice {
         return isKnown ? shortage(heap, needed, machine) : null;
     }
 
-    static String shortage(long heap, long needed, long machine) {
+    /** The same from sizes in bytes. */
+    public static String shortage(long heap, long needed, long machine) {
         if (needed > heap) {
             return "the heap of " + heap / MIB + " MiB cannot hold all that the bounds of the genesis allow: "
                     + setHeap(needed, machine);

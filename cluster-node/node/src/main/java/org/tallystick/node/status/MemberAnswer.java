@@ -15,6 +15,9 @@ final class MemberAnswer {
     static final String CLUSTER_ID = "clusterId";
     static final String SHARD = "shard";
     static final String OPERATOR = "operator";
+    static final String HEAP = "heapBytes";
+    static final String OLD_GENERATION = "oldGenerationBytes";
+    static final String MACHINE = "machineBytes";
     static final String SNAPSHOT_POSITION = "snapshotPosition";
     static final String SNAPSHOT_BEGUN = "snapshotBegun";
 

@@ -5,11 +5,13 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.node.NodeConfig;
 import org.tallystick.node.access.Gate;
 import org.tallystick.node.local.DiskUse;
 import org.tallystick.node.local.NodeStatus;
+import org.tallystick.node.memory.MemoryLimits;
 
 /** Answers requests about this node as another process would, from its counters and files. So the node never waits for it. */
 public final class OwnStatus {
@@ -19,6 +21,7 @@ public final class OwnStatus {
     private final Gate gate;
     private final Path aeronFolder;
     private final Supplier<String> waiting;
+    private MemoryLimits memory;
     private long diskBytes;
     private long diskNs = System.nanoTime() - DISK_INTERVAL_NS;
 
@@ -69,7 +72,14 @@ public final class OwnStatus {
             answer.put(MemberAnswer.CLUSTER_ID, gate.genesis().clusterId())
                     .put(MemberAnswer.SHARD, gate.genesis().shard())
                     .put(MemberAnswer.OPERATOR, gate.genesis().operator());
+            Stream.of(CapacityLimit.values()).forEach(limit -> answer.put(limit.field, limit.of(gate.genesis())));
         }
+        if (memory == null) {
+            memory = MemoryLimits.ofThisProcess();
+        }
+        answer.put(MemberAnswer.HEAP, memory.heap())
+                .put(MemberAnswer.OLD_GENERATION, memory.oldGeneration())
+                .put(MemberAnswer.MACHINE, memory.machine());
         if (status.snapshots() > 0) {
             answer.put(MemberAnswer.SNAPSHOT_POSITION, StatusReader.snapshotPosition(config.folder()));
         }

@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
@@ -15,6 +16,7 @@ import org.tallystick.node.local.ClusterStatus;
 import org.tallystick.node.local.NodeStatus;
 import org.tallystick.node.local.SnapshotRequest;
 import org.tallystick.node.local.SnapshotTaken;
+import org.tallystick.node.memory.MemoryLimits;
 
 /** Any cluster, known by the addresses of its members. It needs no leader and no media driver. For one thread. */
 public final class RemoteCluster {
@@ -83,6 +85,26 @@ public final class RemoteCluster {
                 .map(answer ->
                         new Identity((int) answer.number(MemberAnswer.SHARD), answer.text(MemberAnswer.OPERATOR)))
                 .findFirst();
+    }
+
+    /** As of the last status; empty before the genesis, and where no member has reported it. */
+    public OptionalLong limit(CapacityLimit limit) {
+        return answers.values().stream()
+                .mapToLong(reply -> reply.answer.number(limit.field))
+                .filter(value -> value != NodeStatus.NONE)
+                .findFirst();
+    }
+
+    /** A member's memory as of the last status, if it has reported it. */
+    public Optional<MemoryLimits> memory(int memberId) {
+        return Optional.ofNullable(answers.get(memberId))
+                .map(Reply::answer)
+                .filter(answer -> answer.text(MemberAnswer.HEAP) != null)
+                .map(answer -> new MemoryLimits(
+                        answer.number(MemberAnswer.HEAP),
+                        answer.number(MemberAnswer.OLD_GENERATION),
+                        NodeStatus.NONE,
+                        answer.number(MemberAnswer.MACHINE)));
     }
 
     /** Asks the leader for a snapshot, and waits until every member that answers has taken it. */
