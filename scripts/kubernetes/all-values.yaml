@@ -25,3 +25,4 @@ networkPolicy:
 monitoring: {podMonitor: true, rules: true, dashboard: true, labels: {release: prometheus}}
 nodeSelector: {pool: gateways}
 podAnnotations: {example.com/note: text}
+setup: {limits: {maxInstruments: 5000, ringBytesTotal: 536870912}}

@@ -57,6 +57,7 @@ import picocli.CommandLine.Spec;
             "2:wrong usage"
         },
         footer = {
+            "  tally cluster start --dir target/c3 --heap 6g",
             "  tally cluster genesis --dir target/c3 --max-instruments 5000",
             "  tally cluster genesis --members ex0:20000 --key op.key --max-accounts 50000"
         })

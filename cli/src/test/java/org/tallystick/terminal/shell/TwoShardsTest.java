@@ -51,7 +51,7 @@ final class TwoShardsTest {
                 .says("shard 0:", "shard 1:");
         seat = new Seat(LocalCluster.open(dir.resolve("shard-0")), dir);
         seat.type("instrument list").says("no instruments");
-        cluster("genesis --max-instruments 2000").says("shard 1:", "now has these limits");
+        cluster("genesis --max-instruments 500").says("shard 1:", "now has these limits");
         seat.type("participant add ALICE", "participant add BOB", "money asset USD 2")
                 .says("shard 1: added BOB");
         seat.type("instrument add ABC").says("on shard 0, which has the fewest");
