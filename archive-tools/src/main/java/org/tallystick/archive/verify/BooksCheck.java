@@ -14,7 +14,7 @@ import org.tallystick.archive.source.Text;
 import org.tallystick.codecs.events.FrameHeaderDecoder;
 import org.tallystick.codecs.events.RunSettledDecoder;
 import org.tallystick.codecs.events.TransferBookedDecoder;
-import org.tallystick.codecs.schema.MessageVersions;
+import org.tallystick.codecs.internal.MessageVersions;
 import org.tallystick.codecs.schema.Names;
 import org.tallystick.codecs.schema.WireMessage;
 import org.tallystick.codecs.schema.WireSchema;

@@ -6,12 +6,12 @@ import org.agrona.BitUtil;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.tallystick.codecs.MessageLimits;
-import org.tallystick.codecs.Urgency;
 import org.tallystick.codecs.entry.CommandHeaderEncoder;
 import org.tallystick.codecs.entry.MessageHeaderEncoder;
 import org.tallystick.codecs.entry.RequestKeyEncoder;
 import org.tallystick.codecs.entry.RequestNumberEncoder;
 import org.tallystick.codecs.entry.SessionNoteEncoder;
+import org.tallystick.codecs.internal.Urgency;
 
 /**
  * A session of a participant, attached to an {@link ExchangeConnection}. Every method that sends a message returns its

@@ -2,7 +2,7 @@ package org.tallystick.client;
 
 import org.agrona.BitUtil;
 import org.agrona.concurrent.UnsafeBuffer;
-import org.tallystick.codecs.Urgency;
+import org.tallystick.codecs.internal.Urgency;
 
 /** Messages that the exchange has not answered yet, in order. One that is given up keeps its number. */
 final class UnacknowledgedMessages {

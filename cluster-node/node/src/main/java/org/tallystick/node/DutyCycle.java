@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.agrona.concurrent.IdleStrategy;
-import org.tallystick.codecs.wake.Doorbell;
+import org.tallystick.codecs.internal.Doorbell;
 
 /**
  * The parts of a node, driven in turn by one thread. A part that waits for another drives the others meanwhile, and is

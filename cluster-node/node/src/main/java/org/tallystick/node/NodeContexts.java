@@ -33,7 +33,7 @@ import org.agrona.concurrent.AgentInvoker;
 import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.NoOpLock;
 import org.tallystick.codecs.EventStreamFormat;
-import org.tallystick.codecs.wake.Doorbell;
+import org.tallystick.codecs.internal.Doorbell;
 import org.tallystick.node.access.ArchiveAuthenticator;
 import org.tallystick.node.access.Gate;
 import org.tallystick.node.access.IngressAuthenticator;

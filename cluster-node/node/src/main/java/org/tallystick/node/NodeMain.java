@@ -14,7 +14,7 @@ import java.util.function.Consumer;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.status.CountersReader;
-import org.tallystick.codecs.wake.Sleeper;
+import org.tallystick.codecs.internal.Sleeper;
 import org.tallystick.node.access.AccessConfig;
 import org.tallystick.node.access.Gate;
 import org.tallystick.node.consensus.NodeDivergedException;

@@ -12,7 +12,7 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 import org.agrona.CloseHelper;
 import org.tallystick.codecs.EventStreamFormat;
-import org.tallystick.codecs.StatedSchema;
+import org.tallystick.codecs.internal.StatedSchema;
 import org.tallystick.codecs.keys.SigningKey;
 import org.tallystick.node.access.AccessConfig;
 import org.tallystick.node.log.NodeLog;

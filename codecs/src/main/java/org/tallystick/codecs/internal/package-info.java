@@ -1,2 +1,2 @@
-/** What Tallystick's own modules share. It is not part of the API, and may change in any release. */
+/** Shared by nodes, gateways and the client library: waking threads, urgency, and older schemas. Not an API. */
 package org.tallystick.codecs.internal;

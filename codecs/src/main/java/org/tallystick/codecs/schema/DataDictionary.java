@@ -1,15 +1,16 @@
 package org.tallystick.codecs.schema;
 
-import static org.tallystick.codecs.schema.DictionaryRows.COMMAND;
-import static org.tallystick.codecs.schema.DictionaryRows.FIELD;
-import static org.tallystick.codecs.schema.DictionaryRows.FILE;
-import static org.tallystick.codecs.schema.DictionaryRows.ROWS;
+import static org.tallystick.codecs.schema.internal.DictionaryRows.COMMAND;
+import static org.tallystick.codecs.schema.internal.DictionaryRows.FIELD;
+import static org.tallystick.codecs.schema.internal.DictionaryRows.FILE;
+import static org.tallystick.codecs.schema.internal.DictionaryRows.ROWS;
 
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.tallystick.codecs.keys.KeyRole;
+import org.tallystick.codecs.schema.internal.DictionaryRows;
 import org.tallystick.codecs.types.OrderField;
 
 /**

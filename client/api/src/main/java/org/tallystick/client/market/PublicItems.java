@@ -22,7 +22,7 @@ import org.tallystick.codecs.feed.NewerEventEncoder;
 import org.tallystick.codecs.feed.PublicBustEncoder;
 import org.tallystick.codecs.feed.PublicTradeEncoder;
 import org.tallystick.codecs.feed.RecentTradeEncoder;
-import org.tallystick.codecs.schema.MessageVersions;
+import org.tallystick.codecs.internal.MessageVersions;
 import org.tallystick.codecs.types.Side;
 
 /** The items of one transaction or one snapshot of the public feed, and the packets that they fill. */

@@ -17,7 +17,7 @@ import org.tallystick.client.ConnectionConfig;
 import org.tallystick.client.ExchangeSession;
 import org.tallystick.client.access.AccessRefusedException;
 import org.tallystick.codecs.MessageLimits;
-import org.tallystick.codecs.StatedSchema;
+import org.tallystick.codecs.internal.StatedSchema;
 import org.tallystick.codecs.types.RejectReason;
 
 /** A link over Aeron Cluster, which follows the leader and is made anew where it breaks. */

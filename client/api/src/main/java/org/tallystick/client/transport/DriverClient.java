@@ -11,7 +11,7 @@ import org.agrona.CloseHelper;
 import org.agrona.concurrent.AgentTerminationException;
 import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.NoOpLock;
-import org.tallystick.codecs.wake.WakingIdle;
+import org.tallystick.codecs.internal.WakingIdle;
 
 /** A client of a media driver that may be restarted: then it is dead, and connects anew. Driven by its owner. */
 public final class DriverClient implements AutoCloseable {

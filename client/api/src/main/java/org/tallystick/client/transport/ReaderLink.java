@@ -19,7 +19,7 @@ import org.tallystick.codecs.feed.ReaderFrame;
 import org.tallystick.codecs.feed.ReaderPrefixDecoder;
 import org.tallystick.codecs.feed.ReaderRequestEncoder;
 import org.tallystick.codecs.feed.ReaderRequestKind;
-import org.tallystick.codecs.wake.Sleeper;
+import org.tallystick.codecs.internal.Sleeper;
 
 /** One request to a feed process, over TCP: it proves the key, and then hands over the frames of the answer. It never waits. */
 public final class ReaderLink implements AutoCloseable {

@@ -6,7 +6,7 @@ import java.nio.channels.Selector;
 import java.util.concurrent.TimeUnit;
 import org.agrona.concurrent.IdleStrategy;
 import org.agrona.nio.TransportPoller;
-import org.tallystick.codecs.wake.Sleeper;
+import org.tallystick.codecs.internal.Sleeper;
 
 /**
  * Waits for a datagram on the sockets from which a media driver receives streams, and leaves it there. It uses the driver's

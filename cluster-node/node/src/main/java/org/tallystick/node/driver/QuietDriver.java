@@ -6,8 +6,8 @@ import java.util.concurrent.locks.ReentrantLock;
 import org.agrona.concurrent.AgentInvoker;
 import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.status.AtomicCounter;
-import org.tallystick.codecs.wake.Doorbell;
-import org.tallystick.codecs.wake.WakingIdle;
+import org.tallystick.codecs.internal.Doorbell;
+import org.tallystick.codecs.internal.WakingIdle;
 
 /**
  * What the thread that runs a client's media driver does between its rounds. It sleeps until a datagram comes or a client

@@ -5,9 +5,9 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.tallystick.codecs.NodePrincipal;
 import org.tallystick.codecs.Rules;
-import org.tallystick.codecs.StatedSchema;
+import org.tallystick.codecs.internal.MessageVersions;
+import org.tallystick.codecs.internal.StatedSchema;
 import org.tallystick.codecs.keys.KeyPrincipal;
-import org.tallystick.codecs.schema.MessageVersions;
 
 /**
  * The range of schema versions that a connection's client may have, if that is not the newest. The releases that state none

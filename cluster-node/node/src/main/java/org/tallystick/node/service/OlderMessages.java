@@ -11,7 +11,7 @@ import org.tallystick.codecs.entry.MessageHeaderEncoder;
 import org.tallystick.codecs.entry.NegotiationRejectDecoder;
 import org.tallystick.codecs.entry.ReportHeaderEncoder;
 import org.tallystick.codecs.entry.SkippedReportEncoder;
-import org.tallystick.codecs.schema.MessageVersions;
+import org.tallystick.codecs.internal.MessageVersions;
 import org.tallystick.engine.session.RingBudget;
 
 /**

@@ -5,7 +5,6 @@ import static java.nio.ByteOrder.LITTLE_ENDIAN;
 import io.aeron.cluster.client.AeronCluster;
 import org.agrona.DirectBuffer;
 import org.tallystick.codecs.MessageLimits;
-import org.tallystick.codecs.Urgency;
 import org.tallystick.codecs.bundle.RowReader;
 import org.tallystick.codecs.bundle.RowWriter;
 import org.tallystick.codecs.entry.AuctionIndicativeRequestDecoder;
@@ -35,6 +34,7 @@ import org.tallystick.codecs.entry.RulesUpgradeDecoder;
 import org.tallystick.codecs.entry.SequenceDecoder;
 import org.tallystick.codecs.entry.SequenceFillDecoder;
 import org.tallystick.codecs.entry.TerminateDecoder;
+import org.tallystick.codecs.internal.Urgency;
 import org.tallystick.codecs.types.ChangeKind;
 import org.tallystick.codecs.types.ListKind;
 

@@ -7,7 +7,7 @@ import org.tallystick.codecs.feed.OwnRecordDecoder;
 import org.tallystick.codecs.feed.OwnTransactionDecoder;
 import org.tallystick.codecs.feed.ReaderFrame;
 import org.tallystick.codecs.feed.ReaderPrefixDecoder;
-import org.tallystick.codecs.schema.MessageVersions;
+import org.tallystick.codecs.internal.MessageVersions;
 
 /** Replaces the values that an older reader would not know, in the events and reports on their way to it. */
 final class OlderFrames {

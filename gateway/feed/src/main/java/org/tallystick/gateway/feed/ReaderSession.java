@@ -21,8 +21,8 @@ import org.tallystick.codecs.Rules;
 import org.tallystick.codecs.feed.ReaderFrame;
 import org.tallystick.codecs.feed.ReaderRequestDecoder;
 import org.tallystick.codecs.feed.ReaderRequestKind;
+import org.tallystick.codecs.internal.MessageVersions;
 import org.tallystick.codecs.keys.VerifyingKey;
-import org.tallystick.codecs.schema.MessageVersions;
 
 /** One admitted connection, on a thread of its own. It answers the one request. */
 final class ReaderSession implements Runnable {

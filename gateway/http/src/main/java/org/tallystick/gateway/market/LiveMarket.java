@@ -7,8 +7,8 @@ import java.util.function.Supplier;
 import org.agrona.concurrent.IdleStrategy;
 import org.tallystick.client.EventHandler;
 import org.tallystick.client.EventStreamReader;
-import org.tallystick.codecs.wake.Doorbell;
-import org.tallystick.codecs.wake.WakingIdle;
+import org.tallystick.codecs.internal.Doorbell;
+import org.tallystick.codecs.internal.WakingIdle;
 
 /** Feeds a market from the event stream of a running exchange, on a thread of its own. */
 public final class LiveMarket implements AutoCloseable {

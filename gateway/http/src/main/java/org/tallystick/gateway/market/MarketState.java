@@ -26,8 +26,8 @@ import org.tallystick.client.market.MarketFeed;
 import org.tallystick.client.market.ReaderState;
 import org.tallystick.client.protection.Owner;
 import org.tallystick.codecs.events.FrameHeaderDecoder;
+import org.tallystick.codecs.internal.Doorbell;
 import org.tallystick.codecs.types.Side;
-import org.tallystick.codecs.wake.Doorbell;
 
 /** The market for any thread. It changes a transaction at a time, and what it hands out never changes. */
 public final class MarketState {

@@ -14,7 +14,7 @@ import org.tallystick.client.EventsPurgedException;
 import org.tallystick.client.access.AccessRefusedException;
 import org.tallystick.client.access.ExchangeEndpoint;
 import org.tallystick.client.market.MarketFeed;
-import org.tallystick.codecs.wake.Doorbell;
+import org.tallystick.codecs.internal.Doorbell;
 import org.tallystick.gateway.fix.message.ExchangeReport;
 
 /** Follows the views of the participants that have a drop copy session, on one thread. */

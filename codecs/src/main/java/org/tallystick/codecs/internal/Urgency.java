@@ -1,4 +1,4 @@
-package org.tallystick.codecs;
+package org.tallystick.codecs.internal;
 
 import static java.nio.ByteOrder.LITTLE_ENDIAN;
 

@@ -1,7 +1,8 @@
-package org.tallystick.codecs;
+package org.tallystick.codecs.internal;
 
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.tallystick.codecs.Rules;
 
 /**
  * How a client states the schema version that it reads: as a parameter of its Aeron response channel. Older nodes ignore the

@@ -1,4 +1,4 @@
-package org.tallystick.codecs.wake;
+package org.tallystick.codecs.internal;
 
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;

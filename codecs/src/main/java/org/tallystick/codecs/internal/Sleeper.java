@@ -1,4 +1,4 @@
-package org.tallystick.codecs.wake;
+package org.tallystick.codecs.internal;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;

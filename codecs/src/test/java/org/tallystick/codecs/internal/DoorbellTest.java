@@ -1,4 +1,4 @@
-package org.tallystick.codecs.wake;
+package org.tallystick.codecs.internal;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;

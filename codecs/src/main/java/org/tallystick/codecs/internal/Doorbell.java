@@ -1,4 +1,4 @@
-package org.tallystick.codecs.wake;
+package org.tallystick.codecs.internal;
 
 import java.lang.invoke.VarHandle;
 import java.util.ArrayList;

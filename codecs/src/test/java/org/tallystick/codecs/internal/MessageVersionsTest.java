@@ -1,4 +1,4 @@
-package org.tallystick.codecs.schema;
+package org.tallystick.codecs.internal;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -20,6 +20,9 @@ import org.tallystick.codecs.entry.MassQuoteReportDecoder;
 import org.tallystick.codecs.entry.MassQuoteReportEncoder;
 import org.tallystick.codecs.entry.MessageHeaderDecoder;
 import org.tallystick.codecs.entry.MessageHeaderEncoder;
+import org.tallystick.codecs.schema.FieldKind;
+import org.tallystick.codecs.schema.WireField;
+import org.tallystick.codecs.schema.WireSchema;
 import org.tallystick.codecs.snapshot.SafeguardsRecordDecoder;
 import org.tallystick.codecs.types.LimitKind;
 import org.tallystick.codecs.types.RejectReason;

@@ -1,4 +1,4 @@
-package org.tallystick.codecs.schema;
+package org.tallystick.codecs.internal;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -8,6 +8,8 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
 import org.tallystick.codecs.Rules;
+import org.tallystick.codecs.schema.WireField;
+import org.tallystick.codecs.schema.WireSchema;
 
 /** The values of one enumeration: the schema version that brought each, and its substitute in {@code older-values.txt}. */
 final class OlderValues {

@@ -1,4 +1,4 @@
-package org.tallystick.codecs.schema;
+package org.tallystick.codecs.schema.internal;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -12,12 +12,12 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The text of the {@link DataDictionary}. It is read without the schemas, which take much longer. */
+/** The text of the data dictionary. It is read without the schemas, which take much longer. */
 public final class DictionaryRows {
-    static final String FILE = "/sbe/dictionary.txt";
-    static final String FIELD = "field";
-    static final String COMMAND = "command";
-    static final List<Map<String, String>> ROWS = readRows();
+    public static final String FILE = "/sbe/dictionary.txt";
+    public static final String FIELD = "field";
+    public static final String COMMAND = "command";
+    public static final List<Map<String, String>> ROWS = readRows();
 
     private static final String PARAMETER = "parameter";
     private static final Map<String, Map<String, String>> PARAMETERS = ROWS.stream()
@@ -37,7 +37,7 @@ public final class DictionaryRows {
         return messages;
     }
 
-    static Map<String, String> parameter(String name) {
+    public static Map<String, String> parameter(String name) {
         return PARAMETERS.getOrDefault(name, Map.of());
     }
 
@@ -56,7 +56,7 @@ public final class DictionaryRows {
                 rows.add(toRow(headings, cells));
             }
         }
-        return rows;
+        return List.copyOf(rows);
     }
 
     private static Map<String, String> toRow(String[] headings, String[] cells) {

@@ -1,4 +1,4 @@
-package org.tallystick.codecs.schema;
+package org.tallystick.codecs.internal;
 
 import java.nio.ByteOrder;
 import java.util.ArrayList;
@@ -9,6 +9,10 @@ import java.util.Map;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 import org.tallystick.codecs.entry.MessageHeaderDecoder;
+import org.tallystick.codecs.schema.FieldKind;
+import org.tallystick.codecs.schema.WireField;
+import org.tallystick.codecs.schema.WireMessage;
+import org.tallystick.codecs.schema.WireSchema;
 
 /**
  * Finds the enumeration values in a message that an older version of its schema lacks, and replaces them. Offsets are those

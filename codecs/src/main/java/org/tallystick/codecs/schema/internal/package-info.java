@@ -1,0 +1,2 @@
+/** The unparsed data dictionary. Not an API. */
+package org.tallystick.codecs.schema.internal;
