@@ -107,6 +107,10 @@ def test_changes_an_order(me):
     assert me.reduce(order.order_id, by=5).open_qty == 15
     assert not me.cancel(client_order_id="a/b %?#").is_open
     assert me.ended_orders("ABC", last=1)[0].order_id == order.order_id
+    assert me.ended_orders(account=order.account_id, last=1)[0].order_id == order.order_id
+    for history in (me.fills, me.ended_orders):
+        with pytest.raises(Refused, match="UNKNOWN_ACCOUNT"):
+            history(account="none")
     with pytest.raises(Refused, match="UNKNOWN_ORDER") as late:
         me.cancel(order)
     assert late.value.order == me.order(client_order_id="a/b %?#")

@@ -124,14 +124,26 @@ class Reader:
         return self._past(Mark, f"/assets/{segment(ticker)}/data/marks", "marks", start, end, last)
 
     def fills(
-        self, ticker: str | None = None, *, start: Time | None = None, end: Time | None = None, last: int | None = None
+        self,
+        ticker: str | None = None,
+        *,
+        account: str | int | None = None,
+        start: Time | None = None,
+        end: Time | None = None,
+        last: int | None = None,
     ) -> Rows[Fill]:
-        return self._past(Fill, "/fills", "fills", start, end, last, asset=ticker)
+        return self._past(Fill, "/fills", "fills", start, end, last, asset=ticker, account=account)
 
     def ended_orders(
-        self, ticker: str | None = None, *, start: Time | None = None, end: Time | None = None, last: int | None = None
+        self,
+        ticker: str | None = None,
+        *,
+        account: str | int | None = None,
+        start: Time | None = None,
+        end: Time | None = None,
+        last: int | None = None,
     ) -> Rows[Order]:
-        return self._past(Order, "/orders/ended", "orders", start, end, last, asset=ticker)
+        return self._past(Order, "/orders/ended", "orders", start, end, last, asset=ticker, account=account)
 
     def statement(
         self,

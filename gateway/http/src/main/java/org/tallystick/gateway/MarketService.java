@@ -39,6 +39,7 @@ import org.tallystick.gateway.http.Entrance;
 import org.tallystick.gateway.http.OpenApi;
 import org.tallystick.gateway.http.RouteRole;
 import org.tallystick.gateway.http.Routes;
+import org.tallystick.gateway.http.Scope;
 import org.tallystick.gateway.market.HistoryLoss;
 import org.tallystick.gateway.market.LiveMarket;
 import org.tallystick.gateway.market.MarketKeeper;
@@ -118,9 +119,12 @@ final class MarketService implements AutoCloseable {
                 new HistoryStore(folder, config.exchange() == null ? play() : follow(before), limits, config.log()));
         firstSeq = market.seq();
         store.want(firstSeq);
-        routes.get("/openapi.json", RouteRole.PUBLIC, call -> OpenApi.describe(routes))
+        routes.get("/openapi.json", RouteRole.PUBLIC, Scope.GATEWAY, call -> OpenApi.describe(routes))
+                .lenient()
                 .local();
-        routes.get("/health", RouteRole.PUBLIC, call -> health());
+        routes.get("/health", RouteRole.PUBLIC, Scope.ROWS, call -> health())
+                .jsonOnly()
+                .lenient();
         RequestAuthenticator.Log log = link == null ? RequestAuthenticator.Log.NONE : link;
         new SessionRoutes(config, market, identities, sites, log).addTo(routes);
         RequestAuthenticator entrance = new RequestAuthenticator(allowances, sites, identities, log, loss);
@@ -131,7 +135,8 @@ final class MarketService implements AutoCloseable {
         MarketRoutes.add(routes, market);
         HistoryRoutes.add(routes, market, store);
         own(new SealRoutes(config, market)).addTo(routes);
-        routes.get("/ws", RouteRole.PUBLIC, call -> sockets.upgrade(call, messages.ofSocket(call)));
+        routes.get("/ws", RouteRole.PUBLIC, Scope.SOCKET, call -> sockets.upgrade(call, messages.ofSocket(call)))
+                .lenient();
         return new ServedShard(orders, loss, identities, entrance, routes);
     }
 

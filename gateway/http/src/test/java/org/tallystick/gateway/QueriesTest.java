@@ -1,9 +1,11 @@
 package org.tallystick.gateway;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
+import java.net.URI;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.util.List;
@@ -16,15 +18,18 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.tallystick.client.trading.Trader;
+import org.tallystick.gateway.http.ApiException;
 import org.tallystick.testing.Polling;
 import org.tallystick.testing.WebClient;
 
 /** What bots and researchers write into requests, and the lists that they get. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class QueriesTest {
+    private static final String WARNING = "Tally-Warning";
+    private static final String PAGE = "http://127.0.0.1:1";
     private static final String MAKE = "/orders/makeOrder";
     private final GatewayFixture fixture = new GatewayFixture();
-    private final Gateway gateway = fixture.start();
+    private final Gateway gateway = fixture.start(config -> config.peers(List.of(URI.create(PAGE))));
     private final WebClient alice = fixture.user("ALICE", gateway);
     private final WebClient bob = fixture.user("BOB", gateway);
     private final WebClient operator = fixture.user("OPERATOR", gateway);
@@ -75,6 +80,81 @@ class QueriesTest {
         assertEquals("400 UNKNOWN_FIELD symbol", refusal.error());
         assertTrue(
                 refusal.json().get("message").asText().matches(".* takes .*\\basset\\b.*"), refusal.json()::toString);
+    }
+
+    @Test
+    void shouldIgnoreAnUnknownParameterAndNameIt() {
+        for (String name : "t ts v cb nonce timestamp recvWindow traceId utm_source limit pageSize order".split(" ")) {
+            WebClient.Answer answer = alice.get("/positions?" + name + "=1");
+            assertEquals(alice.get("/positions").ok(), answer.ok(), name);
+            assertEquals("ignored parameters: " + name, answer.header(WARNING));
+        }
+        assertEquals(List.of(), alice.get("/assets/all?_=1").headers().allValues(WARNING));
+        assertEquals(
+                List.of("ignored parameters: t, x"),
+                alice.text("GET", "/assets/all?t=1&format=csv&x").headers().allValues(WARNING));
+        assertEquals(
+                "ignored parameters: note",
+                alice.post("/assets/ABC/data/priceHistory", "{'note':1}").header(WARNING));
+    }
+
+    @Test
+    void shouldKeepTheWarningShortAndReadableByAPage() {
+        WebClient.Answer answer = alice.with("Origin", PAGE)
+                .get("/assets/all?x%0D%0Ay:%3C%C3%A4=1&" + "z".repeat(3_000) + "&a&b&c&d&e&f&g");
+
+        assertEquals(
+                "ignored parameters: x%0D%0Ay%3A%3C%C3%A4, " + "z".repeat(32) + "..., a, b, c, d, e, f, ...",
+                answer.header(WARNING));
+        assertTrue(answer.header("Access-Control-Expose-Headers").contains(WARNING));
+    }
+
+    @Test
+    void shouldNeverIgnoreWhatLooksLikeAFilter() {
+        String names = "symbol symbols instrument side currency participant shard status Account ACCOUNTID account_id"
+                + " acount accuont aset symbl tikcer orderId order_id startTime end_date form untill minPrice id";
+        for (String name : names.split(" ")) {
+            assertEquals("400 UNKNOWN_FIELD " + name, alice.get("/fills?t=1&" + name + "=1").error());
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"/fills", "/orders/ended"})
+    void shouldFilterHistoryByAccount(String path) {
+        String name = "FUND" + path.length();
+        fixture.setUp(market -> market.instrument(name).participant(name, "a", "b", "c"));
+        WebClient fund = fixture.user(name, gateway);
+        // Four trades between own accounts, of which a has the first and the last.
+        String accounts = "abbcbcba";
+        for (int i = 0; i < accounts.length(); i++) {
+            String order = "{'side':'%s','type':'limit','qty':1,'limit':5,'account':'%s','clientOrderID':'n%d'}";
+            fund.post("/assets/" + name + MAKE, order.formatted(i % 2 == 0 ? "buy" : "sell", accounts.charAt(i), i))
+                    .ok();
+        }
+
+        WebClient.Answer first = fund.get(path + "?account=a&order=asc&limit=1");
+        String id = first.ok().findValue("accountID").asText();
+        WebClient.Answer last = fund.get(path + "?accountID=" + id + "&limit=1&after=" + first.text("next"));
+        assertEquals(List.of("n0"), first.ok().findValuesAsText("clientOrderID"));
+        assertEquals(List.of("n7"), last.ok().findValuesAsText("clientOrderID"));
+        assertFalse(last.ok().has("next"));
+        assertEquals(1 + 4, fund.text("GET", path + "?account=b&format=csv").body().lines().count());
+        for (String foreign : List.of("a", id, "999")) {
+            WebClient.Answer answer = operator.get(path + "?account=" + foreign);
+            assertEquals("404 UNKNOWN_ACCOUNT account", answer.error());
+            assertEquals("OPERATOR has no account " + ApiException.quote(foreign), answer.json().get("message").asText());
+        }
+        assertEquals("400 UNKNOWN_FIELD participant", operator.get(path + "?participant=" + name).error());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"2200-01-01T00:00:00.123456789Z", "2200-01-01T00:00:00.120000Z"})
+    void shouldWriteNineDecimalsOnlyWhereSixWouldLoseData(String time) {
+        WebClient.Answer order = bob.post(
+                "/assets/XYZ" + MAKE, "{'side':'buy','type':'limit','qty':1,'limit':1,'expireTime':'" + time + "'}");
+
+        assertEquals(time, order.text("expireTime"));
+        assertTrue(bob.text("GET", "/orders/open?format=csv").body().contains(time));
     }
 
     @Test

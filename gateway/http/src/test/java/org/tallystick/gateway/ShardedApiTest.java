@@ -37,8 +37,6 @@ import org.tallystick.connector.HttpCredentials;
 import org.tallystick.connector.HttpVenue;
 import org.tallystick.connector.OrderTicket;
 import org.tallystick.connector.PolledOrder;
-import org.tallystick.gateway.http.Route;
-import org.tallystick.gateway.shard.Scope;
 import org.tallystick.testing.WebClient;
 
 /** One gateway over two shards that both run. */
@@ -77,14 +75,30 @@ class ShardedApiTest {
     }
 
     @Test
-    void shouldStateTheScopeOfEveryRoute() {
+    void shouldFilterByAccountAndWarnOfIgnoredParameters() {
+        fixture.setUp(0, market -> market.participant("FUND", "a", "b"));
+        fixture.setUp(ShardFixture.FAR, market -> market.participant("FUND", "b", "a", "far"));
+        WebClient fund = fixture.user("FUND", gateway, BOTH);
+        for (String order : List.of("ABC a", "XYZ b", "XYZ a", "ABC b", "XYZ far")) {
+            String[] words = order.split(" ");
+            String names = "{'clientOrderID':'" + order + "','account':'" + words[1] + "',";
+            fund.post("/assets/" + words[0] + "/orders/makeOrder", names + BID + ",'timeInForce':'ioc'}")
+                    .ok();
+        }
+
+        WebClient.Answer first = fund.get("/orders/ended?account=a&order=asc&limit=1&t=1");
+        JsonNode rest = fund.get("/orders/ended?account=a&after=" + first.text("next")).ok();
         assertEquals(
-                List.of(),
-                gateway.routes().all().stream()
-                        .map(Route::path)
-                        .filter(path -> Scope.of(path) == null)
-                        .toList(),
-                "Scope must say which shards answer these");
+                List.of("ABC a", "XYZ a"),
+                Stream.of(first.ok(), rest)
+                        .flatMap(page -> page.findValuesAsText("clientOrderID").stream())
+                        .sorted()
+                        .toList());
+        assertEquals(List.of("XYZ far"), fund.get("/orders/ended?account=far").ok().findValuesAsText("clientOrderID"));
+        assertEquals("404 UNKNOWN_ACCOUNT account", alice.get("/fills?account=far").error());
+        assertEquals("ignored parameters: t", first.header("Tally-Warning"));
+        assertEquals("ignored parameters: t", fund.get("/assets/XYZ?t=1").header("Tally-Warning"));
+        assertEquals("400 UNKNOWN_FIELD shards", fund.get("/fills?shards=5").error());
     }
 
     /** {@code scripts/lint-openapi.sh} reads the file. */

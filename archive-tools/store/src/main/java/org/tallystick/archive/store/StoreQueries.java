@@ -80,8 +80,12 @@ public final class StoreQueries {
 
     /** Trades in which a participant is on one side or both. */
     public List<EventRow> tradesOf(int participantId, int instrumentId, long orderId, RowRange range) {
-        String own =
-                either(side -> side + "participant_id = " + participantId + " AND " + is(side + "order_id", orderId));
+        return tradesOf(participantId, 0, instrumentId, orderId, range);
+    }
+
+    /** The same for one of its accounts. */
+    public List<EventRow> tradesOf(int participantId, int accountId, int instrumentId, long orderId, RowRange range) {
+        String own = either(side -> owner(side, participantId, accountId) + " AND " + is(side + "order_id", orderId));
         return rows(TRADES, own + " AND " + is("instrument_id", instrumentId), range);
     }
 
@@ -101,7 +105,7 @@ public final class StoreQueries {
 
     /** The close-outs, margin calls, haircuts and unpaid losses of a participant. */
     public List<EventRow> marginEvents(int participantId, int accountId, int instrumentId, RowRange range) {
-        String own = "participant_id = " + participantId + " AND " + is("account_id", accountId) + " AND "
+        String own = owner("", participantId, accountId) + " AND "
                 + is("instrument_id", instrumentId);
         return merged(range, MARGIN_EVENTS.stream().map(table -> inSteps(table, own, range)));
     }
@@ -142,14 +146,19 @@ public final class StoreQueries {
 
     /** The events that ended or refused orders of a participant. */
     public List<EventRow> ends(int participantId, int instrumentId, RowRange range) {
+        return ends(participantId, 0, instrumentId, range);
+    }
+
+    /** The same for one of its accounts. */
+    public List<EventRow> ends(int participantId, int accountId, int instrumentId, RowRange range) {
         String instrument = " AND " + is("instrument_id", instrumentId);
-        String own = "participant_id = " + participantId;
+        String own = owner("", participantId, accountId);
         return merged(
                 range,
                 Stream.of(
                         rows(
                                 TRADES,
-                                either(side -> side + own + " AND " + side + "leaves_qty_units = 0") + instrument,
+                                either(side -> owner(side, participantId, accountId) + " AND " + side + "leaves_qty_units = 0") + instrument,
                                 range),
                         rows(ORDER_EVENTS, own + " AND kind IN ('CANCELLED', 'EXPIRED')" + instrument, range),
                         rows(REJECTIONS, own + " AND kind = 'NEW_ORDER'" + instrument, range)));
@@ -191,7 +200,7 @@ public final class StoreQueries {
     public EventRow naming(int participantId, int accountId, String name, long lastSeq) {
         RowRange last = RowRange.upTo(lastSeq, false, 1);
         String named =
-                "participant_id = " + participantId + " AND " + is("account_id", accountId) + " AND cl_ord_text = ?";
+                owner("", participantId, accountId) + " AND cl_ord_text = ?";
         List<EventRow> found = merged(
                 last,
                 Stream.of(
@@ -292,6 +301,10 @@ public final class StoreQueries {
                         + " GROUP BY " + start + range.orderedBy("1"),
                 row -> row.getLong(1));
         return rows(BOOK_LEVELS, its + " AND level <= " + depth + " AND " + in("seq", samples) + " ORDER BY level");
+    }
+
+    private static String owner(String side, int participantId, int accountId) {
+        return side + "participant_id = " + participantId + " AND " + is(side + "account_id", accountId);
     }
 
     private static String is(String column, long id) {

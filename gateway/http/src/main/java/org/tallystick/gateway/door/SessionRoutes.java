@@ -18,6 +18,7 @@ import org.tallystick.gateway.http.Caller;
 import org.tallystick.gateway.http.CommandApi;
 import org.tallystick.gateway.http.RouteRole;
 import org.tallystick.gateway.http.Routes;
+import org.tallystick.gateway.http.Scope;
 import org.tallystick.gateway.market.MarketState;
 import org.tallystick.gateway.market.Party;
 
@@ -27,10 +28,13 @@ public record SessionRoutes(
     private static final int LOG_OUT_SECONDS = 2;
 
     public void addTo(Routes routes) {
-        routes.get("/session", RouteRole.PUBLIC, call -> describe(call, call.caller(), identities.logIn(call)))
+        routes.get("/session", RouteRole.PUBLIC, Scope.ANY, call -> describe(call, call.caller(), identities.logIn(call)))
+                .lenient()
                 .local();
-        routes.post("/session", RouteRole.PUBLIC, this::logIn).local().once();
-        routes.add("DELETE", "/session", RouteRole.PUBLIC, this::logOut).local();
+        routes.post("/session", RouteRole.PUBLIC, Scope.ANY, this::logIn)
+                .lenient().local().once();
+        routes.add("DELETE", "/session", RouteRole.PUBLIC, Scope.ANY, this::logOut)
+                .lenient().local();
     }
 
     private Object logIn(Call call) {

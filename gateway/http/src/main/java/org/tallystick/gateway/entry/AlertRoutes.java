@@ -9,6 +9,7 @@ import org.tallystick.codecs.types.PriceCondition;
 import org.tallystick.gateway.http.Call;
 import org.tallystick.gateway.http.RouteRole;
 import org.tallystick.gateway.http.Routes;
+import org.tallystick.gateway.http.Scope;
 import org.tallystick.gateway.market.AlertInfo;
 import org.tallystick.gateway.market.Asset;
 import org.tallystick.gateway.market.OwnTransaction;
@@ -16,9 +17,11 @@ import org.tallystick.gateway.market.OwnTransaction;
 /** Sets, lists and cancels price alerts. */
 record AlertRoutes(OrderRequests requests) {
     void addTo(Routes routes) {
-        routes.post("/assets/{assetID}/alerts/makeAlert", RouteRole.TRADE, requests.command(this::make));
-        routes.get("/alerts/open", RouteRole.VIEW, this::open);
-        routes.post("/alerts/cancelAlert/{alertID}", RouteRole.TRADE, this::cancel)
+        routes.post("/assets/{assetID}/alerts/makeAlert", RouteRole.TRADE, Scope.ONE, requests.command(this::make));
+        routes.get("/alerts/open", RouteRole.VIEW, Scope.ROWS, this::open)
+                .csv()
+                .lenient();
+        routes.post("/alerts/cancelAlert/{alertID}", RouteRole.TRADE, Scope.ONE, this::cancel)
                 .cancels();
     }
 

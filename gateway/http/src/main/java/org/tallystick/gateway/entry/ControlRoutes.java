@@ -11,6 +11,7 @@ import org.tallystick.codecs.types.Side;
 import org.tallystick.gateway.http.Call;
 import org.tallystick.gateway.http.RouteRole;
 import org.tallystick.gateway.http.Routes;
+import org.tallystick.gateway.http.Scope;
 import org.tallystick.gateway.market.Asset;
 
 /** What concerns many orders: a participant's mass cancel and dead man's switch. */
@@ -21,10 +22,11 @@ record ControlRoutes(OrderRequests requests) {
             routes.post(
                             path,
                             RouteRole.TRADE,
+                            Scope.ALL,
                             call -> requests.link().catchUp().thenComposeAsync(now -> cancelAll(call), call.executor()))
                     .cancels();
         }
-        routes.post("/orders/cancelAfter", RouteRole.TRADE, this::cancelAfter)
+        routes.post("/orders/cancelAfter", RouteRole.TRADE, Scope.ALL, this::cancelAfter)
                 .cancels()
                 .once();
     }

@@ -24,6 +24,7 @@ import org.tallystick.gateway.http.Call;
 import org.tallystick.gateway.http.CommandApi;
 import org.tallystick.gateway.http.RouteRole;
 import org.tallystick.gateway.http.Routes;
+import org.tallystick.gateway.http.Scope;
 import org.tallystick.gateway.market.Asset;
 import org.tallystick.gateway.market.Clearing;
 import org.tallystick.gateway.market.Currency;
@@ -66,8 +67,9 @@ record DefinitionRoutes(OrderRequests requests) {
         routes.post(
                 "/admin/asset",
                 RouteRole.MARKET,
+                Scope.NEW_ASSET,
                 call -> requests.link().catchUp().thenComposeAsync(now -> define(call), call.executor()));
-        routes.post("/assets/{assetID}/admin/terms", RouteRole.MONEY, requests.command(this::replaceTerms));
+        routes.post("/assets/{assetID}/admin/terms", RouteRole.MONEY, Scope.ONE, requests.command(this::replaceTerms));
     }
 
     private CompletableFuture<?> define(Call call) {

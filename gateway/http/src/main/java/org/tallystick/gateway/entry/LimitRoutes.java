@@ -25,6 +25,7 @@ import org.tallystick.gateway.http.Call;
 import org.tallystick.gateway.http.Caller;
 import org.tallystick.gateway.http.RouteRole;
 import org.tallystick.gateway.http.Routes;
+import org.tallystick.gateway.http.Scope;
 import org.tallystick.gateway.market.Asset;
 import org.tallystick.gateway.market.MarketState;
 import org.tallystick.gateway.market.Sparse;
@@ -34,7 +35,8 @@ record LimitRoutes(OrderRequests requests) {
     private static final int MAX_LISTED = 10_000;
 
     void addTo(Routes routes) {
-        routes.get("/limits", List.of(RouteRole.VIEW, RouteRole.RISK), requests.command(this::list));
+        routes.get("/limits", List.of(RouteRole.VIEW, RouteRole.RISK), Scope.ROWS, requests.command(this::list))
+                .jsonOnly();
     }
 
     private CompletableFuture<?> list(Call call) {

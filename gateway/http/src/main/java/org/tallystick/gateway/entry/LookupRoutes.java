@@ -5,6 +5,7 @@ import java.util.Set;
 import org.tallystick.gateway.http.Call;
 import org.tallystick.gateway.http.RouteRole;
 import org.tallystick.gateway.http.Routes;
+import org.tallystick.gateway.http.Scope;
 import org.tallystick.gateway.market.Asset;
 import org.tallystick.gateway.market.MarketState;
 import org.tallystick.gateway.market.OrderInfo;
@@ -15,9 +16,13 @@ record LookupRoutes(OrderRequests requests) {
 
     void addTo(Routes routes) {
         for (String orders : List.of("/orders/", "/assets/{assetID}/orders/")) {
-            routes.get(orders + "open", RouteRole.VIEW, this::open);
-            routes.get(orders + "{orderID}", RouteRole.VIEW, call -> describe(requests.order(call)));
-            routes.get(orders + "by-client-id/{clientOrderID}", RouteRole.VIEW, this::named);
+            routes.get(orders + "open", RouteRole.VIEW, Scope.OPEN_ORDERS, this::open)
+                    .csv()
+                    .lenient();
+            routes.get(orders + "{orderID}", RouteRole.VIEW, Scope.ONE, call -> describe(requests.order(call)))
+                    .lenient();
+            routes.get(orders + "by-client-id/{clientOrderID}", RouteRole.VIEW, Scope.CLIENT_ID, this::named)
+                    .lenient();
         }
     }
 

@@ -26,6 +26,7 @@ import org.tallystick.gateway.http.ApiJson;
 import org.tallystick.gateway.http.Call;
 import org.tallystick.gateway.http.RouteRole;
 import org.tallystick.gateway.http.Routes;
+import org.tallystick.gateway.http.Scope;
 import org.tallystick.gateway.market.Asset;
 import org.tallystick.gateway.market.MarketRoutes;
 import org.tallystick.gateway.market.Sparse;
@@ -52,8 +53,8 @@ record MassRoutes(OrderRequests requests) {
     private record Quote(Fields fields, Asset asset, Offer bid, Offer ask) {}
 
     void addTo(Routes routes) {
-        routes.post("/orders/massQuote", RouteRole.TRADE, requests.command(this::quote));
-        routes.post("/orders/massCancel", RouteRole.TRADE, requests.command(this::cancel))
+        routes.post("/orders/massQuote", RouteRole.TRADE, Scope.QUOTES, requests.command(this::quote));
+        routes.post("/orders/massCancel", RouteRole.TRADE, Scope.ALL, requests.command(this::cancel))
                 .cancels();
     }
 

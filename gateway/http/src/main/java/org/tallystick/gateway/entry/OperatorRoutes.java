@@ -26,6 +26,7 @@ import org.tallystick.gateway.http.CommandApi;
 import org.tallystick.gateway.http.Route;
 import org.tallystick.gateway.http.RouteRole;
 import org.tallystick.gateway.http.Routes;
+import org.tallystick.gateway.http.Scope;
 import org.tallystick.gateway.market.Asset;
 import org.tallystick.gateway.market.OwnTransaction;
 
@@ -37,7 +38,7 @@ record OperatorRoutes(OrderRequests requests) {
     void addTo(Routes routes) {
         for (CommandDefinition command : CommandApi.commands()) {
             boolean isUncross = command.message().templateId() == UncrossRequestEncoder.TEMPLATE_ID;
-            Route route = routes.post(command.http(), CommandApi.roles(command), requests.command(call -> {
+            Route route = routes.post(command.http(), CommandApi.roles(command), CommandApi.scope(command), requests.command(call -> {
                 OperatorForm form = new OperatorForm(requests.market(), call, command, Map.of());
                 return isUncross ? uncross(call, form) : apply(call, form);
             }));
@@ -49,9 +50,10 @@ record OperatorRoutes(OrderRequests requests) {
         routes.post(
                 "/assets/{assetID}/admin/halt",
                 CommandApi.roles(phase),
+                Scope.ONE,
                 requests.command(call ->
                         apply(call, new OperatorForm(requests.market(), call, phase, Map.of("phase", "HALTED")))));
-        routes.post("/admin/calendar", RouteRole.MARKET, this::loadCalendar);
+        routes.post("/admin/calendar", RouteRole.MARKET, Scope.ALL, this::loadCalendar);
     }
 
     private CompletableFuture<PendingCommand.Receipt> send(Call call, OperatorForm form, PendingCommand.Kind kind) {

@@ -16,6 +16,7 @@ import org.tallystick.gateway.http.Call;
 import org.tallystick.gateway.http.Entrance;
 import org.tallystick.gateway.http.RouteRole;
 import org.tallystick.gateway.http.Routes;
+import org.tallystick.gateway.http.Scope;
 
 /** Orders and their changes as messages with an {@code op}, in a batch or over a socket. Each is a call of its own route. */
 public final class OrderMessages {
@@ -58,7 +59,7 @@ public final class OrderMessages {
 
     /** Adds the route of batches. The door lets it pass like a cancel, and then counts each of its entries. */
     public void addRoute() {
-        routes.post("/orders/batch", RouteRole.TRADE, this::batch).cancels();
+        routes.post("/orders/batch", RouteRole.TRADE, Scope.BATCH, this::batch).cancels();
     }
 
     /** {@return the results of the entries of a batch} */

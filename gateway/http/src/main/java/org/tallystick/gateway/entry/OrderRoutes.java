@@ -20,6 +20,7 @@ import org.tallystick.gateway.http.ApiJson;
 import org.tallystick.gateway.http.Call;
 import org.tallystick.gateway.http.RouteRole;
 import org.tallystick.gateway.http.Routes;
+import org.tallystick.gateway.http.Scope;
 import org.tallystick.gateway.market.Asset;
 import org.tallystick.gateway.market.MarketState;
 import org.tallystick.gateway.market.OrderInfo;
@@ -42,18 +43,19 @@ record OrderRoutes(OrderRequests requests) {
     }
 
     void addTo(Routes routes) {
-        routes.post(OF_ASSET + "/orders/" + MAKE, RouteRole.TRADE, requests.command(this::make));
+        routes.post(OF_ASSET + "/orders/" + MAKE, RouteRole.TRADE, Scope.ONE, requests.command(this::make));
         // After a barrier, so that it misses no fill.
         routes.post(
                 "/assets/{assetID}/positions/close",
                 RouteRole.TRADE,
+                Scope.ONE,
                 call -> requests.link().catchUp().thenComposeAsync(now -> close(call), call.executor()));
         for (String orders : List.of(OF_ASSET + "/orders/", "/orders/")) {
             for (String id : List.of(BY_ID, BY_CLIENT_ID)) {
-                routes.post(orders + REPLACE + id, RouteRole.TRADE, requests.command(this::replace));
-                routes.post(orders + REDUCE + id, RouteRole.TRADE, requests.command(this::reduce));
+                routes.post(orders + REPLACE + id, RouteRole.TRADE, Scope.CLIENT_ID, requests.command(this::replace));
+                routes.post(orders + REDUCE + id, RouteRole.TRADE, Scope.CLIENT_ID, requests.command(this::reduce));
                 for (String method : List.of("POST", "DELETE")) {
-                    routes.add(method, orders + CANCEL + id, RouteRole.TRADE, requests.command(this::cancel))
+                    routes.add(method, orders + CANCEL + id, RouteRole.TRADE, Scope.CLIENT_ID, requests.command(this::cancel))
                             .cancels();
                 }
             }

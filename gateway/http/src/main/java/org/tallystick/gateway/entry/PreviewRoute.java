@@ -13,13 +13,14 @@ import org.tallystick.codecs.types.Side;
 import org.tallystick.gateway.http.ApiException;
 import org.tallystick.gateway.http.RouteRole;
 import org.tallystick.gateway.http.Routes;
+import org.tallystick.gateway.http.Scope;
 import org.tallystick.gateway.market.Asset;
 import org.tallystick.gateway.market.MarketState;
 
 /** Tells what an order would cost, and whether the exchange would find the money for it. It sends nothing. */
 record PreviewRoute(OrderRequests requests) {
     void addTo(Routes routes) {
-        routes.post("/assets/{assetID}/orders/preview", RouteRole.VIEW, call -> {
+        routes.post("/assets/{assetID}/orders/preview", RouteRole.VIEW, Scope.ONE, call -> {
             Asset asset = requests.asset(call);
             Fields fields = Fields.of(call);
             OrderForm order = OrderForm.read(fields, asset).get(0);

@@ -23,6 +23,8 @@ import org.tallystick.gateway.http.Call;
 import org.tallystick.gateway.http.Route;
 import org.tallystick.gateway.http.RouteRole;
 import org.tallystick.gateway.http.Routes;
+import org.tallystick.gateway.http.Scope;
+import org.tallystick.gateway.market.AskedAccounts;
 import org.tallystick.gateway.market.Asset;
 import org.tallystick.gateway.market.ChannelKind;
 import org.tallystick.gateway.market.MarketRoutes;
@@ -46,15 +48,27 @@ public final class HistoryRoutes {
     public static void add(Routes routes, MarketState market, HistoryStore store) {
         HistoryRoutes past = new HistoryRoutes(market, store);
         for (String method : List.of("GET", "POST")) {
-            routes.add(method, "/assets/{assetID}/data/priceHistory", RouteRole.PUBLIC, past.list(past::candles, true));
-            routes.add(method, "/assets/{assetID}/data/LOBHistory", RouteRole.PUBLIC, past.list(past::books, true));
+            routes.add(method, "/assets/{assetID}/data/priceHistory", RouteRole.PUBLIC, Scope.ONE, past.list(past::candles, true))
+                    .csv("candles")
+                    .lenient();
+            routes.add(method, "/assets/{assetID}/data/LOBHistory", RouteRole.PUBLIC, Scope.ONE, past.list(past::books, true))
+                    .csv("books")
+                    .lenient();
         }
-        routes.get("/assets/{assetID}/data/trades", RouteRole.PUBLIC, past.list(past::trades, false));
+        routes.get("/assets/{assetID}/data/trades", RouteRole.PUBLIC, Scope.ONE, past.list(past::trades, false))
+                .csv("trades")
+                .lenient();
         new MoneyHistory(market, store).addTo(routes, action -> past.list(action, false));
         market.askForOldBusts(tradeId -> store.ask(market.seq(), queries -> queries.isBusted(tradeId)));
-        routes.get("/fills", RouteRole.VIEW, past.list(past::fills, false));
-        routes.get("/orders/ended", RouteRole.VIEW, past.list(past::ended, false));
-        routes.get("/orders/{orderID}/why", RouteRole.VIEW, past::why);
+        routes.get("/fills", RouteRole.VIEW, Scope.HISTORY, past.list(past::fills, false))
+                .csv("fills")
+                .lenient();
+        routes.get("/orders/ended", RouteRole.VIEW, Scope.HISTORY, past.list(past::ended, false))
+                .csv("orders")
+                .lenient();
+        routes.get("/orders/{orderID}/why", RouteRole.VIEW, Scope.ONE, past::why)
+                .csv("steps")
+                .lenient();
     }
 
     /** A list waits until the market has its past, and says where the history begins unless it has all. */
@@ -135,15 +149,15 @@ public final class HistoryRoutes {
     }
 
     private ObjectNode fills(Call call) {
-        int owner = call.caller().participantId();
+        AskedAccounts owner = AskedAccounts.of(market, call);
         int assetId = MarketRoutes.askedAssetId(market, call);
         long orderId = call.number("orderID", 1, Long.MAX_VALUE, 0);
-        HistoryPage page = HistoryPage.ofEvents(call, history.lastSeq(ChannelKind.FILLS, null, owner));
+        HistoryPage page = HistoryPage.ofEvents(call, history.lastSeq(ChannelKind.FILLS, null, owner.participantId()));
         Predicate<EventRow> isListed = listed(call);
         List<EventRow> trades = ask(
                 page,
                 queries -> queries.tradesOf(
-                        owner, assetId, orderId, orderId == 0 ? page.kept(store.start()) : page.range()));
+                        owner.participantId(), owner.accountId(), assetId, orderId, orderId == 0 ? page.kept(store.start()) : page.range()));
         return page.put(
                 Sparse.object(),
                 "fills",
@@ -160,12 +174,12 @@ public final class HistoryRoutes {
     }
 
     private ObjectNode ended(Call call) {
-        int owner = call.caller().participantId();
+        AskedAccounts owner = AskedAccounts.of(market, call);
         int assetId = MarketRoutes.askedAssetId(market, call);
-        HistoryPage page = HistoryPage.ofEvents(call, history.lastSeq(ChannelKind.REPORTS, null, owner));
+        HistoryPage page = HistoryPage.ofEvents(call, history.lastSeq(ChannelKind.REPORTS, null, owner.participantId()));
         Map<Long, OrderInfo> orders = new HashMap<>();
         List<EventRow> ends = ask(page, queries -> {
-            List<EventRow> rows = queries.ends(owner, assetId, page.kept(store.start()));
+            List<EventRow> rows = queries.ends(owner.participantId(), owner.accountId(), assetId, page.kept(store.start()));
             orders.putAll(history.orders(
                     queries,
                     rows.stream().flatMap(row -> endedBy(owner, row)).toList(),
@@ -191,14 +205,14 @@ public final class HistoryRoutes {
                 : known.json();
     }
 
-    private Stream<Long> endedBy(int owner, EventRow row) {
+    private Stream<Long> endedBy(AskedAccounts owner, EventRow row) {
         return row.table() == ExportTable.TRADES
                 ? sides(owner, row).filter(fill -> fill.openQty() == 0).map(OwnFill::orderId)
                 : Stream.of(row.number("order_id")).filter(id -> id != ABSENT);
     }
 
-    private Stream<OwnFill> sides(int owner, EventRow trade) {
-        return OwnFill.of(market.assetOf(trade), trade).stream().filter(fill -> fill.participantId() == owner);
+    private Stream<OwnFill> sides(AskedAccounts owner, EventRow trade) {
+        return OwnFill.of(market.assetOf(trade), trade).stream().filter(fill -> owner.include(fill.participantId(), fill.accountId()));
     }
 
     private ObjectNode why(Call call) {

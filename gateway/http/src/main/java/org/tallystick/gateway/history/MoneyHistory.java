@@ -15,6 +15,7 @@ import org.tallystick.gateway.http.Call;
 import org.tallystick.gateway.http.Route;
 import org.tallystick.gateway.http.RouteRole;
 import org.tallystick.gateway.http.Routes;
+import org.tallystick.gateway.http.Scope;
 import org.tallystick.gateway.market.AskedAccounts;
 import org.tallystick.gateway.market.Asset;
 import org.tallystick.gateway.market.Currency;
@@ -29,12 +30,16 @@ record MoneyHistory(MarketState market, HistoryStore store) {
     private static final long EVENTS_A_PAGE = 1 << 24;
 
     void addTo(Routes routes, Function<Function<Call, ObjectNode>, Route.Action> list) {
-        routes.get("/statement", AskedAccounts.ROLES, list.apply(this::statement))
+        routes.get("/statement", AskedAccounts.ROLES, Scope.HISTORY, list.apply(this::statement))
+                .csv("entries")
                 .reads();
-        routes.get("/margin/events", AskedAccounts.ROLES, list.apply(this::marginEvents))
+        routes.get("/margin/events", AskedAccounts.ROLES, Scope.HISTORY, list.apply(this::marginEvents))
+                .csv("events")
                 .reads();
-        routes.get("/assets/{assetID}/data/marks", RouteRole.PUBLIC, list.apply(call -> marks(call, false)));
-        routes.get("/assets/{assetID}/data/funding", RouteRole.PUBLIC, list.apply(call -> marks(call, true)));
+        routes.get("/assets/{assetID}/data/marks", RouteRole.PUBLIC, Scope.ONE, list.apply(call -> marks(call, false)))
+                .csv("marks");
+        routes.get("/assets/{assetID}/data/funding", RouteRole.PUBLIC, Scope.ONE, list.apply(call -> marks(call, true)))
+                .csv("marks");
     }
 
     private ObjectNode statement(Call call) {

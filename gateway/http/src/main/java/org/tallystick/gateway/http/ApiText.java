@@ -102,15 +102,9 @@ public final class ApiText {
                         : ZoneOffset.of(parts.group(3).replace(' ', '+')));
     }
 
-    /** {@return the last nanosecond that is written as this time} A time that states nanoseconds stays as it is. */
-    public static long lastNsOf(long timeNs) {
-        return timeNs % NS_PER_MICROSECOND == 0 && timeNs < Long.MAX_VALUE - NS_PER_MICROSECOND
-                ? timeNs + NS_PER_MICROSECOND - 1
-                : timeNs;
-    }
-
-    /** {@return a time in UTC with six decimals, so that a column has one format and sorts as text} */
+    /** {@return a time in UTC with six decimals, which most parsers accept, or with nine where six would lose data} */
     public static String time(long timeNs) {
-        return TIME.format(Instant.EPOCH.plusNanos(timeNs));
+        Instant time = Instant.EPOCH.plusNanos(timeNs);
+        return timeNs % NS_PER_MICROSECOND == 0 ? TIME.format(time) : time.toString();
     }
 }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import java.util.Locale;
+import org.tallystick.codecs.entry.AssetDefinitionEncoder;
 import org.tallystick.codecs.entry.LiquidationBudgetRequestEncoder;
 import org.tallystick.codecs.keys.KeyRole;
 import org.tallystick.codecs.schema.CommandDefinition;
@@ -39,6 +40,14 @@ public final class CommandApi {
         return KeyRole.of(command.roles()).stream()
                 .map(role -> RouteRole.valueOf(role.name()))
                 .toList();
+    }
+
+    /** {@return where a command goes unless it names an instrument} Money is on one shard; all have the rest. */
+    public static Scope scope(CommandDefinition command) {
+        if (command.message().templateId() == AssetDefinitionEncoder.TEMPLATE_ID) {
+            return Scope.NEW_CURRENCY;
+        }
+        return command.first(FieldKind.AMOUNT) == null ? Scope.ALL : Scope.ONE;
     }
 
     /** {@return whether it books an amount} */

@@ -20,13 +20,11 @@ import org.tallystick.codecs.schema.CsvText;
  * @param isBook whether a row has bids and asks, and becomes one line for each level
  */
 record CsvAnswer(JsonPointer rows, boolean isBook, List<Column> columns) {
-    /** The key of an operation that names the field with its rows. It is empty where that is the whole answer. */
-    static final String ROWS = "x-csv";
-
     /** The key of a field that was added to a released object. Columns ascend by it, so that none changes its place. */
     private static final String SINCE = "x-since";
 
     private static final String PROPERTIES = "properties";
+    private static final String ITEMS = "items";
     private static final String BIDS = "bids";
     private static final String ASKS = "asks";
     private static final String SIDE = "side";
@@ -40,16 +38,27 @@ record CsvAnswer(JsonPointer rows, boolean isBook, List<Column> columns) {
         }
     }
 
-    static CsvAnswer of(JsonNode api, JsonNode operation) {
-        String field = operation.get(ROWS).asText();
-        JsonNode answer = OpenApi.resolve(api, operation.at("/responses/200" + OpenApi.JSON_SCHEMA));
-        JsonNode list = field.isEmpty() ? answer : answer.get(PROPERTIES).get(field);
-        ObjectNode fields = OpenApi.resolve(api, list.has("items") ? list.get("items") : list)
+    /** {@return the CSV that a route declares, or null} */
+    static CsvAnswer of(JsonNode api, Route route) {
+        String field = route.csvRows();
+        JsonNode answer = OpenApi.resolve(api, OpenApi.operation(api, route).at("/responses/200" + OpenApi.JSON_SCHEMA));
+        if (field == null) {
+            boolean isList = route.scope().isList() || answer.has(ITEMS) || answer.path(PROPERTIES).has("next");
+            if (isList && !route.isJsonOnly()) {
+                throw new IllegalStateException(route.path() + " is a list: declare it with csv() or jsonOnly()");
+            }
+            return null;
+        }
+        JsonNode list = field.isEmpty() ? answer : answer.path(PROPERTIES).path(field);
+        if (!list.has(ITEMS) && !list.path(PROPERTIES).has(BIDS)) {
+            throw new IllegalStateException(route.path() + " has no array '" + field + "' for its CSV");
+        }
+        ObjectNode fields = OpenApi.resolve(api, list.has(ITEMS) ? list.get(ITEMS) : list)
                 .get(PROPERTIES)
                 .deepCopy();
         boolean isBook = fields.has(BIDS);
         if (isBook) {
-            JsonNode level = OpenApi.resolve(api, fields.get(BIDS).get("items"));
+            JsonNode level = OpenApi.resolve(api, fields.get(BIDS).get(ITEMS));
             fields.remove(List.of(BIDS, ASKS)).putObject(SIDE);
             fields.setAll((ObjectNode) level.get(PROPERTIES));
         }

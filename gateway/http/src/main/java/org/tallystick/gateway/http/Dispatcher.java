@@ -26,7 +26,7 @@ public final class Dispatcher extends Handler.Abstract {
     private final Entrance entrance;
     private final Consumer<String> log;
     private final PageFiles files = new PageFiles();
-    private final Map<String, RouteParameters> parameters;
+    private final Map<Route, RouteParameters> parameters;
 
     public Dispatcher(Routes routes, Entrance entrance, Consumer<String> log) {
         this(routes, entrance, log, UnaryOperator.identity());
@@ -34,7 +34,7 @@ public final class Dispatcher extends Handler.Abstract {
 
     /** The same for routes whose description differs from that of the resources. */
     public Dispatcher(Routes routes, Entrance entrance, Consumer<String> log, UnaryOperator<ObjectNode> description) {
-        this.parameters = RouteParameters.byRoute(description.apply(OpenApi.document()));
+        this.parameters = RouteParameters.byRoute(routes, description.apply(OpenApi.document(routes)));
         this.routes = routes;
         this.entrance = entrance;
         this.log = log;
@@ -121,9 +121,7 @@ public final class Dispatcher extends Handler.Abstract {
     private CompletionStage<Object> answer(Call call, Caller caller) {
         call.admit(caller);
         try {
-            RouteParameters described =
-                    parameters.get(call.route().method() + " " + call.route().path());
-            UnaryOperator<Object> format = described == null ? UnaryOperator.identity() : described.check(call);
+            UnaryOperator<Object> format = parameters.get(call.route()).check(call);
             Object answer = call.route().action().answer(call);
             return answer instanceof CompletionStage<?> later
                     ? later.thenApply(format)

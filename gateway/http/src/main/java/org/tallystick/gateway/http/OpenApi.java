@@ -37,36 +37,46 @@ public final class OpenApi {
 
     /** {@return the same, with changes to what the resources say} */
     public static ObjectNode describe(Routes routes, UnaryOperator<ObjectNode> changes) {
-        ObjectNode all = changes.apply(document());
+        ObjectNode all = changes.apply(document(routes));
         JsonNode errors = describeErrors(all);
         for (Route route : routes.all()) {
-            if (all.get(PATHS).path(route.path()).get(route.method().toLowerCase(Locale.ROOT))
-                    instanceof ObjectNode operation) {
-                complete(operation, route);
-                addErrors(operation, route, errors);
-            }
+            complete(operation(all, route), route);
+            addErrors(operation(all, route), route, errors);
         }
         SharedTypes.applyTo(all);
         return all;
     }
 
-    /** {@return what the resources and the dictionary say} */
-    static ObjectNode document() {
+    /** {@return what the resources, the dictionary and the lists among the routes say} */
+    static ObjectNode document(Routes routes) {
         ObjectNode all = ApiJson.object();
-        for (String part : List.of("entry", "market", "protection", "money", "seal", "lists", "errors")) {
+        for (String part : List.of("entry", "market", "protection", "money", "seal", "errors")) {
             merge(all, part);
         }
         CommandApi.describe(all);
         addChanges(all.withObjectProperty(PATHS));
         OrderFieldJson.addTo(all);
-        all.findParents(CsvAnswer.ROWS)
-                .forEach(list -> ((ObjectNode) list)
-                        .withArrayProperty(PARAMETERS)
-                        .addObject()
-                        .put(REF, "#/components/parameters/format"));
         ObjectNode paths = ApiJson.object();
         all.get(PATHS).properties().forEach(path -> paths.set(Routes.PREFIX + path.getKey(), path.getValue()));
-        return all.set(PATHS, paths);
+        all.set(PATHS, paths);
+        for (Route route : routes.all()) {
+            if (route.csvRows() != null) {
+                operation(all, route)
+                        .put("x-csv", route.csvRows())
+                        .withArrayProperty(PARAMETERS)
+                        .addObject()
+                        .put(REF, "#/components/parameters/format");
+            }
+        }
+        return all;
+    }
+
+    /** {@return the description of a route} */
+    public static ObjectNode operation(JsonNode api, Route route) {
+        if (api.get(PATHS).path(route.path()).get(route.method().toLowerCase(Locale.ROOT)) instanceof ObjectNode found) {
+            return found;
+        }
+        throw new IllegalStateException("no file in openapi/ describes " + route.method() + " " + route.path());
     }
 
     /** Adds what a resource says to a description. */

@@ -3,7 +3,7 @@ package org.tallystick.gateway.http;
 import java.util.Arrays;
 import java.util.List;
 
-/** A method and a path, who may call them, and what answers. */
+/** A method and a path, who may call them, which shards answer, and how. */
 public final class Route {
     /** Answers a request, on a thread of the server. */
     @FunctionalInterface
@@ -20,18 +20,64 @@ public final class Route {
     private final String path;
     private final String[] segments;
     private final List<RouteRole> roles;
+    private final Scope scope;
     private final Action action;
+    private String csvRows;
+    private boolean isJsonOnly;
+    private boolean isLenient;
     private boolean isLocal;
     private boolean isCancel;
     private boolean isOnce;
     private boolean isRead;
 
-    Route(String method, String path, List<RouteRole> roles, Action action) {
+    Route(String method, String path, List<RouteRole> roles, Scope scope, Action action) {
         this.method = method;
         this.path = path;
         this.segments = path.split("/");
         this.roles = roles;
+        // An instrument or an order's id names its shard, so a route's variants with and without one can share a line.
+        this.scope = indexOf("assetID") >= 0 || indexOf("orderID") >= 0 ? Scope.ONE : scope;
         this.action = action;
+    }
+
+    /** Offers the array in a field of the response as CSV. */
+    public Route csv(String field) {
+        csvRows = field;
+        return this;
+    }
+
+    /** Offers the whole response as CSV. */
+    public Route csv() {
+        return csv("");
+    }
+
+    /** States that a list has no CSV. A gateway does not start with a list that states neither. */
+    public Route jsonOnly() {
+        isJsonOnly = true;
+        return this;
+    }
+
+    /** Ignores unknown parameters other than filters, which released clients rely on. Not for commands or new routes. */
+    public Route lenient() {
+        isLenient = true;
+        return this;
+    }
+
+    public Scope scope() {
+        return scope;
+    }
+
+    /** {@return the field with the rows of its CSV; empty for the whole response, and null without CSV} */
+    public String csvRows() {
+        return csvRows;
+    }
+
+    boolean isJsonOnly() {
+        return isJsonOnly;
+    }
+
+    boolean isLenient() {
+        return isLenient;
     }
 
     /** Answers without catching up with the exchange first. */
@@ -94,7 +140,10 @@ public final class Route {
 
     /** {@return the same route with another action} */
     Route with(Action other) {
-        Route route = new Route(method, path, roles, other);
+        Route route = new Route(method, path, roles, scope, other);
+        route.csvRows = csvRows;
+        route.isJsonOnly = isJsonOnly;
+        route.isLenient = isLenient;
         route.isLocal = isLocal;
         route.isCancel = isCancel;
         route.isOnce = isOnce;

@@ -9,26 +9,26 @@ public final class Routes {
 
     private final List<Route> all = new ArrayList<>();
 
-    public Route get(String path, RouteRole access, Route.Action action) {
-        return add("GET", path, access, action);
+    public Route get(String path, RouteRole access, Scope scope, Route.Action action) {
+        return add("GET", path, access, scope, action);
     }
 
-    public Route post(String path, RouteRole access, Route.Action action) {
-        return add("POST", path, access, action);
-    }
-
-    /** Adds a route that any one of several roles allows. */
-    public Route post(String path, List<RouteRole> roles, Route.Action action) {
-        return add(new Route("POST", PREFIX + path, roles, action));
+    public Route post(String path, RouteRole access, Scope scope, Route.Action action) {
+        return add("POST", path, access, scope, action);
     }
 
     /** Adds a route that any one of several roles allows. */
-    public Route get(String path, List<RouteRole> roles, Route.Action action) {
-        return add(new Route("GET", PREFIX + path, roles, action));
+    public Route post(String path, List<RouteRole> roles, Scope scope, Route.Action action) {
+        return add(new Route("POST", PREFIX + path, roles, scope, action));
     }
 
-    public Route add(String method, String path, RouteRole access, Route.Action action) {
-        return add(new Route(method, PREFIX + path, List.of(access), action));
+    /** Adds a route that any one of several roles allows. */
+    public Route get(String path, List<RouteRole> roles, Scope scope, Route.Action action) {
+        return add(new Route("GET", PREFIX + path, roles, scope, action));
+    }
+
+    public Route add(String method, String path, RouteRole access, Scope scope, Route.Action action) {
+        return add(new Route(method, PREFIX + path, List.of(access), scope, action));
     }
 
     /** Adds the route of another table, with another action. */

@@ -8,7 +8,7 @@ import org.tallystick.gateway.http.Call;
 import org.tallystick.gateway.http.Caller;
 import org.tallystick.gateway.http.RouteRole;
 
-/** The accounts whose money a request asks for: one of a participant, or with the account 0 all of them. */
+/** The accounts that a request asks about: one of a participant, or with the account 0 all of them. */
 public record AskedAccounts(int participantId, int accountId) {
     /** The roles of which any one allows such a request. */
     public static final List<RouteRole> ROLES = List.of(RouteRole.VIEW, RouteRole.MONEY);

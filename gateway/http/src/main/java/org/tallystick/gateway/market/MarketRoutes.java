@@ -15,6 +15,7 @@ import org.tallystick.gateway.http.ApiException;
 import org.tallystick.gateway.http.Call;
 import org.tallystick.gateway.http.RouteRole;
 import org.tallystick.gateway.http.Routes;
+import org.tallystick.gateway.http.Scope;
 
 /** The routes that the present market answers. */
 public final class MarketRoutes {
@@ -40,42 +41,59 @@ public final class MarketRoutes {
     private MarketRoutes() {}
 
     public static void add(Routes routes, MarketState market) {
-        routes.get("/assets/all", RouteRole.PUBLIC, call -> assets(market, askedAsset(market, call)));
+        routes.get("/assets/all", RouteRole.PUBLIC, Scope.INSTRUMENTS, call -> assets(market, askedAsset(market, call)))
+                .csv()
+                .lenient();
         routes.get(
-                "/assets/{assetID}", RouteRole.PUBLIC, call -> read(market, call, data -> new Described(data).json()));
-        routes.get("/assets/{assetID}/data/LOBSnapshot", RouteRole.PUBLIC, call -> {
+                "/assets/{assetID}", RouteRole.PUBLIC, Scope.ONE, call -> read(market, call, data -> new Described(data).json()))
+                .lenient();
+        routes.get("/assets/{assetID}/data/LOBSnapshot", RouteRole.PUBLIC, Scope.ONE, call -> {
             int depth = (int) call.number("depth", 1, MAX_DEPTH, DEFAULT_DEPTH);
             return read(
                     market,
                     call,
                     data -> data.book.putLevels(ofBook(data).put("checksum", data.book.checksum()), depth));
-        });
+        })
+                .csv()
+                .lenient();
         routes.get(
                 "/assets/{assetID}/data/marketPrice",
                 RouteRole.PUBLIC,
-                call -> read(market, call, MarketRoutes::price));
+                Scope.ONE,
+                call -> read(market, call, MarketRoutes::price))
+                .lenient();
         routes.get(
-                "/assets/{assetID}/data/BASpread", RouteRole.PUBLIC, call -> read(market, call, MarketRoutes::spread));
+                "/assets/{assetID}/data/BASpread", RouteRole.PUBLIC, Scope.ONE, call -> read(market, call, MarketRoutes::spread))
+                .lenient();
         routes.get(
                 "/calendars",
                 RouteRole.PUBLIC,
-                call -> market.read(() -> market.model().calendars.all()));
-        routes.get("/calendars/{calendar}", RouteRole.PUBLIC, call -> steps(market, call));
+                Scope.DEFINITIONS,
+                call -> market.read(() -> market.model().calendars.all()))
+                .csv();
+        routes.get("/calendars/{calendar}", RouteRole.PUBLIC, Scope.FIRST, call -> steps(market, call))
+                .csv("steps");
         routes.get(
                 "/currencies",
                 RouteRole.PUBLIC,
+                Scope.DEFINITIONS,
                 call -> market.read(() -> market.model().money.bySymbol.values().stream()
                         .map(Currency::json)
-                        .toList()));
+                        .toList()))
+                .csv();
         routes.get(
                         "/positions",
                         AskedAccounts.ROLES,
+                        Scope.HOLDINGS,
                         call -> only(
                                 askedAsset(market, call), holdings(market, call, Accounts::positions), "positions"))
+                .csv("positions")
+                .lenient()
                 .reads();
-        routes.get("/balances", AskedAccounts.ROLES, call -> balances(market, call))
+        routes.get("/balances", AskedAccounts.ROLES, Scope.HOLDINGS, call -> balances(market, call))
+                .csv("balances")
                 .reads();
-        routes.get("/admin/books", RouteRole.MONEY, call -> {
+        routes.get("/admin/books", RouteRole.MONEY, Scope.ROWS, call -> {
                     call.caller()
                             .requireOperator(market.isOperator(call.caller().participantId()), RouteRole.MONEY, null);
                     return only(
@@ -83,6 +101,7 @@ public final class MarketRoutes {
                             market.read(() -> market.model().money.books()),
                             "derivatives");
                 })
+                .jsonOnly()
                 .reads();
     }
 

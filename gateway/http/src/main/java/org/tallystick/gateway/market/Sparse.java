@@ -26,11 +26,11 @@ public final class Sparse extends LinkedHashMap<String, JsonNode> {
         return object().put("seq", event.seq()).put("time", ApiText.time(event.timeNs()));
     }
 
-    /** {@return the first event and time that a history has whole; null where it has all} */
+    /** {@return the first event of a history, and the time after which it is complete; null where it has all} */
     public static ObjectNode keptFrom(HistoryStart start) {
         return start.isWhole()
                 ? null
-                : object().put("seq", start.afterSeq() + 1).put("time", ApiText.time(start.afterNs() + 1));
+                : object().put("seq", start.afterSeq() + 1).put("time", ApiText.time(start.afterNs()));
     }
 
     /** Ids of 64 bits are text, which JavaScript does not round. */

@@ -24,6 +24,7 @@ import org.tallystick.gateway.http.Caller;
 import org.tallystick.gateway.http.PlainText;
 import org.tallystick.gateway.http.RouteRole;
 import org.tallystick.gateway.http.Routes;
+import org.tallystick.gateway.http.Scope;
 import org.tallystick.gateway.market.MarketState;
 
 /**
@@ -58,15 +59,17 @@ public final class SealRoutes implements AutoCloseable {
         routes.get(
                         "/seal/key",
                         RouteRole.PUBLIC,
+                        Scope.ONE,
                         call -> answer(() -> seal().key().text()))
                 .local();
         routes.get(
                         "/seal/checkpoint",
                         RouteRole.PUBLIC,
+                        Scope.ONE,
                         call -> answer(() -> seal().checkpoint().text()))
                 .local();
-        routes.get("/seal/consistency", RouteRole.PUBLIC, this::consistency).local();
-        routes.get("/fills/{seq}/proof", RouteRole.VIEW, this::fill);
+        routes.get("/seal/consistency", RouteRole.PUBLIC, Scope.ONE, this::consistency).local();
+        routes.get("/fills/{seq}/proof", RouteRole.VIEW, Scope.ONE, this::fill);
     }
 
     private SealFolder seal() {

@@ -1,6 +1,7 @@
 package org.tallystick.gateway.shard;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -18,8 +19,8 @@ import java.util.TreeMap;
 final class HistoryMerge {
     /** The events of a shard that were not taken yet, each with its rows; and where the shard's own next page begins, or null. */
     private record Page(int shard, Deque<List<JsonNode>> events, JsonNode next) {
-        String time() {
-            return events.element().get(0).get("time").asText();
+        Instant time() {
+            return timeOf(events.element().get(0));
         }
 
         /** Its next event, which has not been read, may come before those of the others. */
@@ -50,6 +51,11 @@ final class HistoryMerge {
         pages.add(new Page(shard, events, next));
         // Events that come later belong to no older page.
         places.putIfAbsent(shard, isForward ? 0 : rows.isEmpty() ? 1 : seqOf(rows.get(0)) + 1);
+    }
+
+    /** Times of six and of nine decimals do not sort as text. */
+    static Instant timeOf(JsonNode row) {
+        return Instant.parse(row.get("time").asText());
     }
 
     private static long seqOf(JsonNode row) {

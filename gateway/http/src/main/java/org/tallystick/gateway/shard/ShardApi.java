@@ -4,10 +4,12 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
-import java.util.Map;
 import org.tallystick.codecs.MessageLimits;
 import org.tallystick.gateway.http.ApiJson;
 import org.tallystick.gateway.http.OpenApi;
+import org.tallystick.gateway.http.Route;
+import org.tallystick.gateway.http.Routes;
+import org.tallystick.gateway.http.Scope;
 
 /** Adds to the description of the API what a gateway over shards takes and answers besides. */
 final class ShardApi {
@@ -19,13 +21,8 @@ final class ShardApi {
 
     private ShardApi() {}
 
-    static ObjectNode describe(ObjectNode api) {
-        for (Map.Entry<String, JsonNode> path : api.get("paths").properties()) {
-            Scope scope = Scope.orOne(path.getKey());
-            if (scope.takesShard()) {
-                path.getValue().forEach(operation -> describe(api, (ObjectNode) operation, scope));
-            }
-        }
+    static ObjectNode describe(ObjectNode api, Routes routes) {
+        routes.all().stream().filter(route -> route.scope().takesShard()).forEach(route -> describe(api, route));
         for (String name : List.of("beforeSeq", "afterSeq", "afterAccount")) {
             api.withObject("/components/parameters/" + name + "/schema")
                     .set(TYPE, ApiJson.MAPPER.valueToTree(NUMBER_OR_CURSOR));
@@ -36,9 +33,11 @@ final class ShardApi {
         return api;
     }
 
-    private static void describe(ObjectNode api, ObjectNode operation, Scope scope) {
+    private static void describe(ObjectNode api, Route route) {
+        ObjectNode operation = OpenApi.operation(api, route);
+        Scope scope = route.scope();
         addParameter(operation, ShardDirectory.SHARD);
-        if (scope.isList() && operation.has("x-csv")) {
+        if (scope.isList() && route.csvRows() != null) {
             addParameter(operation, ShardReplies.PARTIAL);
         }
         JsonNode described = operation.at("/responses/200" + OpenApi.JSON_SCHEMA);

@@ -12,13 +12,13 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.tallystick.codecs.schema.OrderNumber;
 import org.tallystick.gateway.history.HistoryPage;
 import org.tallystick.gateway.http.ApiException;
 import org.tallystick.gateway.http.ApiJson;
 import org.tallystick.gateway.http.Call;
+import org.tallystick.gateway.http.Scope;
 
 /** Unites the lists of all shards. Each row names its shard, and an answer that lacks a shard says so. */
 record ShardLists(ShardDirectory directory, ShardReplies replies) {
@@ -35,9 +35,6 @@ record ShardLists(ShardDirectory directory, ShardReplies replies) {
     /** A shard that does not know the participant, account or currency has no rows of it. */
     private static final Set<String> NO_ROWS =
             Set.of("UNKNOWN_PARTICIPANT", "UNKNOWN_ACCOUNT", "UNKNOWN_ASSET", "HISTORY_NOT_KEPT");
-
-    /** These are public, and the same on all shards, or remembered. Any other bare list would look complete. */
-    private static final Pattern NEVER_REFUSED = Pattern.compile(".*/(assets/all|currencies|calendars)");
 
     /** The replies to one request, of which at least one is good. */
     private record Parts(List<ShardReply> all, List<ShardReply> good, List<ShardReply> missing) {}
@@ -89,9 +86,11 @@ record ShardLists(ShardDirectory directory, ShardReplies replies) {
                         parts.missing.stream()
                                 .map(reply -> Integer.toString(reply.shard()))
                                 .collect(Collectors.joining(",")));
+        // A bare list would look complete.
         boolean isBare = "csv".equalsIgnoreCase(call.param("format"))
                 || parts.good.get(0).json().isArray()
-                        && !NEVER_REFUSED.matcher(call.route().path()).matches();
+                        && call.route().scope() != Scope.DEFINITIONS
+                        && call.route().scope() != Scope.INSTRUMENTS;
         if (isBare && !takesPart) {
             ApiException error = parts.missing.get(0).refusal();
             error.body()
@@ -125,7 +124,7 @@ record ShardLists(ShardDirectory directory, ShardReplies replies) {
         for (ShardReply reply : parts.all) {
             if (reply.isGood()) {
                 rows.addAll(ShardReplies.mark(reply.json(), reply.shard()));
-            } else if (call.route().path().endsWith("/assets/all")) {
+            } else if (call.route().scope() == Scope.INSTRUMENTS) {
                 reply.slot()
                         .definitions()
                         .forEach(definition -> rows.add(definition
@@ -210,7 +209,7 @@ record ShardLists(ShardDirectory directory, ShardReplies replies) {
                             return object(parts, shown).put(NEXT, reply.shard() + ":0");
                         }
                         shown.add(reply);
-                        rows += reply.json().get(listOf(reply)).size();
+                        rows += reply.json().get(call.route().csvRows()).size();
                         if (reply.json().has(NEXT)) {
                             return object(parts, shown)
                                     .put(
@@ -221,15 +220,6 @@ record ShardLists(ShardDirectory directory, ShardReplies replies) {
                     }
                     return object(parts, shown);
                 });
-    }
-
-    private static String listOf(ShardReply reply) {
-        return reply.json()
-                .propertyStream()
-                .filter(field -> field.getValue().isArray())
-                .findFirst()
-                .orElseThrow()
-                .getKey();
     }
 
     private CompletableFuture<Object> history(Call call) {
@@ -244,7 +234,7 @@ record ShardLists(ShardDirectory directory, ShardReplies replies) {
                     ShardReplies.set(copy, "order", isForward ? "asc" : "desc");
                 })
                 .thenApply(parts -> {
-                    String list = listOf(parts.good.get(0));
+                    String list = call.route().csvRows();
                     ObjectNode answer = object(parts, parts.good);
                     parts.good.forEach(reply -> merge.add(
                             reply.shard(), reply.json().get(list), reply.json().get(NEXT)));
@@ -255,7 +245,7 @@ record ShardLists(ShardDirectory directory, ShardReplies replies) {
                                             : reply.error().body())
                                     .get(KEPT_FROM))
                             .filter(Objects::nonNull)
-                            .max(Comparator.comparing(start -> start.get("time").asText()))
+                            .max(Comparator.comparing(HistoryMerge::timeOf))
                             .ifPresent(latest -> answer.set(KEPT_FROM, latest));
                     return merge.hasMore() ? answer.put(NEXT, ShardCursor.text(merge.places())) : answer;
                 });

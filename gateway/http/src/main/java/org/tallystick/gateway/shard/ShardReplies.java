@@ -169,7 +169,7 @@ record ShardReplies(ShardDirectory directory, Consumer<String> log) {
             throw reply.refusal();
         }
         if (reply.answer() instanceof JsonNode json) {
-            boolean hasRows = json.isArray() || Scope.orOne(call.route().path()).isList();
+            boolean hasRows = json.isArray() || call.route().scope().isList();
             (json.isArray() ? Stream.of(json) : json.valueStream())
                     .filter(list -> hasRows && list.isArray())
                     .forEach(list -> mark(list, reply.shard()));

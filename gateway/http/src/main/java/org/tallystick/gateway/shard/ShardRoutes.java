@@ -25,6 +25,7 @@ import org.tallystick.gateway.http.OpenApi;
 import org.tallystick.gateway.http.Route;
 import org.tallystick.gateway.http.RouteRole;
 import org.tallystick.gateway.http.Routes;
+import org.tallystick.gateway.http.Scope;
 import org.tallystick.gateway.market.HistoryLoss;
 import org.tallystick.gateway.socket.SocketHub;
 
@@ -67,16 +68,15 @@ public final class ShardRoutes implements Request.Handler, AutoCloseable {
 
     private Table tableOf(Collection<Route> ofCluster) {
         Routes routes = new Routes();
-        for (Route route : ofCluster) {
-            Scope scope = Scope.orOne(route.path());
-            routes.addLike(route, call -> answer(scope, call));
-        }
+        ofCluster.forEach(route -> routes.addLike(route, call -> answer(route.scope(), call)));
         routes.get(
                         SHARDS,
                         RouteRole.PUBLIC,
+                        Scope.GATEWAY,
                         call -> directory.all.stream().map(ShardSlot::json).toList())
+                .jsonOnly()
                 .local();
-        return new Table(routes, new Dispatcher(routes, new Passage(), log, ShardApi::describe), !ofCluster.isEmpty());
+        return new Table(routes, new Dispatcher(routes, new Passage(), log, api -> ShardApi.describe(api, routes)), !ofCluster.isEmpty());
     }
 
     public Routes routes() {
@@ -131,7 +131,7 @@ public final class ShardRoutes implements Request.Handler, AutoCloseable {
 
     private Object answer(Scope scope, Call call) {
         return switch (scope) {
-            case GATEWAY -> OpenApi.describe(routes(), ShardApi::describe);
+            case GATEWAY -> OpenApi.describe(routes(), api -> ShardApi.describe(api, routes()));
             case ANY ->
                 "DELETE".equals(call.route().method())
                         ? logOut(call)

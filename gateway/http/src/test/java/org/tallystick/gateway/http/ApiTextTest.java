@@ -48,7 +48,7 @@ class ApiTextTest {
         long timeNs = ApiText.timeNs("from", text);
 
         assertEquals(EngineTime.parse("2024-01-31T" + clock + "Z"), timeNs);
-        assertEquals("2024-01-31T" + clock.substring(0, "12:00:00.123456".length()) + "Z", ApiText.time(timeNs));
+        assertEquals("2024-01-31T" + clock.replaceFirst("000$", "") + "Z", ApiText.time(timeNs));
     }
 
     @ParameterizedTest

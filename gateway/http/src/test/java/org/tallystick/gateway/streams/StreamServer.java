@@ -25,6 +25,7 @@ import org.tallystick.gateway.http.Dispatcher;
 import org.tallystick.gateway.http.Entrance;
 import org.tallystick.gateway.http.RouteRole;
 import org.tallystick.gateway.http.Routes;
+import org.tallystick.gateway.http.Scope;
 import org.tallystick.gateway.market.ChannelKind;
 import org.tallystick.gateway.market.MarketRoutes;
 import org.tallystick.gateway.market.MarketState;
@@ -61,7 +62,8 @@ final class StreamServer implements AutoCloseable, Entrance {
         catchUp();
         hub = new SocketHub(market, null, limits, System.err::println, failures::add);
         MarketRoutes.add(routes, market);
-        routes.get("/ws", RouteRole.PUBLIC, call -> hub.upgrade(call, message -> null));
+        routes.get("/ws", RouteRole.PUBLIC, Scope.SOCKET, call -> hub.upgrade(call, message -> null))
+                .lenient();
         server.setHandler(new Dispatcher(routes, this, System.err::println));
         server.start();
     }
