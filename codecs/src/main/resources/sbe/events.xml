@@ -45,8 +45,8 @@
         <field name="logPosition" id="2" type="LogPosition" description="Log position of the command"/>
         <field name="logTime" id="3" type="TimeNs" description="Log timestamp of the command"/>
         <field name="engineTime" id="4" type="TimeNs" description="Engine time while it was applied"/>
-        <field name="runningHash" id="5" type="Hash64" description="XXH64 of the frame's events, seeded with the frame before's running hash"/>
-        <field name="causeClientSeq" id="6" type="OptionalSequence" description="clientSeq of the command; absent where no session caused it"/>
+        <field name="runningHash" id="5" type="Hash64" description="XXH64 of the frame's events, seeded with the previous frame's running hash"/>
+        <field name="causeClientSeq" id="6" type="OptionalSequence" description="clientSeq of the command; absent if no session caused it"/>
         <field name="causeSessionId" id="7" type="OptionalId"/>
         <field name="rulesVersion" id="8" type="uint16"/>
         <field name="count" id="9" type="uint16" description="Events in this frame, 1 or more"/>
@@ -55,10 +55,10 @@
         <field name="format" id="12" type="uint8" description="Format of the frame: 1, or 2 for a joined frame"/>
     </sbe:message>
 
-    <sbe:message name="EventPrefix" id="2" description="Stands in front of each event's SBE header; it has no SBE header itself">
+    <sbe:message name="EventPrefix" id="2" description="Precedes each event's SBE header; it has no SBE header itself">
         <field name="length" id="1" type="uint16" description="Length of the event in bytes, this prefix included"/>
         <field name="topic" id="2" type="Topic"/>
-        <field name="reserved" id="3" type="uint8" description="0. In a joined frame, more than 0 begins the transaction of the command that came so many later"/>
+        <field name="reserved" id="3" type="uint8" description="0. In a joined frame, n above 0 begins the transaction of the command that came n later"/>
     </sbe:message>
 
     <!-- Topic ORDERS -->
@@ -69,7 +69,7 @@
             <field name="term" id="5221" type="taggedTerm"/>
         </group>
     </sbe:message>
-    <sbe:message name="OrderRejected" id="11" description="A new order was refused">
+    <sbe:message name="OrderRejected" id="11" description="A new order was rejected">
         <field name="clOrdId" id="11" type="ClOrdId"/>
         <field name="price" id="44" type="OptionalPrice"/>
         <field name="orderQty" id="38" type="Quantity"/>
@@ -83,14 +83,14 @@
         <field name="timeInForce" id="59" type="TimeInForce"/>
         <field name="flags" id="18" type="OrderFlags"/>
         <field name="reason" id="103" type="RejectReason"/>
-        <field name="terms" id="5200" type="orderTerms" sinceVersion="1" description="Without stopPx and displayQty, which stand above"/>
+        <field name="terms" id="5200" type="orderTerms" sinceVersion="1" description="Without stopPx and displayQty, which are above"/>
         <field name="rejectField" id="371" type="OrderField" presence="optional" sinceVersion="1"/>
         <field name="refusal" id="5230" type="refusal" sinceVersion="2"/>
         <group name="taggedTerms" id="5220" dimensionType="groupSizeEncoding" sinceVersion="2">
             <field name="term" id="5221" type="taggedTerm"/>
         </group>
     </sbe:message>
-    <sbe:message name="OrderReplaced" id="12" description="An order has a new price, quantity or name; its trades, if any, follow">
+    <sbe:message name="OrderReplaced" id="12" description="An order has a new price, quantity or client order id; its trades, if any, follow">
         <field name="order" id="100" type="orderState"/>
         <field name="previousClOrdId" id="41" type="ClOrdId"/>
         <field name="previousPrice" id="5101" type="OptionalPrice"/>
@@ -127,7 +127,7 @@
             <field name="term" id="5221" type="taggedTerm"/>
         </group>
     </sbe:message>
-    <sbe:message name="OrderChangeRejected" id="16" description="A cancel, replace, reduce or status request was refused; nothing changed">
+    <sbe:message name="OrderChangeRejected" id="16" description="A cancel, replace, reduce or status request was rejected; nothing changed">
         <field name="origClOrdId" id="41" type="OptionalClOrdId"/>
         <field name="orderId" id="37" type="OptionalOrderId"/>
         <field name="clOrdId" id="11" type="OptionalClOrdId"/>
@@ -149,7 +149,7 @@
         <field name="instrumentId" id="48" type="OptionalId"/>
         <field name="side" id="54" type="Side" presence="optional"/>
     </sbe:message>
-    <sbe:message name="MassCancelRejected" id="18" description="A mass cancel was refused">
+    <sbe:message name="MassCancelRejected" id="18" description="A mass cancel was rejected">
         <field name="massCancelId" id="11" type="OptionalClOrdId"/>
         <field name="accountId" id="1" type="Id"/>
         <field name="sessionId" id="5005" type="Id"/>
@@ -170,7 +170,7 @@
         <field name="massCancelId" id="11" type="OptionalClOrdId"/>
         <field name="found" id="5646" type="Count" description="Orders that matched: cancelled and too late together"/>
         <field name="cancelled" id="5647" type="Count"/>
-        <field name="tooLate" id="5648" type="Count" description="Orders that had ended before their turn, and listed ids of no live order"/>
+        <field name="tooLate" id="5648" type="Count" description="Orders that had ended before their turn, and listed ids that match no live order"/>
         <field name="participantId" id="453" type="OptionalId" description="Absent: all participants"/>
         <field name="accountId" id="1" type="OptionalId"/>
         <field name="targetSessionId" id="5621" type="OptionalId"/>
@@ -187,7 +187,7 @@
     <sbe:message name="AlertCancelled" id="111" sinceVersion="1" description="Its owner cancelled an alert">
         <field name="alert" id="5407" type="alertState"/>
     </sbe:message>
-    <sbe:message name="AlertTriggered" id="112" sinceVersion="1" description="A trade price met the condition of an alert, which ends with this">
+    <sbe:message name="AlertTriggered" id="112" sinceVersion="1" description="A trade price met an alert's condition, which ends the alert">
         <field name="alert" id="5407" type="alertState"/>
     </sbe:message>
 
@@ -203,7 +203,7 @@
         <field name="buyClOrdText" id="5203" type="ClOrdText" sinceVersion="1"/>
         <field name="sellClOrdText" id="5204" type="ClOrdText" sinceVersion="1"/>
         <field name="selfTrade" id="5205" type="uint8" sinceVersion="1" description="1: both orders of the trade have one owner"/>
-        <field name="buyFee" id="5837" type="OptionalAmount" sinceVersion="2" description="What the buy paid, negative for a rebate. Both fees are absent where both are 0"/>
+        <field name="buyFee" id="5837" type="OptionalAmount" sinceVersion="2" description="What the buy paid, negative for a rebate. Both fees are absent if both are 0"/>
         <field name="sellFee" id="5838" type="OptionalAmount" sinceVersion="2"/>
     </sbe:message>
     <sbe:message name="TradeBusted" id="21" sinceVersion="2" description="An operator cancelled a trade; books and orders stay as they are">
@@ -221,18 +221,18 @@
 
     <!-- Topic BOOKS -->
     <sbe:message name="AuctionIndicativeChanged" id="30" description="What an uncross would do now; published from the timer when it changed">
-        <field name="price" id="44" type="OptionalPrice" description="Absent where nothing would trade"/>
+        <field name="price" id="44" type="OptionalPrice" description="Absent if nothing would trade"/>
         <field name="volume" id="5065" type="Quantity"/>
         <field name="surplus" id="5066" type="Quantity"/>
         <field name="instrumentId" id="48" type="Id"/>
     </sbe:message>
-    <sbe:message name="AuctionUncrossed" id="31" description="An uncross was carried out; its trades went before">
-        <field name="price" id="44" type="OptionalPrice" description="Absent where the book was not crossed and nothing was done"/>
+    <sbe:message name="AuctionUncrossed" id="31" description="An uncross was carried out; its trades precede this event">
+        <field name="price" id="44" type="OptionalPrice" description="Absent if the book was not crossed and nothing was done"/>
         <field name="volume" id="5065" type="Quantity"/>
         <field name="tradeCount" id="5112" type="Count"/>
         <field name="instrumentId" id="48" type="Id"/>
     </sbe:message>
-    <sbe:message name="MarkSet" id="32" sinceVersion="2" description="A derivative has a mark, and a run begins">
+    <sbe:message name="MarkSet" id="32" sinceVersion="2" description="A derivative has a new mark price, and a settlement cycle begins">
         <field name="instrumentId" id="48" type="Id"/>
         <field name="price" id="44" type="Price"/>
         <field name="markKind" id="5839" type="MarkKind"/>
@@ -243,10 +243,10 @@
         <field name="instrumentId" id="48" type="Id"/>
         <field name="price" id="44" type="Price"/>
     </sbe:message>
-    <sbe:message name="PriceHeld" id="130" sinceVersion="3" description="The price guard rejected a price. Outside prices are stale until the next IndexSet or given MarkSet">
+    <sbe:message name="PriceHeld" id="130" sinceVersion="3" description="The price guard rejected a price. External prices are stale until the next IndexSet or given MarkSet">
         <field name="instrumentId" id="48" type="Id"/>
         <field name="price" id="44" type="Price"/>
-        <field name="anchorPrice" id="6004" type="Price" description="The latest index or given mark that was accepted"/>
+        <field name="anchorPrice" id="6004" type="Price" description="The latest index or given mark price that was accepted"/>
         <field name="heldKind" id="6007" type="OutsidePrice"/>
     </sbe:message>
 
@@ -268,7 +268,7 @@
         <field name="phase" id="625" type="TradingPhase"/>
         <field name="previousPhase" id="5113" type="TradingPhase"/>
         <field name="triggerPrice" id="5232" type="OptionalPrice" sinceVersion="2" description="With PRICE_BAND: the price of the trade that did not happen"/>
-        <field name="phaseReason" id="5661" type="PhaseReason" presence="optional" sinceVersion="2" description="Absent where an operator set the phase"/>
+        <field name="phaseReason" id="5661" type="PhaseReason" presence="optional" sinceVersion="2" description="Absent if an operator set the phase"/>
     </sbe:message>
     <sbe:message name="ProtectionSet" id="42" sinceVersion="2" description="Collar and bands of an instrument, with their reference prices">
         <field name="instrumentId" id="48" type="Id"/>
@@ -304,14 +304,14 @@
         <field name="movedTo" id="5637" type="OptionalTimeNs" description="Absent: it is skipped"/>
         <field name="phase" id="625" type="TradingPhase"/>
     </sbe:message>
-    <sbe:message name="NextPhaseSet" id="47" sinceVersion="2" description="What the exchange will do next by itself has changed">
+    <sbe:message name="NextPhaseSet" id="47" sinceVersion="2" description="The next automatic phase change is different now">
         <field name="instrumentId" id="48" type="Id"/>
-        <field name="nextTime" id="5658" type="OptionalTimeNs" description="When the exchange changes the phase by itself; absent if it will not"/>
-        <field name="latestTime" id="5659" type="OptionalTimeNs" description="The same with the greatest random delay"/>
+        <field name="nextTime" id="5658" type="OptionalTimeNs" description="When the exchange changes the phase automatically; absent if it will not"/>
+        <field name="latestTime" id="5659" type="OptionalTimeNs" description="The same with the maximum random delay"/>
         <field name="nextPhase" id="5660" type="TradingPhase" presence="optional"/>
         <field name="phaseReason" id="5661" type="PhaseReason" presence="optional"/>
     </sbe:message>
-    <sbe:message name="AssetDefined" id="48" sinceVersion="2" description="Its id and its symbol are those of no instrument">
+    <sbe:message name="AssetDefined" id="48" sinceVersion="2" description="No instrument has its id or its symbol">
         <field name="assetId" id="5806" type="Id"/>
         <field name="decimals" id="5804" type="uint8"/>
         <field name="symbol" id="55" type="Symbol"/>
@@ -325,17 +325,17 @@
             <field name="maintenancePpm" id="5802" type="Ppm"/>
         </group>
     </sbe:message>
-    <sbe:message name="MarginTermsSet" id="140" sinceVersion="3" description="A derivative has new margin tiers, house range and price age">
+    <sbe:message name="MarginTermsSet" id="140" sinceVersion="3" description="A derivative has new margin tiers, liquidation range and maximum price age">
         <field name="instrumentId" id="48" type="Id"/>
         <field name="houseRangePpm" id="6000" type="OptionalPpm" description="As in clearingTerms"/>
-        <field name="maxPriceAgeMs" id="6001" type="OptionalMillis" description="Age above which the latest index or given mark is stale; absent: no check"/>
+        <field name="maxPriceAgeMs" id="6001" type="OptionalMillis" description="Age above which the latest index or given mark price is stale; absent: no check"/>
         <group name="tiers" id="5799" dimensionType="groupSizeEncoding" description="Margin tiers of a derivative, ascending; the first is from 0">
             <field name="fromValue" id="5800" type="Amount"/>
             <field name="initialPpm" id="5801" type="Ppm"/>
             <field name="maintenancePpm" id="5802" type="Ppm"/>
         </group>
     </sbe:message>
-    <sbe:message name="PriceGuardSet" id="141" sinceVersion="3" description="The guard on the outside prices of a derivative was set or removed">
+    <sbe:message name="PriceGuardSet" id="141" sinceVersion="3" description="The guard on the external prices of a derivative was set or removed">
         <field name="instrumentId" id="48" type="Id"/>
         <field name="maxJump" id="6002" type="OptionalPercent"/>
     </sbe:message>
@@ -370,7 +370,7 @@
         <field name="client" id="5401" type="Name" description="Which client of the participant has the key"/>
         <field name="publicKey" id="5402" type="PublicKey"/>
     </sbe:message>
-    <sbe:message name="KeyRevoked" id="54" sinceVersion="1" description="A key has ended for ever">
+    <sbe:message name="KeyRevoked" id="54" sinceVersion="1" description="A key was revoked permanently">
         <field name="keyId" id="5400" type="Id"/>
         <field name="participantId" id="453" type="OptionalId" description="Absent for a key that was revoked without being registered"/>
         <field name="roles" id="5403" type="KeyRoles"/>
@@ -378,25 +378,25 @@
         <field name="client" id="5401" type="Name" description="Which client of the participant has the key"/>
         <field name="publicKey" id="5402" type="PublicKey"/>
     </sbe:message>
-    <sbe:message name="TokenRegistered" id="58" sinceVersion="2" description="An API token holds at all gateways">
-        <field name="created" id="5421" type="TimeNs" description="When the token was made, by the clock of its maker"/>
+    <sbe:message name="TokenRegistered" id="58" sinceVersion="2" description="An API token is valid at all gateways">
+        <field name="created" id="5421" type="TimeNs" description="When the API token was created, by its creator's clock"/>
         <field name="participantId" id="453" type="Id"/>
         <field name="roles" id="5403" type="KeyRoles"/>
         <field name="owner" id="448" type="Name"/>
         <field name="sha256" id="5420" type="TokenHash"/>
         <field name="label" id="5422" type="Description"/>
     </sbe:message>
-    <sbe:message name="TokenRevoked" id="59" sinceVersion="2" description="An API token has ended for ever. One that was never registered has no roles">
-        <field name="created" id="5421" type="TimeNs" description="When the token was made, by the clock of its maker"/>
+    <sbe:message name="TokenRevoked" id="59" sinceVersion="2" description="An API token was revoked permanently. One that was never registered has no roles">
+        <field name="created" id="5421" type="TimeNs" description="When the API token was created, by its creator's clock"/>
         <field name="participantId" id="453" type="Id"/>
         <field name="roles" id="5403" type="KeyRoles"/>
         <field name="owner" id="448" type="Name"/>
         <field name="sha256" id="5420" type="TokenHash"/>
         <field name="label" id="5422" type="Description"/>
     </sbe:message>
-    <sbe:message name="LoggedOut" id="150" sinceVersion="2" description="A log-in at the gateways has ended">
-        <field name="logInId" id="5424" type="Count" description="The number in the cookie of a log-in"/>
-        <field name="expires" id="5425" type="TimeNs" description="When the log-in would have ended by itself"/>
+    <sbe:message name="LoggedOut" id="150" sinceVersion="2" description="A login at the gateways has ended">
+        <field name="logInId" id="5424" type="Count" description="The number in the cookie of a login"/>
+        <field name="expires" id="5425" type="TimeNs" description="When the login would have expired"/>
         <field name="participantId" id="453" type="Id"/>
     </sbe:message>
     <sbe:message name="LimitChanged" id="55" sinceVersion="2" description="A limit was set; without value and permission, it was removed">
@@ -439,24 +439,24 @@
         <field name="sessionId" id="5005" type="Id"/>
         <field name="reason" id="5012" type="TerminationReason"/>
     </sbe:message>
-    <sbe:message name="SequenceGap" id="63" description="Client messages are missing; said once per gap">
+    <sbe:message name="SequenceGap" id="63" description="Client messages are missing; reported once per gap">
         <field name="fromClientSeq" id="5010" type="Sequence"/>
         <field name="count" id="5011" type="Count"/>
         <field name="sessionId" id="5005" type="Id"/>
     </sbe:message>
-    <sbe:message name="SequenceFilled" id="64" description="The client gave up numbers">
+    <sbe:message name="SequenceFilled" id="64" description="The client skipped sequence numbers">
         <field name="fromClientSeq" id="5010" type="Sequence"/>
         <field name="nextClientSeq" id="789" type="Sequence"/>
         <field name="sessionId" id="5005" type="Id"/>
     </sbe:message>
-    <sbe:message name="MessageRefused" id="65" description="A message was refused before it reached a session's sequence">
+    <sbe:message name="MessageRefused" id="65" description="A message was rejected before it reached a session's sequence">
         <field name="connectionId" id="5120" type="Count"/>
         <field name="clientSeq" id="34" type="OptionalSequence"/>
         <field name="sessionId" id="5005" type="OptionalId"/>
         <field name="refTemplateId" id="372" type="OptionalId"/>
         <field name="reason" id="5006" type="RejectReason"/>
     </sbe:message>
-    <sbe:message name="AttachRefused" id="66" description="Negotiate or Establish was refused">
+    <sbe:message name="AttachRefused" id="66" description="Negotiate or Establish was rejected">
         <field name="connectionId" id="5120" type="Count"/>
         <field name="attachId" id="5001" type="OptionalSequence"/>
         <field name="sessionId" id="5005" type="OptionalId"/>
@@ -469,10 +469,10 @@
     <sbe:message name="CancelWindowEnded" id="68" description="Nobody attached the session within its window: its live orders are cancelled">
         <field name="sessionId" id="5005" type="Id"/>
     </sbe:message>
-    <sbe:message name="CancelWindowsRestarted" id="69" description="A new term of leadership began: every window that was running begins anew">
+    <sbe:message name="CancelWindowsRestarted" id="69" description="A new leadership term began: every running window restarts">
         <field name="count" id="5011" type="Count" description="Windows running"/>
     </sbe:message>
-    <sbe:message name="SessionRemoved" id="160" sinceVersion="2" description="A session was removed, with its numbers and reports. Its name may begin anew, under another id">
+    <sbe:message name="SessionRemoved" id="160" sinceVersion="2" description="A session was removed, with its numbers and reports. Its name can be reused, with a new id">
         <field name="sessionId" id="5005" type="Id"/>
         <field name="participantId" id="453" type="Id"/>
     </sbe:message>
@@ -496,24 +496,24 @@
         <field name="clockMode" id="5033" type="ClockMode"/>
         <field name="operator" id="5034" type="Name"/>
     </sbe:message>
-    <sbe:message name="CommandRejected" id="71" description="A sequenced message that is no order request was refused, or one that could not be understood">
+    <sbe:message name="CommandRejected" id="71" description="A sequenced message other than an order request was rejected, or one could not be understood">
         <field name="entityId" id="5061" type="OptionalId"/>
         <field name="sessionId" id="5005" type="Id"/>
         <field name="refTemplateId" id="372" type="Id"/>
         <field name="reason" id="5006" type="RejectReason"/>
-        <field name="badField" id="5231" type="OptionalName" sinceVersion="2" description="The field for which a command of schema version 2 was refused"/>
-        <field name="badFieldBound" id="5815" type="OptionalNumber" sinceVersion="2" description="In the unit of that field: the most that it may be, the tick that it is off, or the tier that it must exceed"/>
+        <field name="badField" id="5231" type="OptionalName" sinceVersion="2" description="The field for which a command of schema version 2 was rejected"/>
+        <field name="badFieldBound" id="5815" type="OptionalNumber" sinceVersion="2" description="In the unit of that field: its maximum, the tick size that it misses, or the tier that it must exceed"/>
     </sbe:message>
     <sbe:message name="HashReported" id="72" description="Answer to a HashRequest: the state before this event">
         <field name="marketHash" id="5062" type="Hash64"/>
         <field name="stateHash" id="5063" type="Hash64"/>
         <field name="eventSeq" id="5064" type="Count"/>
     </sbe:message>
-    <sbe:message name="RulesUpgraded" id="73" sinceVersion="1" description="A newer version of the rules holds from this frame on">
+    <sbe:message name="RulesUpgraded" id="73" sinceVersion="1" description="A newer version of the rules applies from this frame on">
         <field name="rulesVersion" id="5032" type="Id"/>
         <field name="previousRulesVersion" id="5206" type="Id"/>
     </sbe:message>
-    <sbe:message name="SharesSet" id="74" sinceVersion="2" description="The reserve of the common bounds">
+    <sbe:message name="SharesSet" id="74" sinceVersion="2" description="The reserve and quotas of the shared capacity limits">
         <field name="reservePercent" id="5642" type="Decimal"/>
         <field name="guaranteedPercent" id="5643" type="Decimal"/>
     </sbe:message>
@@ -534,7 +534,7 @@
         <field name="hash" id="5131" type="Hash64"/>
         <field name="memberId" id="5132" type="Member"/>
     </sbe:message>
-    <sbe:message name="BlockDisputed" id="83" description="No hash of a block can have a majority any more; not said again for the blocks after it until one has">
+    <sbe:message name="BlockDisputed" id="83" description="No hash of an event block can reach a majority any more; not reported again until a later block has one">
         <field name="block" id="5130" type="Sequence"/>
         <field name="reported" id="5135" type="int32" description="Members that stated a hash"/>
         <field name="hashes" id="5136" type="int32" description="Different hashes that they stated"/>
@@ -550,82 +550,82 @@
         <field name="assetId" id="5806" type="Id"/>
         <field name="fromAccountId" id="5844" type="OptionalId" description="With CASH and HOLD"/>
         <field name="toAccountId" id="5809" type="OptionalId"/>
-        <field name="instrumentId" id="48" type="OptionalId" description="Of the order, the trade, the run or the POOL"/>
+        <field name="instrumentId" id="48" type="OptionalId" description="Of the order, the trade, the settlement cycle or the POOL"/>
         <field name="fromLedger" id="5845" type="LedgerAccount"/>
         <field name="toLedger" id="5846" type="LedgerAccount"/>
         <field name="transferKind" id="5847" type="TransferKind"/>
     </sbe:message>
-    <sbe:message name="PositionChanged" id="91" sinceVersion="2" description="A position as it stands after a change. A run sets each settled value to the value at its mark, without this event">
+    <sbe:message name="PositionChanged" id="91" sinceVersion="2" description="A position after a change. A settlement cycle sets each settled value to the value at its mark price, without this event">
         <field name="instrumentId" id="48" type="Id"/>
-        <field name="accountId" id="1" type="int32" description="0 for the house"/>
+        <field name="accountId" id="1" type="int32" description="0 for the liquidation account"/>
         <field name="price" id="44" type="Price"/>
         <field name="tradeId" id="1003" type="OptionalOrderId" description="With TRADE and BUST"/>
         <field name="positionCause" id="5848" type="PositionCause"/>
         <field name="change" id="5849" type="WideQuantity" description="Negative for a sale"/>
         <field name="position" id="5828" type="WideQuantity"/>
-        <field name="settledValue" id="5850" type="WideAmount" description="The value at the mark less this is unsettled"/>
-        <field name="cost" id="5831" type="WideAmount" description="The value at the mark less this is the unrealised profit"/>
+        <field name="settledValue" id="5850" type="WideAmount" description="The value at the mark price less this is unsettled"/>
+        <field name="cost" id="5831" type="WideAmount" description="The value at the mark price less this is the unrealised profit"/>
     </sbe:message>
-    <sbe:message name="LossUnpaid" id="92" sinceVersion="2" description="A loser of a run had less cash than it owed">
+    <sbe:message name="LossUnpaid" id="92" sinceVersion="2" description="A loser in a settlement cycle could not pay all that it owed">
         <field name="instrumentId" id="48" type="Id"/>
         <field name="accountId" id="1" type="Id"/>
         <field name="due" id="5851" type="WideAmount"/>
         <field name="paid" id="5852" type="Amount"/>
     </sbe:message>
-    <sbe:message name="HaircutApplied" id="93" sinceVersion="2" description="A winner of a run got less than it was due">
+    <sbe:message name="HaircutApplied" id="93" sinceVersion="2" description="A winner in a settlement cycle received less than it was due">
         <field name="instrumentId" id="48" type="Id"/>
         <field name="accountId" id="1" type="Id"/>
         <field name="due" id="5851" type="WideAmount"/>
         <field name="paid" id="5852" type="Amount"/>
     </sbe:message>
-    <sbe:message name="RunSettled" id="94" sinceVersion="2" description="The losers of a run have paid, and the winners were paid">
+    <sbe:message name="RunSettled" id="94" sinceVersion="2" description="The losers of a settlement cycle have paid, and the winners were paid">
         <field name="instrumentId" id="48" type="Id"/>
         <field name="price" id="44" type="Price"/>
-        <field name="positions" id="5853" type="Count" description="Accounts in the run"/>
+        <field name="positions" id="5853" type="Count" description="Accounts in the settlement cycle"/>
         <field name="losses" id="5854" type="WideAmount" description="What the losers owed"/>
         <field name="gains" id="5855" type="WideAmount" description="What the winners were due"/>
         <field name="collected" id="5856" type="Amount" description="From the losers"/>
         <field name="fromPool" id="5857" type="Amount"/>
         <field name="fromCommonPool" id="5858" type="Amount"/>
         <field name="paid" id="5852" type="Amount" description="To the winners"/>
-        <field name="pool" id="5818" type="Amount" description="What the pool has afterwards"/>
+        <field name="pool" id="5818" type="Amount" description="The insurance fund's balance afterwards"/>
     </sbe:message>
-    <sbe:message name="ClosedOut" id="95" sinceVersion="2" description="The backing of a position was below its maintenance margin: it goes to the house at the mark, under version 4 of the rules maybe in part">
+    <sbe:message name="ClosedOut" id="95" sinceVersion="2" description="A position's collateral was below its maintenance margin. The liquidation account takes it over at the mark price; under version 4 of the rules, possibly in part">
         <field name="instrumentId" id="48" type="Id"/>
         <field name="accountId" id="1" type="Id"/>
         <field name="price" id="44" type="Price"/>
         <field name="position" id="5828" type="WideQuantity"/>
-        <field name="cash" id="5859" type="Amount" description="After the settlement of the run"/>
-        <field name="backing" id="5860" type="WideAmount" description="The cash, less unsettled losses and the maintenance of other positions. Under version 3 of the rules it goes to the pool if positive; under version 4 it is at most the spare money"/>
+        <field name="cash" id="5859" type="Amount" description="After the cycle's settlement"/>
+        <field name="backing" id="5860" type="WideAmount" description="The collateral: cash less unsettled losses and the maintenance margin of other positions. Under version 3 of the rules it goes to the insurance fund if positive; under version 4 it is at most the spare cash"/>
         <field name="maintenance" id="5835" type="WideAmount"/>
-        <field name="closed" id="6011" type="WideQuantity" sinceVersion="3" description="The part of the position that the house takes, with the same sign"/>
-        <field name="charge" id="6003" type="OptionalAmount" sinceVersion="3" description="What the account pays to the pool"/>
+        <field name="closed" id="6011" type="WideQuantity" sinceVersion="3" description="The part of the position that the liquidation account takes, with the same sign"/>
+        <field name="charge" id="6003" type="OptionalAmount" sinceVersion="3" description="What the account pays to the insurance fund"/>
         <field name="sessionId" id="5005" type="OptionalId" sinceVersion="3" description="Gets the LiquidationReport"/>
     </sbe:message>
-    <sbe:message name="MarginCalled" id="96" sinceVersion="2" description="The available money of an account is negative after a run: its counted orders that do not reduce are cancelled">
+    <sbe:message name="MarginCalled" id="96" sinceVersion="2" description="An account's available balance is negative after a settlement cycle: its counted orders that do not reduce are cancelled">
         <field name="instrumentId" id="48" type="Id"/>
         <field name="accountId" id="1" type="Id"/>
         <field name="available" id="5826" type="WideAmount"/>
         <field name="orders" id="5861" type="Count"/>
     </sbe:message>
-    <sbe:message name="Deleveraged" id="192" sinceVersion="3" description="A position is closed against that of the house, in whole or in part. The two PositionChanged follow">
+    <sbe:message name="Deleveraged" id="192" sinceVersion="3" description="A position is closed against that of the liquidation account, in whole or in part. The two PositionChanged follow">
         <field name="instrumentId" id="48" type="Id"/>
         <field name="accountId" id="1" type="Id"/>
         <field name="price" id="44" type="Price"/>
         <field name="markPrice" id="5816" type="Price"/>
         <field name="position" id="5828" type="WideQuantity" description="As it was before"/>
         <field name="closed" id="6011" type="WideQuantity" description="The part that it gives up, with the same sign"/>
-        <field name="spare" id="6012" type="WideAmount" description="Its spare money; the least for each lot goes first"/>
+        <field name="spare" id="6012" type="WideAmount" description="Its spare cash; the least per lot goes first"/>
         <field name="sessionId" id="5005" type="OptionalId" description="Gets the LiquidationReport"/>
     </sbe:message>
-    <sbe:message name="LiquidationEnded" id="193" sinceVersion="3" description="The house has closed the position that it had in a run">
+    <sbe:message name="LiquidationEnded" id="193" sinceVersion="3" description="The liquidation account has closed the position that it took in a settlement cycle">
         <field name="instrumentId" id="48" type="Id"/>
-        <field name="price" id="44" type="Price" description="The furthest price that the charges pay for, which is that of deleveraging"/>
-        <field name="position" id="5828" type="WideQuantity" description="What the house had"/>
+        <field name="price" id="44" type="Price" description="The deleveraging price: the furthest that the charges pay for"/>
+        <field name="position" id="5828" type="WideQuantity" description="What the liquidation account had"/>
         <field name="deleveraged" id="6013" type="WideQuantity" description="The part that its order left, with the same sign"/>
-        <field name="charges" id="6014" type="Amount" description="What the liquidated accounts paid in this run"/>
-        <field name="spent" id="6015" type="Amount" description="Of the budget: what the house lost beyond the charges"/>
-        <field name="spentToday" id="6009" type="Amount" description="With this run"/>
+        <field name="charges" id="6014" type="Amount" description="What the liquidated accounts paid in this settlement cycle"/>
+        <field name="spent" id="6015" type="Amount" description="Of the budget: what the liquidation account lost beyond the charges"/>
+        <field name="spentToday" id="6009" type="Amount" description="Including this settlement cycle"/>
     </sbe:message>
     <sbe:message name="ReferencesForgotten" id="194" sinceVersion="3" description="The capacity for payment references is used up: a repeat of one of these would be booked again">
         <field name="participantId" id="453" type="Id"/>
@@ -670,11 +670,11 @@
         <field name="otherClusterId" id="5953" type="Hash64"/>
     </sbe:message>
 
-    <sbe:message name="ShardTransfersReset" id="191" sinceVersion="2" description="The sums of the transfers from one shard to another begin anew">
+    <sbe:message name="ShardTransfersReset" id="191" sinceVersion="2" description="The totals of transfers from one shard to another restart">
         <field name="fromShard" id="5951" type="ShardNumber"/>
         <field name="toShard" id="5950" type="ShardNumber"/>
         <field name="otherClusterId" id="5953" type="Hash64"/>
-        <field name="endedNumber" id="5961" type="Count" description="The transfers go on behind this one"/>
+        <field name="endedNumber" id="5961" type="Count" description="The transfers continue after this one"/>
     </sbe:message>
     <sbe:message name="FrameJoiningSet" id="270" sinceVersion="3" description="Whether later frames may be joined">
         <field name="joining" id="6209" type="FrameJoining"/>

@@ -12,11 +12,11 @@
         </composite>
         <enum name="ReaderFrame" encodingType="uint8" description="What a frame of a reader's TCP connection holds">
             <validValue name="REQUEST" description="From the reader: a ReaderRequest">1</validValue>
-            <validValue name="CHALLENGE" description="The archive's kind of challenge, or its refusal">2</validValue>
+            <validValue name="CHALLENGE" description="The archive's kind of challenge, or its rejection">2</validValue>
             <validValue name="RESPONSE" description="From the reader: the answer to the challenge">3</validValue>
             <validValue name="WAIT" description="Nothing; the answer is being prepared">4</validValue>
             <validValue name="UNAVAILABLE" description="ASCII text: why this feed cannot answer now">5</validValue>
-            <validValue name="GONE" description="int64: the history is kept only from this event on">6</validValue>
+            <validValue name="GONE" description="int64: the first event that the history keeps">6</validValue>
             <validValue name="STATE" description="A saved state">7</validValue>
             <validValue name="PAST" description="OwnRecords from before the state">8</validValue>
             <validValue name="END" description="Nothing; the past is complete">9</validValue>
@@ -79,7 +79,7 @@
         <field name="referencePrice" id="5" type="OptionalPrice"/>
         <field name="staticReferencePrice" id="6" type="OptionalPrice"/>
         <field name="tradedQty" id="7" type="WideQuantity"/>
-        <field name="tradedNotional" id="8" type="WideAmount" description="Sum of price by quantity"/>
+        <field name="tradedNotional" id="8" type="WideAmount" description="Sum of price times quantity"/>
         <field name="instrumentId" id="48" type="Id"/>
         <field name="phase" id="9" type="TradingPhase"/>
     </sbe:message>
@@ -93,15 +93,15 @@
         <field name="busted" id="2" type="uint8"/>
     </sbe:message>
     <sbe:message name="NewerEvent" id="9" sinceVersion="3" description="The rest of its item is an event. The next item is a substitute for older readers: apply only one of the two">
-        <field name="sinceVersion" id="1" type="uint16" description="The schema version from which on a reader should take this one"/>
+        <field name="sinceVersion" id="1" type="uint16" description="The first schema version whose readers should use this one"/>
     </sbe:message>
-    <sbe:message name="EventTime" id="10" sinceVersion="3" description="In a snapshot: the time of the events that follow, which gives the age of an outside price">
+    <sbe:message name="EventTime" id="10" sinceVersion="3" description="In a snapshot: the time of the events that follow, which gives the age of an external price">
         <field name="engineTime" id="1" type="TimeNs"/>
     </sbe:message>
 
     <!-- The TCP connection of a reader with a key. These messages have no SBE header. -->
-    <sbe:message name="ReaderPrefix" id="20" description="Stands in front of each frame">
-        <field name="length" id="1" type="int32" description="Bytes behind this prefix"/>
+    <sbe:message name="ReaderPrefix" id="20" description="Precedes each frame">
+        <field name="length" id="1" type="int32" description="Bytes after this prefix"/>
         <field name="kind" id="2" type="ReaderFrame"/>
     </sbe:message>
     <sbe:message name="ReaderRequest" id="21" description="The one request of a connection">
@@ -109,7 +109,7 @@
         <field name="greatestSeq" id="2" type="Count" description="A state of the whole market must include no later event. FOLLOW and ORDER: the reader's schema version; 2^63 - 1 stands for 2"/>
         <field name="fromSeq" id="3" type="Sequence" description="FOLLOW: the past is wanted from this event on"/>
         <field name="fromReportSeq" id="4" type="Count" description="FOLLOW: and only from this drop copy number on; 0 also asks for the events about money"/>
-        <field name="orderId" id="37" type="OptionalOrderId" description="ORDER: one of the three names"/>
+        <field name="orderId" id="37" type="OptionalOrderId" description="ORDER: one of the three ids"/>
         <field name="clOrdId" id="11" type="OptionalClOrdId"/>
         <field name="accountId" id="5" type="int32" description="ORDER: 0 for any of the participant's"/>
         <field name="participantId" id="6" type="int32" description="0 for that of the key; another needs the role view"/>
@@ -117,7 +117,7 @@
         <field name="clOrdText" id="8" type="ClOrdText"/>
         <field name="publicKey" id="9" type="PublicKey" description="Empty for a reader without a key"/>
     </sbe:message>
-    <sbe:message name="OwnRecord" id="22" description="Stands in front of a participant's report or event, on the wire and in the feed's history">
+    <sbe:message name="OwnRecord" id="22" description="Precedes a participant's report or event, on the wire and in the feed process's history">
         <field name="length" id="1" type="int32" description="Bytes of the record, this block included"/>
         <field name="checksum" id="2" type="int32" description="In the history: CRC-32C of the rest of the record"/>
         <field name="eventSeq" id="3" type="Sequence"/>

@@ -1,7 +1,7 @@
 <?xml version="1.0" encoding="UTF-8" standalone="yes"?>
 <sbe:messageSchema xmlns:sbe="http://fixprotocol.io/2016/sbe" xmlns:xi="http://www.w3.org/2001/XInclude"
                    package="org.tallystick.codecs.entry" id="710" version="3" semanticVersion="0.4"
-                   description="Order entry: what clients send and what they are answered" byteOrder="littleEndian">
+                   description="Order entry: what clients send and receive" byteOrder="littleEndian">
     <xi:include href="common-types.xml"/>
     <types>
         <composite name="messageHeader" description="Standard SBE header in front of every message">
@@ -14,23 +14,23 @@
             <type name="token" primitiveType="int64" description="Random token of the attachment"/>
             <type name="clientSeq" primitiveType="int64" description="The session's sequence number (FIX 34), from 1, rising by one, never reset"/>
             <type name="transactTime" primitiveType="int64" presence="optional" description="Time of the command (FIX 60), ns since the epoch; in clock mode FLOW it becomes engine time"/>
-            <type name="sessionId" primitiveType="int32" description="Session number as answered to Negotiate"/>
+            <type name="sessionId" primitiveType="int32" description="Session id from the NegotiationResponse"/>
         </composite>
         <composite name="reportHeader" description="First field of every sequenced message from exchange to client">
             <type name="reportSeq" primitiveType="int64" description="The session's report number (FIX 34), from 1, rising by one, never reset"/>
-            <type name="clientSeq" primitiveType="int64" presence="optional" description="clientSeq of the command of this session that caused the report; absent where another session or the timer did"/>
+            <type name="clientSeq" primitiveType="int64" presence="optional" description="clientSeq of the command of this session that caused the report; absent if another session or the timer did"/>
             <type name="logPosition" primitiveType="int64" description="Log position of the cause"/>
             <type name="transactTime" primitiveType="int64" description="Engine time of the cause (FIX 60), ns since the epoch"/>
             <type name="sessionId" primitiveType="int32" description="Session number"/>
         </composite>
         <type name="NotePart" primitiveType="char" length="32" characterEncoding="US-ASCII" description="32 bytes of a note, which the exchange does not read"/>
-        <composite name="listCursor" description="Where a list goes on: all 0 for its first page, then as the last ListEnd has it">
+        <composite name="listCursor" description="Where a list continues: all 0 for the first page, then as in the last ListEnd">
             <ref name="fromId" type="Count" description="Next instrument, participant, account, alert or session"/>
             <ref name="fromOrderId" type="Count" description="Orders of that session below this id were listed"/>
-            <ref name="seekOrderId" type="Count" description="Order at which the search for that place goes on"/>
+            <ref name="seekOrderId" type="Count" description="Order at which the search for that place continues"/>
             <ref name="endId" type="Count" description="Orders and alerts from this id on came after the first page"/>
         </composite>
-        <composite name="orderEntry" description="A new order with all that it may have; what it lacks is null">
+        <composite name="orderEntry" description="A new order with all its attributes; absent ones are null">
             <ref name="clOrdId" type="ClOrdId"/>
             <ref name="price" type="OptionalPrice" description="Limit, also of a pegged order; worst price of a market order"/>
             <ref name="orderQty" type="Quantity"/>
@@ -39,7 +39,7 @@
             <ref name="expireTime" type="OptionalTimeNs"/>
             <ref name="minQty" type="OptionalQuantity"/>
             <ref name="trailOffset" type="OptionalOffset"/>
-            <ref name="pegOffset" type="OptionalOffset" description="Ticks to add to the price that it follows; of a dark order, to stopPx"/>
+            <ref name="pegOffset" type="OptionalOffset" description="Ticks to add to the price that it follows; for a limit-if-touched order, to stopPx"/>
             <ref name="selfTradeGroup" type="OptionalId"/>
             <ref name="instrumentId" type="Id"/>
             <ref name="side" type="Side"/>
@@ -55,7 +55,7 @@
             <validValue name="BUY" description="NewOrderSingle with a limit">1</validValue>
             <validValue name="SELL" description="NewOrderSingle with a limit">2</validValue>
             <validValue name="CANCEL" description="OrderCancelRequest">3</validValue>
-            <validValue name="REPLACE" description="OrderCancelReplaceRequest that keeps the order's name">4</validValue>
+            <validValue name="REPLACE" description="OrderCancelReplaceRequest that keeps the client order id">4</validValue>
             <validValue name="REDUCE" description="OrderReduceRequest">5</validValue>
         </enum>
         <set name="RowOptions" encodingType="uint8" description="The first five are for BUY and SELL, which are DAY orders without one of the first three">
@@ -80,15 +80,15 @@
     <sbe:message name="NegotiationResponse" id="2" description="Exchange: the session is known by this number (FIXP NegotiationResponse)">
         <field name="attachId" id="5001" type="Sequence"/>
         <field name="nextClientSeq" id="789" type="Sequence" description="Next clientSeq that will be applied (FIX 789)"/>
-        <field name="nextReportSeq" id="5003" type="Sequence" description="Next reportSeq that will be given"/>
+        <field name="nextReportSeq" id="5003" type="Sequence" description="Next reportSeq that will be assigned"/>
         <field name="oldestReportSeq" id="5004" type="Sequence" description="Oldest report still held; nextReportSeq where none is"/>
         <field name="sessionId" id="5005" type="Id"/>
     </sbe:message>
-    <sbe:message name="NegotiationReject" id="3" description="Exchange: no (FIXP NegotiationReject)">
+    <sbe:message name="NegotiationReject" id="3" description="Exchange: the Negotiate was rejected (FIXP NegotiationReject)">
         <field name="attachId" id="5001" type="Sequence"/>
         <field name="reason" id="5006" type="RejectReason"/>
     </sbe:message>
-    <sbe:message name="Establish" id="4" description="Client: begin the dialog on this connection; supersedes an older attachment (FIXP Establish)">
+    <sbe:message name="Establish" id="4" description="Client: attach the session to this connection; supersedes an older attachment (FIXP Establish)">
         <field name="attachId" id="5001" type="Sequence"/>
         <field name="token" id="5002" type="Hash64"/>
         <field name="nextReportSeq" id="5003" type="Sequence" description="The report that the client wants next"/>
@@ -102,17 +102,17 @@
         <field name="nextReportSeq" id="5003" type="Sequence"/>
         <field name="oldestReportSeq" id="5004" type="Sequence"/>
         <field name="sessionId" id="5005" type="Id"/>
-        <field name="maxBundleCount" id="5600" type="uint8" presence="optional" sinceVersion="2" description="Most messages of a Bundle; absent where the exchange takes none"/>
-        <field name="maxRowCount" id="6200" type="uint8" presence="optional" sinceVersion="3" description="Most rows of a CommandRows; absent where the exchange takes none"/>
+        <field name="maxBundleCount" id="5600" type="uint8" presence="optional" sinceVersion="2" description="Maximum number of messages in a Bundle; absent if the exchange accepts none"/>
+        <field name="maxRowCount" id="6200" type="uint8" presence="optional" sinceVersion="3" description="Maximum number of rows in a CommandRows; absent if the exchange accepts none"/>
     </sbe:message>
-    <sbe:message name="EstablishmentReject" id="6" description="Exchange: no (FIXP EstablishmentReject)">
+    <sbe:message name="EstablishmentReject" id="6" description="Exchange: the Establish was rejected (FIXP EstablishmentReject)">
         <field name="attachId" id="5001" type="Sequence"/>
         <field name="sessionId" id="5005" type="Id"/>
         <field name="reason" id="5006" type="RejectReason"/>
     </sbe:message>
     <sbe:message name="Sequence" id="7" description="Both: the next number the sender will use (FIXP Sequence). The exchange answers with what is missing">
         <field name="token" id="5002" type="Hash64" description="0 from the exchange"/>
-        <field name="nextSeq" id="5009" type="Sequence" description="Client: next clientSeq it will send. Exchange: next reportSeq it will give"/>
+        <field name="nextSeq" id="5009" type="Sequence" description="Client: next clientSeq it will send. Exchange: next reportSeq it will assign"/>
         <field name="sessionId" id="5005" type="Id"/>
     </sbe:message>
     <sbe:message name="NotApplied" id="8" description="Exchange: these client messages have not arrived, and no later one is applied before them (FIXP NotApplied)">
@@ -125,12 +125,12 @@
         <field name="nextClientSeq" id="789" type="Sequence"/>
         <field name="sessionId" id="5005" type="Id"/>
     </sbe:message>
-    <sbe:message name="SequenceFill" id="10" description="Client: gives up its numbers from nextClientSeq on, up to and not including newNextClientSeq (FIX SequenceReset-GapFill)">
+    <sbe:message name="SequenceFill" id="10" description="Client: skips its numbers from nextClientSeq up to, but not including, newNextClientSeq (FIX SequenceReset-GapFill)">
         <field name="token" id="5002" type="Hash64"/>
         <field name="newNextClientSeq" id="36" type="Sequence" description="(FIX 36)"/>
         <field name="sessionId" id="5005" type="Id"/>
     </sbe:message>
-    <sbe:message name="RetransmitRequest" id="11" description="Client: send all reports from this one on again (FIXP RetransmitRequest)">
+    <sbe:message name="RetransmitRequest" id="11" description="Client: resend all reports from this one on (FIXP RetransmitRequest)">
         <field name="token" id="5002" type="Hash64"/>
         <field name="fromReportSeq" id="7" type="Sequence" description="(FIX 7)"/>
         <field name="sessionId" id="5005" type="Id"/>
@@ -140,22 +140,22 @@
         <field name="count" id="5011" type="Count"/>
         <field name="sessionId" id="5005" type="Id"/>
     </sbe:message>
-    <sbe:message name="RetransmitReject" id="13" description="Exchange: those reports cannot be had (FIXP RetransmitReject)">
+    <sbe:message name="RetransmitReject" id="13" description="Exchange: those reports are not available (FIXP RetransmitReject)">
         <field name="fromReportSeq" id="7" type="Sequence"/>
         <field name="oldestReportSeq" id="5004" type="Sequence"/>
         <field name="nextReportSeq" id="5003" type="Sequence"/>
         <field name="sessionId" id="5005" type="Id"/>
         <field name="reason" id="5006" type="RejectReason"/>
     </sbe:message>
-    <sbe:message name="Terminate" id="14" description="Both: the dialog on this connection ends; the session and its numbers stay (FIXP Terminate)">
+    <sbe:message name="Terminate" id="14" description="Both: the attachment to this connection ends; the session and its numbers stay (FIXP Terminate)">
         <field name="token" id="5002" type="Hash64" description="0 from the exchange"/>
         <field name="sessionId" id="5005" type="Id"/>
         <field name="reason" id="5012" type="TerminationReason"/>
     </sbe:message>
-    <sbe:message name="MessageReject" id="15" description="Exchange: a message was refused before it reached a session's sequence; it consumed no number">
+    <sbe:message name="MessageReject" id="15" description="Exchange: a message was rejected before it reached a session's sequence; it consumed no number">
         <field name="clientSeq" id="34" type="OptionalSequence"/>
         <field name="sessionId" id="5005" type="OptionalId"/>
-        <field name="refTemplateId" id="372" type="OptionalId" description="Template of the refused message (FIX 372), absent where it could not be read"/>
+        <field name="refTemplateId" id="372" type="OptionalId" description="Template of the rejected message (FIX 372), absent if it could not be read"/>
         <field name="reason" id="5006" type="RejectReason"/>
     </sbe:message>
     <sbe:message name="Genesis" id="16" description="First client: the first command of a log. Fixes what never changes, and the participant that operates the exchange. Not sequenced: there is no session yet">
@@ -163,8 +163,8 @@
         <field name="transactTime" id="60" type="OptionalTimeNs" description="Required in clock mode FLOW"/>
         <field name="maxOpenOrders" id="5021" type="Bound"/>
         <field name="maxFillsPerCommand" id="5022" type="Bound"/>
-        <field name="maxAuctionOrders" id="5036" type="Bound" description="Orders resting in an instrument's book in a call phase, so the trades of an uncross"/>
-        <field name="maxWorkPerStep" id="5023" type="Bound" description="Orders that pending work handles in one step"/>
+        <field name="maxAuctionOrders" id="5036" type="Bound" description="Orders resting in an instrument's book in a call phase, which also limits the trades of an uncross"/>
+        <field name="maxWorkPerStep" id="5023" type="Bound" description="Orders that a long-running job handles in one step"/>
         <field name="ringBytesPerSession" id="5024" type="Bound"/>
         <field name="ringBytesTotal" id="5025" type="Bound"/>
         <field name="maxInstruments" id="5026" type="Id"/>
@@ -172,7 +172,7 @@
         <field name="maxAccounts" id="5028" type="Id"/>
         <field name="maxSessions" id="5029" type="Id"/>
         <field name="maxConnections" id="5030" type="Id"/>
-        <field name="shard" id="5031" type="Id" description="0 to 4095: the high bits of all ids that this cluster gives"/>
+        <field name="shard" id="5031" type="Id" description="0 to 4095: the high bits of all ids that this cluster assigns"/>
         <field name="rulesVersion" id="5032" type="Id"/>
         <field name="clockMode" id="5033" type="ClockMode"/>
         <field name="operator" id="5034" type="Name" description="Participant 1: roles operator and trader"/>
@@ -181,13 +181,13 @@
         <field name="clusterId" id="5020" type="Hash64"/>
         <field name="logPosition" id="5035" type="LogPosition"/>
     </sbe:message>
-    <sbe:message name="BlockHash" id="18" description="Node: the hash that it found at the end of a block. Not sequenced: it comes from a node, not from a session">
+    <sbe:message name="BlockHash" id="18" description="Node: its hash at the end of an event block. Not sequenced: it comes from a node, not from a session">
         <field name="block" id="5130" type="Sequence" description="Number of the block"/>
         <field name="hash" id="5131" type="Hash64" description="Running hash as in the node's own BlockEnded"/>
         <field name="memberId" id="5132" type="Member" description="The node, whose connection has the principal tallystick-node-(memberId)"/>
         <field name="memberCount" id="5133" type="int32" description="Members of the cluster, 1 to 31"/>
     </sbe:message>
-    <sbe:message name="RulesUpgrade" id="19" sinceVersion="1" description="Both: an operator asks for a newer version of the rules; the exchange answers with the same message, or with MessageReject. Not sequenced: older releases must refuse it alike">
+    <sbe:message name="RulesUpgrade" id="19" sinceVersion="1" description="Both: an operator requests a newer version of the rules; the exchange answers with the same message, or with MessageReject. Not sequenced, so that older releases reject it identically">
         <field name="rulesVersion" id="5032" type="Id"/>
     </sbe:message>
 
@@ -214,14 +214,14 @@
         <field name="orderId" id="37" type="OptionalOrderId" description="(FIX 37)"/>
         <field name="instrumentId" id="48" type="Id"/>
     </sbe:message>
-    <sbe:message name="OrderCancelReplaceRequest" id="22" description="Change price, quantity or name of an order (FIX G)" semanticType="G">
+    <sbe:message name="OrderCancelReplaceRequest" id="22" description="Change an order's price, quantity or client order id (FIX G)" semanticType="G">
         <field name="header" id="5000" type="commandHeader"/>
         <field name="accountId" id="1" type="Id"/>
         <field name="origClOrdId" id="41" type="OptionalClOrdId"/>
         <field name="orderId" id="37" type="OptionalOrderId"/>
-        <field name="clOrdId" id="11" type="OptionalClOrdId" description="New name of the order; absent: it keeps its name"/>
-        <field name="price" id="44" type="OptionalPrice" description="New price; absent: it stays"/>
-        <field name="orderQty" id="38" type="OptionalQuantity" description="New quantity, as quantityMeaning says; absent: it stays"/>
+        <field name="clOrdId" id="11" type="OptionalClOrdId" description="New client order id; absent: unchanged"/>
+        <field name="price" id="44" type="OptionalPrice" description="New price; absent: unchanged"/>
+        <field name="orderQty" id="38" type="OptionalQuantity" description="New quantity, as quantityMeaning says; absent: unchanged"/>
         <field name="assumedCumQty" id="14" type="OptionalQuantity" description="With OPEN: the filled quantity the client assumes (FIX 14)"/>
         <field name="instrumentId" id="48" type="Id"/>
         <field name="quantityMeaning" id="5040" type="QuantityMeaning"/>
@@ -248,7 +248,7 @@
         <field name="orderId" id="37" type="OptionalOrderId"/>
         <field name="instrumentId" id="48" type="Id"/>
     </sbe:message>
-    <sbe:message name="NewOrderExtended" id="26" sinceVersion="1" description="A new order with terms that NewOrderSingle lacks (FIX D)">
+    <sbe:message name="NewOrderExtended" id="26" sinceVersion="1" description="A new order with attributes that NewOrderSingle lacks (FIX D)">
         <field name="header" id="5000" type="commandHeader"/>
         <field name="accountId" id="1" type="Id"/>
         <field name="order" id="5210" type="orderEntry"/>
@@ -280,7 +280,7 @@
         <field name="accountId" id="1" type="Id"/>
         <field name="origClOrdId" id="41" type="OptionalClOrdId"/>
         <field name="orderId" id="37" type="OptionalOrderId"/>
-        <field name="clOrdId" id="11" type="OptionalClOrdId" description="Replace: new name"/>
+        <field name="clOrdId" id="11" type="OptionalClOrdId" description="Replace: new client order id"/>
         <field name="price" id="44" type="OptionalPrice" description="Replace: new limit"/>
         <field name="stopPx" id="99" type="OptionalPrice" description="Replace: new stop price"/>
         <field name="orderQty" id="38" type="OptionalQuantity" description="Replace: new quantity. Reduce: quantity to take off"/>
@@ -313,10 +313,10 @@
         <field name="accountId" id="1" type="OptionalId" description="Absent: any account of the participant"/>
         <field name="alertId" id="5402" type="Sequence"/>
     </sbe:message>
-    <sbe:message name="RequestKey" id="33" sinceVersion="1" description="Never sent alone: it follows a sequenced message in the same transport message, and lets that take effect once among all sessions of the participant">
+    <sbe:message name="RequestKey" id="33" sinceVersion="1" description="Never sent alone: it follows a sequenced message in the same transport message, and makes it idempotent across all sessions of the participant">
         <field name="keyHigh" id="5403" type="Hash64" description="Any 64 bits"/>
         <field name="keyLow" id="5404" type="Hash64" description="Any 64 bits"/>
-        <field name="bodyHash" id="5405" type="Hash64" description="Any 64 bits that tell a repetition from another request with this key"/>
+        <field name="bodyHash" id="5405" type="Hash64" description="Any 64 bits that distinguish a retry from a different request with this key"/>
     </sbe:message>
 
     <!-- Mass actions: sequenced. -->
@@ -353,7 +353,7 @@
         <field name="header" id="5000" type="commandHeader"/>
         <field name="mark" id="5900" type="OptionalSequence" description="A number for the session to keep; absent: it keeps the last"/>
         <field name="numbers" id="5901" type="int32" description="How many numbers the note takes, 0 to 1,000,000"/>
-        <field name="restart" id="141" type="uint8" description="1: the numbers begin anew, with 1 for this note (FIX 141)"/>
+        <field name="restart" id="141" type="uint8" description="1: the numbers restart, with 1 for this note (FIX 141)"/>
         <group name="parts" id="5902" dimensionType="groupSizeEncoding" description="A text that the report repeats">
             <field name="part" id="5903" type="NotePart"/>
         </group>
@@ -366,7 +366,7 @@
     <!-- Administration: sequenced, role operator. -->
     <sbe:message name="ParticipantDefinition" id="40" description="Define a participant">
         <field name="header" id="5000" type="commandHeader"/>
-        <field name="participantId" id="453" type="Id" description="Chosen by the operator, 1 to the bound"/>
+        <field name="participantId" id="453" type="Id" description="Chosen by the operator, from 1 to the capacity limit"/>
         <field name="name" id="448" type="Name"/>
         <field name="roles" id="452" type="Roles"/>
         <group name="represents" id="5050" dimensionType="groupSizeEncoding" description="With role gateway: the participants whose sessions it may attach">
@@ -375,17 +375,17 @@
     </sbe:message>
     <sbe:message name="AccountDefinition" id="41" description="Define an account of a participant">
         <field name="header" id="5000" type="commandHeader"/>
-        <field name="accountId" id="1" type="Id" description="Chosen by the operator, 1 to the bound"/>
+        <field name="accountId" id="1" type="Id" description="Chosen by the operator, from 1 to the capacity limit"/>
         <field name="participantId" id="453" type="Id"/>
         <field name="name" id="5051" type="Name" description="Unique among the participant's accounts; may be empty once: the anonymous account"/>
     </sbe:message>
     <sbe:message name="InstrumentDefinition" id="42" description="Define an instrument (compare FIX d); it begins CLOSED" semanticType="d">
         <field name="header" id="5000" type="commandHeader"/>
-        <field name="instrumentId" id="48" type="Id" description="Chosen by the operator, 1 to the bound"/>
+        <field name="instrumentId" id="48" type="Id" description="Chosen by the operator, from 1 to the capacity limit"/>
         <field name="tickSize" id="969" type="Price" description="(FIX 969)"/>
         <field name="lotSize" id="561" type="Quantity" description="(FIX 561)"/>
-        <field name="minQty" id="562" type="Quantity" description="Least quantity of an order (FIX 562)"/>
-        <field name="maxQty" id="1140" type="Quantity" description="Greatest quantity of an order (FIX 1140)"/>
+        <field name="minQty" id="562" type="Quantity" description="Minimum order quantity (FIX 562)"/>
+        <field name="maxQty" id="1140" type="Quantity" description="Maximum order quantity (FIX 1140)"/>
         <field name="priceDecimals" id="5052" type="uint8" description="0 to 18"/>
         <field name="qtyDecimals" id="5053" type="uint8" description="0 to 18"/>
         <field name="kind" id="167" type="InstrumentKind"/>
@@ -421,37 +421,37 @@
         <field name="client" id="5401" type="Name" description="Which client of the participant has the key"/>
         <field name="publicKey" id="5402" type="PublicKey"/>
     </sbe:message>
-    <sbe:message name="KeyRevocation" id="49" sinceVersion="1" description="Revoke a key for ever, and cut its connections; AdminReport answers. Repeating it is harmless">
+    <sbe:message name="KeyRevocation" id="49" sinceVersion="1" description="Revoke a key permanently, and cut its connections; AdminReport answers. Repeating it is harmless">
         <field name="header" id="5000" type="commandHeader"/>
         <field name="publicKey" id="5402" type="PublicKey"/>
     </sbe:message>
-    <sbe:message name="KeyListRequest" id="50" sinceVersion="1" description="Ask for keys: up to 16 KeyReport, then an AdminReport whose entityId, if present, is the number to go on with">
+    <sbe:message name="KeyListRequest" id="50" sinceVersion="1" description="Ask for keys: up to 16 KeyReport, then an AdminReport whose entityId, if present, is the number to continue with">
         <field name="header" id="5000" type="commandHeader"/>
         <field name="fromKeyId" id="5400" type="Id"/>
     </sbe:message>
     <sbe:message name="TokenRegistration" id="127" sinceVersion="2" description="Register the hash of an API token; AdminReport answers. Repeating it is harmless. It needs no transactTime">
         <field name="header" id="5000" type="commandHeader"/>
-        <field name="created" id="5421" type="TimeNs" description="When the token was made, by the clock of its maker"/>
+        <field name="created" id="5421" type="TimeNs" description="When the API token was created, by its creator's clock"/>
         <field name="roles" id="5403" type="KeyRoles"/>
         <field name="participant" id="448" type="Name"/>
         <field name="sha256" id="5420" type="TokenHash"/>
         <field name="label" id="5422" type="Description"/>
     </sbe:message>
-    <sbe:message name="TokenRevocation" id="128" sinceVersion="2" description="Revoke an API token for ever, also one that was never registered; AdminReport answers. Repeating it is harmless. It needs no transactTime">
+    <sbe:message name="TokenRevocation" id="128" sinceVersion="2" description="Revoke an API token permanently, even one that was never registered; AdminReport answers. Repeating it is harmless. It needs no transactTime">
         <field name="header" id="5000" type="commandHeader"/>
         <field name="participant" id="448" type="Name"/>
         <field name="sha256" id="5420" type="TokenHash"/>
     </sbe:message>
-    <sbe:message name="TokenListRequest" id="129" sinceVersion="2" description="Ask for the tokens that changed from a number on: up to 16 TokenReport, then an AdminReport whose entityId is the number to go on with. It needs no transactTime">
+    <sbe:message name="TokenListRequest" id="129" sinceVersion="2" description="Ask for the tokens that changed from a number on: up to 16 TokenReport, then an AdminReport whose entityId is the number to continue with. It needs no transactTime">
         <field name="header" id="5000" type="commandHeader"/>
         <field name="fromChange" id="5423" type="Id" description="Each registration and revocation has the next number, from 1"/>
     </sbe:message>
-    <sbe:message name="LogOut" id="140" sinceVersion="2" description="Tell all gateways that a log-in of the session's participant has ended; AdminReport answers. It needs no transactTime">
+    <sbe:message name="LogOut" id="140" sinceVersion="2" description="Notify all gateways that a login of the session's participant has ended; AdminReport answers. It needs no transactTime">
         <field name="header" id="5000" type="commandHeader"/>
-        <field name="logInId" id="5424" type="Count" description="The number in the cookie of a log-in"/>
-        <field name="expires" id="5425" type="TimeNs" description="When the log-in would have ended by itself"/>
+        <field name="logInId" id="5424" type="Count" description="The number in the cookie of a login"/>
+        <field name="expires" id="5425" type="TimeNs" description="When the login would have expired"/>
     </sbe:message>
-    <sbe:message name="ConnectionCut" id="51" sinceVersion="1" description="Exchange, not sequenced: this connection counts no more. Connect again, unless the reason forbids it">
+    <sbe:message name="ConnectionCut" id="51" sinceVersion="1" description="Exchange, not sequenced: this connection is no longer valid. Reconnect, unless the reason forbids it">
         <field name="reason" id="5006" type="RejectReason"/>
     </sbe:message>
 
@@ -477,28 +477,28 @@
     <sbe:message name="AuctionEndRequest" id="100" sinceVersion="2" description="Uncross, and begin the next phase in the same transaction">
         <field name="header" id="5000" type="commandHeader"/>
         <field name="instrumentId" id="48" type="Id"/>
-        <field name="phase" id="625" type="TradingPhase" presence="optional" description="The next phase; CLOSED after a closing auction and CONTINUOUS after other calls, if left out"/>
+        <field name="phase" id="625" type="TradingPhase" presence="optional" description="The next phase; default: CLOSED after a closing auction, CONTINUOUS after any other"/>
     </sbe:message>
     <sbe:message name="HaltRequest" id="101" sinceVersion="2" description="Halt an instrument, or all">
         <field name="header" id="5000" type="commandHeader"/>
-        <field name="instrumentId" id="48" type="OptionalId" description="The instrument; all if left out"/>
+        <field name="instrumentId" id="48" type="OptionalId" description="The instrument; default: all"/>
     </sbe:message>
     <sbe:message name="ResumeRequest" id="102" sinceVersion="2" description="End the halt of an instrument, or of all, with a reopening auction">
         <field name="header" id="5000" type="commandHeader"/>
-        <field name="instrumentId" id="48" type="OptionalId" description="The instrument; all if left out"/>
-        <field name="auctionSeconds" id="5626" type="OptionalSeconds" description="Length of the auction; that of the instrument's volatility auctions, or 60, if left out"/>
+        <field name="instrumentId" id="48" type="OptionalId" description="The instrument; default: all"/>
+        <field name="auctionSeconds" id="5626" type="OptionalSeconds" description="Length of the auction; default: that of the instrument's volatility auctions, or 60"/>
     </sbe:message>
-    <sbe:message name="ProtectionRequest" id="103" sinceVersion="2" description="Set collar and price bands of an instrument. What is left out is switched off">
+    <sbe:message name="ProtectionRequest" id="103" sinceVersion="2" description="Set an instrument's collar and price bands. Omitted settings are turned off">
         <field name="header" id="5000" type="commandHeader"/>
         <field name="instrumentId" id="48" type="Id"/>
-        <field name="collar" id="5627" type="OptionalPercent" description="Percent by which a limit may be through the reference price"/>
+        <field name="collar" id="5627" type="OptionalPercent" description="Percent by which a limit price may be more aggressive than the reference price"/>
         <field name="dynamicBand" id="5628" type="OptionalPercent" description="Percent by which a trade may differ from the last trade price"/>
         <field name="staticBand" id="5629" type="OptionalPercent" description="Percent by which a trade may differ from the last auction price"/>
-        <field name="minTicks" id="5630" type="OptionalId" description="Least width of collar and bands in ticks; 1 if left out"/>
-        <field name="auctionSeconds" id="5626" type="OptionalSeconds" description="Length of a volatility auction. Without it, the rest of an order is cancelled at the band"/>
-        <field name="randomEndSeconds" id="5631" type="OptionalSeconds" description="Greatest random delay of the end of a volatility or reopening auction"/>
+        <field name="minTicks" id="5630" type="OptionalId" description="Minimum width of the collar and bands in ticks; default: 1"/>
+        <field name="auctionSeconds" id="5626" type="OptionalSeconds" description="Length of a volatility auction. Without it, an order's remainder is cancelled at the band"/>
+        <field name="randomEndSeconds" id="5631" type="OptionalSeconds" description="Maximum random delay at the end of a volatility or reopening auction"/>
     </sbe:message>
-    <sbe:message name="ReferencePriceRequest" id="104" sinceVersion="2" description="Set the price around which collar and bands lie">
+    <sbe:message name="ReferencePriceRequest" id="104" sinceVersion="2" description="Set the reference price of the collar and bands">
         <field name="header" id="5000" type="commandHeader"/>
         <field name="instrumentId" id="48" type="Id"/>
         <field name="price" id="44" type="Price" description="The reference price"/>
@@ -508,20 +508,20 @@
         <field name="instrumentId" id="48" type="Id"/>
         <field name="tradeId" id="1003" type="OrderId" description="The id of the trade"/>
     </sbe:message>
-    <sbe:message name="CalendarRequest" id="106" sinceVersion="2" description="Replace the steps of a calendar from an instant on by up to 64 others. A longer calendar takes several messages">
+    <sbe:message name="CalendarRequest" id="106" sinceVersion="2" description="Replace a calendar's steps, from an instant on, with up to 64 others. A longer calendar takes several messages">
         <field name="header" id="5000" type="commandHeader"/>
         <field name="calendar" id="5632" type="Name" description="Created by its first message"/>
         <field name="fromTime" id="5633" type="OptionalTimeNs" description="Steps at or after it are removed; absent: all"/>
         <group name="steps" id="5634" dimensionType="groupSizeEncoding" description="In the order of their times">
             <field name="stepTime" id="5635" type="TimeNs"/>
-            <field name="randomEndSeconds" id="5631" type="OptionalSeconds" description="Greatest random delay, where the step ends a call"/>
+            <field name="randomEndSeconds" id="5631" type="OptionalSeconds" description="Maximum random delay, if the step ends an auction"/>
             <field name="phase" id="625" type="TradingPhase"/>
         </group>
     </sbe:message>
-    <sbe:message name="ScheduleRequest" id="107" sinceVersion="2" description="Let an instrument follow a calendar">
+    <sbe:message name="ScheduleRequest" id="107" sinceVersion="2" description="Assign a calendar to an instrument">
         <field name="header" id="5000" type="commandHeader"/>
         <field name="instrumentId" id="48" type="Id"/>
-        <field name="calendar" id="5632" type="OptionalName" description="The name of the calendar; none if left out"/>
+        <field name="calendar" id="5632" type="OptionalName" description="The name of the calendar; default: none"/>
     </sbe:message>
     <sbe:message name="StepRequest" id="108" sinceVersion="2" description="Move or skip the next scheduled step of an instrument">
         <field name="header" id="5000" type="commandHeader"/>
@@ -535,12 +535,12 @@
         <field name="accountId" id="1" type="OptionalId" description="Only this account of the participant"/>
         <field name="targetSessionId" id="5621" type="OptionalId" description="Only this session of the participant"/>
         <field name="instrumentId" id="48" type="OptionalId" description="Only this instrument, where it replaces the limit for all instruments"/>
-        <field name="limitKind" id="5638" type="LimitKind" description="What the limit bounds"/>
-        <field name="limitValue" id="5639" type="OptionalDecimal" description="The greatest number, quantity or value; of SHORT_SALES, the holding. Without it and a permission, the limit is removed"/>
+        <field name="limitKind" id="5638" type="LimitKind" description="The kind of limit"/>
+        <field name="limitValue" id="5639" type="OptionalDecimal" description="The maximum number, quantity or value; for SHORT_SALES, the holding. With neither a value nor a permission, the limit is removed"/>
         <field name="permission" id="5640" type="Permission" presence="optional" description="For MARKET and SHORT_SALES"/>
-        <field name="dayStartHour" id="5641" type="OptionalHour" description="For DAY_QUANTITY and DAY_VALUE: the hour in UTC at which a day begins; at first 0"/>
+        <field name="dayStartHour" id="5641" type="OptionalHour" description="For DAY_QUANTITY and DAY_VALUE: the UTC hour at which a day begins; initially 0"/>
     </sbe:message>
-    <sbe:message name="BlockRequest" id="110" sinceVersion="2" description="Operator, or the participant itself: refuse new orders">
+    <sbe:message name="BlockRequest" id="110" sinceVersion="2" description="Operator, or the participant itself: reject new orders">
         <field name="header" id="5000" type="commandHeader"/>
         <field name="participantId" id="453" type="Id"/>
         <field name="accountId" id="1" type="OptionalId" description="Only this account of the participant"/>
@@ -552,16 +552,16 @@
         <field name="accountId" id="1" type="OptionalId" description="Only this account of the participant"/>
         <field name="targetSessionId" id="5621" type="OptionalId" description="Only this session of the participant"/>
     </sbe:message>
-    <sbe:message name="ReleaseRequest" id="112" sinceVersion="2" description="End a block or a kill">
+    <sbe:message name="ReleaseRequest" id="112" sinceVersion="2" description="Lift a trading block or a kill">
         <field name="header" id="5000" type="commandHeader"/>
         <field name="participantId" id="453" type="Id"/>
         <field name="accountId" id="1" type="OptionalId" description="Only this account of the participant"/>
         <field name="targetSessionId" id="5621" type="OptionalId" description="Only this session of the participant"/>
     </sbe:message>
-    <sbe:message name="SharesRequest" id="113" sinceVersion="2" description="Set the reserve of the bounds that participants have in common">
+    <sbe:message name="SharesRequest" id="113" sinceVersion="2" description="Set the reserve and quotas of the shared capacity limits">
         <field name="header" id="5000" type="commandHeader"/>
-        <field name="reservePercent" id="5642" type="Decimal" description="Percent of each common bound that is kept in reserve, 0 to 50; at first 10"/>
-        <field name="guaranteedPercent" id="5643" type="Decimal" description="Percent of the reserve that one participant may have and still draw on it, 0 to 100; at first 1"/>
+        <field name="reservePercent" id="5642" type="Decimal" description="Percent of each shared capacity limit that is kept in reserve, 0 to 50; initially 10"/>
+        <field name="guaranteedPercent" id="5643" type="Decimal" description="Each participant's guaranteed quota, in percent of the reserve, 0 to 100; initially 1"/>
     </sbe:message>
     <sbe:message name="SessionRemovalRequest" id="114" sinceVersion="2" description="Operator, or the participant itself: remove a session that is not in use">
         <field name="header" id="5000" type="commandHeader"/>
@@ -572,13 +572,13 @@
     <!-- Clearing: sequenced, answered by AdminReport. -->
     <sbe:message name="AssetDefinition" id="115" sinceVersion="2" description="Define an asset. AdminReport answers with its id">
         <field name="header" id="5000" type="commandHeader"/>
-        <field name="newId" id="5803" type="OptionalId" description="Its id, which no instrument may have; the highest free one if left out"/>
+        <field name="newId" id="5803" type="OptionalId" description="Its id, which no instrument may have; default: the highest free one"/>
         <field name="symbol" id="55" type="Symbol" description="Its symbol, which no instrument may have"/>
         <field name="decimals" id="5804" type="uint8" description="The decimals of its smallest unit, 0 to 18"/>
     </sbe:message>
     <sbe:message name="ClearedInstrumentDefinition" id="116" sinceVersion="2" description="Define an instrument whose trades move money; it begins CLOSED">
         <field name="header" id="5000" type="commandHeader"/>
-        <field name="instrumentId" id="48" type="Id" description="Chosen by the operator, 1 to the bound"/>
+        <field name="instrumentId" id="48" type="Id" description="Chosen by the operator, from 1 to the capacity limit"/>
         <field name="tickSize" id="969" type="Price"/>
         <field name="lotSize" id="561" type="Quantity"/>
         <field name="minQty" id="562" type="Quantity"/>
@@ -594,57 +594,57 @@
             <field name="maintenancePpm" id="5802" type="Ppm"/>
         </group>
     </sbe:message>
-    <sbe:message name="DepositRequest" id="117" sinceVersion="2" description="Book money from outside into an account">
+    <sbe:message name="DepositRequest" id="117" sinceVersion="2" description="Credit a deposit to an account">
         <field name="header" id="5000" type="commandHeader"/>
         <field name="assetId" id="5806" type="Id"/>
         <field name="accountId" id="1" type="Id"/>
         <field name="amount" id="5807" type="Amount"/>
-        <field name="reference" id="5808" type="OptionalClOrdId" description="A number of the sender that makes the command safe to repeat; under version 3 of the rules, only for 24 hours"/>
+        <field name="reference" id="5808" type="OptionalClOrdId" description="A number, chosen by the sender, that makes the command safe to repeat; under version 3 of the rules, only for 24 hours"/>
     </sbe:message>
-    <sbe:message name="WithdrawalRequest" id="118" sinceVersion="2" description="Book available money of an account to outside">
+    <sbe:message name="WithdrawalRequest" id="118" sinceVersion="2" description="Debit a withdrawal from an account's available balance">
         <field name="header" id="5000" type="commandHeader"/>
         <field name="assetId" id="5806" type="Id"/>
         <field name="accountId" id="1" type="Id"/>
         <field name="amount" id="5807" type="Amount"/>
-        <field name="reference" id="5808" type="OptionalClOrdId" description="A number of the sender that makes the command safe to repeat; under version 3 of the rules, only for 24 hours"/>
+        <field name="reference" id="5808" type="OptionalClOrdId" description="A number, chosen by the sender, that makes the command safe to repeat; under version 3 of the rules, only for 24 hours"/>
     </sbe:message>
-    <sbe:message name="TransferRequest" id="119" sinceVersion="2" description="Operator, or the participant itself: move available money between two accounts of one participant">
+    <sbe:message name="TransferRequest" id="119" sinceVersion="2" description="Operator, or the participant itself: move available funds between two accounts of one participant">
         <field name="header" id="5000" type="commandHeader"/>
         <field name="assetId" id="5806" type="Id"/>
         <field name="accountId" id="1" type="Id" description="The account that pays"/>
         <field name="toAccountId" id="5809" type="Id" description="The account that receives"/>
         <field name="amount" id="5807" type="Amount"/>
-        <field name="reference" id="5808" type="OptionalClOrdId" description="A number of the sender that makes the command safe to repeat; under version 3 of the rules, only for 24 hours"/>
+        <field name="reference" id="5808" type="OptionalClOrdId" description="A number, chosen by the sender, that makes the command safe to repeat; under version 3 of the rules, only for 24 hours"/>
     </sbe:message>
-    <sbe:message name="InsuranceRequest" id="120" sinceVersion="2" description="Book money from outside into a pool">
+    <sbe:message name="InsuranceRequest" id="120" sinceVersion="2" description="Deposit money into an insurance fund">
         <field name="header" id="5000" type="commandHeader"/>
-        <field name="instrumentId" id="48" type="Id" description="A derivative for its pool, or an asset for the common pool"/>
+        <field name="instrumentId" id="48" type="Id" description="A derivative for its insurance fund, or an asset for the common fund"/>
         <field name="amount" id="5807" type="Amount"/>
-        <field name="reference" id="5808" type="OptionalClOrdId" description="A number of the sender that makes the command safe to repeat; under version 3 of the rules, only for 24 hours"/>
+        <field name="reference" id="5808" type="OptionalClOrdId" description="A number, chosen by the sender, that makes the command safe to repeat; under version 3 of the rules, only for 24 hours"/>
     </sbe:message>
-    <sbe:message name="PayoutRequest" id="121" sinceVersion="2" description="Book fees or pool money to outside">
+    <sbe:message name="PayoutRequest" id="121" sinceVersion="2" description="Withdraw money from the fees or an insurance fund">
         <field name="header" id="5000" type="commandHeader"/>
-        <field name="instrumentId" id="48" type="Id" description="An asset for its fees or the common pool, or a derivative for its pool"/>
-        <field name="source" id="5810" type="PayoutSource" description="Which money"/>
+        <field name="instrumentId" id="48" type="Id" description="An asset for its fees or common insurance fund, or a derivative for its own fund"/>
+        <field name="source" id="5810" type="PayoutSource" description="What pays: the fees, or the insurance fund (POOL)"/>
         <field name="amount" id="5807" type="Amount"/>
-        <field name="reference" id="5808" type="OptionalClOrdId" description="A number of the sender that makes the command safe to repeat; under version 3 of the rules, only for 24 hours"/>
+        <field name="reference" id="5808" type="OptionalClOrdId" description="A number, chosen by the sender, that makes the command safe to repeat; under version 3 of the rules, only for 24 hours"/>
     </sbe:message>
-    <sbe:message name="MarkRequest" id="122" sinceVersion="2" description="Set the mark of a derivative, and start a run">
+    <sbe:message name="MarkRequest" id="122" sinceVersion="2" description="Set a derivative's mark price, and start a settlement cycle">
         <field name="header" id="5000" type="commandHeader"/>
         <field name="instrumentId" id="48" type="Id"/>
-        <field name="price" id="44" type="OptionalPrice" description="The mark; computed from the book and the last trade if left out"/>
+        <field name="price" id="44" type="OptionalPrice" description="The mark price; default: computed from the book and the last trade"/>
     </sbe:message>
     <sbe:message name="IndexRequest" id="123" sinceVersion="2" description="Set the index price of a derivative">
         <field name="header" id="5000" type="commandHeader"/>
         <field name="instrumentId" id="48" type="Id"/>
         <field name="price" id="44" type="Price" description="The index price"/>
     </sbe:message>
-    <sbe:message name="FundingRequest" id="124" sinceVersion="2" description="Start a run with funding">
+    <sbe:message name="FundingRequest" id="124" sinceVersion="2" description="Start a settlement cycle with funding">
         <field name="header" id="5000" type="commandHeader"/>
         <field name="instrumentId" id="48" type="Id"/>
-        <field name="rate" id="5811" type="OptionalRate" description="The share of their value that longs pay, like 0.0001; computed from mark and index if left out"/>
+        <field name="rate" id="5811" type="OptionalRate" description="The fraction of their position value that longs pay, such as 0.0001; default: computed from the mark and index prices"/>
     </sbe:message>
-    <sbe:message name="FinalPriceRequest" id="125" sinceVersion="2" description="Settle a derivative for the last time, and close it for ever">
+    <sbe:message name="FinalPriceRequest" id="125" sinceVersion="2" description="Settle a derivative at its final price, and close it permanently">
         <field name="header" id="5000" type="commandHeader"/>
         <field name="instrumentId" id="48" type="Id"/>
         <field name="price" id="44" type="Price" description="The final price"/>
@@ -652,27 +652,27 @@
     <sbe:message name="FeeRatesRequest" id="126" sinceVersion="2" description="Set a participant's own fee rates. Each applies where it is below the instrument's">
         <field name="header" id="5000" type="commandHeader"/>
         <field name="participantId" id="453" type="Id"/>
-        <field name="makerFeePpm" id="5812" type="OptionalPpm" description="Parts per million, negative for a rebate; the instrument's if left out"/>
-        <field name="takerFeePpm" id="5813" type="OptionalPpm" description="Parts per million; the instrument's if left out"/>
+        <field name="makerFeePpm" id="5812" type="OptionalPpm" description="Parts per million, negative for a rebate; default: the instrument's"/>
+        <field name="takerFeePpm" id="5813" type="OptionalPpm" description="Parts per million; default: the instrument's"/>
     </sbe:message>
 
-    <sbe:message name="ShardTransferRequest" id="130" sinceVersion="2" description="Operator, or the participant itself: send available money to an account of the same participant on another shard. A ShardTransferReport comes before the AdminReport">
+    <sbe:message name="ShardTransferRequest" id="130" sinceVersion="2" description="Operator, or the participant itself: send available funds to an account of the same participant on another shard. A ShardTransferReport comes before the AdminReport">
         <field name="header" id="5000" type="commandHeader"/>
         <field name="assetId" id="5806" type="Id"/>
         <field name="accountId" id="1" type="Id" description="The account that pays"/>
         <field name="amount" id="5807" type="Amount"/>
-        <field name="toShard" id="5950" type="ShardNumber" description="The shard that receives"/>
-        <field name="toAccountId" id="5809" type="OptionalId" description="The account that receives there; the same one if left out"/>
-        <field name="reference" id="5808" type="OptionalClOrdId" description="A number of the sender that makes the command safe to repeat; under version 3 of the rules, only for 24 hours"/>
+        <field name="toShard" id="5950" type="ShardNumber" description="The receiving shard"/>
+        <field name="toAccountId" id="5809" type="OptionalId" description="The receiving account on that shard; default: the same account"/>
+        <field name="reference" id="5808" type="OptionalClOrdId" description="A number, chosen by the sender, that makes the command safe to repeat; under version 3 of the rules, only for 24 hours"/>
     </sbe:message>
 
-    <sbe:message name="ShardLinkRequest" id="131" sinceVersion="2" description="Relay: name the cluster that is another shard. Money moves only between linked shards">
+    <sbe:message name="ShardLinkRequest" id="131" sinceVersion="2" description="Relay: register another shard's cluster id. Money moves only between linked shards">
         <field name="header" id="5000" type="commandHeader"/>
         <field name="otherShard" id="5952" type="ShardNumber"/>
         <field name="otherClusterId" id="5953" type="Hash64"/>
     </sbe:message>
 
-    <sbe:message name="ShardDelivery" id="132" sinceVersion="2" description="Relay: hand the oldest transfer under way to the shard that receives it">
+    <sbe:message name="ShardDelivery" id="132" sinceVersion="2" description="Relay: deliver the oldest in-flight transfer to the receiving shard">
         <field name="header" id="5000" type="commandHeader"/>
         <field name="assetId" id="5806" type="Id"/>
         <field name="toAccountId" id="5809" type="Id"/>
@@ -690,7 +690,7 @@
         <field name="accountName" id="5959" type="OptionalName" description="Of the account that receives, where it was sent"/>
     </sbe:message>
 
-    <sbe:message name="ShardConfirmation" id="133" sinceVersion="2" description="Relay: tell the shard that sent a transfer what the receiver did with it">
+    <sbe:message name="ShardConfirmation" id="133" sinceVersion="2" description="Relay: report a transfer's outcome to the shard that sent it">
         <field name="header" id="5000" type="commandHeader"/>
         <field name="toShard" id="5950" type="ShardNumber"/>
         <field name="otherClusterId" id="5953" type="Hash64" description="Of the shard that took it"/>
@@ -699,19 +699,19 @@
         <field name="transferStatus" id="5957" type="ShardTransferStatus"/>
     </sbe:message>
 
-    <sbe:message name="ShardResetRequest" id="134" sinceVersion="2" description="Operator: let the transfers from one shard to another go on after a restore. The sender gets it first, then the receiver">
+    <sbe:message name="ShardResetRequest" id="134" sinceVersion="2" description="Operator: resume transfers from one shard to another after a restore. The sender gets it first, then the receiver">
         <field name="header" id="5000" type="commandHeader"/>
         <field name="fromShard" id="5951" type="ShardNumber"/>
         <field name="toShard" id="5950" type="ShardNumber"/>
-        <field name="otherClusterId" id="5953" type="Hash64" description="The cluster that the other of the two shards is from now on"/>
+        <field name="otherClusterId" id="5953" type="Hash64" description="The other shard's cluster id from now on"/>
         <field name="endedNumber" id="5961" type="Count" description="The last transfer that has ended at the sender"/>
         <field name="takenNumber" id="5962" type="Count" description="The last transfer that the receiver has taken so far"/>
     </sbe:message>
-    <sbe:message name="MarginTermsRequest" id="135" sinceVersion="3" description="Replace the margin tiers, the house range and the price age of a derivative. A run follows if it has a mark">
+    <sbe:message name="MarginTermsRequest" id="135" sinceVersion="3" description="Replace a derivative's margin tiers, liquidation range and maximum price age. A settlement cycle follows if it has a mark price">
         <field name="header" id="5000" type="commandHeader"/>
         <field name="instrumentId" id="48" type="Id"/>
         <field name="houseRangePpm" id="6000" type="OptionalPpm" description="As in clearingTerms"/>
-        <field name="maxPriceAgeMs" id="6001" type="OptionalMillis" description="Age above which the latest index or given mark is stale; absent: no check"/>
+        <field name="maxPriceAgeMs" id="6001" type="OptionalMillis" description="Age above which the latest index or given mark price is stale; absent: no check"/>
         <group name="tiers" id="5799" dimensionType="groupSizeEncoding" description="Margin tiers of a derivative, ascending; the first is from 0">
             <field name="fromValue" id="5800" type="Amount"/>
             <field name="initialPpm" id="5801" type="Ppm"/>
@@ -721,17 +721,17 @@
     <sbe:message name="LiquidationBudgetRequest" id="136" sinceVersion="3" description="Set what the insurance fund may spend on the liquidation orders of a derivative">
         <field name="header" id="5000" type="commandHeader"/>
         <field name="instrumentId" id="48" type="Id"/>
-        <field name="amount" id="5807" type="Amount" description="The most that the fund spends in one UTC day; 0 for nothing"/>
+        <field name="amount" id="5807" type="Amount" description="The most that the fund may spend in one UTC day; 0 for nothing"/>
     </sbe:message>
-    <sbe:message name="PriceGuardRequest" id="137" sinceVersion="3" description="Set or remove the guard on the outside prices of a derivative">
+    <sbe:message name="PriceGuardRequest" id="137" sinceVersion="3" description="Set or remove the guard on the external prices of a derivative">
         <field name="header" id="5000" type="commandHeader"/>
         <field name="instrumentId" id="48" type="Id"/>
-        <field name="maxJump" id="6002" type="OptionalPercent" description="Percent by which an index or a given mark may differ from the one before; no guard if left out"/>
+        <field name="maxJump" id="6002" type="OptionalPercent" description="Percent by which an index or a given mark price may differ from the previous one; default: no guard"/>
     </sbe:message>
     <sbe:message name="PriceConfirmationRequest" id="138" sinceVersion="3" description="Apply the index or mark that the price guard has rejected">
         <field name="header" id="5000" type="commandHeader"/>
         <field name="instrumentId" id="48" type="Id"/>
-        <field name="price" id="44" type="Price" description="The rejected price, or a newer one within the guard's rate of it"/>
+        <field name="price" id="44" type="Price" description="The rejected price, or a newer one within the guard's maximum jump of it"/>
     </sbe:message>
     <sbe:message name="FrameJoiningRequest" id="139" sinceVersion="3" description="Set whether the commands of one CommandRows share a frame of the event stream">
         <field name="header" id="5000" type="commandHeader"/>
@@ -742,9 +742,9 @@
     <sbe:message name="ExecutionReport" id="60" description="What happened to an order (FIX 8)" semanticType="8">
         <field name="header" id="5000" type="reportHeader"/>
         <field name="accountId" id="1" type="Id"/>
-        <field name="orderId" id="37" type="OptionalOrderId" description="Absent where a new order was rejected"/>
+        <field name="orderId" id="37" type="OptionalOrderId" description="Absent if a new order was rejected"/>
         <field name="clOrdId" id="11" type="ClOrdId"/>
-        <field name="origClOrdId" id="41" type="OptionalClOrdId" description="The name before a replace that gave a new one"/>
+        <field name="origClOrdId" id="41" type="OptionalClOrdId" description="The client order id before a replace that gave a new one"/>
         <field name="tradeId" id="1003" type="OptionalOrderId" description="(FIX 1003), trades only"/>
         <field name="price" id="44" type="OptionalPrice"/>
         <field name="orderQty" id="38" type="Quantity"/>
@@ -773,7 +773,7 @@
             <field name="term" id="5221" type="taggedTerm"/>
         </group>
     </sbe:message>
-    <sbe:message name="OrderCancelReject" id="61" description="A cancel, replace, reduce or status request was refused; the order is as it was (FIX 9)" semanticType="9">
+    <sbe:message name="OrderCancelReject" id="61" description="A cancel, replace, reduce or status request was rejected; the order is unchanged (FIX 9)" semanticType="9">
         <field name="header" id="5000" type="reportHeader"/>
         <field name="accountId" id="1" type="Id"/>
         <field name="orderId" id="37" type="OptionalOrderId"/>
@@ -787,7 +787,7 @@
         <field name="rejectField" id="371" type="OrderField" presence="optional" sinceVersion="1"/>
         <field name="refusal" id="5230" type="refusal" sinceVersion="2"/>
     </sbe:message>
-    <sbe:message name="OrderMassCancelReport" id="62" description="A mass cancel was refused or is complete (FIX r)" semanticType="r">
+    <sbe:message name="OrderMassCancelReport" id="62" description="A mass cancel was rejected or is complete (FIX r)" semanticType="r">
         <field name="header" id="5000" type="reportHeader"/>
         <field name="accountId" id="1" type="Id"/>
         <field name="massCancelId" id="11" type="OptionalClOrdId"/>
@@ -801,13 +801,13 @@
         <field name="refTemplateId" id="372" type="Id" description="(FIX 372)"/>
         <field name="reason" id="380" type="RejectReason" description="(FIX 380)"/>
     </sbe:message>
-    <sbe:message name="AdminReport" id="64" description="An administrative command was applied or refused">
+    <sbe:message name="AdminReport" id="64" description="An administrative command was applied or rejected">
         <field name="header" id="5000" type="reportHeader"/>
         <field name="refTemplateId" id="372" type="Id"/>
         <field name="entityId" id="5061" type="OptionalId" description="Participant, account or instrument"/>
         <field name="reason" id="5006" type="RejectReason" description="NONE: applied"/>
-        <field name="badField" id="5231" type="OptionalName" sinceVersion="2" description="The field for which a command of schema version 2 was refused"/>
-        <field name="badFieldBound" id="5815" type="OptionalNumber" sinceVersion="2" description="In the unit of that field: the most that it may be, the tick that it is off, or the tier that it must exceed"/>
+        <field name="badField" id="5231" type="OptionalName" sinceVersion="2" description="The field for which a command of schema version 2 was rejected"/>
+        <field name="badFieldBound" id="5815" type="OptionalNumber" sinceVersion="2" description="In the unit of that field: its maximum, the tick size that it misses, or the tier that it must exceed"/>
     </sbe:message>
     <sbe:message name="HashReport" id="65" description="Answer to HashRequest">
         <field name="header" id="5000" type="reportHeader"/>
@@ -818,7 +818,7 @@
     <sbe:message name="AuctionIndicative" id="66" description="Answer to AuctionIndicativeRequest">
         <field name="header" id="5000" type="reportHeader"/>
         <field name="instrumentId" id="48" type="Id"/>
-        <field name="price" id="44" type="OptionalPrice" description="Absent where nothing would trade"/>
+        <field name="price" id="44" type="OptionalPrice" description="Absent if nothing would trade"/>
         <field name="volume" id="5065" type="Quantity" description="Saturates at 2^63 - 1"/>
         <field name="surplus" id="5066" type="Quantity" description="Buy surplus positive, sell surplus negative; saturates"/>
     </sbe:message>
@@ -830,17 +830,17 @@
         <field name="owner" id="448" type="Name"/>
         <field name="client" id="5401" type="Name" description="Which client of the participant has the key"/>
         <field name="publicKey" id="5402" type="PublicKey"/>
-        <field name="revoked" id="5404" type="uint8" description="1 where it is"/>
+        <field name="revoked" id="5404" type="uint8" description="1 if revoked"/>
     </sbe:message>
     <sbe:message name="TokenReport" id="90" sinceVersion="2" description="One API token, in answer to TokenListRequest">
         <field name="header" id="5000" type="reportHeader"/>
-        <field name="created" id="5421" type="TimeNs" description="When the token was made, by the clock of its maker"/>
+        <field name="created" id="5421" type="TimeNs" description="When the API token was created, by its creator's clock"/>
         <field name="participantId" id="453" type="Id"/>
         <field name="roles" id="5403" type="KeyRoles"/>
         <field name="owner" id="448" type="Name"/>
         <field name="sha256" id="5420" type="TokenHash"/>
         <field name="label" id="5422" type="Description"/>
-        <field name="revoked" id="5404" type="uint8" description="1 where it is"/>
+        <field name="revoked" id="5404" type="uint8" description="1 if revoked"/>
     </sbe:message>
     <sbe:message name="ListedInstrument" id="68" sinceVersion="1" description="An entry of the list INSTRUMENTS">
         <field name="header" id="5000" type="reportHeader"/>
@@ -899,40 +899,40 @@
         <field name="list" id="5401" type="ListKind"/>
         <field name="lastPage" id="893" type="uint8" description="1: the list is complete (FIX 893)"/>
     </sbe:message>
-    <sbe:message name="AlertReport" id="73" sinceVersion="1" description="What happened to an alert. A refusal is a BusinessMessageReject">
+    <sbe:message name="AlertReport" id="73" sinceVersion="1" description="What happened to an alert. A rejection is a BusinessMessageReject">
         <field name="header" id="5000" type="reportHeader"/>
         <field name="alert" id="5407" type="alertState"/>
         <field name="status" id="5408" type="AlertStatus"/>
     </sbe:message>
-    <sbe:message name="RequestRepeated" id="74" sinceVersion="1" description="A message was not applied, because its RequestKey is known; tells what became of the first">
+    <sbe:message name="RequestRepeated" id="74" sinceVersion="1" description="A message was not applied, because its RequestKey is known; reports the outcome of the original">
         <field name="header" id="5000" type="reportHeader"/>
         <field name="refTemplateId" id="372" type="Id" description="Template of the first message"/>
         <field name="eventSeq" id="5064" type="OptionalSequence" description="Its first event; absent if it had none"/>
         <field name="orderId" id="37" type="OptionalOrderId" description="The first order that it created; those of a pair or bracket have the next ids"/>
         <field name="alertId" id="5402" type="OptionalSequence" description="The alert that it set"/>
         <field name="firstTime" id="5409" type="TimeNs" description="Its engine time"/>
-        <field name="firstReason" id="5410" type="RejectReason" description="Why it was refused, or NONE"/>
+        <field name="firstReason" id="5410" type="RejectReason" description="Why it was rejected, or NONE"/>
         <field name="reason" id="5006" type="RejectReason" description="DUPLICATE_REQUEST or REQUEST_KEY_REUSED"/>
     </sbe:message>
     <sbe:message name="MassQuoteReport" id="75" sinceVersion="2" description="Answer to MassQuote, in place of the reports of its new, kept and replaced orders (FIX b). Their trades follow">
         <field name="header" id="5000" type="reportHeader"/>
         <field name="accountId" id="1" type="Id"/>
         <field name="quoteId" id="117" type="ClOrdId"/>
-        <field name="refusal" id="5644" type="refusal" description="Of the first side that a limit, block or collar refused"/>
+        <field name="refusal" id="5644" type="refusal" description="Of the first side that a limit, block or collar rejected"/>
         <group name="sides" id="5645" dimensionType="groupSizeEncoding" description="Each side that had a quantity, in the order of the message">
-            <field name="orderId" id="37" type="OptionalOrderId" description="Absent where it was refused"/>
+            <field name="orderId" id="37" type="OptionalOrderId" description="Absent if it was rejected"/>
             <field name="clOrdId" id="11" type="ClOrdId" description="A side that was kept has its old id"/>
             <field name="instrumentId" id="48" type="Id"/>
             <field name="side" id="54" type="Side"/>
-            <field name="reason" id="5006" type="RejectReason" description="NONE: it stands"/>
+            <field name="reason" id="5006" type="RejectReason" description="NONE: accepted"/>
         </group>
     </sbe:message>
-    <sbe:message name="MassCancelReport" id="76" sinceVersion="2" description="A MassCancelRequest is complete (FIX r). A refusal is a BusinessMessageReject">
+    <sbe:message name="MassCancelReport" id="76" sinceVersion="2" description="A MassCancelRequest is complete (FIX r). A rejection is a BusinessMessageReject">
         <field name="header" id="5000" type="reportHeader"/>
         <field name="massCancelId" id="11" type="OptionalClOrdId"/>
         <field name="found" id="5646" type="Count" description="Orders that matched: cancelled and too late together"/>
         <field name="cancelled" id="5647" type="Count"/>
-        <field name="tooLate" id="5648" type="Count" description="Orders that had ended before their turn, and listed ids of no live order"/>
+        <field name="tooLate" id="5648" type="Count" description="Orders that had ended before their turn, and listed ids that match no live order"/>
         <field name="participantId" id="453" type="OptionalId" description="Absent: all participants"/>
         <field name="accountId" id="1" type="OptionalId"/>
         <field name="targetSessionId" id="5621" type="OptionalId"/>
@@ -1020,11 +1020,11 @@
         <field name="clearing" id="5805" type="clearingTerms"/>
         <field name="markPrice" id="5816" type="OptionalPrice"/>
         <field name="indexPrice" id="5817" type="OptionalPrice"/>
-        <field name="pool" id="5818" type="Amount" description="Of a derivative"/>
-        <field name="ownMakerFeePpm" id="5819" type="Ppm" description="What the participant that asks pays"/>
+        <field name="pool" id="5818" type="Amount" description="A derivative's insurance fund"/>
+        <field name="ownMakerFeePpm" id="5819" type="Ppm" description="What the requesting participant pays"/>
         <field name="ownTakerFeePpm" id="5820" type="Ppm"/>
         <field name="expired" id="5821" type="uint8" description="1 after its final price"/>
-        <field name="anchorPrice" id="6004" type="OptionalPrice" sinceVersion="3" description="The latest index or given mark"/>
+        <field name="anchorPrice" id="6004" type="OptionalPrice" sinceVersion="3" description="The latest index or given mark price"/>
         <field name="anchorTime" id="6005" type="OptionalTimeNs" sinceVersion="3"/>
         <field name="heldPrice" id="6006" type="OptionalPrice" sinceVersion="3" description="The price that the guard rejected last, until another is accepted"/>
         <field name="maxJump" id="6002" type="OptionalPercent" sinceVersion="3"/>
@@ -1053,7 +1053,7 @@
     <sbe:message name="ListedPosition" id="86" sinceVersion="2" description="An entry of the list POSITIONS">
         <field name="header" id="5000" type="reportHeader"/>
         <field name="instrumentId" id="48" type="Id"/>
-        <field name="accountId" id="1" type="int32" description="0 for the house"/>
+        <field name="accountId" id="1" type="int32" description="0 for the liquidation account"/>
         <field name="markPrice" id="5816" type="Price"/>
         <field name="liquidationPrice" id="5827" type="OptionalPrice"/>
         <field name="position" id="5828" type="WideQuantity" description="Negative for a short"/>
@@ -1067,25 +1067,25 @@
         <field name="orderLoss" id="5836" type="WideAmount"/>
     </sbe:message>
 
-    <sbe:message name="ListedShard" id="92" sinceVersion="2" description="An entry of the list SHARDS: a linked shard. The ShardTransferReport of its oldest transfer under way follows it">
+    <sbe:message name="ListedShard" id="92" sinceVersion="2" description="An entry of the list SHARDS: a linked shard. The ShardTransferReport of its oldest transfer in flight follows it">
         <field name="header" id="5000" type="reportHeader"/>
         <field name="otherShard" id="5952" type="ShardNumber"/>
         <field name="otherClusterId" id="5953" type="Hash64"/>
         <field name="sentNumber" id="5960" type="Count" description="The last transfer that was sent to it"/>
         <field name="endedNumber" id="5961" type="Count" description="The last of those that has arrived or come back"/>
         <field name="takenNumber" id="5962" type="Count" description="The last transfer that was taken from it"/>
-        <field name="transferHash" id="5956" type="Hash64" description="Of that transfer; 0 where none is known"/>
+        <field name="transferHash" id="5956" type="Hash64" description="Of that transfer; 0 if none is known"/>
         <field name="transferStatus" id="5957" type="ShardTransferStatus" description="Of that transfer; null where none is known"/>
     </sbe:message>
 
-    <sbe:message name="ListedShardAsset" id="93" sinceVersion="2" description="An entry of the list SHARD_ASSETS: what of an asset has moved to and from a linked shard">
+    <sbe:message name="ListedShardAsset" id="93" sinceVersion="2" description="An entry of the list SHARD_ASSETS: how much of an asset has moved to and from a linked shard">
         <field name="header" id="5000" type="reportHeader"/>
         <field name="assetId" id="5806" type="Id"/>
         <field name="otherShard" id="5952" type="ShardNumber"/>
         <field name="sent" id="5963" type="WideAmount"/>
-        <field name="returned" id="5964" type="WideAmount" description="What came back of that"/>
-        <field name="underWay" id="5966" type="Amount" description="What has not ended of that"/>
-        <field name="oldestAmount" id="5967" type="Amount" description="Of the oldest transfer under way if it is in this asset, else 0. Only that one may be booked there already"/>
+        <field name="returned" id="5964" type="WideAmount" description="How much of that was returned"/>
+        <field name="underWay" id="5966" type="Amount" description="How much of that is in flight"/>
+        <field name="oldestAmount" id="5967" type="Amount" description="Of the oldest transfer in flight if it is in this asset, else 0. Only that one may be booked there already"/>
         <field name="received" id="5965" type="WideAmount"/>
     </sbe:message>
 
@@ -1112,7 +1112,7 @@
         <field name="accountId" id="1" type="Id"/>
         <field name="eventSeq" id="5064" type="Sequence" description="Of its ClosedOut or Deleveraged event"/>
         <field name="price" id="44" type="Price"/>
-        <field name="charge" id="6003" type="Amount" description="What the account paid to the pool; 0 with DELEVERAGING"/>
+        <field name="charge" id="6003" type="Amount" description="What the account paid to the insurance fund; 0 with DELEVERAGING"/>
         <field name="positionCause" id="5848" type="PositionCause" description="CLOSE_OUT or DELEVERAGING"/>
         <field name="change" id="5849" type="WideQuantity" description="Negative where a long was reduced"/>
         <field name="position" id="5828" type="WideQuantity" description="What is left"/>
@@ -1138,7 +1138,7 @@
     </sbe:message>
     <sbe:message name="RequestEcho" id="89" sinceVersion="2" description="Never sent alone: it follows a ReportNumber, and repeats the RequestNumber of the report's cause. The execution reports of one new order lack it">
         <field name="requestNumber" id="45" type="Count"/>
-        <field name="orderId" id="37" type="OptionalOrderId" description="Behind an OrderCancelReject: the live order that the request named"/>
+        <field name="orderId" id="37" type="OptionalOrderId" description="After an OrderCancelReject: the live order that the request named"/>
         <field name="ordStatus" id="39" type="OrdStatus" presence="optional" description="The status of that order"/>
         <field name="requestKind" id="372" type="uint8"/>
         <field name="requestText" id="5201" type="ClOrdText"/>

@@ -31,7 +31,7 @@
         <field name="block" id="8" type="Count"/>
         <field name="blockHash" id="26" type="Hash64" description="Running hash at the end of the last block, 0 before the first"/>
         <field name="judgedBlock" id="27" type="Count" description="Latest block with a majority of hashes, or with none possible; 0 before the first"/>
-        <field name="disputedBlock" id="28" type="Count" description="First block of a dispute that lasts, 0 where there is none"/>
+        <field name="disputedBlock" id="28" type="Count" description="First block of a dispute that lasts, 0 if there is none"/>
         <field name="patienceNs" id="29" type="Count" description="What cancel-on-disconnect windows had counted at the last firing of the timer, 0 in clock mode FLOW"/>
         <field name="patienceTime" id="30" type="TimeNs" description="Engine time from which they count on"/>
         <field name="clusterId" id="9" type="Hash64"/>
@@ -71,19 +71,19 @@
     </sbe:message>
     <sbe:message name="SessionRecord" id="5" description="In order of session id; the session's ReportChunks follow it">
         <field name="nextClientSeq" id="1" type="Sequence"/>
-        <field name="gapReportedTo" id="2" type="Count" description="Last clientSeq named as missing in answer to a message that came too early, 0 where none"/>
+        <field name="gapReportedTo" id="2" type="Count" description="Last clientSeq named as missing in answer to a message that came too early, 0 if none"/>
         <field name="nextReportSeq" id="3" type="Sequence"/>
         <field name="oldestReportSeq" id="4" type="Sequence"/>
         <field name="ringCapacityBytes" id="5" type="Count"/>
-        <field name="attachId" id="6" type="Count" description="Of the present or the last attachment, 0 where there was none"/>
+        <field name="attachId" id="6" type="Count" description="Of the current or the last attachment, 0 if there was none"/>
         <field name="token" id="7" type="Hash64"/>
-        <field name="connectionId" id="8" type="int64" presence="optional" description="Absent where detached"/>
-        <field name="supersededConnectionId" id="9" type="int64" presence="optional" description="Connection that the present or last attachment took the session from"/>
-        <field name="negotiatedAttachId" id="10" type="Count" description="Greatest attach id negotiated, 0 where none"/>
+        <field name="connectionId" id="8" type="int64" presence="optional" description="Absent if detached"/>
+        <field name="supersededConnectionId" id="9" type="int64" presence="optional" description="Connection that the current or last attachment took the session from"/>
+        <field name="negotiatedAttachId" id="10" type="Count" description="Greatest attach id negotiated, 0 if none"/>
         <field name="negotiatedToken" id="11" type="Hash64"/>
-        <field name="negotiatedConnectionId" id="12" type="int64" presence="optional" description="Where it may be established; absent where it has ended"/>
+        <field name="negotiatedConnectionId" id="12" type="int64" presence="optional" description="Where it may be established; absent if it has ended"/>
         <field name="cancelWindowNs" id="13" type="Count"/>
-        <field name="cancelDeadlineNs" id="18" type="int64" presence="optional" description="End of the cancel-on-disconnect window that is running, on its clock; absent where none is"/>
+        <field name="cancelDeadlineNs" id="18" type="int64" presence="optional" description="End of the cancel-on-disconnect window that is running, on its clock; absent if none is"/>
         <field name="sessionId" id="14" type="Id"/>
         <field name="participantId" id="15" type="Id"/>
         <field name="cancelOnDisconnect" id="16" type="CancelOnDisconnect"/>
@@ -95,7 +95,7 @@
         <field name="count" id="3" type="int32"/>
         <data name="reports" id="4" type="reportBytes"/>
     </sbe:message>
-    <sbe:message name="KeyRecord" id="40" sinceVersion="1" description="In order of keyId, behind the sessions">
+    <sbe:message name="KeyRecord" id="40" sinceVersion="1" description="In order of keyId, after the sessions">
         <field name="keyId" id="5400" type="Id"/>
         <field name="participantId" id="453" type="OptionalId"/>
         <field name="roles" id="5403" type="KeyRoles"/>
@@ -145,7 +145,7 @@
             <field name="flags" id="11" type="OrderFlags"/>
         </group>
     </sbe:message>
-    <sbe:message name="TermsChunk" id="14" sinceVersion="1" description="A run of orders with terms, in its place among the OrderChunks. Orders outside the book follow those in it, queue by queue">
+    <sbe:message name="TermsChunk" id="14" sinceVersion="1" description="Consecutive orders with attributes, in their place among the OrderChunks. Orders outside the book follow those in it, queue by queue">
         <field name="instrumentId" id="1" type="Id"/>
         <group name="orders" id="2" dimensionType="orderRecordSize">
             <field name="orderId" id="1" type="OrderId"/>
@@ -162,7 +162,7 @@
             <field name="terms" id="12" type="orderTerms"/>
         </group>
     </sbe:message>
-    <sbe:message name="AliasChunk" id="11" description="Names that renamed orders had: in the order of the orders, each oldest first">
+    <sbe:message name="AliasChunk" id="11" description="Earlier client order ids of replaced orders: order by order, each oldest first">
         <group name="aliases" id="1" dimensionType="orderRecordSize">
             <field name="orderId" id="1" type="OrderId"/>
             <field name="clOrdId" id="2" type="ClOrdId"/>
@@ -172,14 +172,14 @@
         <field name="orderId" id="1" type="OrderId"/>
         <field name="clOrdText" id="2" type="ClOrdText"/>
     </sbe:message>
-    <sbe:message name="TaggedTermsRecord" id="18" sinceVersion="2" description="The tagged terms of an order that has any; in the order of the orders">
+    <sbe:message name="TaggedTermsRecord" id="18" sinceVersion="2" description="The tagged attributes of an order that has any; in the order of the orders">
         <field name="orderId" id="1" type="OrderId"/>
         <group name="terms" id="2" dimensionType="groupSizeEncoding">
             <field name="term" id="1" type="taggedTerm"/>
         </group>
     </sbe:message>
     <sbe:message name="WorkRecord" id="9" description="Pending work, oldest first">
-        <field name="nextOrderId" id="2" type="OrderId" description="Order to visit next, 0 where none"/>
+        <field name="nextOrderId" id="2" type="OrderId" description="Order to visit next, 0 if none"/>
         <field name="endOrderId" id="3" type="OrderId" description="Orders from this one on are not reached"/>
         <field name="affected" id="4" type="Count"/>
         <field name="massCancelId" id="5" type="OptionalClOrdId"/>
@@ -193,7 +193,7 @@
     <sbe:message name="BacklogRecord" id="16" sinceVersion="1" description="An instrument with work that the timer continues; in order of instrument id">
         <field name="instrumentId" id="1" type="Id"/>
         <field name="expiries" id="2" type="uint8" description="1: due orders are left"/>
-        <field name="cascade" id="3" type="uint8" description="1: elected orders are left"/>
+        <field name="cascade" id="3" type="uint8" description="1: triggered orders are left"/>
     </sbe:message>
     <sbe:message name="SelfTradeDefaultRecord" id="17" sinceVersion="1" description="A participant whose default is not CANCEL_RESTING; in order of participant id">
         <field name="participantId" id="1" type="Id"/>
@@ -237,10 +237,10 @@
     </sbe:message>
     <sbe:message name="MemberRecord" id="13" description="A member that was compared; in order of member id">
         <field name="judgedBlock" id="1" type="Sequence" description="Latest block by which it was judged"/>
-        <field name="divergedBlock" id="2" type="Count" description="First block from which it differs, 0 where it agrees"/>
+        <field name="divergedBlock" id="2" type="Count" description="First block from which it differs, 0 if it agrees"/>
         <field name="memberId" id="3" type="Member"/>
     </sbe:message>
-    <sbe:message name="SharesRecord" id="50" sinceVersion="2" description="Only if the shares are not those of the start">
+    <sbe:message name="SharesRecord" id="50" sinceVersion="2" description="Only if the quotas differ from the defaults">
         <field name="reservePercent" id="5642" type="Decimal"/>
         <field name="guaranteedPercent" id="5643" type="Decimal"/>
     </sbe:message>
@@ -315,7 +315,7 @@
         <field name="side" id="54" type="Side" presence="optional"/>
         <field name="sessionId" id="5005" type="Id"/>
         <field name="reason" id="5006" type="CancelReason"/>
-        <field name="nextOrderId" id="5682" type="OrderId" description="Order to visit next; 0 where none is left of its account"/>
+        <field name="nextOrderId" id="5682" type="OrderId" description="Order to visit next; 0 if none is left of its account"/>
         <field name="endOrderId" id="5683" type="OrderId" description="Orders from this one on are not reached"/>
         <field name="visitedAccountId" id="5684" type="Id" description="The account whose orders it visits"/>
     </sbe:message>
@@ -345,7 +345,7 @@
         <field name="fees" id="5863" type="Amount"/>
         <field name="commonPool" id="5864" type="Amount"/>
     </sbe:message>
-    <sbe:message name="BalanceChunk" id="60" sinceVersion="2" description="Balances of the asset before it, by account id. Holds are counted anew from the orders">
+    <sbe:message name="BalanceChunk" id="60" sinceVersion="2" description="Balances of the preceding asset, by account id. Holds are recomputed from the orders">
         <group name="balances" id="5798" dimensionType="groupSizeEncoding">
             <field name="accountId" id="1" type="Id"/>
             <field name="balance" id="5823" type="Amount" description="Cash and hold together"/>
@@ -356,7 +356,7 @@
         <field name="clearing" id="5805" type="clearingTerms"/>
         <field name="markPrice" id="5816" type="OptionalPrice"/>
         <field name="indexPrice" id="5817" type="OptionalPrice"/>
-        <field name="lastPx" id="31" type="OptionalPrice" description="Of the last trade that the house had no part in"/>
+        <field name="lastPx" id="31" type="OptionalPrice" description="Of the last trade that the liquidation account had no part in"/>
         <field name="lastRunTime" id="5865" type="TimeNs"/>
         <field name="fundingSince" id="5866" type="TimeNs"/>
         <field name="premiumTime" id="5867" type="TimeNs" description="Until when the premium is added up"/>
@@ -369,7 +369,7 @@
             <field name="maintenancePpm" id="5802" type="Ppm"/>
         </group>
     </sbe:message>
-    <sbe:message name="PositionChunk" id="62" sinceVersion="2" description="Positions of the instrument before it that are not 0 or are unsettled, by account id; 0 is the house">
+    <sbe:message name="PositionChunk" id="62" sinceVersion="2" description="Positions of the instrument before it that are not 0 or are unsettled, by account id; 0 is the liquidation account">
         <group name="positions" id="5797" dimensionType="groupSizeEncoding">
             <field name="accountId" id="1" type="int32"/>
             <field name="lots" id="5869" type="WideQuantity"/>
@@ -378,7 +378,7 @@
         </group>
     </sbe:message>
     <sbe:message name="SafeguardsRecord" id="70" sinceVersion="3" description="Under version 4 of the rules, it follows the positions of each derivative">
-        <field name="anchorPrice" id="6004" type="OptionalPrice" description="The latest index or given mark"/>
+        <field name="anchorPrice" id="6004" type="OptionalPrice" description="The latest index or given mark price"/>
         <field name="anchorTime" id="6005" type="OptionalTimeNs"/>
         <field name="heldPrice" id="6006" type="OptionalPrice" description="The price that the guard rejected last, until another is accepted"/>
         <field name="maxJump" id="6002" type="OptionalPercent"/>
@@ -433,7 +433,7 @@
         <field name="received" id="5965" type="WideAmount"/>
     </sbe:message>
 
-    <sbe:message name="ShardTransferRecord" id="69" sinceVersion="2" description="Of each transfer under way to that shard, the oldest first">
+    <sbe:message name="ShardTransferRecord" id="69" sinceVersion="2" description="Of each transfer in flight to that shard, the oldest first">
         <field name="assetId" id="5806" type="Id"/>
         <field name="accountId" id="1" type="Id"/>
         <field name="toAccountId" id="5809" type="Id"/>
@@ -457,10 +457,10 @@
         <field name="hash" id="9" type="Hash64" description="XXH64 over all messages before, chained"/>
     </sbe:message>
     <sbe:message name="EventStreamState" id="20" description="First message of a node's snapshot, before the engine's: where its event stream stood">
-        <field name="position" id="1" type="Count" description="Archive position behind the last frame"/>
+        <field name="position" id="1" type="Count" description="Archive position after the last frame"/>
     </sbe:message>
 
-    <sbe:message name="TaggedTermTypes" id="99" sinceVersion="2" description="Never written. The generator skips an enumeration that no message has, so this one has those of the tagged terms">
+    <sbe:message name="TaggedTermTypes" id="99" sinceVersion="2" description="Never written. The generator skips an enumeration that no message has, so this one has those of the tagged attributes">
         <field name="contingencyType" id="1" type="ContingencyType"/>
     </sbe:message>
 </sbe:messageSchema>

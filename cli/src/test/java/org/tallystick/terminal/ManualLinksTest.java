@@ -110,7 +110,7 @@ final class ManualLinksTest {
     }
 
     /** The anchor that GitHub gives a heading. */
-    private static String anchor(String heading) {
+    static String anchor(String heading) {
         return heading.toLowerCase(Locale.ROOT).replaceAll("[^\\w -]", "").replace(' ', '-');
     }
 

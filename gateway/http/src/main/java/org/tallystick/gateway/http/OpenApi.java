@@ -100,7 +100,7 @@ public final class OpenApi {
         for (JsonNode each : responses) {
             ObjectNode response = (ObjectNode) each;
             Set<String> codes = new TreeSet<>();
-            response.remove(CODES).forEach(code -> codes.add(code.asText()));
+            response.remove(CODES).fieldNames().forEachRemaining(codes::add);
             EnumSet.complementOf(EnumSet.of(RejectReason.NONE, RejectReason.NULL_VAL)).stream()
                     .filter(reason -> ApiException.statusOf(reason)
                             == response.get(STATUS).asInt())

@@ -49,7 +49,7 @@ public final class FixRejects {
     private FixRejects() {}
 
     /** OrdRejReason(103). */
-    static int ofOrder(RejectReason reason) {
+    public static int ofOrder(RejectReason reason) {
         return switch (reason) {
             case BLOCKED, NOT_AUTHORIZED, MISSING_ROLE, STALE_PRICE -> 0;
             case UNKNOWN_INSTRUMENT -> 1;
@@ -66,7 +66,7 @@ public final class FixRejects {
     }
 
     /** CxlRejReason(102). */
-    static int ofChange(RejectReason reason) {
+    public static int ofChange(RejectReason reason) {
         return switch (reason) {
             case UNKNOWN_ORDER -> 1;
             case BLOCKED,
@@ -83,7 +83,7 @@ public final class FixRejects {
     }
 
     /** QuoteRejectReason(300). */
-    static int ofQuote(RejectReason reason) {
+    public static int ofQuote(RejectReason reason) {
         return switch (reason) {
             case UNKNOWN_INSTRUMENT -> 1;
             case NOT_ALLOWED_IN_PHASE, EXPIRED -> 2;
@@ -96,7 +96,7 @@ public final class FixRejects {
     }
 
     /** BusinessRejectReason(380). */
-    static int ofMessage(RejectReason reason) {
+    public static int ofMessage(RejectReason reason) {
         return switch (reason) {
             case UNKNOWN_ORDER, UNKNOWN_ACCOUNT -> 1;
             case UNKNOWN_INSTRUMENT -> 2;

@@ -1,7 +1,5 @@
 package org.tallystick.gateway.fix.message;
 
-import static org.junit.jupiter.api.Assertions.assertTrue;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,15 +13,13 @@ import org.junit.jupiter.api.Test;
 import org.tallystick.codecs.schema.DataDictionary;
 import org.tallystick.codecs.schema.FieldDefinition;
 import org.tallystick.codecs.schema.WireSchema;
-import org.tallystick.codecs.types.CancelReason;
-import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.codecs.types.RestateReason;
 import org.tallystick.codecs.types.Side;
 import org.tallystick.codecs.types.TradingPhase;
 import org.tallystick.gateway.fix.reader.Subscriptions;
 import org.tallystick.testing.Golden;
 
-/** The tables of docs/fix-messages.md are those of the code. {@code -Dtallystick.golden.update=true} writes them anew. */
+/** The tables of docs/fix-messages.md are those of the code. {@code -Dtallystick.golden.update=true} rewrites them. */
 class FixMessagesPageTest {
     private static final Path PAGE = Path.of(System.getProperty("tallystick.root"), "docs", "fix-messages.md");
 
@@ -32,7 +28,7 @@ class FixMessagesPageTest {
     @Test
     void hasTheTablesOfTheCode() throws IOException {
         String page = Files.readString(PAGE);
-        page = withRows(
+        page = Golden.withRows(
                 page,
                 "| tag | field |",
                 DataDictionary.fields().stream()
@@ -40,7 +36,7 @@ class FixMessagesPageTest {
                         // The page has the stock tags of an order's state with the reports.
                         .filter(field -> plain(field).isStated() || plain(field).isExtra())
                         .map(this::field));
-        page = withRows(
+        page = Golden.withRows(
                 page,
                 "| OrdType(40) |",
                 Stream.of(FixOrderType.values())
@@ -50,36 +46,18 @@ class FixMessagesPageTest {
                                 words(type),
                                 order(type, Side.BUY),
                                 order(type, Side.SELL))));
-        page = withRows(page, "| refused tags |", Stream.of(row(refusedTags(false), refusedTags(true))));
-        page = withRows(
+        page = Golden.withRows(page, "| refused tags |", Stream.of(row(refusedTags(false), refusedTags(true))));
+        page = Golden.withRows(
                 page,
                 "| phase |",
                 known(TradingPhase.values()).map(phase -> row(code(phase), Subscriptions.tradingStatus(phase))));
-        page = withRows(
-                page,
-                "| reason |",
-                known(RejectReason.values())
-                        .filter(reason -> !codes(reason).equals(codes(RejectReason.NONE)))
-                        .map(reason -> row(code(reason), codes(reason))));
-        page = withRows(
-                page,
-                "| Text(58) of a cancel |",
-                known(CancelReason.values()).map(reason -> row(code(reason), meaning(reason))));
-        page = withRows(
+        page = Golden.withRows(
                 page,
                 "| Text(58) of a restatement |",
                 known(RestateReason.values())
                         .map(reason -> row(code(reason), ReportWriter.restatement(reason), meaning(reason))));
 
         Golden.check(PAGE, page);
-    }
-
-    private static String withRows(String page, String heading, Stream<String> rows) {
-        int table = page.indexOf("\n" + heading);
-        assertTrue(table > 0, heading);
-        int first = page.indexOf("---|\n", table) + "---|\n".length();
-        int end = page.indexOf("\n\n", first - 1);
-        return page.substring(0, first) + rows.collect(Collectors.joining()) + (end < 0 ? "" : page.substring(end + 1));
     }
 
     private static FixFields.PlainField plain(FieldDefinition field) {
@@ -120,11 +98,6 @@ class FixMessagesPageTest {
 
     private static String order(FixOrderType type, Side side) {
         return code(type.ordType(side)) + (type.peg(side) == null ? "" : " to " + code(type.peg(side)));
-    }
-
-    private static String codes(RejectReason reason) {
-        return FixRejects.ofOrder(reason) + " | " + FixRejects.ofChange(reason) + " | " + FixRejects.ofQuote(reason)
-                + " | " + FixRejects.ofMessage(reason);
     }
 
     private static <E extends Enum<E>> Stream<E> known(E[] values) {
