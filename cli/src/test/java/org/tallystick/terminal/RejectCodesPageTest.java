@@ -15,6 +15,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
+import org.tallystick.codecs.Rules;
 import org.tallystick.codecs.entry.ExecutionReportEncoder;
 import org.tallystick.codecs.entry.MessageHeaderEncoder;
 import org.tallystick.codecs.schema.MessageVersions;
@@ -97,7 +98,7 @@ final class RejectCodesPageTest {
         new ExecutionReportEncoder().wrapAndApplyHeader(bytes, 0, new MessageHeaderEncoder()).taggedTermsCount(0);
         bytes.putByte(offset, (byte) number);
         int newer = number;
-        for (int version = MessageHeaderEncoder.SCHEMA_VERSION; version >= 0; version--) {
+        for (int version = Rules.NEWEST.schemaVersion(); version >= 0; version--) {
             MessageVersions.orderEntry().downgrade(bytes, 0, report.length(bytes, 0), version);
             int value = Byte.toUnsignedInt(bytes.getByte(offset));
             if (value != newer) {

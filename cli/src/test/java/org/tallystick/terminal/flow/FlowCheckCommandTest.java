@@ -131,7 +131,7 @@ final class FlowCheckCommandTest {
                 check(ExitCodes.FAILED, flow),
                 "row 2, column cl_ord_text, BAD_TEXT",
                 "row 3, column cl_ord_text, BAD_TEXT",
-                "A text id has printable ASCII characters only.");
+                "A text id may contain only printable ASCII characters.");
     }
 
     @Test

@@ -46,7 +46,7 @@ class FixMessagesPageTest {
                                 words(type),
                                 order(type, Side.BUY),
                                 order(type, Side.SELL))));
-        page = Golden.withRows(page, "| refused tags |", Stream.of(row(refusedTags(false), refusedTags(true))));
+        page = Golden.withRows(page, "| rejected tags |", Stream.of(row(refusedTags(false), refusedTags(true))));
         page = Golden.withRows(
                 page,
                 "| phase |",
