@@ -2,6 +2,8 @@ package org.tallystick.terminal;
 
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.tallystick.testing.MarkdownTables.row;
+import static org.tallystick.testing.MarkdownTables.withRows;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -11,14 +13,13 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 import org.tallystick.codecs.Rules;
 import org.tallystick.codecs.entry.ExecutionReportEncoder;
 import org.tallystick.codecs.entry.MessageHeaderEncoder;
-import org.tallystick.codecs.schema.MessageVersions;
+import org.tallystick.codecs.internal.MessageVersions;
 import org.tallystick.codecs.schema.Reasons;
 import org.tallystick.codecs.schema.WireMessage;
 import org.tallystick.codecs.schema.WireSchema;
@@ -40,20 +41,20 @@ final class RejectCodesPageTest {
     @Test
     void shouldExplainEveryCode() throws IOException {
         String page = Files.readString(PAGE);
-        page = Golden.withRows(page, "## Orders and commands", rejects(false));
-        page = Golden.withRows(page, "## Messages and sessions", rejects(true));
-        page = Golden.withRows(
+        page = withRows(page, "## Orders and commands", rejects(false));
+        page = withRows(page, "## Messages and sessions", rejects(true));
+        page = withRows(
                 page,
                 "## Cancel reasons",
                 known(CancelReason.values())
                         .map(each -> row(
                                 describe(each, each.value()), rule("OrderCancelled", each), older(each, each.value()))));
-        page = Golden.withRows(
+        page = withRows(
                 page,
                 "## Termination reasons",
                 known(TerminationReason.values())
                         .map(each -> row(describe(each, each.value()), rule("SessionDetached", each))));
-        page = Golden.withRows(page, "## HTTP gateway codes", gatewayCodes());
+        page = withRows(page, "## HTTP gateway codes", gatewayCodes());
 
         Golden.check(PAGE, page);
     }
@@ -138,9 +139,5 @@ final class RejectCodesPageTest {
 
     private static <E extends Enum<E>> Stream<E> known(E[] values) {
         return Stream.of(values).filter(value -> !List.of("NONE", "NULL_VAL").contains(value.name()));
-    }
-
-    private static String row(Object... cells) {
-        return Stream.of(cells).map(String::valueOf).collect(Collectors.joining(" | ", "| ", " |\n"));
     }
 }

@@ -6,8 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Expected texts in files, which are the specification: with {@code -Dtallystick.golden.update=true} they are written anew, and
@@ -37,14 +35,5 @@ public final class Golden {
                 found,
                 () -> file + " (- expected, + found):\n"
                         + LineDiff.of(expected.lines().toList(), found.lines().toList()));
-    }
-
-    /** A Markdown page with new rows in the first table at or after the line that begins with {@code start}. */
-    public static String withRows(String page, String start, Stream<String> rows) {
-        int table = page.indexOf("\n" + start);
-        assertTrue(table > 0, start);
-        int first = page.indexOf("---|\n", table) + "---|\n".length();
-        int end = page.indexOf("\n\n", first - 1);
-        return page.substring(0, first) + rows.collect(Collectors.joining()) + (end < 0 ? "" : page.substring(end + 1));
     }
 }

@@ -1,5 +1,8 @@
 package org.tallystick.gateway.fix.message;
 
+import static org.tallystick.testing.MarkdownTables.row;
+import static org.tallystick.testing.MarkdownTables.withRows;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,7 +31,7 @@ class FixMessagesPageTest {
     @Test
     void hasTheTablesOfTheCode() throws IOException {
         String page = Files.readString(PAGE);
-        page = Golden.withRows(
+        page = withRows(
                 page,
                 "| tag | field |",
                 DataDictionary.fields().stream()
@@ -36,7 +39,7 @@ class FixMessagesPageTest {
                         // The page has the stock tags of an order's state with the reports.
                         .filter(field -> plain(field).isStated() || plain(field).isExtra())
                         .map(this::field));
-        page = Golden.withRows(
+        page = withRows(
                 page,
                 "| OrdType(40) |",
                 Stream.of(FixOrderType.values())
@@ -46,12 +49,12 @@ class FixMessagesPageTest {
                                 words(type),
                                 order(type, Side.BUY),
                                 order(type, Side.SELL))));
-        page = Golden.withRows(page, "| rejected tags |", Stream.of(row(refusedTags(false), refusedTags(true))));
-        page = Golden.withRows(
+        page = withRows(page, "| rejected tags |", Stream.of(row(refusedTags(false), refusedTags(true))));
+        page = withRows(
                 page,
                 "| phase |",
                 known(TradingPhase.values()).map(phase -> row(code(phase), Subscriptions.tradingStatus(phase))));
-        page = Golden.withRows(
+        page = withRows(
                 page,
                 "| Text(58) of a restatement |",
                 known(RestateReason.values())
@@ -114,9 +117,5 @@ class FixMessagesPageTest {
 
     private static String code(Enum<?> value) {
         return "`" + value + "`";
-    }
-
-    private static String row(Object... cells) {
-        return Stream.of(cells).map(String::valueOf).collect(Collectors.joining(" | ", "| ", " |\n"));
     }
 }
