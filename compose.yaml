@@ -75,7 +75,7 @@ services:
 
   gateway:
     <<: *process
-    command: ["gateway", "--data=/data/gateway", "--bind=0.0.0.0", "--allow-plain-http", "--url=http://localhost:8080"]
+    command: ["gateway", "--data=/data/gateway", "--listen=0.0.0.0:8080", "--allow-plain-http", "--url=http://localhost:8080", "--metrics=0.0.0.0:9100", "--open-network"]
     environment:
       TALLY_SHARD_FILE: /keys/shards.properties
       TALLY_KEY: /keys/operator.key

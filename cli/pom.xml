@@ -155,6 +155,25 @@
             </manifestEntries>
           </archive>
         </configuration>
+        <executions>
+          <execution>
+            <!-- Without it, Logback would print debug output for a program that has lib/* but not tally.jar. -->
+            <id>logging</id>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>jar</goal>
+            </goals>
+            <configuration>
+              <classifier>logging</classifier>
+              <outputDirectory>${project.build.directory}/lib</outputDirectory>
+              <archive combine.self="override"/>
+              <includes>
+                <include>**/LogSetup*.class</include>
+                <include>META-INF/services/ch.qos.logback.*</include>
+              </includes>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
     </plugins>
   </build>

@@ -42,6 +42,8 @@ render least --set node.replicas=1,feed.replicas=1 \
     --set "$(printf '%s.enabled=false,' setup terminal gateway fix backup seal networkPolicy)"
 has 1 '^kind: StatefulSet' default
 has 0 '"relay"' default
+has 1 'args: \["gateway",.*"--metrics=0.0.0.0:9100"' default
+has 6 'name: metrics, containerPort: 9100' default
 has 2 '^kind: StatefulSet' all
 has 1 'args: \["shards","relay"' all
 has 2 'snapshotLogLength=268435456$' all

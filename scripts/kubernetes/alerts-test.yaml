@@ -99,3 +99,57 @@ tests:
       - expr: *firing
         eval_time: 14m
         exp_samples: [{labels: '{alertname="TallystickBackupOld",shard="1"}', value: 1}]
+
+  - name: busy servers and a short outage raise nothing
+    interval: 30s
+    input_series:
+      - {series: 'tallystick_gateway_lag_seconds{shard="0"}', values: 1x10 30 60 1x28}
+      - {series: 'tallystick_gateway_exchange_connected{shard="0"}', values: 1x10 0 0 1x28}
+      - {series: 'tallystick_gateway_history_lag_events{shard="0"}', values: 900000x10 5x30}
+      - {series: 'tallystick_gateway_requests_total{shard="0",status="2xx"}', values: 0+3000x40}
+      - {series: 'tallystick_gateway_requests_total{shard="0",status="5xx"}', values: 0+30x40}
+      - {series: 'tallystick_gateway_connections{shard="0"}', values: 50x40}
+      - {series: 'tallystick_gateway_max_connections{shard="0"}', values: 100x40}
+      - {series: 'tallystick_gateway_login_failures_total{shard="0",instance="gateway"}', values: 0+3x40}
+      - {series: 'tallystick_fix_login_failures_total{shard="0",instance="fix"}', values: 0+3x40}
+      - {series: 'tallystick_feed_login_failures_total{shard="0",instance="feed"}', values: 0+3x40}
+      - {series: 'tallystick_feed_lag_seconds{shard="0"}', values: 1x10 30 60 1x28}
+      - {series: 'tallystick_feed_backlog_bytes{shard="0"}', values: 4096x40}
+      - {series: 'tallystick_seal_lag_seconds{shard="0"}', values: 1x10 30 60 90 1x27}
+      - {series: 'tallystick_seal_checkpoint_timestamp_seconds{shard="0"}', values: 0+30x40}
+    promql_expr_test:
+      - {expr: 'count_over_time(ALERTS{alertstate="firing"}[20m])', eval_time: 20m, exp_samples: []}
+
+  - name: gateway, feed process and sealer stall, and a shard that is down alerts once
+    interval: 30s
+    input_series:
+      - {series: 'tallystick_gateway_lag_seconds{shard="0"}', values: 0+30x40}
+      - {series: 'tallystick_gateway_exchange_connected{shard="0"}', values: 1x40}
+      - {series: 'tallystick_gateway_history_lag_events{shard="0"}', values: 200000x40}
+      - {series: 'tallystick_gateway_requests_total{shard="0",status="2xx"}', values: 0+300x40}
+      - {series: 'tallystick_gateway_requests_total{shard="0",status="5xx"}', values: 0+30x40}
+      - {series: 'tallystick_gateway_connections{shard="0"}', values: 90x40}
+      - {series: 'tallystick_gateway_max_connections{shard="0"}', values: 100x40}
+      - {series: 'tallystick_gateway_login_failures_total{shard="0",instance="gateway"}', values: 0+90x40}
+      - {series: 'tallystick_fix_login_failures_total{shard="0",instance="fix"}', values: 0+90x40}
+      - {series: 'tallystick_feed_login_failures_total{shard="0",instance="feed"}', values: 0+90x40}
+      - {series: 'tallystick_feed_lag_seconds{shard="0"}', values: 0+30x40}
+      - {series: 'tallystick_feed_backlog_bytes{shard="0"}', values: 100000000x40}
+      - {series: 'tallystick_seal_lag_seconds{shard="0"}', values: 0+30x40}
+      - {series: 'tallystick_seal_checkpoint_timestamp_seconds{shard="0"}', values: 60x40}
+      - {series: 'tallystick_gateway_lag_seconds{shard="1"}', values: 0+30x40}
+      - {series: 'tallystick_gateway_exchange_connected{shard="1"}', values: 0x40}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 19m
+        exp_samples:
+          - {labels: '{alertname="TallystickGatewayLags",shard="0"}', value: 1}
+          - {labels: '{alertname="TallystickGatewayDisconnected",shard="1"}', value: 1}
+          - {labels: '{alertname="TallystickGatewayHistoryLags",shard="0"}', value: 1}
+          - {labels: '{alertname="TallystickGatewayErrors",shard="0"}', value: 1}
+          - {labels: '{alertname="TallystickGatewayConnectionsNearLimit",shard="0"}', value: 1}
+          - {labels: '{alertname="TallystickLoginsFail",shard="0"}', value: 3}
+          - {labels: '{alertname="TallystickFeedLags",shard="0"}', value: 1}
+          - {labels: '{alertname="TallystickFeedBacklog",shard="0"}', value: 1}
+          - {labels: '{alertname="TallystickSealLags",shard="0"}', value: 1}
+          - {labels: '{alertname="TallystickSealCheckpointOld",shard="0"}', value: 1}

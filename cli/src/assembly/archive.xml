@@ -10,6 +10,7 @@
       <outputDirectory></outputDirectory>
       <includes>
         <include>tally.jar</include>
+        <include>lib/tally-logging.jar</include>
       </includes>
     </fileSet>
     <fileSet>

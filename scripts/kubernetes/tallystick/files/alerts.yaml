@@ -333,3 +333,60 @@ groups:
         expr: increase(tallystick_fix_recoveries_failed_total[15m]) > 0
         labels: {severity: warning}
         annotations: {summary: "A resend may have lacked reports. Check the feed processes."}
+  - name: tallystick-servers
+    rules:
+      - alert: TallystickGatewayLags
+        expr: tallystick_gateway_lag_seconds > 10 unless tallystick_gateway_exchange_connected == 0
+        for: 2m
+        labels: {severity: warning}
+        annotations: {summary: "The HTTP gateway is {{ $value | humanizeDuration }} behind the event stream."}
+      - alert: TallystickGatewayDisconnected
+        expr: tallystick_gateway_exchange_connected == 0
+        for: 2m
+        labels: {severity: critical}
+        annotations: {summary: "The HTTP gateway cannot serve the exchange, or this shard. Its log gives the reason."}
+      - alert: TallystickGatewayHistoryLags
+        expr: tallystick_gateway_history_lag_events > 100000
+        for: 15m
+        labels: {severity: warning}
+        annotations: {summary: "The HTTP gateway's history database is behind, so history queries fail. Check its disk."}
+      - alert: TallystickGatewayErrors
+        expr: |-
+          (rate(tallystick_gateway_requests_total{status="5xx"}[5m]) > 0.1)
+          > ignoring (status) 0.05 * sum without (status) (rate(tallystick_gateway_requests_total[5m]))
+        for: 5m
+        labels: {severity: warning}
+        annotations: {summary: "Over 5% of HTTP requests fail with a server error."}
+      - alert: TallystickGatewayConnectionsNearLimit
+        expr: tallystick_gateway_connections > 0.8 * tallystick_gateway_max_connections
+        for: 5m
+        labels: {severity: warning}
+        annotations: {summary: "The HTTP gateway is near --max-connections. Raise it, or add a gateway."}
+      - alert: TallystickLoginsFail
+        expr: |-
+          rate(tallystick_gateway_login_failures_total[5m]) > 1
+          or rate(tallystick_fix_login_failures_total[5m]) > 1
+          or rate(tallystick_feed_login_failures_total[5m]) > 1
+        for: 10m
+        labels: {severity: warning}
+        annotations: {summary: "Clients keep sending wrong credentials. The server's log names the busiest addresses."}
+      - alert: TallystickFeedLags
+        expr: tallystick_feed_lag_seconds > 10
+        for: 2m
+        labels: {severity: critical}
+        annotations: {summary: "The feed process's market data is {{ $value | humanizeDuration }} old."}
+      - alert: TallystickFeedBacklog
+        expr: tallystick_feed_backlog_bytes > 64 * 2 ^ 20
+        for: 2m
+        labels: {severity: warning}
+        annotations: {summary: "Readers of the feed process are too slow. At 128 MiB, it disconnects the slowest."}
+      - alert: TallystickSealLags
+        expr: tallystick_seal_lag_seconds > 60
+        for: 5m
+        labels: {severity: warning}
+        annotations: {summary: "The sealer is {{ $value | humanizeDuration }} behind the event stream."}
+      - alert: TallystickSealCheckpointOld
+        expr: time() - tallystick_seal_checkpoint_timestamp_seconds > 600
+        for: 5m
+        labels: {severity: critical}
+        annotations: {summary: "No signed checkpoint covers the last ten minutes."}

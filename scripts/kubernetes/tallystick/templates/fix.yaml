@@ -3,7 +3,7 @@
 {{- $values := $.Values.fix }}
 {{- $part := dict "root" $ "component" "fix" "shard" $shard "values" $values "keys" (list "gateway.key") }}
 {{- $args := list "fix" "--shard-file=/etc/tallystick/shards.properties" (printf "--shard=%d" $shard) "--key=/keys/gateway.key" }}
-{{- $args = concat $args (list "--data=/data/fix" "--bind=0.0.0.0" "--port=9878" "--metrics=0.0.0.0:9100" "--open-network") }}
+{{- $args = concat $args (list "--data=/data/fix" "--listen=0.0.0.0:9878" "--metrics=0.0.0.0:9100" "--open-network") }}
 {{- $args = append $args (empty $values.tlsSecret | ternary "--allow-plain" "--tls-keystore=/keys/keystore.p12") }}
 {{- $_ := set $part "args" $args }}
 ---

@@ -3,7 +3,8 @@
 {{- $part := dict "root" $ "component" "gateway" "values" $values "keys" (list "gateway.key" "cookie.secret") }}
 {{- $url := printf "%s://%s:8080" (empty $values.tlsSecret | ternary "http" "https") (include "tallystick.host" $part) }}
 {{- $args := list "gateway" "--shard-file=/etc/tallystick/shards.properties" "--key=/keys/gateway.key" }}
-{{- $args = concat $args (list "--cookie-secret=/keys/cookie.secret" "--data=/data/gateway" "--bind=0.0.0.0" "--port=8080") }}
+{{- $args = concat $args (list "--cookie-secret=/keys/cookie.secret" "--data=/data/gateway" "--listen=0.0.0.0:8080") }}
+{{- $args = concat $args (list "--metrics=0.0.0.0:9100" "--open-network") }}
 {{- $args = append $args (printf "--url=%s" ($values.url | default $url)) }}
 {{- $args = append $args (empty $values.tlsSecret | ternary "--allow-plain-http" "--tls-keystore=/keys/keystore.p12") }}
 {{- range $values.trustedProxies }}
@@ -16,6 +17,7 @@
         - {{ include "tallystick.container" $part | indent 10 | trim }}
           ports:
             - {name: web, containerPort: 8080}
+            - {name: metrics, containerPort: 9100}
           {{- include "tallystick.probes" (dict "port" "web" "isTls" $values.tlsSecret) | nindent 10 }}
       volumes:
         {{- include "tallystick.volumes" $part | nindent 8 }}

@@ -51,9 +51,9 @@ class ModuleArrowsTest {
                     "archive-tools",
                     "codecs engine node client-api embedded store",
                     "io.aeron" + JACKSON),
-            new Arrows("gateway/common", "gateway-common", "codecs client-api", "io.prometheus org.slf4j com.sun.net.httpserver" + JACKSON),
+            new Arrows("gateway/common", "gateway-common", "codecs client-api", "io.prometheus org.slf4j" + JACKSON),
             new Arrows("gateway/feed", "feed", "codecs client-api gateway-common", ""),
-            new Arrows("gateway/fix", "fix", "codecs client-api gateway-common", "quickfix org.apache.mina"),
+            new Arrows("gateway/fix", "fix", "codecs client-api gateway-common", "quickfix org.apache.mina org.slf4j"),
             new Arrows("gateway/http", "gateway", "codecs client-api admin store gateway-common", "org.eclipse.jetty" + JACKSON),
             new Arrows(
                     "perf",
@@ -67,7 +67,7 @@ class ModuleArrowsTest {
                     "terminal",
                     "codecs engine node client-api embedded flow connector store archive-tools feed gateway fix perf"
                             + " admin gateway-common",
-                    "org.HdrHistogram picocli org.jline" + JACKSON));
+                    "org.HdrHistogram picocli org.jline ch.qos.logback" + JACKSON));
 
     private static final String FOR_ALL = "java javax org.w3c.dom org.xml.sax org.agrona ";
     private static final Pattern DEPENDENCY = Pattern.compile(
@@ -171,6 +171,17 @@ class ModuleArrowsTest {
                 .should()
                 .onlyDependOnClassesThat()
                 .resideOutsideOfPackages("org.duckdb..", "org.postgresql..")
+                .check(all);
+    }
+
+    @Test
+    void shouldKeepFixAndTheDemoOutOfTheHttpGatewaysLogin() {
+        classes()
+                .that()
+                .haveNameMatching(".*(\\.fix\\.|\\.Fix[A-Z]|\\.perf\\.|Demo|GatewayOptions).*")
+                .should()
+                .onlyDependOnClassesThat()
+                .resideOutsideOfPackage("org.tallystick.gateway.door..")
                 .check(all);
     }
 

@@ -48,6 +48,17 @@ public final class Sealer {
     private long shownNs = blockNs;
     private volatile boolean isStopped;
     private volatile String obstacle = "it has not read a node yet";
+    private volatile Status status;
+
+    /**
+     * How far a sealer is. Times are log times, and 0 before the first event.
+     *
+     * @param eventSeq the last event in the tree
+     * @param eventTimeNs its time
+     * @param signedSeq the last event that a checkpoint covers
+     * @param signedTimeNs its time
+     */
+    public record Status(long eventSeq, long eventTimeNs, long signedSeq, long signedTimeNs) {}
 
     /** Without a majority for so long, a single run fails, and one that follows says so. */
     public Sealer(SealWriter writer, Duration patience, JobProgress progress) {
@@ -60,6 +71,19 @@ public final class Sealer {
             logTimeNs = state.logTimeNs();
             frames.continueAt(state.place().nextSeq(), state.place().runningHash());
         }
+        publishStatus();
+    }
+
+    /** {@return its progress, which it updates five times a second} For any thread. */
+    public Status status() {
+        return status;
+    }
+
+    private void publishStatus() {
+        SealState signed = writer.state();
+        status = signed == null
+                ? new Status(frames.nextSeq() - 1, logTimeNs, 0, 0)
+                : new Status(frames.nextSeq() - 1, logTimeNs, signed.size(), signed.logTimeNs());
     }
 
     /** Ends a run from another thread. */
@@ -193,6 +217,7 @@ public final class Sealer {
     private void show(Majority majority, long nowNs, long heardNs) {
         if (nowNs - shownNs >= PROGRESS_NS) {
             shownNs = nowNs;
+            publishStatus();
             if (majority.isCaughtUp()) {
                 obstacle = null;
             } else if (nowNs - heardNs >= NO_BLOCK_NS) {

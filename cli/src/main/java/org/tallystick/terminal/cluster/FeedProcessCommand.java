@@ -22,12 +22,12 @@ import org.tallystick.node.Threading;
 import org.tallystick.node.access.AccessConfig;
 import org.tallystick.node.local.LocalCluster;
 import org.tallystick.node.local.LocalFeed;
-import org.tallystick.node.metrics.PrometheusText;
 import org.tallystick.terminal.console.ClusterWait;
 import org.tallystick.terminal.console.ConnectionOptions;
 import org.tallystick.terminal.console.ExitCodes;
 import org.tallystick.terminal.console.Failures;
 import org.tallystick.terminal.console.MetricsPages;
+import org.tallystick.terminal.console.ServerOptions;
 import org.tallystick.terminal.console.TallyCommand;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -41,7 +41,9 @@ import picocli.CommandLine.Option;
             "Serves market data and own reports until Ctrl-C or SIGTERM.",
             "It publishes the public feed, gives new readers a state to start from, and gives each participant its own",
             "orders, fills and money. It reads the event stream, so its key needs the role view; with --cluster the",
-            "default is the nodes' key. 'tally cluster start' runs one by itself. See docs/feed.md."
+            "default is the nodes' key. 'tally cluster start' runs one by itself. See docs/feed.md.",
+            "It listens on TCP and UDP, and keeps its snapshots and history in --data. With --cluster, the defaults are the",
+            "first port of node 0 plus nine, and 'feed' in the cluster's directory."
         },
         exitCodeList = {
             "0:it belonged to a cluster that has gone",
@@ -51,8 +53,8 @@ import picocli.CommandLine.Option;
             "130:stopped by Ctrl-C; 143 after SIGTERM"
         },
         footer = {
-            "  tally feed --cluster target/c3 --listen 127.0.0.1:9009 --folder target/feed2",
-            "  tally feed --members 10.0.0.1:20000 --key nodes.key --listen 10.0.0.1:20009 --folder feed --keep 30d"
+            "  tally feed --cluster target/c3 --listen 127.0.0.1:9009 --data target/feed2",
+            "  tally feed --members 10.0.0.1:20000 --key nodes.key --listen 10.0.0.1:20009 --data feed --keep 30d"
         })
 public final class FeedProcessCommand extends TallyCommand {
     private static final Duration TO_STOP = Duration.ofSeconds(30);
@@ -61,17 +63,11 @@ public final class FeedProcessCommand extends TallyCommand {
     @Mixin
     private ConnectionOptions connection;
 
-    @Option(
-            names = "--folder",
-            paramLabel = "DIR",
-            description = "For its states and its history; default: feed in the cluster's folder.")
-    private Path folder;
+    @Mixin
+    private ServerOptions options;
 
-    @Option(
-            names = "--listen",
-            paramLabel = "HOST:PORT",
-            description = "Its address, for TCP and UDP; default with --cluster: the first port of node 0 plus nine.")
-    private String address;
+    @Option(names = "--folder", paramLabel = "DIR", description = "Same as --data.")
+    private Path folder;
 
     @Option(
             names = "--channel",
@@ -127,6 +123,7 @@ public final class FeedProcessCommand extends TallyCommand {
     private Path ownSettings;
 
     private final CountDownLatch stop = new CountDownLatch(1);
+    private String address;
 
     /** Null with --members. */
     private LocalCluster cluster;
@@ -136,10 +133,12 @@ public final class FeedProcessCommand extends TallyCommand {
 
     @Override
     public Integer call() throws Exception {
+        folder = options.dataOr(folder);
+        address = options.listen();
         RemoteExchange.Builder way =
                 connection.patientBuilder().threading(threading).driven();
         if (connection.folder() == null) {
-            check(folder != null && address != null, "With --members, give --folder DIR and --listen HOST:PORT");
+            check(folder != null && address != null, "With --members, give --data DIR and --listen HOST:PORT");
         } else {
             check(!isOpen, "--open: with --cluster, the cluster's setting requireKeys decides");
             cluster = LocalCluster.open(connection.folder());
@@ -172,10 +171,7 @@ public final class FeedProcessCommand extends TallyCommand {
         try (RemoteExchange exchange = wait.untilRouted(way::open);
                 FeedServer server = FeedServer.launch(checked("", () -> config(exchange, access)))) {
             pages.readiness(server::obstacle);
-            pages.metrics(() -> new PrometheusText()
-                    .family("feed_event_sequence", "gauge", "Number of the last event that the feed process has read.")
-                    .sample(server.eventSeq())
-                    .toString());
+            pages.metrics(server::metrics);
             CompletableFuture<Void> ended = server.ended();
             while (!stop.await(LOOK_MS, TimeUnit.MILLISECONDS) && (access == null || !access.hasChanged())) {
                 // Throws what the server has failed with.

@@ -23,6 +23,7 @@ public final class HeapWatch {
     private static final Map<String, Integer> EXIT_CODES = Map.of(
             "tally gateway", 3,
             "tally feed", 3,
+            "tally fix", 3,
             "tally book", ExitCodes.FAILED,
             "tally watch", ExitCodes.FAILED,
             "tally log export", ExitCodes.FAILED,

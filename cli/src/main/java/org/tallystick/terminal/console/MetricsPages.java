@@ -2,10 +2,11 @@ package org.tallystick.terminal.console;
 
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
+import org.tallystick.gateway.common.Probes;
 import org.tallystick.node.metrics.MetricsServer;
 import org.tallystick.node.metrics.PageServer;
-import org.tallystick.node.metrics.PrometheusText;
 import picocli.CommandLine.Option;
 
 /** The option {@code --metrics HOST:PORT} of a long-running command, and its pages. Any thread may say what they answer. */
@@ -22,8 +23,7 @@ public final class MetricsPages extends SharedOptions implements AutoCloseable {
     private boolean isOpenNetwork;
 
     private volatile Supplier<String> metrics = () -> "";
-    private volatile Supplier<String> obstacle = () -> "it is starting";
-    private volatile Supplier<String> stall = () -> null;
+    private final Probes probes = new Probes("it is starting");
     private PageServer server;
     private String url;
 
@@ -39,9 +39,9 @@ public final class MetricsPages extends SharedOptions implements AutoCloseable {
         InetSocketAddress socket = checked("--metrics ", this::socketAddress);
         try {
             server = new PageServer(socket, "metrics")
-                    .metrics(this::allMetrics)
-                    .probe("/live", this::whyStalled)
-                    .probe("/ready", this::whyNotReady)
+                    .metrics(() -> metrics.get() + probes.metrics())
+                    .probe(Probes.LIVE, () -> probes.ask(Probes.LIVE).join())
+                    .probe(Probes.READY, () -> probes.ask(Probes.READY).join())
                     .start();
         } catch (IOException e) {
             throw new IllegalStateException("--metrics cannot bind " + address + ": " + e.getMessage(), e);
@@ -65,21 +65,6 @@ public final class MetricsPages extends SharedOptions implements AutoCloseable {
         return socket;
     }
 
-    private String whyStalled() {
-        return stall.get();
-    }
-
-    private String whyNotReady() {
-        return obstacle.get();
-    }
-
-    private String allMetrics() {
-        return metrics.get()
-                + new PrometheusText()
-                        .family("process_ready", "gauge", "1 while /ready answers 200.")
-                        .sample(obstacle.get() == null ? 1 : 0);
-    }
-
     /** Address of the metrics, once the pages are open; null without the option. */
     public String url() {
         return url;
@@ -90,19 +75,19 @@ public final class MetricsPages extends SharedOptions implements AutoCloseable {
         metrics = text;
     }
 
-    /** Sets why the process cannot do its job now, or null if it can. The supplier must not wait. */
+    /** Sets why the process cannot do its job now, or null if it can. The supplier may wait 2 s at most. */
     public void readiness(Supplier<String> why) {
-        obstacle = why;
+        probes.readiness(() -> CompletableFuture.completedFuture(why.get()));
     }
 
     /** Not ready, for a reason that holds until the next is set. */
     public void notReady(String why) {
-        readiness(() -> why);
+        probes.notReady(why);
     }
 
     /** Sets why only a restart can help the process, or null. A cluster that is away is no such reason. */
     public void liveness(Supplier<String> why) {
-        stall = why;
+        probes.liveness(why);
     }
 
     @Override

@@ -30,7 +30,7 @@ import org.tallystick.flow.paper.PaperFlow;
 import org.tallystick.flow.run.FlowGenesis;
 import org.tallystick.gateway.Gateway;
 import org.tallystick.gateway.GatewayConfig;
-import org.tallystick.gateway.door.ApiTokens;
+import org.tallystick.gateway.common.TokenStore;
 import org.tallystick.node.Durability;
 import org.tallystick.node.NodeSettings;
 import org.tallystick.node.Threading;
@@ -167,7 +167,7 @@ public final class PaperCommand extends TallyCommand {
             for (String name : accounts) {
                 player.account(name);
                 users.put(name, TRADER);
-                tokens.put(name, new ApiTokens(gatewayFolder).create(name, TRADER, "paper"));
+                tokens.put(name, new TokenStore(gatewayFolder).create(name, TRADER, "paper"));
             }
             PaperScreen screen = new PaperScreen(feed, json, this::sayAll);
             try (Gateway gateway = !hasPage

@@ -2,6 +2,7 @@ package org.tallystick.terminal.seal;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Clock;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -14,6 +15,8 @@ import org.tallystick.archive.seal.SealWriter;
 import org.tallystick.archive.seal.Sealer;
 import org.tallystick.archive.source.ArchiveAddress;
 import org.tallystick.client.EventStreamConfig;
+import org.tallystick.gateway.common.Metrics;
+import org.tallystick.gateway.common.StreamLag;
 import org.tallystick.node.ClientDriver;
 import org.tallystick.node.Threading;
 import org.tallystick.node.local.LocalCluster;
@@ -147,6 +150,8 @@ final class SealRunCommand extends TallyCommand {
             Progress progress = progress("sealing", "events");
             long before = writer.state() == null ? 0 : writer.state().size();
             Sealer sealer = new Sealer(writer, Duration.ofSeconds(timeout), progress);
+            StreamLag lag = new StreamLag(Clock.systemUTC());
+            pages.metrics(() -> metrics(sealer.status(), lag));
             pages.readiness(sealer::obstacle);
             if (isFollowing) {
                 say("Sealing into %s from event %,d on. Ctrl-C stops it.", terms.folder(), before + 1);
@@ -159,6 +164,15 @@ final class SealRunCommand extends TallyCommand {
                 return ExitCodes.DONE;
             });
         }
+    }
+
+    private static String metrics(Sealer.Status status, StreamLag lag) {
+        Metrics metrics = new Metrics("seal")
+                .add("checkpoint_event_sequence", "Last event that a signed checkpoint covers.", status.signedSeq())
+                .add("checkpoint_timestamp_seconds", "Log time of that event.", status.signedTimeNs() / 1e9);
+        lag.advance(status.eventSeq(), status.eventTimeNs());
+        lag.addTo(metrics);
+        return metrics.text();
     }
 
     private void report(SealWriter writer, long before) {

@@ -5,14 +5,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.function.ToLongFunction;
+import java.util.function.Function;
+import java.util.function.ToDoubleFunction;
 import org.tallystick.client.relay.ShardRelay;
-import org.tallystick.node.metrics.PrometheusText;
+import org.tallystick.gateway.common.Metrics;
 
 /** A relay at one moment, for the threads that serve its pages. */
 record RelayStatus(long timeNs, List<Integer> shards, Map<Integer, String> away, List<ShardRelay.Route> routes) {
-    private static final int NANOS_DECIMALS = 9;
-
     static RelayStatus of(ShardRelay relay, List<Integer> shards) {
         return new RelayStatus(System.nanoTime(), shards, relay.away(), relay.routes());
     }
@@ -33,35 +32,23 @@ record RelayStatus(long timeNs, List<Integer> shards, Map<Integer, String> away,
     }
 
     String metrics() {
-        PrometheusText text =
-                new PrometheusText().family("relay_shard_up", "gauge", "1 while the shard answers the relay.");
-        shards.forEach(shard -> text.labelled(away.containsKey(shard) ? 0 : 1, 0, "shard", shard.toString()));
+        Metrics metrics = new Metrics("relay");
+        shards.forEach(shard -> metrics.add(
+                "shard_up", "1 while the shard answers.", away.containsKey(shard) ? 0 : 1, "shard", shard.toString()));
+        add(metrics, "transfers_under_way", "Transfers in flight.", ShardRelay.Route::underWay);
+        add(metrics, "oldest_transfer_age_seconds", "Age of the oldest, or 0.", route -> route.oldestAgeNs() / 1e9);
         add(
-                text.family("relay_transfers_under_way", "gauge", "Transfers that have neither arrived nor come back."),
-                ShardRelay.Route::underWay,
-                0);
-        add(
-                text.family("relay_oldest_transfer_age_seconds", "gauge", "Age of the oldest of them; 0 without any."),
-                ShardRelay.Route::oldestAgeNs,
-                NANOS_DECIMALS);
-        add(
-                text.family("relay_route_stuck", "gauge", "1 while no transfer can move, although both shards answer."),
-                route -> route.problem() == null ? 0 : 1,
-                0);
-        add(
-                text.family("relay_transfers_total", "counter", "Transfers that this relay has ended."),
-                ShardRelay.Route::relayed,
-                0);
-        return text.toString();
+                metrics,
+                "route_stuck",
+                "1 while no transfer can move, although both shards answer.",
+                route -> route.problem() == null ? 0 : 1);
+        add(metrics, "transfers_total", "Transfers that this relay has completed.", ShardRelay.Route::relayed);
+        return metrics.text();
     }
 
-    private void add(PrometheusText text, ToLongFunction<ShardRelay.Route> value, int decimals) {
-        routes.forEach(route -> text.labelled(
-                value.applyAsLong(route),
-                decimals,
-                "from_shard",
-                Integer.toString(route.fromShard()),
-                "to_shard",
-                Integer.toString(route.toShard())));
+    private void add(Metrics metrics, String name, String help, ToDoubleFunction<ShardRelay.Route> value) {
+        Function<ShardRelay.Route, List<String>> labels = route ->
+                List.of("from_shard", String.valueOf(route.fromShard()), "to_shard", String.valueOf(route.toShard()));
+        metrics.addEach(name, help, routes, value, labels);
     }
 }

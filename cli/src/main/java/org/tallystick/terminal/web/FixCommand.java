@@ -11,18 +11,13 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import javax.net.ssl.SSLContext;
-import org.tallystick.client.access.TokenTable;
 import org.tallystick.embedded.RemoteExchange;
-import org.tallystick.gateway.door.ApiTokens;
-import org.tallystick.gateway.door.Secrets;
-import org.tallystick.gateway.door.TokenMover;
+import org.tallystick.gateway.common.TokenSync;
 import org.tallystick.gateway.fix.FixConfig;
 import org.tallystick.gateway.fix.FixGateway;
 import org.tallystick.gateway.fix.message.FixDictionary;
 import org.tallystick.gateway.fix.message.FixFields;
-import org.tallystick.gateway.fix.session.Credential;
 import org.tallystick.terminal.console.ClusterWait;
 import org.tallystick.terminal.console.ConnectionOptions;
 import org.tallystick.terminal.console.ExitCodes;
@@ -38,7 +33,9 @@ import picocli.CommandLine.Option;
         subcommands = FixCommand.DictionaryCommand.class,
         description = {
             "Serves FIX 4.4: orders, market data and drop copies. docs/fix.md has the rules of engagement.",
-            "Any gateway takes over any session with its sequence numbers, so each may be killed at any moment."
+            "Any gateway takes over any session with its sequence numbers, so each may be killed at any moment.",
+            "By default it listens on 127.0.0.1:9878, and --data is 'gateway' in the cluster's directory. That holds the",
+            "message log, and API tokens that the exchange's log lacks."
         },
         footer = {"  tally fix --cluster target/c3 --port 9878", "  tally gateway token new ALICE --cluster target/c3"},
         exitCodeList = {
@@ -52,27 +49,8 @@ public final class FixCommand extends TallyCommand {
     @Mixin
     private ConnectionOptions connection;
 
-    @Option(
-            names = "--data",
-            paramLabel = "DIR",
-            description =
-                    "For the message log, and tokens that the log lacks; default: 'gateway' in the cluster's folder.")
-    private Path data;
-
-    @Option(names = "--port", paramLabel = "PORT", description = "0 for any free one; default: ${DEFAULT-VALUE}.")
-    private int port = FixConfig.PORT;
-
-    @Option(names = "--bind", paramLabel = "HOST", description = "Address to listen on; default: ${DEFAULT-VALUE}.")
-    private String host = "127.0.0.1";
-
-    @Option(
-            names = "--tls-keystore",
-            paramLabel = "FILE",
-            description = "Key and certificate as PKCS #12; the password is in " + GatewayCommand.PASSWORD + ".")
-    private Path keyStore;
-
-    @Option(names = "--allow-plain", description = "Listen beyond loopback without TLS, as behind a tunnel.")
-    private boolean allowsPlain;
+    @Mixin
+    private GatewayOptions server;
 
     @Option(
             names = "--max-sessions",
@@ -107,13 +85,9 @@ public final class FixCommand extends TallyCommand {
 
     @Override
     public Integer call() throws Exception {
-        check(port >= 0 && port <= 65_535, "--port " + port + ": expected 0 to 65535");
-        SSLContext tls = keyStore == null
-                ? null
-                : Secrets.readKeyStore(keyStore, System.getenv().getOrDefault(GatewayCommand.PASSWORD, ""));
-        InetSocketAddress address = checked(
-                "",
-                () -> FixConfig.checked(new InetSocketAddress(host, port), tls != null || allowsPlain, maxSessions));
+        InetSocketAddress address = new InetSocketAddress(server.host(), server.port(FixConfig.PORT));
+        SSLContext tls = server.tls();
+        checked("", () -> FixConfig.checked(address, tls != null || server.allowsPlain(), maxSessions));
         try (MetricsPages open = pages.open()) {
             if (open.isGiven()) {
                 say("Metrics      %s", open.url());
@@ -127,34 +101,32 @@ public final class FixCommand extends TallyCommand {
         RemoteExchange.Builder way = pages.isGiven() ? connection.patientBuilder() : connection.builder();
         Consumer<String> log = news -> warn(Instant.now().truncatedTo(ChronoUnit.MILLIS) + " " + news);
         ClusterWait wait = new ClusterWait(stop::isDone, pages::notReady, log);
-        Path folder = data != null || connection.folder() == null
-                ? data
-                : connection.folder().resolve(GatewayCommand.FOLDER);
-        Path logFile = logFile(folder);
+        Path folder = server.folder(connection);
+        Path logFile = logFile(folder, address.getPort());
         try (RemoteExchange exchange = wait.untilRouted(way::open)) {
             wait.awaitLeader(exchange);
             connection.ensureGenesis(exchange);
             FixConfig config = new FixConfig(
                     exchange,
                     connection.participant(exchange),
-                    folder == null ? token -> null : tokensOf(folder),
+                    folder,
                     address,
                     tls,
-                    allowsPlain,
+                    server.allowsPlain(),
                     maxSessions,
                     logFile,
                     log);
             try (FixGateway gateway = FixGateway.launch(config);
-                    TokenMover mover = folder == null
+                    TokenSync mover = folder == null
                             ? null
-                            : new TokenMover(folder, gateway.tokens(), participant -> true, gateway::send, log)) {
+                            : new TokenSync(folder, gateway.tokens(), participant -> true, gateway::send, log)) {
                 if (mover != null) {
                     mover.start();
                 }
                 pages.metrics(gateway::metrics);
                 pages.readiness(gateway::obstacle);
                 pages.liveness(gateway::stall);
-                say("FIX 4.4      %s:%d%s", host, gateway.address().getPort(), tls == null ? "" : " with TLS");
+                say("FIX 4.4      %s:%d%s", server.host(), gateway.address().getPort(), tls == null ? "" : " with TLS");
                 say(
                         "Log on       to %s, with a signature or a token from: tally gateway token new PARTICIPANT",
                         FixFields.COMP_ID);
@@ -171,28 +143,13 @@ public final class FixCommand extends TallyCommand {
         return ExitCodes.DONE;
     }
 
-    private Path logFile(Path folder) {
+    private Path logFile(Path folder, int port) {
         if (messageLog != null) {
             return "none".equals(messageLog.toString()) ? null : messageLog;
         }
         // Gateways that share a folder must not share a file.
         String name = port == 0 ? "process-" + ProcessHandle.current().pid() : Integer.toString(port);
         return folder == null ? null : folder.resolve("fix").resolve("messages-" + name + ".log");
-    }
-
-    /** The tokens and the revocations of a gateway's folder. */
-    static Function<String, Credential> tokensOf(Path folder) {
-        ApiTokens tokens = new ApiTokens(folder);
-        return token -> {
-            TokenTable.Entry entry = tokens.entry(ApiTokens.idOf(token));
-            return entry == null || !entry.sha256().equals(TokenTable.hashOf(token))
-                    ? null
-                    : new Credential(
-                            entry.participant(),
-                            entry.roles(),
-                            "token " + entry.id(),
-                            () -> tokens.byId(entry.id()) != null);
-        };
     }
 
     /** A settings file for QuickFIX and QuickFIX/J. They send no password by themselves, except QuickFIX/J with LogonTag. */

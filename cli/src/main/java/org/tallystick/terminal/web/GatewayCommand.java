@@ -19,12 +19,13 @@ import org.tallystick.embedded.RemoteShards;
 import org.tallystick.embedded.ShardFile;
 import org.tallystick.gateway.Gateway;
 import org.tallystick.gateway.GatewayConfig;
-import org.tallystick.gateway.door.Secrets;
+import org.tallystick.gateway.common.Secrets;
 import org.tallystick.gateway.door.Sites;
 import org.tallystick.gateway.door.TrustedProxies;
 import org.tallystick.terminal.console.ClusterWait;
 import org.tallystick.terminal.console.ConnectionOptions;
 import org.tallystick.terminal.console.ExitCodes;
+import org.tallystick.terminal.console.MetricsPages;
 import org.tallystick.terminal.console.TallyCommand;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -36,7 +37,9 @@ import picocli.CommandLine.Option;
         subcommands = TokenCommand.class,
         description = {
             "Serves the trading page, the HTTP API and the WebSocket.",
-            "Any number of gateways run beside each other, and each may be killed at any moment."
+            "Any number of gateways run beside each other, and each may be killed at any moment.",
+            "By default it listens on 127.0.0.1:8080. --data holds API tokens, logins and history. Its default is 'gateway'",
+            "in the cluster's directory, or a temporary directory for a recorded day."
         },
         footer = {
             "  tally gateway --cluster target/c3",
@@ -51,7 +54,7 @@ import picocli.CommandLine.Option;
         })
 public final class GatewayCommand extends TallyCommand {
     static final String FOLDER = "gateway";
-    static final String PASSWORD = "TALLY_TLS_PASSWORD";
+    private static final int PORT = 8080;
 
     @Mixin
     private ConnectionOptions connection;
@@ -62,18 +65,8 @@ public final class GatewayCommand extends TallyCommand {
             description = "Or play the day in a node's folder, read-only.")
     private Path recorded;
 
-    @Option(
-            names = "--data",
-            paramLabel = "DIR",
-            description =
-                    "Tokens, log-ins and history; default: 'gateway' in the cluster's folder, for a recorded day a temporary one.")
-    private Path data;
-
-    @Option(names = "--port", paramLabel = "PORT", description = "0 for any free one; default: ${DEFAULT-VALUE}.")
-    private int port = 8080;
-
-    @Option(names = "--bind", paramLabel = "HOST", description = "Address to listen on; default: ${DEFAULT-VALUE}.")
-    private String host = "127.0.0.1";
+    @Mixin
+    private GatewayOptions server;
 
     @Option(names = "--url", paramLabel = "URL", description = "The address that users call, if it is another.")
     private String url;
@@ -97,15 +90,6 @@ public final class GatewayCommand extends TallyCommand {
             description =
                     "32 bytes or more that sign log-ins, equal at all gateways; default: a file that is made in --data.")
     private Path cookieSecret;
-
-    @Option(
-            names = "--tls-keystore",
-            paramLabel = "FILE",
-            description = "Key and certificate as PKCS #12; the password is in " + PASSWORD + ".")
-    private Path keyStore;
-
-    @Option(names = "--allow-plain-http", description = "Listen beyond loopback without TLS, as behind a proxy.")
-    private boolean allowPlain;
 
     @Option(
             names = "--trusted-proxy",
@@ -165,14 +149,17 @@ public final class GatewayCommand extends TallyCommand {
             description = "Wait for a cluster that is not up yet, in place of exit code 1. A shard file implies it.")
     private boolean waits;
 
+    @Mixin
+    private MetricsPages pages;
+
     private final CompletableFuture<Void> stop = new CompletableFuture<>();
     private SSLContext tls;
+    private Path data;
 
     @Override
     public Integer call() throws Exception {
-        tls = keyStore == null
-                ? null
-                : Secrets.readKeyStore(keyStore, System.getenv().getOrDefault(PASSWORD, ""));
+        tls = server.tls();
+        data = server.data();
         // Wrong options are told before anything is reached.
         configure(GatewayConfig.ofRecorded(recorded, data));
         if (cookieSecret != null) {
@@ -181,10 +168,15 @@ public final class GatewayCommand extends TallyCommand {
         check(
                 seal == null || recorded == null,
                 "--seal is for a live exchange; 'tally seal prove' reads a recorded day");
-        return untilCtrlC(
-                () -> stop.complete(null),
-                timeout.plusSeconds(10),
-                recorded != null ? this::serveRecorded : connection.isSharded() ? this::serveShards : this::serveLive);
+        try (MetricsPages open = pages.open()) {
+            if (open.isGiven()) {
+                say("Metrics       %s", open.url());
+            }
+            return untilCtrlC(
+                    () -> stop.complete(null),
+                    timeout.plusSeconds(10),
+                    recorded != null ? this::serveRecorded : connection.isSharded() ? this::serveShards : this::serveLive);
+        }
     }
 
     private int serveLive() {
@@ -206,7 +198,7 @@ public final class GatewayCommand extends TallyCommand {
         check(
                 data != null || connection.folder() != null,
                 "--shard-file needs --data, a folder for the history of each shard");
-        Path folder = data != null ? data : connection.folder().resolve(FOLDER);
+        Path folder = server.folder(connection);
         try (Gateway gateway = listen();
                 RemoteShards shards = new ClusterWait(stop::isDone, gateway::notReady, this::log)
                         .untilRouted(connection::openShards)) {
@@ -237,7 +229,10 @@ public final class GatewayCommand extends TallyCommand {
     }
 
     private Gateway listen() {
-        return Gateway.listen(configure(GatewayConfig.ofRecorded(recorded, data)));
+        Gateway gateway = Gateway.listen(configure(GatewayConfig.ofRecorded(recorded, data)));
+        pages.metrics(gateway::metrics);
+        pages.readiness(gateway::obstacle);
+        return gateway;
     }
 
     private int serveLive(Gateway gateway, RemoteExchange exchange) {
@@ -247,10 +242,7 @@ public final class GatewayCommand extends TallyCommand {
         String principal = connection.participant(exchange);
         return serve(
                 gateway,
-                GatewayConfig.of(
-                                exchange,
-                                principal,
-                                data != null ? data : connection.folder().resolve(FOLDER))
+                GatewayConfig.of(exchange, principal, server.folder(connection))
                         .seal(sealFolder()),
                 "with a key file, or with a token from: tally gateway token new " + principal
                         + (data != null ? " --data " + data : " --cluster " + connection.folder()));
@@ -291,6 +283,7 @@ public final class GatewayCommand extends TallyCommand {
                     "Trading page  %s/%nHTTP API      %1$s/api/v1/openapi.json%nLog in        %s%nCtrl-C stops the gateway.",
                     gateway.address(), logIn);
             CompletableFuture.anyOf(stop, gateway.ended()).join();
+            pages.notReady("it is stopping");
         } catch (CompletionException e) {
             throw new IllegalStateException(e.getCause().getMessage(), e);
         }
@@ -303,15 +296,15 @@ public final class GatewayCommand extends TallyCommand {
     }
 
     private GatewayConfig.Builder withOptions(GatewayConfig.Builder config) {
-        return config.host(host)
-                .port(port)
+        return config.host(server.host())
+                .port(server.port(PORT))
                 .url(url == null ? null : checked("--url: ", () -> Sites.origin(url)))
                 .peers(checked(
                         "--peer: ", () -> peers.stream().map(Sites::origin).toList()))
                 .cookieDomain(cookieDomain)
                 .cookieSecret(cookieSecret)
                 .tls(tls)
-                .allowPlain(allowPlain)
+                .allowPlain(server.allowsPlain())
                 .proxies(checked("", () -> TrustedProxies.of(proxies, proxyHeader)))
                 .rateLimit(rateLimit)
                 .maxConnections(maxConnections)

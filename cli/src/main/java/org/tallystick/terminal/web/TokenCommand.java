@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Objects;
 import org.tallystick.client.access.TokenTable;
 import org.tallystick.codecs.types.RejectReason;
-import org.tallystick.gateway.door.ApiTokens;
+import org.tallystick.gateway.common.TokenStore;
 import org.tallystick.gateway.door.Credentials;
 import org.tallystick.gateway.http.ApiJson;
 import org.tallystick.node.local.LocalCluster;
@@ -44,7 +44,7 @@ final class TokenCommand extends CommandGroup {
     static final class Roles implements Iterable<String> {
         @Override
         public Iterator<String> iterator() {
-            return ApiTokens.ROLES.iterator();
+            return TokenStore.ROLES.iterator();
         }
     }
 
@@ -127,12 +127,12 @@ final class TokenCommand extends CommandGroup {
 
         @Override
         public Integer call() {
-            ApiTokens.Made made = checked("", () -> ApiTokens.make(participant, roles, label));
+            TokenStore.Made made = checked("", () -> TokenStore.make(participant, roles, label));
             Path folder = folder();
             try (TokenLogs logs = openLogs()) {
                 boolean isInLog = logs != null && register(logs, made.grant().entry());
                 if (folder != null) {
-                    new ApiTokens(folder).add(made.grant(), isInLog);
+                    new TokenStore(folder).add(made.grant(), isInLog);
                 }
             }
             String id = made.grant().id();
@@ -185,11 +185,11 @@ final class TokenCommand extends CommandGroup {
                     folder == null
                             ? logged.all().stream()
                                     .filter(token -> !token.isRevoked())
-                                    .map(ApiTokens.Grant::of)
+                                    .map(TokenStore.Grant::of)
                                     .toList()
                             : ofFolder(folder, logged));
             if (folder != null) {
-                new ApiTokens(folder)
+                new TokenStore(folder)
                         .entries().stream()
                                 .filter(token -> token.isRevoked() && logged.find(token.id()) != null)
                                 .forEach(logged::put);
@@ -212,19 +212,19 @@ final class TokenCommand extends CommandGroup {
         }
 
         /** A file has the whole label. */
-        private static List<ApiTokens.Grant> ofFolder(Path folder, TokenTable logged) {
-            ApiTokens files = new ApiTokens(folder);
-            return new ApiTokens(folder, logged)
+        private static List<TokenStore.Grant> ofFolder(Path folder, TokenTable logged) {
+            TokenStore files = new TokenStore(folder);
+            return new TokenStore(folder, logged)
                     .list().stream()
                             .map(grant -> Objects.requireNonNullElse(files.byId(grant.id()), grant))
                             .toList();
         }
 
-        private void print(List<ApiTokens.Grant> grants) {
+        private void print(List<TokenStore.Grant> grants) {
             ArrayNode all = ApiJson.array();
             List<String> lines =
                     new ArrayList<>(List.of(ROW.formatted("id", "participant", "roles", "created", "label")));
-            for (ApiTokens.Grant grant : grants) {
+            for (TokenStore.Grant grant : grants) {
                 all.add(ApiJson.MAPPER.<ObjectNode>valueToTree(grant).<ObjectNode>without("sha256"));
                 lines.add(ROW.formatted(
                                 grant.id(),
@@ -251,8 +251,8 @@ final class TokenCommand extends CommandGroup {
 
         @Override
         public Integer call() throws IOException, InterruptedException {
-            String id = name.contains("_") ? ApiTokens.idOf(name) : name;
-            ApiTokens files = folder() == null ? null : new ApiTokens(folder());
+            String id = name.contains("_") ? TokenStore.idOf(name) : name;
+            TokenStore files = folder() == null ? null : new TokenStore(folder());
             boolean wasMoved = files != null && files.isMoved(id);
             boolean wasInFolder = files != null && files.revoke(id);
             try (TokenLogs logs = openLogs()) {
@@ -294,7 +294,7 @@ final class TokenCommand extends CommandGroup {
     static final class SyncTokens extends OnTokens {
         @Override
         public Integer call() throws IOException, InterruptedException {
-            ApiTokens files = folder() == null ? null : new ApiTokens(folder());
+            TokenStore files = folder() == null ? null : new TokenStore(folder());
             List<TokenLogs.Answer> answers;
             try (TokenLogs logs = openLogs()) {
                 check(logs != null, "To which exchange? Give --cluster, --members or --shard-file");

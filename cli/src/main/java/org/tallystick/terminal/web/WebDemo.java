@@ -21,7 +21,7 @@ import org.tallystick.embedded.EmbeddedConfig;
 import org.tallystick.embedded.EmbeddedExchange;
 import org.tallystick.gateway.Gateway;
 import org.tallystick.gateway.GatewayConfig;
-import org.tallystick.gateway.door.ApiTokens;
+import org.tallystick.gateway.common.TokenStore;
 import org.tallystick.gateway.fix.FixConfig;
 import org.tallystick.gateway.fix.FixGateway;
 import org.tallystick.node.Durability;
@@ -81,7 +81,7 @@ public final class WebDemo implements Callable<Integer> {
     public Integer call() throws IOException, InterruptedException {
         Path folder = Files.createTempDirectory("tally-demo-");
         try {
-            String token = new ApiTokens(folder).create("ALICE", TRADER, "demo");
+            String token = new TokenStore(folder).create("ALICE", TRADER, "demo");
             while (stopped.getCount() > 0) {
                 run(folder, token);
             }
@@ -111,7 +111,7 @@ public final class WebDemo implements Callable<Integer> {
 
     private void run(Path folder, String token) throws IOException, InterruptedException {
         Map<String, List<String>> users =
-                new TreeMap<>(Map.of("ALICE", TRADER, "BOB", TRADER, DemoCrowd.OPERATOR, ApiTokens.ROLES));
+                new TreeMap<>(Map.of("ALICE", TRADER, "BOB", TRADER, DemoCrowd.OPERATOR, TokenStore.ROLES));
         try (EmbeddedExchange exchange =
                 EmbeddedExchange.launch(EmbeddedConfig.defaults().durability(Durability.MEMORY))) {
             ExchangeEndpoint admin = exchange.withKey(exchange.developmentKey());
@@ -124,7 +124,7 @@ public final class WebDemo implements Callable<Integer> {
                             .log(this::tell)
                             .build());
                     FixGateway fix = FixGateway.launch(FixConfig.of(
-                            admin, DemoCrowd.OPERATOR, FixCommand.tokensOf(folder), fixPort, null, this::tell))) {
+                            admin, DemoCrowd.OPERATOR, folder, fixPort, null, this::tell))) {
                 port = gateway.address().getPort();
                 fixPort = fix.address().getPort();
                 List<String> welcome = List.of(

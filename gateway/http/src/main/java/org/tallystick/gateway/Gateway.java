@@ -3,6 +3,7 @@ package org.tallystick.gateway;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
+import java.time.Clock;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -13,11 +14,15 @@ import org.agrona.CloseHelper;
 import org.eclipse.jetty.util.thread.Scheduler;
 import org.tallystick.client.access.AccessRefusedException;
 import org.tallystick.client.access.Shard;
+import org.tallystick.gateway.common.Metrics;
+import org.tallystick.gateway.common.Probes;
+import org.tallystick.gateway.common.StreamLag;
+import org.tallystick.gateway.common.Worker;
+import org.tallystick.gateway.door.Allowances;
 import org.tallystick.gateway.door.Sites;
 import org.tallystick.gateway.http.Dispatcher;
 import org.tallystick.gateway.http.Routes;
 import org.tallystick.gateway.market.HistoryLoss;
-import org.tallystick.gateway.market.Worker;
 
 /**
  * One gateway: the HTTP API, the WebSocket and the trading page, for a live exchange or a recorded day. Where the exchange
@@ -32,7 +37,9 @@ public final class Gateway implements AutoCloseable {
 
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
     private final Worker worker = new Worker("gateway-rebuild", this::watch, ended::completeExceptionally);
-    private GatewayConfig config;
+    private final StreamLag lag = new StreamLag(Clock.systemUTC());
+    private volatile GatewayConfig config;
+    private volatile Allowances allowances;
     private WebServer server;
     private URI address;
     private Sites sites;
@@ -42,6 +49,7 @@ public final class Gateway implements AutoCloseable {
 
     private Gateway(GatewayConfig config) {
         this.config = config;
+        allowances = Allowances.of(config);
     }
 
     /**
@@ -69,12 +77,13 @@ public final class Gateway implements AutoCloseable {
 
     /** Says at {@code /ready} why it is not started yet. */
     public void notReady(String why) {
-        server.notReady(why);
+        server.probes.notReady(why);
     }
 
     /** {@return this, once it has the present market of the configuration's exchange} It is closed where that fails. */
     public Gateway start(GatewayConfig whole) {
         config = whole;
+        allowances = Allowances.of(whole);
         return orClose(() -> {
             notReady("the gateway is reading the market");
             sites = new Sites(address, config.peers(), config.folder());
@@ -94,13 +103,15 @@ public final class Gateway implements AutoCloseable {
      */
     public Gateway start(GatewayConfig whole, List<Shard> all, Function<Shard, GatewayConfig.Builder> configs) {
         config = whole;
+        allowances = Allowances.of(whole);
         return orClose(() -> {
             sites = new Sites(address, config.peers(), config.folder());
-            ShardedService started = new ShardedService(config, sites, all, configs, ended::completeExceptionally);
+            ShardedService started =
+                    new ShardedService(config, sites, allowances, all, configs, ended::completeExceptionally);
             shards = started;
             server.allowFor(all.size());
             server.serve(started.routes);
-            server.readiness(() -> CompletableFuture.completedFuture(started.routes.obstacle()));
+            server.probes.readiness(() -> CompletableFuture.completedFuture(started.routes.obstacle()));
             announce(server.jetty().getScheduler(), sites);
             started.awaitFirstTries(ended);
         });
@@ -125,7 +136,7 @@ public final class Gateway implements AutoCloseable {
     }
 
     private void serve(HistoryLoss before) throws IOException {
-        MarketService next = new MarketService(config, ended);
+        MarketService next = new MarketService(config, config.folder(), allowances, lag, ended);
         try {
             server.serve(next.start(sites, before));
         } catch (IOException | RuntimeException e) {
@@ -133,7 +144,7 @@ public final class Gateway implements AutoCloseable {
             throw e;
         }
         service = next;
-        server.readiness(next::obstacle);
+        server.probes.readiness(next::obstacle);
         next.otherHistory.thenRun(() -> {
             server.serve(Dispatcher.unavailable(REBUILDING));
             notReady("the exchange has another history, and the gateway reads it anew");
@@ -193,6 +204,24 @@ public final class Gateway implements AutoCloseable {
     /** {@return what completes when the gateway is closed, or fails with what keeps it from going on} */
     public CompletableFuture<Void> ended() {
         return ended.copy();
+    }
+
+    /** {@return why it cannot answer requests now, or null} This may wait 2 s for the exchange. */
+    public String obstacle() {
+        return server.probes.ask(Probes.READY).join();
+    }
+
+    /** {@return its metrics in Prometheus' text format} */
+    public String metrics() {
+        Metrics metrics = new Metrics("gateway");
+        server.addTo(metrics);
+        allowances.logins().addTo(metrics);
+        if (shards != null) {
+            shards.addTo(metrics);
+        } else if (config.recorded() == null) {
+            MarketService.addTo(metrics, service, lag);
+        }
+        return metrics.text();
     }
 
     Routes routes() {

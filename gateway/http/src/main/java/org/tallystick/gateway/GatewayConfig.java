@@ -10,6 +10,7 @@ import java.util.function.Consumer;
 import javax.net.ssl.SSLContext;
 import org.tallystick.archive.store.RowStore;
 import org.tallystick.client.access.ExchangeEndpoint;
+import org.tallystick.gateway.common.Tls;
 import org.tallystick.gateway.door.Sites;
 import org.tallystick.gateway.door.TrustedProxies;
 import org.tallystick.gateway.market.MarketState;
@@ -85,13 +86,10 @@ public record GatewayConfig(
         require(rateLimit > 0, "--rate-limit " + rateLimit + ": expected 1 or more");
         require(maxConnections > 0, "--max-connections " + maxConnections + ": expected 1 or more");
         require(timeout.toMillis() > 0 && timeout.toSeconds() <= 60, "--answer-timeout: expected 1ms to 60s");
-        require(
-                Sites.isLoopback(host) || tls != null || allowPlain,
-                "--bind " + host
-                        + " is not loopback, so tokens would cross the network in plain text: give --tls-keystore, or --allow-plain-http behind a proxy with TLS");
+        Tls.requireBeyondLoopback(host, Sites.isLoopback(host), tls != null || allowPlain, "--allow-plain-http");
         require(
                 url != null || !host.matches("[0.:\\[\\]]*"),
-                "--bind " + host + " needs --url, the address that users call");
+                "listening on " + host + " needs --url, the address that users call");
         require(
                 demoUsers.isEmpty() || Sites.isLoopback(host) && url == null,
                 "demo users need no secret, so they are for loopback only");

@@ -18,13 +18,15 @@ import org.tallystick.client.EventHandler;
 import org.tallystick.client.EventStreamConfig.Checkpoint;
 import org.tallystick.client.EventStreamReader;
 import org.tallystick.codecs.Rules;
+import org.tallystick.gateway.common.Metrics;
+import org.tallystick.gateway.common.StreamLag;
+import org.tallystick.gateway.common.TokenSync;
 import org.tallystick.gateway.door.Allowances;
 import org.tallystick.gateway.door.Credentials;
 import org.tallystick.gateway.door.Identities;
 import org.tallystick.gateway.door.RequestAuthenticator;
 import org.tallystick.gateway.door.SessionRoutes;
 import org.tallystick.gateway.door.Sites;
-import org.tallystick.gateway.door.TokenMover;
 import org.tallystick.gateway.entry.CommandTrail;
 import org.tallystick.gateway.entry.ExchangeLink;
 import org.tallystick.gateway.entry.OrderMessages;
@@ -67,6 +69,7 @@ final class MarketService implements AutoCloseable {
     private final GatewayConfig config;
     private final Path folder;
     private final Allowances allowances;
+    private final StreamLag lag;
     private final CompletableFuture<Void> ended;
     private final MarketState market;
     private final Credentials credentials = new Credentials();
@@ -87,12 +90,9 @@ final class MarketService implements AutoCloseable {
     private boolean isProgressTold;
 
     /** {@code ended} is the gateway's: it ends the start, and takes the failures that no rebuild mends. */
-    MarketService(GatewayConfig config, CompletableFuture<Void> ended) {
-        this(config, config.folder(), Allowances.of(config), ended);
-    }
-
-    /** The same for a shard, whose market and history have a folder of their own. */
-    MarketService(GatewayConfig config, Path folder, Allowances allowances, CompletableFuture<Void> ended) {
+    MarketService(
+            GatewayConfig config, Path folder, Allowances allowances, StreamLag lag, CompletableFuture<Void> ended) {
+        this.lag = lag;
         this.folder = folder;
         this.allowances = allowances;
         this.config = config;
@@ -153,7 +153,9 @@ final class MarketService implements AutoCloseable {
         trail.beginAt(market.timeNs());
         served.beginAt(state, probe);
         IdleStrategy idle = config.exchange().idleStrategy();
-        own(LiveMarket.follow(market, handler -> reader(state, handler), idle, served, this::onMarketFailure));
+        lag.advance(market.seq(), 0);
+        own(LiveMarket.follow(
+                market, handler -> reader(state, handler), idle, lag.after(served), this::onMarketFailure));
         long newest = awaitNewest();
         await(
                 market.reached(newest),
@@ -161,7 +163,7 @@ final class MarketService implements AutoCloseable {
         loss = served.check(before);
         keeper.start();
         link.beginSweeps();
-        own(new TokenMover(config.folder(), credentials.tokens(), this::canRegister, link::send, config.log()))
+        own(new TokenSync(config.folder(), credentials.tokens(), this::canRegister, link::send, config.log()))
                 .start();
         return new HistoryStore.Origin(
                 this::eventsForStore, true, market::savedFeed, keeper.filled(), keeper::filledSeq);
@@ -258,6 +260,15 @@ final class MarketService implements AutoCloseable {
                         .handle((done, failure) -> failure == null
                                 ? null
                                 : "the exchange does not answer, or the gateway lags behind its events");
+    }
+
+    /** The service is null while the gateway has none for this cluster. Takes no lock that a stalled thread could hold. */
+    static void addTo(Metrics metrics, MarketService service, StreamLag lag, String... labels) {
+        boolean isConnected = service != null && service.link.isConnected();
+        long unstored = service == null ? 0 : Math.max(0, lag.eventSeq() - service.store.storedSeq());
+        lag.addTo(metrics, labels);
+        metrics.add("exchange_connected", "1 while connected to the exchange.", isConnected ? 1 : 0, labels)
+                .add("history_lag_events", "Events read, but not yet in the history database.", unstored, labels);
     }
 
     /** Logs how far the past is read, every few seconds until it is done. */

@@ -3,6 +3,7 @@ package org.tallystick.gateway;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Clock;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
@@ -15,10 +16,12 @@ import org.tallystick.client.ExchangeConnection;
 import org.tallystick.client.access.AccessRefusedException;
 import org.tallystick.client.access.Shard;
 import org.tallystick.codecs.types.RejectReason;
+import org.tallystick.gateway.common.Metrics;
+import org.tallystick.gateway.common.StreamLag;
+import org.tallystick.gateway.common.Worker;
 import org.tallystick.gateway.door.Allowances;
 import org.tallystick.gateway.door.Sites;
 import org.tallystick.gateway.market.HistoryLoss;
-import org.tallystick.gateway.market.Worker;
 import org.tallystick.gateway.shard.ServedShard;
 import org.tallystick.gateway.shard.ShardRoutes;
 import org.tallystick.gateway.shard.ShardSlot;
@@ -42,9 +45,11 @@ final class ShardKeeper implements AutoCloseable {
     private final Shard shard;
     private final Path folder;
     private final Consumer<String> log;
+    private final StreamLag lag = new StreamLag(Clock.systemUTC());
     private Worker worker;
     private Shared shared;
     private volatile CompletableFuture<Void> attempt = new CompletableFuture<>();
+    private volatile MarketService serving;
     private volatile boolean isStopped;
 
     /** The loss that has ended the last service, until the next one has taken it. */
@@ -129,18 +134,20 @@ final class ShardKeeper implements AutoCloseable {
         if (isStopped) {
             return;
         }
-        MarketService service = new MarketService(config, folder, shared.allowances, ended);
+        MarketService service = new MarketService(config, folder, shared.allowances, lag, ended);
         try (service) {
             slot.leave("the gateway is reading its market");
             ServedShard served = service.startShard(shared.sites, loss);
             loss = null;
             shared.routes.learn(served);
+            serving = service;
             slot.serve(served);
             service.otherHistory.thenRun(() -> slot.leave(OTHER_HISTORY));
             CompletableFuture.anyOf(ended, service.otherHistory).whenComplete((why, failure) -> worker.wake());
             try {
                 watch(service, ended);
             } finally {
+                serving = null;
                 slot.leave(service.otherHistory.isDone() ? OTHER_HISTORY : ShardSlot.SILENT);
             }
             if (service.otherHistory.isDone()) {
@@ -167,6 +174,10 @@ final class ShardKeeper implements AutoCloseable {
             service.tellProgress();
             LockSupport.parkNanos(PAUSE_NS);
         }
+    }
+
+    void addTo(Metrics metrics) {
+        MarketService.addTo(metrics, slot.isServing() ? serving : null, lag, "shard", Integer.toString(shard.number()));
     }
 
     /** Begins to stop, so that all shards can do so at once. */

@@ -9,6 +9,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import org.agrona.CloseHelper;
 import org.tallystick.client.access.Shard;
+import org.tallystick.gateway.common.Metrics;
 import org.tallystick.gateway.door.Allowances;
 import org.tallystick.gateway.door.Sites;
 import org.tallystick.gateway.shard.ShardRoutes;
@@ -23,6 +24,7 @@ final class ShardedService implements AutoCloseable {
     ShardedService(
             GatewayConfig config,
             Sites sites,
+            Allowances allowances,
             List<Shard> shards,
             Function<Shard, GatewayConfig.Builder> configs,
             Consumer<RuntimeException> onFailure)
@@ -33,7 +35,7 @@ final class ShardedService implements AutoCloseable {
         }
         routes = new ShardRoutes(
                 config, sites, keepers.stream().map(keeper -> keeper.slot).toList(), onFailure);
-        ShardKeeper.Shared shared = new ShardKeeper.Shared(configs, sites, Allowances.of(config), routes);
+        ShardKeeper.Shared shared = new ShardKeeper.Shared(configs, sites, allowances, routes);
         keepers.forEach(keeper -> keeper.start(shared, onFailure));
     }
 
@@ -47,6 +49,10 @@ final class ShardedService implements AutoCloseable {
         if (keepers.stream().allMatch(keeper -> keeper.firstTry.getNow(null) != null)) {
             throw keepers.get(0).firstTry.join();
         }
+    }
+
+    void addTo(Metrics metrics) {
+        keepers.forEach(keeper -> keeper.addTo(metrics));
     }
 
     @Override

@@ -3,9 +3,9 @@ package org.tallystick.gateway;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.URI;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicLongArray;
 import org.agrona.CloseHelper;
 import org.eclipse.jetty.http.HttpHeader;
 import org.eclipse.jetty.http.UriCompliance;
@@ -24,6 +24,8 @@ import org.eclipse.jetty.server.handler.GracefulHandler;
 import org.eclipse.jetty.util.Callback;
 import org.eclipse.jetty.util.ssl.SslContextFactory;
 import org.eclipse.jetty.util.thread.QueuedThreadPool;
+import org.tallystick.gateway.common.Metrics;
+import org.tallystick.gateway.common.Probes;
 import org.tallystick.gateway.door.Sites;
 import org.tallystick.gateway.http.Dispatcher;
 
@@ -33,17 +35,22 @@ final class WebServer implements AutoCloseable {
     private static final long IDLE_TIMEOUT_MS = 120_000;
     private static final long START_POLL_MS = 50;
 
+    final Probes probes = new Probes("the gateway is starting");
+
     private final Server server;
     private final ServerConnector connector;
     private final GracefulHandler requests = new GracefulHandler();
     private final GatewayConfig config;
 
+    /** By the first digit of the status. */
+    private final AtomicLongArray responses = new AtomicLongArray(6);
+
+    private final AtomicLong responseNs = new AtomicLong();
+
     private volatile Request.Handler handler;
-    private volatile Supplier<CompletableFuture<String>> readiness;
 
     WebServer(GatewayConfig config) {
         this.config = config;
-        notReady("the gateway is starting");
         QueuedThreadPool threads = new QueuedThreadPool(MAX_THREADS, 4);
         threads.setName("gateway-http");
         threads.setDaemon(true);
@@ -78,13 +85,14 @@ final class WebServer implements AutoCloseable {
         limit.setEndPointIdleTimeout(2 * config.timeout().toMillis());
         server.addBean(limit);
         server.setErrorHandler(Dispatcher::handleError);
+        server.setRequestLog(this::count);
         try {
             connector.open();
         } catch (IOException e) {
             String why = e.getCause() instanceof BindException cause ? cause.getMessage() : "no such address";
             throw new IllegalStateException(
                     "cannot listen on " + config.host() + ":" + config.port() + ": " + why
-                            + ". Choose another port with --port, or any free one with --port 0",
+                            + ". Choose another port with --listen or --port, or any free one with --port 0",
                     e);
         }
     }
@@ -110,25 +118,30 @@ final class WebServer implements AutoCloseable {
         handler = next;
     }
 
-    /** Sets what {@code /ready} asks: why the gateway cannot answer requests now, or null. */
-    void readiness(Supplier<CompletableFuture<String>> obstacle) {
-        readiness = obstacle;
+    private void count(Request request, Response response) {
+        if (!Probes.isProbe(request.getHttpURI().getPath())) {
+            responses.incrementAndGet(response.getStatus() / 100);
+            responseNs.addAndGet(Math.max(0, System.nanoTime() - request.getBeginNanoTime()));
+        }
     }
 
-    void notReady(String why) {
-        readiness(() -> CompletableFuture.completedFuture(why));
+    void addTo(Metrics metrics) {
+        for (int digit = 1; digit < responses.length(); digit++) {
+            metrics.add("requests_total", "HTTP requests, without probes.", responses.get(digit), "status", digit + "xx");
+        }
+        int connections = connector.getConnectedEndPoints().size();
+        metrics.add("request_seconds_total", "Total duration of those requests.", responseNs.get() / 1e9)
+                .add("connections", "Open connections, including WebSockets.", connections)
+                .add("max_connections", "The limit on open connections.", config.maxConnections());
     }
 
     /** A probe names the address of a pod as its host, so it passes no check of the site. */
     private boolean answerProbe(Request request, Response response, Callback callback) {
         String path = request.getHttpURI().getPath();
-        if (!"/live".equals(path) && !"/ready".equals(path)
-                || !request.getMethod().matches("GET|HEAD")) {
+        if (!Probes.isProbe(path) || !request.getMethod().matches("GET|HEAD")) {
             return false;
         }
-        CompletableFuture<String> obstacle =
-                "/live".equals(path) ? CompletableFuture.completedFuture(null) : readiness.get();
-        obstacle.thenAccept(why -> {
+        probes.ask(path).thenAccept(why -> {
             response.setStatus(why == null ? 200 : 503);
             response.getHeaders()
                     .put(HttpHeader.CONTENT_TYPE, "text/plain; charset=utf-8")

@@ -34,6 +34,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 import org.agrona.concurrent.IdleStrategy;
@@ -54,8 +55,8 @@ import org.tallystick.codecs.keys.KeyRole;
 import org.tallystick.codecs.types.ClockMode;
 import org.tallystick.embedded.EmbeddedConfig;
 import org.tallystick.embedded.EmbeddedExchange;
+import org.tallystick.gateway.common.Tls;
 import org.tallystick.gateway.door.ApiTokens;
-import org.tallystick.gateway.door.Secrets;
 import org.tallystick.gateway.door.Sites;
 import org.tallystick.gateway.door.TrustedProxies;
 import org.tallystick.node.Durability;
@@ -282,6 +283,19 @@ class DoorTest {
     }
 
     @Test
+    void shouldAcceptAKeyAfterManyWrongSignaturesFromItsAddress() {
+        ClientKey key = register("NEIGHBOUR", KeyRole.TRADE);
+        WebClient owner = one.signing(key, nowMs.get(), "POST", MAKE, BID);
+        for (int round = 0; round < 3; round++) {
+            Stream.generate(() -> owner.with("Tally-Signature", "?").send("POST", MAKE, BID))
+                    .limit(70)
+                    .toList()
+                    .forEach(answer -> assertTrue(List.of(401, 429).contains(answer.join().status())));
+        }
+        owner.post(MAKE, BID).ok();
+    }
+
+    @Test
     void shouldGiveEachClientOfANamedProxyItsOwnLimits() {
         try (Gateway gateway = fixture.start(config -> config.clock(clock)
                 .rateLimit(10)
@@ -427,7 +441,7 @@ class DoorTest {
         trust.init(KeyStore.getInstance(file.toFile(), "secret".toCharArray()));
         SSLContext client = SSLContext.getInstance("TLS");
         client.init(null, trust.getTrustManagers(), null);
-        SSLContext server = Secrets.readKeyStore(file, "secret");
+        SSLContext server = Tls.readKeyStore(file, "secret");
         try (Gateway gateway = fixture.start(config -> config.tls(server))) {
             HttpRequest logIn = HttpRequest.newBuilder(gateway.address().resolve("/api/v1/session"))
                     .header("Authorization", "Bearer " + fixture.token("ALICE"))

@@ -21,8 +21,8 @@ import org.tallystick.codecs.types.AggressorSide;
 import org.tallystick.embedded.RemoteExchange;
 import org.tallystick.flow.run.ClusterAccess;
 import org.tallystick.flow.run.MarketClient;
-import org.tallystick.gateway.door.ApiTokens;
-import org.tallystick.gateway.market.Worker;
+import org.tallystick.gateway.common.TokenStore;
+import org.tallystick.gateway.common.Worker;
 import org.tallystick.node.Threading;
 import org.tallystick.node.local.LocalCluster;
 import org.tallystick.perf.mix.ExpiringOrders;
@@ -112,7 +112,7 @@ public record FeedBenchmark(ClusterTerms terms, Duration warmUp, Duration steady
 
     private void runOwn(Path folder, BenchNotes notes, Listener listener) throws IOException {
         Path data = folder.resolve("gateway");
-        String token = new ApiTokens(data).create(MarketClient.PARTICIPANT, List.of("view"), "benchmark");
+        String token = new TokenStore(data).create(MarketClient.PARTICIPANT, List.of("view"), "benchmark");
         // Five processes that spin would take the cores from each other.
         try (LocalCluster cluster = LocalCluster.start(terms.config(folder.resolve("cluster"))
                         .threading(Threading.QUIET)

@@ -9,7 +9,7 @@ import org.HdrHistogram.Histogram;
 import org.agrona.concurrent.IdleStrategy;
 import org.tallystick.flow.run.ClusterAccess;
 import org.tallystick.flow.run.MarketClient;
-import org.tallystick.gateway.door.ApiTokens;
+import org.tallystick.gateway.common.TokenStore;
 import org.tallystick.node.Threading;
 import org.tallystick.node.local.LocalCluster;
 import org.tallystick.perf.mix.ExpiringOrders;
@@ -33,7 +33,7 @@ public record GatewayBenchmark(ClusterTerms terms, int readers, Duration warmUp,
     @Override
     public void run(Path folder, BenchNotes notes, Listener listener) throws IOException {
         Path data = folder.resolve("gateway");
-        String token = new ApiTokens(data).create(MarketClient.PARTICIPANT, List.of("view", "trade"), "benchmark");
+        String token = new TokenStore(data).create(MarketClient.PARTICIPANT, List.of("view", "trade"), "benchmark");
         // Nodes and clients sleep when idle: threads that spin would take the cores from the gateway.
         try (LocalCluster cluster = LocalCluster.start(terms.config(folder.resolve("cluster"))
                         .threading(Threading.QUIET)

@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 import org.agrona.concurrent.IdleStrategy;
 import org.tallystick.flow.run.ClusterAccess;
 import org.tallystick.flow.run.MarketClient;
-import org.tallystick.gateway.door.ApiTokens;
+import org.tallystick.gateway.common.TokenStore;
 import org.tallystick.node.Threading;
 import org.tallystick.node.local.LocalCluster;
 import org.tallystick.node.local.NodeStatus;
@@ -58,7 +58,7 @@ public record FixBenchmark(
     @Override
     public void run(Path folder, BenchNotes notes, Listener listener) throws IOException {
         Path data = folder.resolve("gateway");
-        String token = new ApiTokens(data).create(MarketClient.PARTICIPANT, List.of("trade"), "benchmark");
+        String token = new TokenStore(data).create(MarketClient.PARTICIPANT, List.of("trade"), "benchmark");
         // Nodes and clients sleep when idle: threads that spin would take the cores from the acceptors.
         try (LocalCluster cluster = LocalCluster.start(terms.config(folder.resolve("cluster"))
                         .threading(Threading.QUIET)

@@ -13,7 +13,7 @@ import java.util.function.Predicate;
 import org.HdrHistogram.Histogram;
 import org.HdrHistogram.Recorder;
 import org.agrona.CloseHelper;
-import org.tallystick.gateway.market.Worker;
+import org.tallystick.gateway.common.Worker;
 
 /** Many readers of a book and its trades on one thread, and one more that also takes every order and does not read. */
 public final class Audience implements AutoCloseable {

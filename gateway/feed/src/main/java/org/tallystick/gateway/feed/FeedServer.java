@@ -32,7 +32,6 @@ public final class FeedServer implements AutoCloseable {
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
     private final Thread thread = new Thread(this::run, "feed");
     private volatile boolean isClosed;
-    private volatile long eventSeq;
     private volatile String obstacle = "it is loading its state";
 
     // What it has tried against a purge since it was last caught up.
@@ -173,7 +172,6 @@ public final class FeedServer implements AutoCloseable {
                 obstacle = market.isCaughtUp() ? null : "it has not caught up with the event stream of any node";
                 hasReadBackup &= !market.isCaughtUp();
                 hasAskedPeers &= !market.isCaughtUp();
-                eventSeq = state.feed().seq();
                 if (!ready.isDone() && state.feed().isCaughtUp()) {
                     config.log()
                             .accept("serving at " + config.address() + " from event "
@@ -194,7 +192,12 @@ public final class FeedServer implements AutoCloseable {
 
     /** {@return the number of the last event that it has read} For any thread. */
     public long eventSeq() {
-        return eventSeq;
+        return readers.lag.eventSeq();
+    }
+
+    /** {@return its metrics in Prometheus' text format} For any thread. */
+    public String metrics() {
+        return readers.metrics();
     }
 
     /** {@return what completes when it has first caught up with the exchange, or fails as {@link #ended} does} */

@@ -2,7 +2,6 @@ package org.tallystick.gateway.feed;
 
 import java.io.EOFException;
 import java.io.IOException;
-import java.net.InetSocketAddress;
 import java.net.StandardSocketOptions;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -12,7 +11,9 @@ import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.tallystick.client.access.KeyTable;
@@ -26,6 +27,7 @@ import org.tallystick.codecs.keys.Handshake;
 import org.tallystick.codecs.keys.KeyRole;
 import org.tallystick.codecs.keys.VerifyingKey;
 import org.tallystick.codecs.types.RejectReason;
+import org.tallystick.gateway.common.LoginLimits;
 
 /** One connection until its key is admitted or refused. It never waits, and holds a few hundred bytes. */
 final class Login {
@@ -35,9 +37,6 @@ final class Login {
 
     /** Time in which the feed hears of a key that was just registered, or reads its first event. */
     private static final long MOMENT_NS = TimeUnit.MILLISECONDS.toNanos(500);
-
-    /** One host may have all the IPv6 addresses that begin with so many bytes. */
-    private static final int HOST_BYTES = 8;
 
     private static final SecureRandom RANDOM = new SecureRandom();
 
@@ -52,13 +51,15 @@ final class Login {
         RESPONSE,
         CHECK,
         KEY,
+        PENALTY,
         NOTHING
     }
 
     private final SocketChannel socket;
     private final SelectionKey selection;
     private final Readers readers;
-    private final ByteBuffer host;
+    private final String host;
+    private final Consumer<Login> onChecked;
     private final long beganNs = System.nanoTime();
     private final ReaderRequestDecoder request = new ReaderRequestDecoder();
     private final ByteBuffer prefix = ByteBuffer.allocate(PREFIX).order(ByteOrder.LITTLE_ENDIAN);
@@ -70,14 +71,15 @@ final class Login {
     private ServedMarket market;
     private VerifyingKey key;
     private Handshake.Challenge challenge;
-    private boolean isProved;
+    private CompletableFuture<Boolean> proof = CompletableFuture.completedFuture(true);
+    private RejectReason rejection;
 
-    Login(SocketChannel socket, Selector selector, Readers readers) throws IOException {
+    /** {@code onChecked} is called on any thread, once the signature was checked. */
+    Login(SocketChannel socket, Selector selector, Readers readers, Consumer<Login> onChecked) throws IOException {
         this.socket = socket;
         this.readers = readers;
-        byte[] address =
-                ((InetSocketAddress) socket.getRemoteAddress()).getAddress().getAddress();
-        host = ByteBuffer.wrap(address, 0, Math.min(HOST_BYTES, address.length));
+        this.onChecked = onChecked;
+        host = LoginLimits.origin(socket.getRemoteAddress());
         socket.setOption(StandardSocketOptions.TCP_NODELAY, true);
         selection = socket.configureBlocking(false).register(selector, SelectionKey.OP_READ, this);
     }
@@ -87,14 +89,11 @@ final class Login {
         return step == Step.NOTHING ? List.of() : List.of(host, claim);
     }
 
-    boolean awaitsCheck() {
-        return step == Step.CHECK;
-    }
-
     /** Whether it has something to do although no byte has come. */
     boolean isDue(long nowNs) {
         return step == Step.MARKET
                 || step == Step.KEY
+                || step == Step.PENALTY
                 || step == Step.CHECK && nowNs - toldNs >= ReaderSession.SIGN_OF_LIFE_NS
                 || nowNs - beganNs > TIMEOUT_NS;
     }
@@ -122,8 +121,15 @@ final class Login {
             awaitMarket();
         } else if (step == Step.RESPONSE && receive(ReaderFrame.RESPONSE)) {
             enter(Step.CHECK);
+            proof = readers.limits.verifyInTurn(
+                    host, claim, () -> challenge.verify(key, content.array()).isPresent());
+            proof.thenRun(() -> onChecked.accept(this));
+        } else if (step == Step.CHECK && proof.isDone()) {
+            enter(Step.KEY);
         } else if (step == Step.KEY) {
             awaitKey();
+        } else if (step == Step.PENALTY && System.nanoTime() - stepNs >= LoginLimits.PENALTY_NS) {
+            refuse(rejection);
         }
     }
 
@@ -191,23 +197,16 @@ final class Login {
                 end("it has read no event of the exchange yet");
             }
         } else if (key == null || readers.config.isOpen()) {
-            isProved = true;
             enter(Step.KEY);
         } else {
             KeyTable.Entry entry = entry();
-            claim = entry == null ? readers.isTrusted(key) ? 0 : UNKNOWN_CLAIM : entry.participantId();
+            claim = entry == null ? UNKNOWN_CLAIM : entry.participantId();
             byte[] nonce = new byte[Handshake.NONCE_LENGTH];
             RANDOM.nextBytes(nonce);
             challenge = new Handshake.Challenge(RejectReason.NONE, true, 0, nonce, "");
             send(ReaderFrame.CHALLENGE, challenge.encode());
             enter(Step.RESPONSE);
         }
-    }
-
-    /** Checks the signature, which is the costly step. */
-    void verify() {
-        isProved = challenge.verify(key, content.array()).isPresent();
-        enter(Step.KEY);
     }
 
     private KeyTable.Entry entry() {
@@ -217,10 +216,9 @@ final class Login {
     /** Nothing is said of a key before its holder has proved it. */
     private void awaitKey() throws IOException {
         KeyTable.Entry entry = entry();
-        boolean isSettled =
-                entry != null || key == null || readers.isTrusted(key) || readers.config.isOpen() && wantsAll();
-        if (!isProved) {
-            refuse(RejectReason.BAD_SIGNATURE);
+        boolean isSettled = entry != null || key == null || readers.config.isOpen() && wantsAll();
+        if (!proof.join()) {
+            fail(RejectReason.BAD_SIGNATURE);
         } else if (!isSettled && !market.isCaughtUp() && isWorthWaiting()) {
             stepNs = System.nanoTime();
         } else if (isSettled || hasWaitedAMoment()) {
@@ -232,6 +230,10 @@ final class Login {
         int holderId = entry == null ? 0 : entry.participantId();
         int participantId = request.participantId() > 0 ? request.participantId() : holderId;
         RejectReason refusal = refusal(entry, participantId);
+        if (refusal == RejectReason.UNKNOWN_KEY || refusal == RejectReason.KEY_REVOKED) {
+            fail(refusal);
+            return;
+        }
         if (refusal != RejectReason.NONE) {
             refuse(refusal);
             return;
@@ -248,7 +250,7 @@ final class Login {
     }
 
     private RejectReason refusal(KeyTable.Entry entry, int participantId) {
-        if (readers.config.isOpen() || (entry == null ? readers.isTrusted(key) : entry.allows(KeyRole.VIEW))) {
+        if (readers.config.isOpen() || entry != null && entry.allows(KeyRole.VIEW)) {
             return wantsAll() || participantId > 0 && participantId <= MessageLimits.MAX_PARTICIPANTS
                     ? RejectReason.NONE
                     : RejectReason.NOT_AUTHORIZED;
@@ -288,6 +290,16 @@ final class Login {
         return !bytes.hasRemaining();
     }
 
+    /** Rejects a wrong credential. */
+    private void fail(RejectReason reason) throws IOException {
+        if (readers.limits.onFailure(host)) {
+            rejection = reason;
+            enter(Step.PENALTY);
+        } else {
+            refuse(reason);
+        }
+    }
+
     private void refuse(RejectReason reason) throws IOException {
         send(
                 ReaderFrame.CHALLENGE,
@@ -312,6 +324,7 @@ final class Login {
 
     void close() {
         step = Step.NOTHING;
+        proof.cancel(false);
         CloseHelper.quietClose(socket);
     }
 }

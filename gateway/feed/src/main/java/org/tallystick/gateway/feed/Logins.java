@@ -9,9 +9,12 @@ import java.nio.channels.SocketChannel;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.agrona.CloseHelper;
+import org.tallystick.gateway.common.Turns;
 
 /**
  * Accepts connections, and holds them until they have proved a key. One thread serves them all. Room and signature checks are
@@ -21,8 +24,7 @@ final class Logins implements Runnable {
     static final int MOST = 2048;
 
     private static final int ACCEPTS_A_ROUND = 64;
-    private static final long SIGNATURE_PAUSE_MS = 4;
-    private static final long LOOK_NS = TimeUnit.MILLISECONDS.toNanos(20);
+    private static final long LOOK_MS = 20;
 
     private final ServerSocketChannel listener;
     private final Readers readers;
@@ -33,9 +35,8 @@ final class Logins implements Runnable {
     private final Map<Login, List<?>> groups = new HashMap<>();
 
     private final Turns<Login> all = new Turns<>();
-    private final Turns<Login> signed = new Turns<>();
-    private long signatureDueNs = System.nanoTime();
-    private long lookDueNs = signatureDueNs;
+    private final Queue<Login> checked = new ConcurrentLinkedQueue<>();
+    private long lookDueNs = System.nanoTime();
 
     Logins(ServerSocketChannel listener, Readers readers, int most) throws IOException {
         this.listener = listener;
@@ -49,16 +50,13 @@ final class Logins implements Runnable {
     public void run() {
         try (selector) {
             while (listener.isOpen()) {
-                selector.select(this::onReady, groups.isEmpty() ? 0 : SIGNATURE_PAUSE_MS);
+                selector.select(this::onReady, groups.isEmpty() ? 0 : LOOK_MS);
                 long nowNs = System.nanoTime();
-                if (signed.count() > 0 && nowNs - signatureDueNs >= 0) {
-                    signatureDueNs = nowNs + TimeUnit.MILLISECONDS.toNanos(SIGNATURE_PAUSE_MS);
-                    Login login = signed.next();
-                    login.verify();
-                    advance(login);
+                while (!checked.isEmpty()) {
+                    advance(checked.remove());
                 }
                 if (nowNs - lookDueNs >= 0) {
-                    lookDueNs = nowNs + LOOK_NS;
+                    lookDueNs = nowNs + TimeUnit.MILLISECONDS.toNanos(LOOK_MS);
                     groups.keySet().stream()
                             .filter(login -> login.isDue(nowNs))
                             .toList()
@@ -75,6 +73,11 @@ final class Logins implements Runnable {
     /** Lets the thread notice that the listener is closed. */
     void wake() {
         selector.wakeup();
+    }
+
+    private void onChecked(Login login) {
+        checked.add(login);
+        wake();
     }
 
     private void onReady(SelectionKey key) {
@@ -95,7 +98,7 @@ final class Logins implements Runnable {
             if (socket == null) {
                 return false;
             }
-            advance(new Login(socket, selector, readers));
+            advance(new Login(socket, selector, readers, this::onChecked));
             if (all.count() > most) {
                 dropOne();
             }
@@ -128,18 +131,12 @@ final class Logins implements Runnable {
     private void place(Login login) {
         List<?> before = groups.get(login);
         List<?> now = login.groups();
-        if (before != null && !login.awaitsCheck()) {
-            signed.remove(before, login);
-        }
         if (before != null && !before.equals(now)) {
             all.remove(groups.remove(login), login);
         }
         if (!now.isEmpty() && !now.equals(before)) {
             groups.put(login, now);
             all.add(now, login);
-        }
-        if (login.awaitsCheck()) {
-            signed.add(now, login);
         }
     }
 }

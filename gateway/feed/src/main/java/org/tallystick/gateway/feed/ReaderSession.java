@@ -15,7 +15,6 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
 import org.agrona.CloseHelper;
-import org.tallystick.client.access.KeyTable;
 import org.tallystick.client.transport.ReaderLink;
 import org.tallystick.codecs.Rules;
 import org.tallystick.codecs.feed.ReaderFrame;
@@ -23,6 +22,7 @@ import org.tallystick.codecs.feed.ReaderRequestDecoder;
 import org.tallystick.codecs.feed.ReaderRequestKind;
 import org.tallystick.codecs.internal.MessageVersions;
 import org.tallystick.codecs.keys.VerifyingKey;
+import org.tallystick.gateway.common.KeyLookup;
 
 /** One admitted connection, on a thread of its own. It answers the one request. */
 final class ReaderSession implements Runnable {
@@ -337,9 +337,8 @@ final class ReaderSession implements Runnable {
         return reader.participantId;
     }
 
-    boolean isRevoked(KeyTable keys) {
-        KeyTable.Entry entry = reader.key == null || readers.config.isOpen() ? null : keys.find(reader.key.hex());
-        return entry != null && entry.isRevoked();
+    boolean isRevoked(KeyLookup keys) {
+        return reader.key != null && !readers.config.isOpen() && keys.live(reader.key.hex()) == null;
     }
 
     boolean isOverdue(long nowNs) {

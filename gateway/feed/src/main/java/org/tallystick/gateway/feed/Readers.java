@@ -1,5 +1,6 @@
 package org.tallystick.gateway.feed;
 
+import java.time.Clock;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -17,6 +18,10 @@ import java.util.stream.Collectors;
 import org.tallystick.client.access.ClientKey;
 import org.tallystick.client.access.KeyTable;
 import org.tallystick.codecs.keys.VerifyingKey;
+import org.tallystick.gateway.common.KeyLookup;
+import org.tallystick.gateway.common.LoginLimits;
+import org.tallystick.gateway.common.Metrics;
+import org.tallystick.gateway.common.StreamLag;
 
 /**
  * The admitted connections of a feed process, and their bounds. Each has a thread, so that none delays another or the public
@@ -41,6 +46,9 @@ final class Readers implements AutoCloseable {
 
     /** Whether the process found a saved state in its folder. */
     final boolean isRestarted;
+
+    final LoginLimits limits = new LoginLimits(Clock.systemUTC(), Logins.MOST + 1);
+    final StreamLag lag = new StreamLag(Clock.systemUTC());
 
     private final Set<ReaderSession> admitted = ConcurrentHashMap.newKeySet();
     private final Set<VerifyingKey> trusted;
@@ -67,9 +75,19 @@ final class Readers implements AutoCloseable {
         return thread;
     }
 
-    /** Whether a key that the exchange does not list is a bootstrap key, or this process's own. */
-    boolean isTrusted(VerifyingKey key) {
-        return trusted.contains(key);
+    /** The keys of the log, the bootstrap keys, and this process's own. */
+    KeyLookup keysWith(KeyTable logged) {
+        return new KeyLookup(logged, trusted, "");
+    }
+
+    String metrics() {
+        long backlog = admitted.stream().mapToLong(ReaderSession::queuedBytes).sum();
+        Metrics metrics = new Metrics("feed")
+                .add("readers", "Authenticated TCP connections.", admitted.size())
+                .add("backlog_bytes", "Bytes that wait to be sent to those readers.", backlog);
+        lag.addTo(metrics);
+        limits.addTo(metrics);
+        return metrics.text();
     }
 
     /** Returns false where the holder of the key has too many connections, or all have. */
@@ -113,7 +131,7 @@ final class Readers implements AutoCloseable {
                 && all.getSum() - Math.max(0, all.getMax()) < MOST_STATE_BYTES;
     }
 
-    void closeRevoked(KeyTable keys) {
+    void closeRevoked(KeyLookup keys) {
         admitted.stream().filter(session -> session.isRevoked(keys)).forEach(ReaderSession::close);
     }
 

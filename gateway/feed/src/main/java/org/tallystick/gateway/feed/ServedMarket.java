@@ -15,6 +15,8 @@ import org.tallystick.codecs.events.HashReportedDecoder;
 import org.tallystick.codecs.events.KeyRevokedDecoder;
 import org.tallystick.codecs.events.MessageHeaderDecoder;
 import org.tallystick.codecs.feed.ReaderRequestKind;
+import org.tallystick.gateway.common.KeyLookup;
+import org.tallystick.gateway.common.Turns;
 
 /** One history of the exchange, on the feed's thread: its state, the public feed, the history, and the readers that follow. */
 final class ServedMarket implements AutoCloseable {
@@ -31,7 +33,7 @@ final class ServedMarket implements AutoCloseable {
     private static final long LEAST_STATE_PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(1);
 
     // For any thread.
-    final KeyTable keys = new KeyTable();
+    final KeyLookup keys;
 
     final FeedFolder folder;
     final History history;
@@ -86,8 +88,11 @@ final class ServedMarket implements AutoCloseable {
         history = new History(folder.history(), firstSeq, History.SEGMENT_LENGTH);
         rebuild = new HistoryRebuild(config, history);
         followers = new Followers(state, history);
-        state.kept().replay(keys);
-        feed.tap(keys)
+        KeyTable logged = new KeyTable();
+        keys = readers.keysWith(logged);
+        state.kept().replay(logged);
+        readers.lag.advance(firstSeq, 0);
+        feed.tap(readers.lag.after(logged))
                 .tap((seq, topic, templateId, buffer, offset, length) -> onEvent(seq, templateId, buffer, offset))
                 .tap(followers);
         feed.dropCopy().subscribeAll(new HistoryReports(feed, history));

@@ -35,6 +35,7 @@ import org.tallystick.codecs.feed.ReaderRequestEncoder;
 import org.tallystick.codecs.feed.ReaderRequestKind;
 import org.tallystick.embedded.EmbeddedConfig;
 import org.tallystick.embedded.EmbeddedExchange;
+import org.tallystick.gateway.common.Turns;
 import org.tallystick.node.Durability;
 
 /** A client logs in to a feed process that another floods, or that is still starting. */

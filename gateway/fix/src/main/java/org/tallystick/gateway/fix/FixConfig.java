@@ -4,16 +4,15 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import javax.net.ssl.SSLContext;
 import org.tallystick.client.access.ExchangeEndpoint;
-import org.tallystick.gateway.fix.session.Credential;
+import org.tallystick.gateway.common.Tls;
 
 /**
  * How a FIX gateway runs.
  *
  * @param principal the participant of its connection, which represents those of its clients
- * @param tokens finds the credential of a token beside those of the log, or null. One that does not hold overrules the log
+ * @param tokenFolder has API tokens and revocations beside those of the log; null for none
  * @param tls null for plain TCP
  * @param allowsPlain whether it listens beyond loopback without TLS
  * @param messageLog null for none
@@ -22,7 +21,7 @@ import org.tallystick.gateway.fix.session.Credential;
 public record FixConfig(
         ExchangeEndpoint exchange,
         String principal,
-        Function<String, Credential> tokens,
+        Path tokenFolder,
         InetSocketAddress address,
         SSLContext tls,
         boolean allowsPlain,
@@ -44,10 +43,8 @@ public record FixConfig(
         if (address.isUnresolved()) {
             throw new IllegalArgumentException("the host '" + address.getHostString() + "' is not known");
         }
-        if (!mayLeaveLoopback && !address.getAddress().isLoopbackAddress()) {
-            throw new IllegalArgumentException("beyond loopback, tokens would cross the network in the clear:"
-                    + " give --tls-keystore, or --allow-plain behind a tunnel");
-        }
+        Tls.requireBeyondLoopback(
+                address.getHostString(), address.getAddress().isLoopbackAddress(), mayLeaveLoopback, "--allow-plain");
         if (maxSessions < 1) {
             throw new IllegalArgumentException("--max-sessions " + maxSessions + ": expected 1 or more");
         }
@@ -58,11 +55,11 @@ public record FixConfig(
     public static FixConfig of(
             ExchangeEndpoint exchange,
             String principal,
-            Function<String, Credential> tokens,
+            Path tokenFolder,
             int port,
             Path messageLog,
             Consumer<String> log) {
         InetSocketAddress address = new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
-        return new FixConfig(exchange, principal, tokens, address, null, false, MAX_SESSIONS, messageLog, log);
+        return new FixConfig(exchange, principal, tokenFolder, address, null, false, MAX_SESSIONS, messageLog, log);
     }
 }

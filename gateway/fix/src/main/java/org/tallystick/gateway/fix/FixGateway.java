@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -20,6 +21,10 @@ import org.tallystick.client.access.TokenTable;
 import org.tallystick.codecs.entry.ListEndDecoder;
 import org.tallystick.codecs.internal.WakingIdle;
 import org.tallystick.codecs.types.RejectReason;
+import org.tallystick.gateway.common.GuardedLog;
+import org.tallystick.gateway.common.KeyLookup;
+import org.tallystick.gateway.common.Metrics;
+import org.tallystick.gateway.common.TokenStore;
 import org.tallystick.gateway.fix.message.FixDictionary;
 import org.tallystick.gateway.fix.reader.DropCopyReaders;
 import org.tallystick.gateway.fix.reader.ExchangeLists;
@@ -120,11 +125,12 @@ public final class FixGateway implements AutoCloseable {
                 own(new ParticipantViews(exchange)),
                 own(new DropCopyReaders(exchange, () -> LockSupport.unpark(thread))),
                 dictionary,
-                config.tokens(),
+                new TokenStore(config.tokenFolder(), lists.tokens),
+                new KeyLookup(lists.keys, List.of(), ""),
                 bounds.join().ringBytesPerSession(),
                 own(new MessageLog(config.messageLog(), FixConfig.MESSAGE_LOG_BYTES, config.log())),
                 new FixMetrics(),
-                config.log());
+                new GuardedLog(config.log()));
         acceptor = own(new FixAcceptor(config.address(), config.tls(), () -> LockSupport.unpark(thread)));
         address = acceptor.address();
         sessions = own(new FixSessions(services, config.maxSessions()));
@@ -251,8 +257,9 @@ public final class FixGateway implements AutoCloseable {
     /** In the text format of Prometheus. */
     public String metrics() {
         return CompletableFuture.supplyAsync(sessions::metrics, this::post)
-                .completeOnTimeout("", STOP_NS, TimeUnit.NANOSECONDS)
-                .join();
+                .completeOnTimeout(new Metrics("fix"), STOP_NS, TimeUnit.NANOSECONDS)
+                .join()
+                .text();
     }
 
     private void post(Runnable task) {

@@ -5,11 +5,7 @@ import java.io.UncheckedIOException;
 import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import org.agrona.CloseHelper;
@@ -27,9 +23,9 @@ import org.tallystick.codecs.types.ClearingKind;
 import org.tallystick.codecs.types.ClockMode;
 import org.tallystick.embedded.EmbeddedConfig;
 import org.tallystick.embedded.EmbeddedExchange;
+import org.tallystick.gateway.common.TokenStore;
 import org.tallystick.gateway.feed.FeedConfig;
 import org.tallystick.gateway.feed.FeedServer;
-import org.tallystick.gateway.fix.session.Credential;
 import org.tallystick.node.Durability;
 import org.tallystick.node.local.TestPorts;
 
@@ -43,8 +39,8 @@ public final class FixFixture implements AutoCloseable {
     private final EmbeddedExchange exchange =
             EmbeddedExchange.launch(EmbeddedConfig.defaults().durability(Durability.MEMORY));
     private final List<FixGateway> gateways = new CopyOnWriteArrayList<>();
-    private final Map<String, Credential> tokens = new ConcurrentHashMap<>();
-    private final AtomicInteger tokenCount = new AtomicInteger();
+    private final Path tokenFolder = exchange.folder().resolve("gateway");
+    private final TokenStore tokens = new TokenStore(tokenFolder);
     private String feedAddress;
     private FeedServer feed;
 
@@ -156,7 +152,7 @@ public final class FixFixture implements AutoCloseable {
         int port = TestPorts.free();
         try {
             FixGateway gateway = FixGateway.launch(
-                    changes.apply(FixConfig.of(admin(), OPERATOR, tokens::get, port, messageLog(port), warnings::add)));
+                    changes.apply(FixConfig.of(admin(), OPERATOR, tokenFolder, port, messageLog(port), warnings::add)));
             gateways.add(gateway);
             return gateway;
         } catch (IOException e) {
@@ -166,14 +162,12 @@ public final class FixFixture implements AutoCloseable {
 
     /** A new token; without roles, one to trade. */
     public String token(String participant, KeyRole... roles) {
-        String token = "tally_%016x".formatted(tokenCount.incrementAndGet());
-        Set<KeyRole> granted = roles.length == 0 ? Set.of(KeyRole.TRADE) : Set.of(roles);
-        tokens.put(token, new Credential(participant, granted, "token", () -> tokens.containsKey(token)));
-        return token;
+        List<KeyRole> granted = roles.length == 0 ? List.of(KeyRole.TRADE) : List.of(roles);
+        return tokens.create(participant, granted.stream().map(KeyRole::toString).toList(), "");
     }
 
-    public void revoke(String token) {
-        tokens.remove(token);
+    public void revoke(String token) throws IOException {
+        tokens.revoke(TokenStore.idOf(token));
     }
 
     /** A client for {@code PARTICIPANT} or {@code PARTICIPANT.name} that has not connected yet. */

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.eclipse.jetty.server.Request;
@@ -13,6 +14,9 @@ import org.tallystick.client.access.LogOuts;
 import org.tallystick.codecs.Rules;
 import org.tallystick.codecs.keys.KeyRole;
 import org.tallystick.gateway.GatewayConfig;
+import org.tallystick.gateway.common.KeyLookup;
+import org.tallystick.gateway.common.LoginLimits;
+import org.tallystick.gateway.common.TokenStore;
 import org.tallystick.gateway.http.ApiException;
 import org.tallystick.gateway.http.Call;
 import org.tallystick.gateway.http.Caller;
@@ -27,9 +31,14 @@ public final class Identities {
     private static final String BEARER = "Bearer ";
 
     /** What a request says of its sender; to be proved after catching up with the log, where it needs that. */
-    record Claim(boolean needsLog, Supplier<Caller> proof) {
+    record Claim(boolean needsLog, Supplier<CompletableFuture<Caller>> proof) {
+        static Claim of(boolean needsLog, Supplier<Caller> proof) {
+            return new Claim(needsLog, () -> CompletableFuture.completedFuture(proof.get()));
+        }
+
+        /** For a claim that does not need the log. Only a signature may have to wait, and that always needs it. */
         Caller prove() {
-            return proof.get();
+            return proof.get().join();
         }
     }
 
@@ -37,29 +46,25 @@ public final class Identities {
 
     private final GatewayConfig config;
     private final MarketState market;
-    private final KeyTable keys;
-    private final KeyTable.Entry ownKey;
-    private final ApiTokens tokens;
+    private final KeyLookup keys;
+    private final TokenStore tokens;
     private final LogOuts logOuts;
     private final LogIns logIns;
-    private final Buckets badSignatures;
+    private final LoginLimits limits;
 
     public Identities(GatewayConfig config, MarketState market, Credentials logged, Allowances allowances)
             throws IOException {
         this.config = config;
         this.market = market;
-        keys = logged.keys();
         logOuts = logged.logOuts();
         ClientKey own = config.exchange() == null
                 ? null
                 : config.exchange().connectionConfig("").key();
         // The exchange has let the gateway in with it. If the state does not know it, it is the nodes' bootstrap key.
-        ownKey = own == null
-                ? null
-                : new KeyTable.Entry(0, 0, config.principal(), "", own.publicKey(), KeyRole.of(KeyRole.ALL), false);
-        tokens = new ApiTokens(config.folder(), logged.tokens());
+        keys = new KeyLookup(logged.keys(), own == null ? List.of() : List.of(own.publicKey()), config.principal());
+        tokens = new TokenStore(config.folder(), logged.tokens());
         logIns = new LogIns(config.folder(), config.cookieSecret(), config.clock());
-        badSignatures = allowances.badSignatures();
+        limits = allowances.logins();
     }
 
     LogIns logIns() {
@@ -73,16 +78,16 @@ public final class Identities {
         }
         String token = token(call);
         if (token != null) {
-            ApiTokens.Grant grant = tokens.find(token);
+            TokenStore.Grant grant = tokens.find(token);
             // It may have been registered a moment ago.
             boolean needsLog = grant == null
-                    ? hasLoggedTokens() && !tokens.isRevoked(ApiTokens.idOf(token))
+                    ? hasLoggedTokens() && !tokens.isRevoked(TokenStore.idOf(token))
                     : market.participant(grant.participant()) == null;
-            return new Claim(needsLog, () -> bearer(token));
+            return Claim.of(needsLog, () -> bearer(token));
         }
         LogIns.LogIn logIn = logIn(call);
         boolean needsLog = logIn != null && (logIn.credential().startsWith(KEY) || isNewToken(logIn.credential()));
-        return new Claim(needsLog, () -> logIn == null ? null : caller(logIn));
+        return Claim.of(needsLog, () -> logIn == null ? null : caller(logIn));
     }
 
     /** {@return whether the exchange's rules keep tokens and log-outs in the log} */
@@ -99,7 +104,7 @@ public final class Identities {
     }
 
     private Caller bearer(String token) {
-        ApiTokens.Grant grant = tokens.find(token);
+        TokenStore.Grant grant = tokens.find(token);
         if (grant == null) {
             throw new ApiException(
                     401,
@@ -174,8 +179,8 @@ public final class Identities {
         return caller;
     }
 
-    private Caller signer(Call call, SignedRequest signed) {
-        KeyTable.Entry key = liveKey(signed.key());
+    private KeyTable.Entry liveKey(SignedRequest signed) {
+        KeyTable.Entry key = keys.live(signed.key());
         if (key == null) {
             throw new ApiException(
                     401,
@@ -183,44 +188,39 @@ public final class Identities {
                     "the key " + ApiException.quote(signed.key()) + " is not registered, or is revoked",
                     SignedRequest.KEY);
         }
+        return key;
+    }
+
+    private CompletableFuture<Caller> signer(Call call, SignedRequest signed) {
+        KeyTable.Entry key = liveKey(signed);
         String credential = KEY + key.publicKey().fingerprint();
-        String attempt = credential + Request.getRemoteAddr(call.request());
-
-        if (!call.charge(key.publicKey().hex(), () -> verifies(key, signed, attempt))) {
-            throw new ApiException(
-                    401,
-                    "BAD_SIGNATURE",
-                    "the signature is not this key's for the text: "
-                            + new String(signed.text(), StandardCharsets.UTF_8),
-                    SignedRequest.SIGNATURE);
-        }
-        return known(credential, holder(key));
+        CompletableFuture<?> check = call.shared(
+                key.publicKey().hex(),
+                CompletableFuture.class,
+                () -> limits.verify(
+                        origin(call), credential, () -> key.publicKey().verify(signed.text(), signed.signature())));
+        return check.thenApply(isValid -> {
+            if (!Boolean.TRUE.equals(isValid)) {
+                throw new ApiException(
+                        401,
+                        "BAD_SIGNATURE",
+                        "the signature is not this key's for the text: "
+                                + new String(signed.text(), StandardCharsets.UTF_8),
+                        SignedRequest.SIGNATURE);
+            }
+            // The key may have been revoked while the check waited.
+            return known(credential, holder(liveKey(signed)));
+        });
     }
 
-    /** To verify takes a millisecond, which a flood of wrong signatures does not get. */
-    private boolean verifies(KeyTable.Entry key, SignedRequest signed, String attempt) {
-        boolean isRight = badSignatures.left(attempt) >= 1 && key.publicKey().verify(signed.text(), signed.signature());
-        if (!isRight) {
-            badSignatures.take(attempt);
-        }
-        return isRight;
-    }
-
-    private KeyTable.Entry liveKey(String name) {
-        KeyTable.Entry key = keys.find(name);
-        if (key == null
-                && ownKey != null
-                && (name.equals(ownKey.publicKey().hex())
-                        || name.equals(ownKey.publicKey().fingerprint()))) {
-            return ownKey;
-        }
-        return key == null || key.isRevoked() ? null : key;
+    static String origin(Call call) {
+        return LoginLimits.origin(call.request().getConnectionMetaData().getRemoteSocketAddress());
     }
 
     private Holder holder(String credential) {
         String name = credential.substring(credential.indexOf(':') + 1);
         if (credential.startsWith(TOKEN)) {
-            ApiTokens.Grant grant = tokens.byId(name);
+            TokenStore.Grant grant = tokens.byId(name);
             return grant == null ? null : new Holder(grant.participant(), grant.roles());
         }
         if (credential.startsWith(DEMO)) {
@@ -228,7 +228,7 @@ public final class Identities {
                     ? new Holder(name, config.demoUsers().get(name))
                     : null;
         }
-        return holder(liveKey(name));
+        return holder(keys.live(name));
     }
 
     private static Holder holder(KeyTable.Entry key) {

@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.HexFormat;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
+import org.tallystick.gateway.common.Secrets;
 
 /** Signed cookies, which hold at all gateways with the same secret. Only a log-out leaves a file in the folder. */
 final class LogIns {

@@ -7,6 +7,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Response;
+import org.tallystick.gateway.common.Buckets;
+import org.tallystick.gateway.common.LoginLimits;
 import org.tallystick.gateway.http.ApiException;
 import org.tallystick.gateway.http.Call;
 import org.tallystick.gateway.http.Caller;
@@ -17,8 +19,6 @@ import org.tallystick.gateway.market.HistoryLoss;
 
 /** Finds out who is behind a request, and holds him to his roles and limits. */
 public final class RequestAuthenticator implements Entrance {
-    private static final long PAUSE_AFTER_FAILURES_MS = 100;
-
     /** What the door asks of the exchange's log. */
     public interface Log {
         /** For a gateway without a cluster. */
@@ -50,7 +50,7 @@ public final class RequestAuthenticator implements Entrance {
     private final Log log;
     private final HistoryLoss loss;
     private final Buckets requests;
-    private final Buckets failures;
+    private final LoginLimits logins;
 
     public RequestAuthenticator(Allowances allowances, Sites sites, Identities identities, Log log, HistoryLoss loss) {
         this.sites = sites;
@@ -58,7 +58,7 @@ public final class RequestAuthenticator implements Entrance {
         this.log = log;
         this.loss = loss;
         requests = allowances.requests();
-        failures = allowances.failures();
+        logins = allowances.logins();
     }
 
     @Override
@@ -138,7 +138,7 @@ public final class RequestAuthenticator implements Entrance {
         if (claim.needsLog()) {
             return log.catchUp()
                     .thenComposeAsync(
-                            now -> unrepeated(call, allow(call, claim.prove())),
+                            now -> claim.proof().get().thenCompose(caller -> unrepeated(call, allow(call, caller))),
                             call.request().getContext());
         }
         Caller caller = allow(call, claim.prove());
@@ -207,7 +207,7 @@ public final class RequestAuthenticator implements Entrance {
         boolean isWrong = failure.getCause() instanceof ApiException error
                 && error.status() == 401
                 && !error.code().equals("UNAUTHENTICATED");
-        if (!isWrong || call.charge("failures", () -> failures.take(Request.getRemoteAddr(call.request())))) {
+        if (!isWrong || call.charge("failures", () -> !logins.onFailure(Identities.origin(call)))) {
             return CompletableFuture.failedFuture(failure);
         }
         ApiException refusal = new ApiException(
@@ -219,7 +219,7 @@ public final class RequestAuthenticator implements Entrance {
         call.request()
                 .getComponents()
                 .getScheduler()
-                .schedule(() -> later.completeExceptionally(refusal), PAUSE_AFTER_FAILURES_MS, TimeUnit.MILLISECONDS);
+                .schedule(() -> later.completeExceptionally(refusal), LoginLimits.PENALTY_NS, TimeUnit.NANOSECONDS);
         return later;
     }
 }

@@ -6,6 +6,7 @@ import java.util.HexFormat;
 import java.util.List;
 import org.tallystick.codecs.DecimalText;
 import org.tallystick.codecs.keys.VerifyingKey;
+import org.tallystick.gateway.common.Secrets;
 import org.tallystick.gateway.http.ApiException;
 import org.tallystick.gateway.http.Call;
 import org.tallystick.gateway.http.Caller;

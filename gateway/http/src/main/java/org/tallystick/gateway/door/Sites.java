@@ -19,6 +19,7 @@ import org.eclipse.jetty.http.HttpFields;
 import org.eclipse.jetty.http.HttpHeader;
 import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Response;
+import org.tallystick.gateway.common.Secrets;
 import org.tallystick.gateway.http.ApiException;
 import org.tallystick.gateway.http.Routes;
 

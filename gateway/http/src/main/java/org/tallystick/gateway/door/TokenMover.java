@@ -1,138 +1,34 @@
 package org.tallystick.gateway.door;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Path;
-import java.util.HashMap;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.tallystick.client.access.TokenTable;
 import org.tallystick.codecs.types.RejectReason;
-import org.tallystick.gateway.market.Worker;
+import org.tallystick.gateway.common.TokenSync;
 
-/**
- * Takes the tokens and revocations of a gateway's folder to the log. A file moves only after the log has shown its token, and
- * both commands may be repeated. So a crash loses nothing, and any number of gateways may do this at once.
- */
+/** {@link TokenSync}, for programs that embed a gateway. */
 public final class TokenMover implements AutoCloseable {
-    private static final long LOOK_NS = TimeUnit.MILLISECONDS.toNanos(100);
-    private static final long PASS_NS = TimeUnit.SECONDS.toNanos(2);
-    private static final long FIRST_RETRY_NS = TimeUnit.SECONDS.toNanos(5);
+    private final TokenSync sync;
 
-    /** Each refusal is an event, so what keeps failing is tried ever more seldom. */
-    private static final long LAST_RETRY_NS = TimeUnit.HOURS.toNanos(1);
-
-    private record Attempt(long atNs, long pauseNs, String told) {}
-
-    private final ApiTokens folder;
-    private final TokenTable logged;
-    private final Predicate<String> canRegister;
-    private final Function<TokenTable.Entry, CompletableFuture<RejectReason>> sender;
-    private final Consumer<String> log;
-    private final Map<TokenTable.Entry, Attempt> attempts = new HashMap<>();
-    private final CompletableFuture<RejectReason> closed = new CompletableFuture<>();
-    private final Worker worker;
-    private boolean isFolderTold;
-
-    /**
-     * Not yet started.
-     *
-     * @param logged      follows the log
-     * @param canRegister whether the rules have tokens and the exchange has this participant, as far as that is known
-     * @param sender      gives the exchange's answer to {@link TokenTable.Entry#send}, or fails without one
-     */
     public TokenMover(
             Path gatewayFolder,
             TokenTable logged,
             Predicate<String> canRegister,
             Function<TokenTable.Entry, CompletableFuture<RejectReason>> sender,
             Consumer<String> log) {
-        this.folder = new ApiTokens(gatewayFolder, logged);
-        this.logged = logged;
-        this.canRegister = canRegister;
-        this.sender = sender;
-        this.log = log;
-        worker = new Worker(
-                "token-mover",
-                this::run,
-                failure -> log.accept("tokens no longer move from the folder to the log: " + failure));
+        sync = new TokenSync(gatewayFolder, logged, canRegister, sender, log);
     }
 
     public TokenMover start() {
-        worker.start();
+        sync.start();
         return this;
-    }
-
-    private void run() {
-        long stamp = 0;
-        long passedNs = System.nanoTime() - PASS_NS;
-        while (!worker.isClosed()) {
-            if (folder.stamp() != stamp || System.nanoTime() - passedNs >= PASS_NS) {
-                stamp = folder.stamp();
-                pass();
-                passedNs = System.nanoTime();
-            }
-            LockSupport.parkNanos(LOOK_NS);
-        }
-    }
-
-    private void pass() {
-        for (TokenTable.Entry token : folder.entries()) {
-            if (logged.covers(token)) {
-                attempts.remove(token);
-                follow(logged.find(token.id()));
-            } else if (!worker.isClosed() && canRegister.test(token.participant())) {
-                send(token);
-            }
-        }
-    }
-
-    private void follow(TokenTable.Entry token) {
-        try {
-            if (token != null) {
-                folder.follow(token);
-            }
-        } catch (IOException | UncheckedIOException e) {
-            if (!isFolderTold) {
-                log.accept("the log has the token " + token.id() + ", but its file cannot be moved: " + e);
-            }
-            isFolderTold = true;
-        }
-    }
-
-    private void send(TokenTable.Entry token) {
-        Attempt last = attempts.get(token);
-        if (last != null && System.nanoTime() - last.atNs < last.pauseNs) {
-            return;
-        }
-        RejectReason answer = sender.apply(token)
-                .exceptionally(unanswered -> null)
-                .applyToEither(closed, reason -> reason)
-                .join();
-        String told = last == null ? "" : last.told;
-        boolean isRefused = answer != null && answer != RejectReason.NONE && answer != RejectReason.TOKEN_REVOKED;
-        String news = isRefused ? refusal(token, answer) : told;
-        if (!news.equals(told)) {
-            log.accept(news);
-        }
-        long pauseNs = isRefused && last != null ? Math.min(2 * last.pauseNs, LAST_RETRY_NS) : FIRST_RETRY_NS;
-        attempts.put(token, new Attempt(System.nanoTime(), pauseNs, news));
-    }
-
-    private static String refusal(TokenTable.Entry token, RejectReason reason) {
-        return "the token " + token.id() + " of " + token.participant() + (token.isRevoked() ? " is revoked" : " holds")
-                + " only at the gateways of this folder, for the log has refused it (" + reason
-                + "). An admin takes it there with: tally gateway token sync";
     }
 
     @Override
     public void close() {
-        closed.complete(null);
-        worker.close();
+        sync.close();
     }
 }

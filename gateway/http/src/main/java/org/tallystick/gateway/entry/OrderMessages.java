@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import org.tallystick.gateway.common.GuardedLog;
 import org.tallystick.gateway.http.ApiException;
 import org.tallystick.gateway.http.ApiJson;
 import org.tallystick.gateway.http.ApiText;
@@ -44,7 +45,7 @@ public final class OrderMessages {
     public OrderMessages(Routes routes, Function<Call, Sender> senders, Consumer<String> log) {
         this.routes = routes;
         this.senders = senders;
-        this.log = log;
+        this.log = new GuardedLog(log);
     }
 
     /** {@return what makes senders to one cluster} */

@@ -3,7 +3,7 @@ package org.tallystick.gateway.entry;
 import java.nio.ByteBuffer;
 import java.util.function.ToLongFunction;
 import org.tallystick.client.ExchangeSession;
-import org.tallystick.gateway.door.Secrets;
+import org.tallystick.gateway.common.Secrets;
 
 /** The key under which the exchange applies a message once, and the hash that tells a repetition from another request. */
 record RequestIdentity(long high, long low, long bodyHash) {

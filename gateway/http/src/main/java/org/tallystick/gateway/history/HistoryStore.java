@@ -40,8 +40,8 @@ import org.tallystick.client.EventHandler;
 import org.tallystick.client.EventStreamConfig.Checkpoint;
 import org.tallystick.client.EventsPurgedException;
 import org.tallystick.codecs.schema.Names;
+import org.tallystick.gateway.common.Worker;
 import org.tallystick.gateway.http.ApiException;
-import org.tallystick.gateway.market.Worker;
 
 /**
  * A gateway's own DuckDB file, fed by a reader and a thread of its own. Nothing of it is believed before the stream has

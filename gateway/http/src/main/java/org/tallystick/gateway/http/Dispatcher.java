@@ -19,6 +19,7 @@ import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.server.handler.ErrorHandler;
 import org.eclipse.jetty.util.Callback;
+import org.tallystick.gateway.common.GuardedLog;
 
 /** Takes each request through the door to its route, and writes the answer or the error. */
 public final class Dispatcher extends Handler.Abstract {
@@ -37,7 +38,7 @@ public final class Dispatcher extends Handler.Abstract {
         this.parameters = RouteParameters.byRoute(routes, description.apply(OpenApi.document(routes)));
         this.routes = routes;
         this.entrance = entrance;
-        this.log = log;
+        this.log = new GuardedLog(log);
     }
 
     @Override

@@ -9,6 +9,7 @@ import org.tallystick.client.EventHandler;
 import org.tallystick.client.EventStreamReader;
 import org.tallystick.codecs.internal.Doorbell;
 import org.tallystick.codecs.internal.WakingIdle;
+import org.tallystick.gateway.common.Worker;
 
 /** Feeds a market from the event stream of a running exchange, on a thread of its own. */
 public final class LiveMarket implements AutoCloseable {

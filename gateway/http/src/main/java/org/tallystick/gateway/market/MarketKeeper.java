@@ -13,6 +13,7 @@ import org.tallystick.client.EventStreamException;
 import org.tallystick.client.EventStreamReader;
 import org.tallystick.client.EventsPurgedException;
 import org.tallystick.client.market.ReaderState;
+import org.tallystick.gateway.common.Worker;
 
 /**
  * Starts a market from a state, and saves it while it runs. A market that starts from a feed process's state lacks its past. A

@@ -15,6 +15,7 @@ import org.tallystick.client.EventHandler;
 import org.tallystick.codecs.events.FrameHeaderDecoder;
 import org.tallystick.codecs.events.OrderAcceptedDecoder;
 import org.tallystick.codecs.schema.Names;
+import org.tallystick.gateway.common.Worker;
 import org.tallystick.gateway.http.ApiText;
 
 /** Plays the event stream that a node recorded into a market, at the pace of engine time. */

@@ -17,7 +17,7 @@ import org.tallystick.client.seal.InclusionProof;
 import org.tallystick.client.seal.Leaves;
 import org.tallystick.client.seal.Proven;
 import org.tallystick.gateway.GatewayConfig;
-import org.tallystick.gateway.door.Buckets;
+import org.tallystick.gateway.common.Buckets;
 import org.tallystick.gateway.http.ApiException;
 import org.tallystick.gateway.http.Call;
 import org.tallystick.gateway.http.Caller;

@@ -25,6 +25,8 @@ import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.websocket.core.WebSocketComponents;
 import org.eclipse.jetty.websocket.core.server.Handshaker;
 import org.tallystick.codecs.internal.Sleeper;
+import org.tallystick.gateway.common.GuardedLog;
+import org.tallystick.gateway.common.Worker;
 import org.tallystick.gateway.http.ApiException;
 import org.tallystick.gateway.http.ApiJson;
 import org.tallystick.gateway.http.Call;
@@ -33,7 +35,6 @@ import org.tallystick.gateway.market.HistoryLoss;
 import org.tallystick.gateway.market.MarketState;
 import org.tallystick.gateway.market.RecordedDay;
 import org.tallystick.gateway.market.Sparse;
-import org.tallystick.gateway.market.Worker;
 
 /** Serves all sockets from one thread, in ticks: it gathers at one moment of the market, then writes without waiting. */
 public final class SocketHub implements AutoCloseable {
@@ -71,7 +72,7 @@ public final class SocketHub implements AutoCloseable {
             SocketLimits limits,
             Consumer<String> log,
             Consumer<RuntimeException> onFailure) {
-        this.log = log;
+        this.log = new GuardedLog(log);
         this.limits = limits;
         Tick tick = new Tick(market, day, loss, limits, null);
         ticks = nowNs -> List.of(tick);
@@ -83,7 +84,7 @@ public final class SocketHub implements AutoCloseable {
     /** The same for an exchange of shards. */
     public SocketHub(
             ShardFeeds feeds, SocketLimits limits, Consumer<String> log, Consumer<RuntimeException> onFailure) {
-        this.log = log;
+        this.log = new GuardedLog(log);
         this.limits = limits;
         ShardTicks shards = new ShardTicks(feeds, limits);
         ticks = shards::begin;

@@ -5,6 +5,7 @@ import java.util.concurrent.TimeUnit;
 import org.tallystick.codecs.MessageLimits;
 import org.tallystick.codecs.keys.KeyRole;
 import org.tallystick.codecs.types.CancelOnDisconnect;
+import org.tallystick.gateway.common.Credential;
 import org.tallystick.gateway.fix.message.FixBody;
 import org.tallystick.gateway.fix.message.FixFields;
 import quickfix.Message;

@@ -1,8 +1,10 @@
 package org.tallystick.gateway.fix.session;
 
 import java.util.Collection;
+import java.util.List;
 import java.util.Locale;
-import java.util.function.ToLongFunction;
+import java.util.function.Function;
+import org.tallystick.gateway.common.Metrics;
 
 /** What the gateway counts. For its thread. */
 public final class FixMetrics {
@@ -36,57 +38,17 @@ public final class FixMetrics {
         counts[counter.ordinal()] += more;
     }
 
-    /** In the text format of Prometheus. */
-    String text(Collection<FixSession> sessions, int logons, boolean isConnected) {
-        StringBuilder out = new StringBuilder();
+    Metrics read(Collection<FixSession> sessions, int logons, boolean isConnected) {
+        Metrics metrics = new Metrics("fix");
         for (Counted counter : Counted.values()) {
-            add(
-                    out,
-                    counter.name().toLowerCase(Locale.ROOT) + "_total",
-                    "counter",
-                    counter.help,
-                    counts[counter.ordinal()]);
+            metrics.add(counter.name().toLowerCase(Locale.ROOT) + "_total", counter.help, counts[counter.ordinal()]);
         }
-        add(out, "exchange_connected", "gauge", "1 while the gateway has the exchange", isConnected ? 1 : 0);
-        add(out, "sessions", "gauge", "Sessions of this gateway", sessions.size());
-        add(out, "logons_pending", "gauge", "Connections that have no session yet", logons);
-        add(out, sessions, "session_next_in", "The MsgSeqNum that the gateway expects", FixSession::nextIn);
-        add(out, sessions, "session_next_out", "The MsgSeqNum of the next new message", FixSession::nextOut);
-        add(
-                out,
-                sessions,
-                "session_backlog_bytes",
-                "Memory of the messages that wait for the client",
-                FixSession::backlogBytes);
-        return out.toString();
-    }
-
-    private static String begin(StringBuilder out, String name, String type, String help) {
-        String full = "tallystick_fix_" + name;
-        out.append("# HELP %1$s %2$s\n# TYPE %1$s %3$s\n".formatted(full, help, type));
-        return full;
-    }
-
-    private static void add(StringBuilder out, String name, String type, String help, long value) {
-        String full = begin(out, name, type, help);
-        out.append(full).append(' ').append(value).append('\n');
-    }
-
-    private static void add(
-            StringBuilder out,
-            Collection<FixSession> sessions,
-            String name,
-            String help,
-            ToLongFunction<FixSession> value) {
-        String full = begin(out, name, "gauge", help);
-        for (FixSession session : sessions) {
-            String label = session.logon.key().replace("\\", "\\\\").replace("\"", "\\\"");
-            out.append(full)
-                    .append("{session=\"")
-                    .append(label)
-                    .append("\"} ")
-                    .append(value.applyAsLong(session))
-                    .append('\n');
-        }
+        Function<FixSession, List<String>> label = session -> List.of("session", session.logon.key());
+        return metrics.add("exchange_connected", "1 while connected to the exchange", isConnected ? 1 : 0)
+                .add("sessions", "Sessions of this gateway", sessions.size())
+                .add("logons_pending", "Connections that have no session yet", logons)
+                .addEach("session_next_in", "Next expected MsgSeqNum", sessions, FixSession::nextIn, label)
+                .addEach("session_next_out", "MsgSeqNum of the next new message", sessions, FixSession::nextOut, label)
+                .addEach("session_backlog_bytes", "Size of unsent messages", sessions, FixSession::backlogBytes, label);
     }
 }

@@ -10,6 +10,8 @@ import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.agrona.CloseHelper;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.tallystick.gateway.fix.message.FixBody;
 import org.tallystick.gateway.fix.message.FixFields;
 import quickfix.ApplicationAdapter;
@@ -62,6 +64,7 @@ final class FixProtocol {
     /** Of messages that come before their turn. Further ones are dropped, and the client sends them again. */
     private static final int MOST_EARLY_BYTES = 256 << 10;
 
+    private static final Logger LOG = LoggerFactory.getLogger("quickfixj.errorEvent");
     private static final String DISCONNECTING = "Disconnecting: ";
     private static final int MOST_TEXT_LENGTH = 200;
     private static final Pattern NUMBER = Pattern.compile("\\x0134=([0-9]{1,10})\\x01");
@@ -369,6 +372,8 @@ final class FixProtocol {
         public void onErrorEvent(String text) {
             lastError = text.startsWith(DISCONNECTING) ? text.substring(DISCONNECTING.length()) : text;
             listener.onEvent(text);
+            // The client's message, which may follow, belongs only in the message log.
+            LOG.warn("{}: {}", session.getSessionID().getTargetCompID(), text.split("8=FIX", 2)[0]);
         }
 
         @Override

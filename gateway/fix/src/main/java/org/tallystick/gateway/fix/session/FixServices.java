@@ -1,8 +1,9 @@
 package org.tallystick.gateway.fix.session;
 
 import java.util.function.Consumer;
-import java.util.function.Function;
 import org.tallystick.client.ExchangeConnection;
+import org.tallystick.gateway.common.KeyLookup;
+import org.tallystick.gateway.common.TokenStore;
 import org.tallystick.gateway.fix.reader.DropCopyReaders;
 import org.tallystick.gateway.fix.reader.ExchangeLists;
 import org.tallystick.gateway.fix.reader.ParticipantViews;
@@ -13,7 +14,6 @@ import quickfix.DataDictionary;
 /**
  * What all sessions of a gateway share.
  *
- * @param tokens finds the credential of a token beside those of the log, or null. One that does not hold overrules the log
  * @param ringBytes what the exchange keeps of a session's reports
  * @param warnings takes what an operator should know
  */
@@ -24,7 +24,8 @@ public record FixServices(
         ParticipantViews views,
         DropCopyReaders dropCopies,
         DataDictionary dictionary,
-        Function<String, Credential> tokens,
+        TokenStore tokens,
+        KeyLookup keys,
         long ringBytes,
         MessageLog log,
         FixMetrics metrics,

@@ -1,14 +1,15 @@
 package org.tallystick.gateway.fix.session;
 
+import java.time.Clock;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
+import org.tallystick.gateway.common.LoginLimits;
+import org.tallystick.gateway.common.Metrics;
+import org.tallystick.gateway.common.Turns;
 import org.tallystick.gateway.fix.socket.FixSocket;
 
 /** All connections of a gateway, and the bounds that they share. For the gateway's thread. */
@@ -27,11 +28,7 @@ public final class FixSessions implements AutoCloseable {
     private final int maxSessions;
     private final List<PendingLogon> pending = new ArrayList<>();
     private final List<FixSession> sessions = new ArrayList<>();
-    private final ExecutorService verifier = Executors.newSingleThreadExecutor(task -> {
-        Thread thread = new Thread(task, "fix-signatures");
-        thread.setDaemon(true);
-        return thread;
-    });
+    private final LoginLimits limits = new LoginLimits(Clock.systemUTC(), MOST_PENDING);
 
     private long tickNs = System.nanoTime();
     private boolean isBusy;
@@ -41,19 +38,13 @@ public final class FixSessions implements AutoCloseable {
         this.maxSessions = maxSessions;
     }
 
-    /** Where too many wait, the address with the most loses its oldest silent connection. */
+    /** Where too many wait, the address with the most loses its oldest: a silent one, if most of them are. */
     public void add(FixSocket socket) {
-        pending.add(new PendingLogon(socket, services, verifier));
+        pending.add(new PendingLogon(socket, services, limits));
         if (pending.size() > MOST_PENDING) {
-            List<PendingLogon> most = Collections.max(
-                    pending.stream()
-                            .collect(Collectors.groupingBy(each -> each.origin))
-                            .values(),
-                    Comparator.comparingInt(List::size));
-            PendingLogon oldest = most.subList(0, most.size() / 2).stream()
-                    .filter(each -> !each.hasLogon())
-                    .findFirst()
-                    .orElse(most.get(0));
+            Turns<PendingLogon> groups = new Turns<>();
+            pending.forEach(each -> groups.add(List.of(each.origin, each.hasLogon()), each));
+            PendingLogon oldest = groups.oldestOfLargestGroup();
             oldest.drop("too many connections wait for their logon");
             pending.remove(oldest);
         }
@@ -159,10 +150,11 @@ public final class FixSessions implements AutoCloseable {
         return pending.isEmpty() && sessions.isEmpty();
     }
 
-    /** In the text format of Prometheus. */
-    public String metrics() {
-        return services.metrics()
-                .text(sessions, pending.size(), services.connection().isConnected());
+    public Metrics metrics() {
+        Metrics metrics = services.metrics()
+                .read(sessions, pending.size(), services.connection().isConnected());
+        limits.addTo(metrics);
+        return metrics;
     }
 
     public void logOutAll(String why) {
@@ -174,6 +166,5 @@ public final class FixSessions implements AutoCloseable {
     @Override
     public void close() {
         sessions.forEach(session -> session.abort("the gateway has stopped"));
-        verifier.shutdownNow();
     }
 }

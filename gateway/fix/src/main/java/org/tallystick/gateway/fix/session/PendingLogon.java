@@ -6,12 +6,12 @@ import java.time.ZoneOffset;
 import java.util.Base64;
 import java.util.HexFormat;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.tallystick.client.RequestOutcome;
 import org.tallystick.client.access.KeyTable;
-import org.tallystick.client.access.TokenTable;
+import org.tallystick.gateway.common.Credential;
+import org.tallystick.gateway.common.LoginLimits;
 import org.tallystick.gateway.fix.message.FixBody;
 import org.tallystick.gateway.fix.message.FixFields;
 import org.tallystick.gateway.fix.message.FixFrames;
@@ -50,7 +50,8 @@ final class PendingLogon {
     final String origin;
 
     private final FixServices services;
-    private final Executor verifier;
+    private final LoginLimits limits;
+    private CompletableFuture<Boolean> verdict = CompletableFuture.completedFuture(false);
     private Message message;
     private FixLogon logon;
     private boolean isRefused;
@@ -58,11 +59,11 @@ final class PendingLogon {
     /** What it waits for, and does then; null once the logon is proved. */
     private Runnable step = this::read;
 
-    PendingLogon(FixSocket socket, FixServices services, Executor verifier) {
+    PendingLogon(FixSocket socket, FixServices services, LoginLimits limits) {
         this.socket = socket;
         this.origin = socket.origin();
         this.services = services;
-        this.verifier = verifier;
+        this.limits = limits;
     }
 
     /** Answers the logon once it is proved; else null. */
@@ -119,28 +120,22 @@ final class PendingLogon {
         }
         FixLogon.require(password != null, "a Logon needs a token in Password(554), or a signature in RawData(96)");
         long reading = services.lists().tokenReading.next();
-        await(() -> services.lists().tokenReading.has(reading), () -> admit(bearer(password)));
+        await(() -> services.lists().tokenReading.has(reading), () -> checkToken(password));
     }
 
-    private Credential bearer(String token) {
-        String sha256 = TokenTable.hashOf(token);
-        String id = TokenTable.idOf(sha256);
-        TokenTable tokens = services.lists().tokens;
-        SharedReading reading = services.lists().tokenReading;
-        Credential other = services.tokens().apply(token);
-        BooleanSupplier holds = () -> {
-            reading.has(reading.next());
-            TokenTable.Entry now = tokens.find(id);
-            return (now == null || !now.isRevoked())
-                    && (other == null || other.holds().getAsBoolean());
-        };
-        TokenTable.Entry logged = tokens.find(id);
-        FixLogon.require(
-                (logged == null ? other != null : logged.sha256().equals(sha256)) && holds.getAsBoolean(),
-                "the token in Password(554) is unknown or revoked");
-        return logged == null
-                ? new Credential(other.participant(), other.roles(), other.name(), holds)
-                : new Credential(logged.participant(), logged.roles(), "token " + id, holds);
+    private void checkToken(String token) {
+        Credential credential = services.tokens().credential(token);
+        if (credential == null) {
+            fail("the token in Password(554) is unknown or revoked");
+        } else {
+            admit(credential, services.lists().tokenReading);
+        }
+    }
+
+    /** Rejects a wrong credential. */
+    private void fail(String why) {
+        long dueNs = System.nanoTime() + (limits.onFailure(origin) ? LoginLimits.PENALTY_NS : 0);
+        await(() -> System.nanoTime() - dueNs >= 0, () -> refuse(why));
     }
 
     private void check() {
@@ -173,10 +168,11 @@ final class PendingLogon {
     }
 
     private void verify() {
-        KeyTable keys = services.lists().keys;
-        String name = FixFields.get(message, Username.FIELD, "");
-        KeyTable.Entry key = keys.find(name);
-        FixLogon.require(key != null && !key.isRevoked(), "Username(553) is not the fingerprint of a live key");
+        KeyTable.Entry key = services.keys().live(FixFields.get(message, Username.FIELD, ""));
+        if (key == null) {
+            fail("Username(553) is not the fingerprint of a live key");
+            return;
+        }
         FixLogon.require(
                 clockErrorMs() <= SIGNATURE_WINDOW_MS,
                 "SendingTime(52) of a signed Logon must be within " + SIGNATURE_WINDOW_MS / 1000 + " s of "
@@ -190,29 +186,21 @@ final class PendingLogon {
                 FixFields.get(header, MsgSeqNum.FIELD),
                 FixFields.get(header, SenderCompID.FIELD),
                 FixFields.get(message, ResetSeqNumFlag.FIELD, "N"));
-        // To verify takes a millisecond, which the sessions need not wait for.
-        CompletableFuture<Boolean> isRight = CompletableFuture.supplyAsync(
-                () -> !socket.isClosed()
-                        && key.publicKey().verify(text.getBytes(StandardCharsets.ISO_8859_1), signature),
-                verifier);
-        await(isRight::isDone, () -> {
-            FixLogon.require(
-                    isRight.join(), "RawData(96) is not this key's signature of: " + text.replace("\n", "\\n"));
+        byte[] signed = text.getBytes(StandardCharsets.ISO_8859_1);
+        verdict = limits.verifyInTurn(
+                origin, key.participantId(), () -> key.publicKey().verify(signed, signature));
+        await(verdict::isDone, () -> {
+            if (!verdict.join()) {
+                fail("RawData(96) is not this key's signature of: " + text.replace("\n", "\\n"));
+                return;
+            }
             CompletableFuture<RequestOutcome.Status> use = services.lists().use(signature);
             await(use::isDone, () -> {
                 FixLogon.require(
                         use.join() != RequestOutcome.Status.REPEATED,
                         "this signature was used before; sign a new SendingTime(52)");
                 if (use.join() == RequestOutcome.Status.APPLIED) {
-                    admit(new Credential(
-                            key.participant(),
-                            key.roles(),
-                            "key " + key.publicKey().fingerprint(),
-                            () -> {
-                                SharedReading reading = services.lists().keyReading;
-                                reading.has(reading.next());
-                                return !keys.find(name).isRevoked();
-                            }));
+                    admit(services.keys().credential(key), services.lists().keyReading);
                 }
             });
         });
@@ -227,8 +215,14 @@ final class PendingLogon {
                 : HexFormat.of().parseHex(text);
     }
 
-    private void admit(Credential credential) {
-        logon = FixLogon.of(message, credential);
+    /** Each later check of the credential has its list read again, so that a revocation arrives. */
+    private void admit(Credential credential, SharedReading list) {
+        BooleanSupplier holds = () -> {
+            list.has(list.next());
+            return credential.holds().getAsBoolean();
+        };
+        logon = FixLogon.of(
+                message, new Credential(credential.participant(), credential.roles(), credential.name(), holds));
         // The reports in the session's ring may be of instruments that are new to this gateway.
         long reading = services.lists().referenceReading.next();
         await(() -> services.lists().referenceReading.has(reading), () -> {
@@ -265,6 +259,7 @@ final class PendingLogon {
         services.metrics().count(FixMetrics.Counted.LOGONS_REFUSED);
         services.log().add(socket.toString(), MessageLog.EVENT, "closed before its logon: " + why);
         isRefused = true;
+        verdict.cancel(false);
         socket.close();
     }
 

@@ -5,14 +5,18 @@ import java.net.InetSocketAddress;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLException;
 import org.apache.mina.core.buffer.IoBuffer;
 import org.apache.mina.core.service.IoHandlerAdapter;
 import org.apache.mina.core.session.IoSession;
 import org.apache.mina.filter.ssl.SslFilter;
 import org.apache.mina.transport.socket.nio.NioSocketAcceptor;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Listens for clients. MINA's threads only move bytes and do TLS. */
 public final class FixAcceptor implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(FixAcceptor.class);
     private static final int BACKLOG = 1024;
     private static final int MOST_READ_BYTES = 32 << 10;
 
@@ -80,6 +84,11 @@ public final class FixAcceptor implements AutoCloseable {
 
         @Override
         public void exceptionCaught(IoSession io, Throwable cause) {
+            if (cause instanceof IOException && !(cause instanceof SSLException)) {
+                LOG.debug("lost the connection from {}", socketOf(io), cause);
+            } else {
+                LOG.warn("closing the connection from {}", socketOf(io), cause);
+            }
             io.closeNow();
         }
     }

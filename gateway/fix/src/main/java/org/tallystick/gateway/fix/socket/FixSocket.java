@@ -1,7 +1,6 @@
 package org.tallystick.gateway.fix.socket;
 
 import java.net.InetSocketAddress;
-import java.util.HexFormat;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
@@ -14,6 +13,7 @@ import org.apache.mina.core.session.IoSession;
 import org.apache.mina.core.write.DefaultWriteRequest;
 import org.apache.mina.core.write.WriteRequest;
 import org.apache.mina.transport.socket.nio.NioSession;
+import org.tallystick.gateway.common.LoginLimits;
 import org.tallystick.gateway.fix.message.FixFrames;
 
 /** One connection, between MINA's thread and the gateway's. What waits in either direction is bounded. */
@@ -192,8 +192,7 @@ public final class FixSocket {
 
     /** Its host; an IPv6 /64 counts as one. */
     public String origin() {
-        byte[] address = remote == null ? new byte[0] : remote.getAddress().getAddress();
-        return HexFormat.of().formatHex(address, 0, Math.min(address.length, Long.BYTES));
+        return LoginLimits.origin(remote);
     }
 
     @Override

@@ -12,8 +12,8 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.function.Consumer;
-import java.util.regex.Pattern;
 import org.agrona.CloseHelper;
+import org.tallystick.gateway.common.Secrets;
 import org.tallystick.gateway.fix.message.FixBody;
 
 /**
@@ -32,9 +32,6 @@ public final class MessageLog implements AutoCloseable {
     private static final long RETRY_MS = 10_000;
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss.SSS'Z '").withZone(ZoneOffset.UTC);
-
-    /** Password(554), NewPassword(925), RawData(96), and a token in any other place. */
-    private static final Pattern SECRET = Pattern.compile("(?<=554=|925=|\\x0196=)[^\\x01]*|tally_[0-9a-f]{8,}");
 
     private final Path file;
     private final long fileBytes;
@@ -69,13 +66,7 @@ public final class MessageLog implements AutoCloseable {
     /** A text of a client or about one. */
     public void add(String session, char kind, String text) {
         if (file != null) {
-            boolean mayHaveSecret =
-                    text.contains("554=") || text.contains("925=") || text.contains("96=") || text.contains("tally_");
-            add(
-                    session,
-                    kind,
-                    (mayHaveSecret ? SECRET.matcher(text).replaceAll("***") : text)
-                            .getBytes(StandardCharsets.ISO_8859_1));
+            add(session, kind, Secrets.mask(text).getBytes(StandardCharsets.ISO_8859_1));
         }
     }
 

@@ -60,7 +60,7 @@ class BadInputTest {
         secured = venue.start(config -> new FixConfig(
                 config.exchange(),
                 config.principal(),
-                config.tokens(),
+                config.tokenFolder(),
                 config.address(),
                 tls,
                 false,

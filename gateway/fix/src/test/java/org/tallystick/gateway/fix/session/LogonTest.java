@@ -32,6 +32,7 @@ import org.tallystick.codecs.keys.SigningKey;
 import org.tallystick.codecs.schema.OperatorCommand;
 import org.tallystick.codecs.types.LimitKind;
 import org.tallystick.codecs.types.RejectReason;
+import org.tallystick.gateway.common.TokenStore;
 import org.tallystick.gateway.fix.FixConfig;
 import org.tallystick.gateway.fix.FixFixture;
 import org.tallystick.gateway.fix.FixGateway;
@@ -178,7 +179,7 @@ class LogonTest {
     void aRevokedTokenEndsItsSession() throws IOException {
         try (RawFixClient client = venue.client("ALICE.revoked").logOn(first)) {
             venue.revoke(client.token);
-            expectLogout(client, "the token is revoked");
+            expectLogout(client, "the token " + TokenStore.idOf(client.token) + " is revoked");
         }
     }
 
@@ -309,7 +310,7 @@ class LogonTest {
         FixGateway gateway = venue.start(config -> new FixConfig(
                 config.exchange(),
                 config.principal(),
-                config.tokens(),
+                config.tokenFolder(),
                 config.address(),
                 null,
                 false,

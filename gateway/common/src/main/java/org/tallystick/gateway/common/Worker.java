@@ -1,4 +1,4 @@
-package org.tallystick.gateway.market;
+package org.tallystick.gateway.common;
 
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;

@@ -1,4 +1,4 @@
-package org.tallystick.gateway.feed;
+package org.tallystick.gateway.common;
 
 import java.util.Collections;
 import java.util.Comparator;
@@ -12,13 +12,13 @@ import java.util.Set;
  * What waits for something scarce, in groups that take turns. A group may have groups of its own. So a group that brings many
  * delays the others no more than one that brings one. One thread at a time.
  */
-final class Turns<T> {
+public final class Turns<T> {
     private final Map<Object, Turns<T>> groups = new LinkedHashMap<>();
     private final Set<T> members = new LinkedHashSet<>();
     private int count;
 
     /** The path names its groups, the outermost first. All paths are of one length. Returns false if it was there. */
-    boolean add(List<?> path, T member) {
+    public boolean add(List<?> path, T member) {
         boolean isNew = path.isEmpty()
                 ? members.add(member)
                 : groups.computeIfAbsent(path.get(0), name -> new Turns<>()).add(path.subList(1, path.size()), member);
@@ -27,7 +27,7 @@ final class Turns<T> {
     }
 
     /** Returns whether it was there. */
-    boolean remove(List<?> path, T member) {
+    public boolean remove(List<?> path, T member) {
         Turns<T> group = path.isEmpty() ? null : groups.get(path.get(0));
         boolean wasThere = group == null ? members.remove(member) : group.remove(path.subList(1, path.size()), member);
         if (group != null && group.count == 0) {
@@ -38,7 +38,7 @@ final class Turns<T> {
     }
 
     /** The oldest of the group whose turn it is; null where none waits. It stays until it is removed. */
-    T next() {
+    public T next() {
         if (groups.isEmpty()) {
             return oldest();
         }
@@ -48,7 +48,7 @@ final class Turns<T> {
         return group.next();
     }
 
-    T oldestOfLargestGroup() {
+    public T oldestOfLargestGroup() {
         return groups.isEmpty()
                 ? oldest()
                 : Collections.max(groups.values(), Comparator.comparingInt(Turns::count))
@@ -59,7 +59,7 @@ final class Turns<T> {
         return members.isEmpty() ? null : members.iterator().next();
     }
 
-    int count() {
+    public int count() {
         return count;
     }
 }

@@ -1,6 +1,5 @@
-package org.tallystick.gateway.door;
+package org.tallystick.gateway.common;
 
-import java.io.ByteArrayInputStream;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
@@ -11,14 +10,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.security.GeneralSecurityException;
-import java.security.KeyStore;
 import java.security.MessageDigest;
 import java.security.SecureRandom;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
-import javax.net.ssl.KeyManagerFactory;
-import javax.net.ssl.SSLContext;
+import java.util.regex.Pattern;
 
 /** Makes, hashes and stores what must not be guessed. */
 public final class Secrets {
@@ -26,6 +23,9 @@ public final class Secrets {
 
     private static final int LEAST_SECRET_BYTES = 32;
     private static final int MOST_SECRET_BYTES = 4096;
+
+    /** Password(554), NewPassword(925), RawData(96), and a token in any other place. */
+    private static final Pattern SECRET = Pattern.compile("(?<=554=|925=|\\x0196=)[^\\x01]*|tally_[0-9a-f]{8,}");
 
     private Secrets() {}
 
@@ -46,21 +46,11 @@ public final class Secrets {
         return HexFormat.of().formatHex(sha256(text), 0, bytes);
     }
 
-    /** {@return TLS with the key and certificate of a PKCS #12 file} */
-    public static SSLContext readKeyStore(Path keyStore, String secret) throws IOException {
-        byte[] bytes = Files.readAllBytes(keyStore);
-        char[] password = secret.toCharArray();
-        try {
-            KeyStore store = KeyStore.getInstance("PKCS12");
-            store.load(new ByteArrayInputStream(bytes), password);
-            KeyManagerFactory keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
-            keys.init(store, password);
-            SSLContext context = SSLContext.getInstance("TLS");
-            context.init(keys.getKeyManagers(), null, null);
-            return context;
-        } catch (GeneralSecurityException | IOException e) {
-            throw new IOException(keyStore + " is no PKCS #12 file, or the password is wrong", e);
-        }
+    /** {@return a text with {@code ***} in place of API tokens, and of FIX passwords and signatures} */
+    public static String mask(String text) {
+        boolean mayHaveSecret =
+                text.contains("554=") || text.contains("925=") || text.contains("96=") || text.contains("tally_");
+        return mayHaveSecret ? SECRET.matcher(text).replaceAll("***") : text;
     }
 
     /** {@return the bytes of an operator's file, without the line end that an editor may have added} */
@@ -80,18 +70,18 @@ public final class Secrets {
         return Arrays.copyOf(bytes, length);
     }
 
-    static String random(int bytes) {
+    public static String random(int bytes) {
         byte[] random = new byte[bytes];
         RANDOM.nextBytes(random);
         return HexFormat.of().formatHex(random);
     }
 
-    static boolean areEqual(String one, String other) {
+    public static boolean areEqual(String one, String other) {
         return MessageDigest.isEqual(one.getBytes(StandardCharsets.UTF_8), other.getBytes(StandardCharsets.UTF_8));
     }
 
     /** Makes a file that only its owner reads, whole or not at all. Of several processes, the first wins. */
-    static void create(Path file, String text) {
+    public static void create(Path file, String text) {
         try {
             Path draft = Files.createTempFile(Files.createDirectories(file.getParent()), ".", ".draft");
             try {
@@ -108,7 +98,7 @@ public final class Secrets {
     }
 
     /** {@return the finished files of a folder, which need not exist} */
-    static List<File> files(Path folder) {
+    public static List<File> files(Path folder) {
         File[] files = folder.toFile().listFiles((in, name) -> !name.startsWith("."));
         return files == null ? List.of() : List.of(files);
     }

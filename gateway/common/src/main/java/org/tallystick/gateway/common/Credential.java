@@ -1,4 +1,4 @@
-package org.tallystick.gateway.fix.session;
+package org.tallystick.gateway.common;
 
 import java.util.Set;
 import java.util.function.BooleanSupplier;
@@ -14,12 +14,12 @@ import org.tallystick.codecs.schema.DataDictionary;
  */
 public record Credential(String participant, Set<KeyRole> roles, String name, BooleanSupplier holds) {
     /** Whether the exchange's table of commands gives one of its roles this command. */
-    boolean allows(int templateId) {
+    public boolean allows(int templateId) {
         return (DataDictionary.command(templateId).roles() & KeyRole.bits(roles)) != 0;
     }
 
     /** Whether it may see its participant's orders and positions. */
-    boolean mayRead() {
+    public boolean mayRead() {
         return allows(OrderStatusRequestDecoder.TEMPLATE_ID);
     }
 }

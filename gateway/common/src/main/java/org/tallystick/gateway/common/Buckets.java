@@ -1,4 +1,4 @@
-package org.tallystick.gateway.door;
+package org.tallystick.gateway.common;
 
 import java.time.Clock;
 import java.util.LinkedHashMap;
@@ -21,11 +21,11 @@ public final class Buckets {
         this.clock = clock;
     }
 
-    long size() {
+    public long size() {
         return size;
     }
 
-    synchronized double left(String name) {
+    public synchronized double left(String name) {
         Level level = levels.get(name);
         return level == null
                 ? size

@@ -1,7 +1,0 @@
-<configuration>
-  <appender name="errors" class="ch.qos.logback.core.ConsoleAppender">
-    <target>System.err</target>
-    <encoder><pattern>%d{ISO8601} %level %logger: %msg%n</pattern></encoder>
-  </appender>
-  <root level="WARN"><appender-ref ref="errors"/></root>
-</configuration>

@@ -1,0 +1,48 @@
+package org.tallystick.gateway.common;
+
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+
+/** What a server answers at {@code /live} and {@code /ready}: null for yes, or the reason why not. Thread-safe. */
+public final class Probes {
+    public static final String LIVE = "/live";
+    public static final String READY = "/ready";
+
+    private volatile Supplier<CompletableFuture<String>> obstacle;
+    private volatile Supplier<String> stall = () -> null;
+
+    /** Live, and not ready for this reason. */
+    public Probes(String why) {
+        notReady(why);
+    }
+
+    /** Sets the check of whether the server can do its job now. It must complete within a few seconds. */
+    public void readiness(Supplier<CompletableFuture<String>> why) {
+        obstacle = why;
+    }
+
+    public void notReady(String why) {
+        readiness(() -> CompletableFuture.completedFuture(why));
+    }
+
+    /** Sets the check of whether only a restart can help. An unavailable cluster is no such case. */
+    public void liveness(Supplier<String> why) {
+        stall = why;
+    }
+
+    public static boolean isProbe(String path) {
+        return LIVE.equals(path) || READY.equals(path);
+    }
+
+    /** {@return the answer of the probe at this path} */
+    public CompletableFuture<String> ask(String path) {
+        return LIVE.equals(path) ? CompletableFuture.completedFuture(stall.get()) : obstacle.get();
+    }
+
+    /** {@return readiness in Prometheus' text format} */
+    public String metrics() {
+        return new Metrics("process")
+                .add("ready", "1 while /ready answers 200.", ask(READY).join() == null ? 1 : 0)
+                .text();
+    }
+}
