@@ -25,6 +25,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.tallystick.archive.table.Column;
 import org.tallystick.archive.table.EventRow;
+import org.tallystick.archive.table.ExportColumn.Numeric;
 import org.tallystick.archive.table.ExportException;
 import org.tallystick.archive.table.ExportTable;
 import org.tallystick.archive.table.RowBatch;
@@ -251,7 +252,7 @@ public final class StoreQueries {
                     .forEach(row -> bySeq.put(row.seq(), row));
         }
         for (EventRow entry : entries) {
-            orders.put(entry.number("order_id"), new StoredOrder(entry, entry, entry, entry.seq(), BigInteger.ZERO, 0));
+            orders.put(entry.get(Numeric.ORDER_ID), new StoredOrder(entry, entry, entry, entry.seq(), BigInteger.ZERO, 0));
         }
         for (Sums sums : all) {
             if (!orders.containsKey(sums.orderId)) {

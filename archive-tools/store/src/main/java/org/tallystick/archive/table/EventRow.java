@@ -7,16 +7,25 @@ import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
+import org.tallystick.archive.table.ExportColumn.Id;
+import org.tallystick.archive.table.ExportColumn.Numeric;
+import org.tallystick.archive.table.ExportColumn.Text;
+import org.tallystick.archive.table.ExportColumn.Wide;
+import org.tallystick.codecs.schema.DataDictionary;
+import org.tallystick.codecs.schema.FieldDefinition;
 
 /** One row of a table, by the names that its columns have in files. The same whether an event or a store gave it. */
 public final class EventRow {
     private static final List<ExportTable> TABLES = List.of(ExportTable.values());
     private static final Map<ExportTable, Map<String, Integer>> PLACES = new EnumMap<>(ExportTable.class);
+    private static final Map<ExportColumn, Integer[]> PLACES_BY_TABLE = new HashMap<>();
 
     static {
         for (ExportTable table : ExportTable.values()) {
@@ -27,6 +36,13 @@ public final class EventRow {
             }
             PLACES.put(table, places);
         }
+        bind(Numeric.values(), kind -> !kind.isText() && kind != ColumnKind.WORD);
+        bind(Id.values(), kind -> kind == ColumnKind.ID);
+        bind(Text.values(), kind -> kind == ColumnKind.TEXT || kind == ColumnKind.WORD);
+        bind(Wide.values(), ColumnKind::isWide);
+        DataDictionary.fields().stream()
+                .filter(field -> field.export() != null)
+                .forEach(field -> placesOf(field.export(), kind -> true));
     }
 
     private final ExportTable table;
@@ -75,6 +91,23 @@ public final class EventRow {
         }
     }
 
+    private static void bind(ExportColumn[] columns, Predicate<ColumnKind> fits) {
+        for (ExportColumn column : columns) {
+            PLACES_BY_TABLE.put(column, placesOf(column.name().toLowerCase(Locale.ROOT), fits));
+        }
+    }
+
+    static Integer[] placesOf(String name, Predicate<ColumnKind> fits) {
+        List<ColumnKind> kinds = TABLES.stream()
+                .filter(each -> PLACES.get(each).containsKey(name))
+                .map(each -> each.columns().get(PLACES.get(each).get(name)).kind())
+                .toList();
+        if (kinds.isEmpty() || !kinds.stream().allMatch(fits)) {
+            throw new IllegalStateException("no column " + name + " of that type; the tables have " + kinds);
+        }
+        return TABLES.stream().map(each -> PLACES.get(each).get(name)).toArray(Integer[]::new);
+    }
+
     public void write(LongConsumer savedNumbers, Consumer<String> savedTexts) {
         savedNumbers.accept(table.ordinal());
         savedNumbers.accept(hasNumber);
@@ -99,15 +132,74 @@ public final class EventRow {
         return numbers[2];
     }
 
+    /** The value of a column. Each {@code get} throws {@link IllegalArgumentException} if the row's table lacks it. */
+    public long get(Numeric column) {
+        return numberAt(required(column));
+    }
+
+    public int get(Id column) {
+        return (int) numberAt(required(column));
+    }
+
+    public String get(Text column) {
+        return textAt(required(column));
+    }
+
+    public BigInteger get(Wide column) {
+        return wideAt(required(column));
+    }
+
+    /** For rows of several tables: each {@code find} reads NULL from a table that lacks the column. */
+    public long find(Numeric column) {
+        return numberAt(place(column));
+    }
+
+    public int find(Id column) {
+        return (int) numberAt(place(column));
+    }
+
+    public String find(Text column) {
+        return textAt(place(column));
+    }
+
+    public long find(FieldDefinition field) {
+        return number(field.export());
+    }
+
+    /** Whether its table has the column of an order field. */
+    public boolean has(FieldDefinition field) {
+        return PLACES.get(table).containsKey(field.export());
+    }
+
+    private Integer place(ExportColumn column) {
+        return PLACES_BY_TABLE.get(column)[table.ordinal()];
+    }
+
+    private Integer required(ExportColumn column) {
+        Integer place = place(column);
+        if (place == null) {
+            throw new IllegalArgumentException(table.tableName() + " has no column " + column);
+        }
+        return place;
+    }
+
     /** A number; {@link TableRows#ABSENT} if it is NULL or the table has no such column. */
     public long number(String column) {
-        int at = rank(hasNumber, PLACES.get(table).get(column));
+        return numberAt(PLACES.get(table).get(column));
+    }
+
+    private long numberAt(Integer place) {
+        int at = rank(hasNumber, place);
         return at < 0 ? ABSENT : numbers[at];
     }
 
     /** A number of 256 bits; null if the table has no such column. */
     public BigInteger wide(String column) {
-        String digits = text(column);
+        return wideAt(PLACES.get(table).get(column));
+    }
+
+    private BigInteger wideAt(Integer place) {
+        String digits = textAt(place);
         return digits == null ? null : new BigInteger(digits);
     }
 
@@ -118,7 +210,10 @@ public final class EventRow {
 
     /** A text or a word; null if it is NULL or the table has no such column. */
     public String text(String column) {
-        Integer place = PLACES.get(table).get(column);
+        return textAt(PLACES.get(table).get(column));
+    }
+
+    private String textAt(Integer place) {
         int word = rank(hasNumber, place);
         if (word >= 0) {
             return table.columns().get(place).words().get((int) numbers[word]);

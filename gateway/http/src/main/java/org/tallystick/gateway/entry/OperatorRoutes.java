@@ -8,6 +8,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.tallystick.archive.table.EventRow;
+import org.tallystick.archive.table.ExportColumn.Numeric;
 import org.tallystick.archive.table.ExportTable;
 import org.tallystick.client.calendar.CalendarException;
 import org.tallystick.client.calendar.CalendarMessage;
@@ -78,8 +79,8 @@ record OperatorRoutes(OrderRequests requests) {
                                     .reduce((earlier, later) -> later)
                                     .orElseThrow();
                             return asset.named()
-                                    .put("price", asset.price(auction.number("price")))
-                                    .put("volume", asset.quantity(auction.number("volume")))
+                                    .put("price", asset.price(auction.get(Numeric.PRICE)))
+                                    .put("volume", asset.quantity(auction.get(Numeric.VOLUME)))
                                     .put("seq", auction.seq());
                         },
                         call.executor());

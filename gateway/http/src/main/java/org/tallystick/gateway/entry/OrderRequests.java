@@ -5,6 +5,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
 import org.tallystick.archive.table.EventRow;
+import org.tallystick.archive.table.ExportColumn.Text;
 import org.tallystick.archive.table.ExportTable;
 import org.tallystick.client.ExchangeSession;
 import org.tallystick.client.protection.Refusal;
@@ -238,8 +239,8 @@ public record OrderRequests(ExchangeLink link, CommandTrail trail, MarketState m
     }
 
     static ApiException refusal(EventRow rejection, Fields fields, Asset asset, Function<OrderField, String> names) {
-        RejectReason reason = RejectReason.valueOf(rejection.text("reason"));
-        OrderField field = Rejections.fieldOf(reason, rejection.text("reject_field"));
+        RejectReason reason = RejectReason.valueOf(rejection.get(Text.REASON));
+        OrderField field = Rejections.fieldOf(reason, rejection.get(Text.REJECT_FIELD));
         String name = field != null
                 ? names.apply(field)
                 : switch (reason) {

@@ -9,6 +9,7 @@ import org.tallystick.archive.store.HistoryStart;
 import org.tallystick.archive.store.RowRange;
 import org.tallystick.archive.store.StoreQueries;
 import org.tallystick.archive.table.EventRow;
+import org.tallystick.archive.table.ExportColumn.Numeric;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.gateway.http.ApiException;
 import org.tallystick.gateway.market.Asset;
@@ -55,7 +56,7 @@ public final class History {
             if (row == null) {
                 return null;
             }
-            long orderId = row.number("order_id");
+            long orderId = row.get(Numeric.ORDER_ID);
             return OrderInfo.isRejection(row)
                     ? OrderInfo.entered(market.assetOf(row), row)
                     : orders(queries, Set.of(orderId), seq).get(orderId);

@@ -15,6 +15,8 @@ import org.tallystick.archive.store.HistoryStart;
 import org.tallystick.archive.store.StoreQueries;
 import org.tallystick.archive.store.Timescale;
 import org.tallystick.archive.table.EventRow;
+import org.tallystick.archive.table.ExportColumn.Numeric;
+import org.tallystick.archive.table.ExportColumn.Text;
 import org.tallystick.archive.table.ExportTable;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.gateway.http.ApiException;
@@ -110,13 +112,13 @@ public final class HistoryRoutes {
         HistoryPage page = HistoryPage.ofIntervals(call, last.seq);
         for (EventRow level : ask(page, queries -> queries.bookLevels(asset.id(), scale, depth, page.range()))) {
             ObjectNode book =
-                    books.computeIfAbsent(scale.startNs(level.number("sample_time_ns") - 1), HistoryRoutes::emptyBook);
-            if (level.number("price") != ABSENT) {
-                book.withArrayProperty(level.text("side").equals("BUY") ? "bids" : "asks")
+                    books.computeIfAbsent(scale.startNs(level.get(Numeric.SAMPLE_TIME_NS) - 1), HistoryRoutes::emptyBook);
+            if (level.get(Numeric.PRICE) != ABSENT) {
+                book.withArrayProperty(level.get(Text.SIDE).equals("BUY") ? "bids" : "asks")
                         .add(Sparse.object()
-                                .put("price", asset.price(level.number("price")))
-                                .put("orders", level.id("orders"))
-                                .put("volume", asset.quantity(level.number("qty"))));
+                                .put("price", asset.price(level.get(Numeric.PRICE)))
+                                .put("orders", level.get(Numeric.ORDERS))
+                                .put("volume", asset.quantity(level.get(Numeric.QTY))));
             }
         }
         if (last.timeNs != ABSENT && page.range().hasTime(scale.startNs(last.timeNs))) {
@@ -208,7 +210,7 @@ public final class HistoryRoutes {
     private Stream<Long> endedBy(AskedAccounts owner, EventRow row) {
         return row.table() == ExportTable.TRADES
                 ? sides(owner, row).filter(fill -> fill.openQty() == 0).map(OwnFill::orderId)
-                : Stream.of(row.number("order_id")).filter(id -> id != ABSENT);
+                : Stream.of(row.get(Numeric.ORDER_ID)).filter(id -> id != ABSENT);
     }
 
     private Stream<OwnFill> sides(AskedAccounts owner, EventRow trade) {

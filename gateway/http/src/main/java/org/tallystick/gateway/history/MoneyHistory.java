@@ -9,6 +9,9 @@ import org.tallystick.archive.store.HistoryStart;
 import org.tallystick.archive.store.RowRange;
 import org.tallystick.archive.store.StoreQueries;
 import org.tallystick.archive.table.EventRow;
+import org.tallystick.archive.table.ExportColumn.Id;
+import org.tallystick.archive.table.ExportColumn.Numeric;
+import org.tallystick.archive.table.ExportColumn.Text;
 import org.tallystick.codecs.types.LedgerAccount;
 import org.tallystick.codecs.types.TransferKind;
 import org.tallystick.gateway.http.Call;
@@ -24,6 +27,7 @@ import org.tallystick.gateway.market.MarketRoutes;
 import org.tallystick.gateway.market.MarketState;
 import org.tallystick.gateway.market.Span;
 import org.tallystick.gateway.market.Sparse;
+import org.tallystick.gateway.market.TransferEnd;
 
 /** Statements, margin events and marks. A page searches a bounded number of events, however long the history is. */
 record MoneyHistory(MarketState market, HistoryStore store) {
@@ -56,33 +60,32 @@ record MoneyHistory(MarketState market, HistoryStore store) {
                 asked.transfers(market),
                 (queries, range) -> queries.transfersOf(
                         asked.participantId(), asked.accountId(), currencyId, assetId, withHolds, range),
-                row -> Stream.of("from_", "to_")
-                        .filter(end -> LedgerAccount.CASH.name().equals(row.text(end + "ledger")))
-                        .filter(end -> asked.include(row.id(end + "participant_id"), row.id(end + "account_id")))
+                row -> TransferEnd.of(row).stream()
+                        .filter(end -> end.is(LedgerAccount.CASH))
+                        .filter(end -> asked.include(end.participantId(), end.accountId()))
                         .map(end -> entry(row, end)));
     }
 
     /** One end of a transfer. The other end is told only where it is the participant's own account. */
-    private ObjectNode entry(EventRow row, String end) {
-        Currency currency = market.currency(row.id("asset_id"));
-        TransferKind kind = TransferKind.valueOf(row.text("kind"));
-        boolean pays = "from_".equals(end);
+    private ObjectNode entry(EventRow row, TransferEnd end) {
+        Currency currency = market.currency(row.get(Id.ASSET_ID));
+        TransferKind kind = TransferKind.valueOf(row.get(Text.KIND));
         String cause = switch (kind) {
             case HOLD, RELEASE -> "orderID";
             case TRADE, FEE, REBATE, BUST -> "tradeID";
             default -> "reference";
         };
         ObjectNode json = Sparse.at(row)
-                .put("accountID", row.id(end + "account_id"))
+                .put("accountID", end.accountId())
                 .put("currency", currency.symbol())
                 .put("kind", kind.name())
-                .put("amount", currency.amount((pays ? -1 : 1) * row.number("amount")))
-                .put("cash", currency.amount(row.number(end + "balance")))
-                .put(cause, Sparse.id(row.number("cause_id")));
+                .put("amount", currency.amount((end.pays() ? -1 : 1) * row.get(Numeric.AMOUNT)))
+                .put("cash", currency.amount(end.balance()))
+                .put(cause, Sparse.id(row.get(Numeric.CAUSE_ID)));
         if (kind == TransferKind.TRANSFER) {
-            json.put("otherAccountID", row.id(pays ? "to_account_id" : "from_account_id"));
+            json.put("otherAccountID", new TransferEnd(row, !end.pays()).accountId());
         }
-        return row.id("instrument_id") == 0
+        return row.get(Id.INSTRUMENT_ID) == 0
                 ? json
                 : json.setAll(market.assetOf(row).named());
     }

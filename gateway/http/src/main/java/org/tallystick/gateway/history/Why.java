@@ -3,6 +3,8 @@ package org.tallystick.gateway.history;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.stream.Stream;
 import org.tallystick.archive.table.EventRow;
+import org.tallystick.archive.table.ExportColumn.Numeric;
+import org.tallystick.archive.table.ExportColumn.Text;
 import org.tallystick.codecs.schema.Reasons;
 import org.tallystick.gateway.market.Asset;
 import org.tallystick.gateway.market.OrderInfo;
@@ -22,15 +24,15 @@ record Why(OrderInfo order, EventRow step, EventRow genesis, boolean isBusted) {
     }
 
     private Reasons.Reason reason() {
-        String flags = order.entry().text("flags");
+        String flags = order.entry().get(Text.FLAGS);
         return switch (OrderInfo.eventName(step)) {
-            case "ACCEPTED" -> Reasons.ofOrder("OrderAccepted", step.text("ord_type"), flags);
-            case "TRADE" -> Reasons.of("Trade", step.text("aggressor"));
+            case "ACCEPTED" -> Reasons.ofOrder("OrderAccepted", step.get(Text.ORD_TYPE), flags);
+            case "TRADE" -> Reasons.of("Trade", step.get(Text.AGGRESSOR));
             case "REPLACED" -> Reasons.of("OrderReplaced", null);
             case "REDUCED" -> Reasons.of("OrderReduced", null);
-            case "CANCELLED" -> Reasons.of("OrderCancelled", step.text("reason"));
-            case "EXPIRED" -> Reasons.of("OrderExpired", order.entry().text("time_in_force"));
-            default -> Reasons.ofOrder("OrderRestated", step.text("restate_reason"), flags);
+            case "CANCELLED" -> Reasons.of("OrderCancelled", step.get(Text.REASON));
+            case "EXPIRED" -> Reasons.of("OrderExpired", order.entry().get(Text.TIME_IN_FORCE));
+            default -> Reasons.ofOrder("OrderRestated", step.get(Text.RESTATE_REASON), flags);
         };
     }
 
@@ -41,7 +43,7 @@ record Why(OrderInfo order, EventRow step, EventRow genesis, boolean isBusted) {
             case "TRADE" -> (order.isBuy() ? "Bought " : "Sold ") + fact("event.qty") + " at " + price + ". ";
             case "REPLACED" ->
                 "Now " + fact("event.leavesQty") + " open" + (price == null ? "" : " at " + price)
-                        + (step.number("priority_kept") == 0 ? ", at the back. " : ", in the same place. ");
+                        + (step.get(Numeric.PRIORITY_KEPT) == 0 ? ", at the back. " : ", in the same place. ");
             default -> "";
         };
     }
@@ -49,15 +51,15 @@ record Why(OrderInfo order, EventRow step, EventRow genesis, boolean isBusted) {
     private String fact(String name) {
         Asset asset = order.asset();
         return switch (name) {
-            case "event.price" -> asset.price(step.number("price"));
-            case "event.stopPx" -> asset.price(step.number("stop_price"));
-            case "event.qty" -> asset.quantity(step.number("qty"));
-            case "event.leavesQty" -> asset.quantity(step.number("leaves_qty"));
-            case "event.cumQty" -> asset.quantity(step.number("cum_qty"));
-            case "event.displayedQty" -> asset.quantity(step.number("displayed_qty"));
+            case "event.price" -> asset.price(step.get(Numeric.PRICE));
+            case "event.stopPx" -> asset.price(step.find(Numeric.STOP_PRICE));
+            case "event.qty" -> asset.quantity(step.find(Numeric.QTY));
+            case "event.leavesQty" -> asset.quantity(step.find(Numeric.LEAVES_QTY));
+            case "event.cumQty" -> asset.quantity(step.find(Numeric.CUM_QTY));
+            case "event.displayedQty" -> asset.quantity(step.find(Numeric.DISPLAYED_QTY));
             case "event.cancelledQty", "event.reducedQty", "event.expiredQty" ->
-                asset.quantity(-step.number("open_change"));
-            case "event.standing" -> "ACTIVE".equals(step.text("standing")) ? null : step.text("standing");
+                asset.quantity(-step.find(Numeric.OPEN_CHANGE));
+            case "event.standing" -> "ACTIVE".equals(step.find(Text.STANDING)) ? null : step.find(Text.STANDING);
             default ->
                 name.startsWith("genesis.")
                         ? bound(name.substring("genesis.".length()) + '=')
@@ -68,7 +70,7 @@ record Why(OrderInfo order, EventRow step, EventRow genesis, boolean isBusted) {
     }
 
     private String bound(String prefix) {
-        return Stream.of(genesis.text("bounds").split(" "))
+        return Stream.of(genesis.get(Text.BOUNDS).split(" "))
                 .filter(bound -> bound.startsWith(prefix))
                 .map(bound -> bound.substring(prefix.length()))
                 .findFirst()

@@ -9,6 +9,10 @@ import java.math.RoundingMode;
 import java.util.Objects;
 import org.tallystick.archive.store.Candle;
 import org.tallystick.archive.table.EventRow;
+import org.tallystick.archive.table.ExportColumn.Id;
+import org.tallystick.archive.table.ExportColumn.Numeric;
+import org.tallystick.archive.table.ExportColumn.Text;
+import org.tallystick.archive.table.ExportColumn.Wide;
 import org.tallystick.client.protection.Limit;
 import org.tallystick.client.protection.Refusal;
 import org.tallystick.codecs.DecimalText;
@@ -65,18 +69,18 @@ public record Asset(
     }
 
     static Asset of(EventRow row) {
-        String name = row.text("description");
+        String name = row.get(Text.DESCRIPTION);
         return new Asset(
-                row.id("instrument_id"),
-                row.text("symbol"),
-                name.isEmpty() ? row.text("symbol") : name,
-                row.text("instrument_kind"),
-                row.id("price_decimals"),
-                row.id("qty_decimals"),
-                row.number("tick_size"),
-                row.number("lot_size"),
-                row.number("min_qty"),
-                row.number("max_qty"));
+                row.get(Id.INSTRUMENT_ID),
+                row.get(Text.SYMBOL),
+                name.isEmpty() ? row.get(Text.SYMBOL) : name,
+                row.get(Text.INSTRUMENT_KIND),
+                row.get(Id.PRICE_DECIMALS),
+                row.get(Id.QTY_DECIMALS),
+                row.get(Numeric.TICK_SIZE),
+                row.get(Numeric.LOT_SIZE),
+                row.get(Numeric.MIN_QTY),
+                row.get(Numeric.MAX_QTY));
     }
 
     /** Stands for a number that a refused order named. */
@@ -133,10 +137,10 @@ public record Asset(
     /** {@return what everybody may know of a trade} */
     public ObjectNode trade(EventRow trade) {
         return Sparse.at(trade)
-                .put("tradeID", Sparse.id(trade.number("trade_id")))
-                .put("price", price(trade.number("price")))
-                .put("qty", quantity(trade.number("qty")))
-                .put("aggressor", trade.text("aggressor"));
+                .put("tradeID", Sparse.id(trade.get(Numeric.TRADE_ID)))
+                .put("price", price(trade.get(Numeric.PRICE)))
+                .put("qty", quantity(trade.get(Numeric.QTY)))
+                .put("aggressor", trade.find(Text.AGGRESSOR));
     }
 
     /** {@return the figures of a limit, block, collar or lack of money that has refused an order in this asset} */
@@ -158,11 +162,11 @@ public record Asset(
     /** {@return a mark of this derivative} */
     public ObjectNode mark(EventRow mark) {
         ObjectNode json =
-                Sparse.at(mark).put("price", price(mark.number("price"))).put("kind", mark.text("kind"));
-        long rate = mark.number("rate_ppb");
-        return MarkKind.FUNDING.name().equals(mark.text("kind"))
+                Sparse.at(mark).put("price", price(mark.get(Numeric.PRICE))).put("kind", mark.get(Text.KIND));
+        long rate = mark.get(Numeric.RATE_PPB);
+        return MarkKind.FUNDING.name().equals(mark.get(Text.KIND))
                 ? json.put("rate", rate == ABSENT ? null : DecimalText.toShortString(rate, FieldKind.RATE_DECIMALS))
-                        .put("fundingPerLot", currency().amount(mark.wide("funding_per_lot")))
+                        .put("fundingPerLot", currency().amount(mark.get(Wide.FUNDING_PER_LOT)))
                 : json;
     }
 

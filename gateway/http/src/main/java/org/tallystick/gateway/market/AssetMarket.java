@@ -8,6 +8,8 @@ import java.util.Objects;
 import org.tallystick.archive.store.Candle;
 import org.tallystick.archive.store.Timescale;
 import org.tallystick.archive.table.EventRow;
+import org.tallystick.archive.table.ExportColumn.Numeric;
+import org.tallystick.archive.table.ExportColumn.Text;
 import org.tallystick.archive.table.TableRows;
 import org.tallystick.client.market.ReplicaBook;
 import org.tallystick.codecs.CallPhases;
@@ -80,21 +82,21 @@ final class AssetMarket {
                 new Recent<>(room, 1, EventRow::seq),
                 row -> Sparse.at(row)
                         .put("phase", phaseOf(row))
-                        .put("reason", row.text("phase_reason"))
-                        .put("triggerPrice", asset.price(row.number("trigger_price"))));
+                        .put("reason", row.find(Text.PHASE_REASON))
+                        .put("triggerPrice", asset.price(row.find(Numeric.TRIGGER_PRICE))));
         for (Timescale scale : Timescale.values()) {
             candles.put(scale, new CandleChannel(asset, scale));
         }
     }
 
     private static String phaseOf(EventRow changeOrDefinition) {
-        return Objects.requireNonNullElse(changeOrDefinition.text("phase"), "CLOSED");
+        return Objects.requireNonNullElse(changeOrDefinition.find(Text.PHASE), "CLOSED");
     }
 
     void onTrade(EventRow trade) {
         trades.items.add(trade);
         if (lastPrice != TableRows.ABSENT) {
-            lastPrice = trade.number("price");
+            lastPrice = trade.get(Numeric.PRICE);
         }
         candles.values().forEach(channel -> channel.onTrade(trade));
     }
@@ -153,7 +155,7 @@ final class AssetMarket {
     }
 
     void onAuction(EventRow row) {
-        if (row.text("kind").equals("INDICATIVE")) {
+        if (row.get(Text.KIND).equals("INDICATIVE")) {
             indicative = row;
         } else {
             uncross = row;
@@ -190,20 +192,20 @@ final class AssetMarket {
                 message.set(
                         "indicative",
                         result(Sparse.object(), indicative)
-                                .put("surplus", asset.quantity(indicative.number("surplus"))));
+                                .put("surplus", asset.quantity(indicative.get(Numeric.SURPLUS))));
             } else if (isCall()) {
                 message.putObject("indicative").put("volume", asset.quantity(0)).put("surplus", asset.quantity(0));
             }
             if (uncross != null) {
                 message.set(
-                        "uncross", result(Sparse.at(uncross), uncross).put("trades", uncross.number("trade_count")));
+                        "uncross", result(Sparse.at(uncross), uncross).put("trades", uncross.get(Numeric.TRADE_COUNT)));
             }
             return auctionSeq;
         }
 
         private ObjectNode result(ObjectNode json, EventRow row) {
-            return json.put("price", asset.price(row.number("price")))
-                    .put("volume", asset.quantity(row.number("volume")));
+            return json.put("price", asset.price(row.get(Numeric.PRICE)))
+                    .put("volume", asset.quantity(row.get(Numeric.VOLUME)));
         }
     }
 }

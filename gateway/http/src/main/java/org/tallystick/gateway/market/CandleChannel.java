@@ -5,6 +5,7 @@ import java.util.List;
 import org.tallystick.archive.store.Candle;
 import org.tallystick.archive.store.Timescale;
 import org.tallystick.archive.table.EventRow;
+import org.tallystick.archive.table.ExportColumn.Numeric;
 
 /** The newest candles of one asset and one interval. A bust may remove a candle, so its readers get a new snapshot. */
 final class CandleChannel extends ValueChannel<Candle> {
@@ -49,8 +50,8 @@ final class CandleChannel extends ValueChannel<Candle> {
 
     private Candle after(Candle before, EventRow trade) {
         long startNs = scale.startNs(trade.timeNs());
-        long price = trade.number("price");
-        BigInteger quantity = BigInteger.valueOf(trade.number("qty"));
+        long price = trade.get(Numeric.PRICE);
+        BigInteger quantity = BigInteger.valueOf(trade.get(Numeric.QTY));
         return before == null || before.startNs() != startNs
                 ? Candle.first(startNs, price, quantity, trade.seq())
                 : before.with(price, quantity, trade.seq());

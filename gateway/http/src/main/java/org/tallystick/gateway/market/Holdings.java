@@ -12,6 +12,8 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.function.Function;
 import org.tallystick.archive.table.EventRow;
+import org.tallystick.archive.table.ExportColumn.Numeric;
+import org.tallystick.archive.table.ExportColumn.Wide;
 import org.tallystick.client.clearing.Balance;
 import org.tallystick.client.clearing.Position;
 import org.tallystick.client.market.AccountPosition;
@@ -132,8 +134,8 @@ final class Holdings {
 
     /** Takes out a fill from before the market's history, of which only the bust is known. */
     void onBustOfSettled(OwnFill bust) {
-        long quantity = bust.trade().number("qty");
-        traded.get(bust.asset().id()).settled.bust(bust.trade().number("price"), bust.isBuy() ? quantity : -quantity);
+        long quantity = bust.trade().get(Numeric.QTY);
+        traded.get(bust.asset().id()).settled.bust(bust.trade().get(Numeric.PRICE), bust.isBuy() ? quantity : -quantity);
     }
 
     /** Begins with a position of a feed's state. */
@@ -169,9 +171,9 @@ final class Holdings {
         Margined before = margined.getOrDefault(asset.id(), new Margined(asset, BigInteger.ZERO, BigDecimal.ZERO));
         all.computedRows += margined.containsKey(asset.id()) ? 0 : 1;
         hasDerivatives = true;
-        BigInteger cost = change.wide("cost");
-        BigDecimal value = new BigDecimal(change.wide("change"), asset.qtyDecimals())
-                .multiply(BigDecimal.valueOf(change.number("price"), asset.priceDecimals()))
+        BigInteger cost = change.get(Wide.COST);
+        BigDecimal value = new BigDecimal(change.get(Wide.CHANGE), asset.qtyDecimals())
+                .multiply(BigDecimal.valueOf(change.get(Numeric.PRICE), asset.priceDecimals()))
                 .multiply(asset.clearing().terms().multiplier());
         BigDecimal added =
                 new BigDecimal(cost.subtract(before.cost), asset.currency().decimals());

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import org.agrona.collections.Long2ObjectHashMap;
 import org.tallystick.archive.table.EventRow;
+import org.tallystick.archive.table.ExportColumn.Text;
 import org.tallystick.archive.table.ExportTable;
 import org.tallystick.client.market.KeptOrders;
 
@@ -110,7 +111,7 @@ final class KnownOrders {
     Known onEvent(long orderId, EventRow event) {
         Known known = byId.get(orderId);
         known.order = known.order.after(event);
-        if ("REPLACED".equals(event.text("kind"))) {
+        if ("REPLACED".equals(event.find(Text.KIND))) {
             name(known);
         } else if (event.table() == ExportTable.TRADES && known.fills.size() < FILLS_KEPT) {
             known.fills.add(known.order.fill());

@@ -4,6 +4,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import org.tallystick.archive.table.EventRow;
+import org.tallystick.archive.table.ExportColumn.Numeric;
+import org.tallystick.archive.table.ExportColumn.Text;
 import org.tallystick.archive.table.TableRows;
 import org.tallystick.client.clearing.ClearedInstrument;
 import org.tallystick.client.clearing.Safeguards;
@@ -43,7 +45,7 @@ final class MarkChannel implements Channel {
         }
 
         long price() {
-            return mark == null ? TableRows.ABSENT : mark.number("price");
+            return mark == null ? TableRows.ABSENT : mark.get(Numeric.PRICE);
         }
 
         ObjectNode json() {
@@ -51,7 +53,7 @@ final class MarkChannel implements Channel {
             if (!asset.isDerivative()) {
                 return json;
             }
-            String kind = mark == null ? null : mark.text("kind");
+            String kind = mark == null ? null : mark.get(Text.KIND);
             json.put("mark", asset.price(price()))
                     .put("markKind", kind)
                     .put("markTime", mark == null ? null : ApiText.time(mark.timeNs()))
@@ -101,14 +103,14 @@ final class MarkChannel implements Channel {
         mark = row;
         changedSeq = row.seq();
         marks.add(changedSeq);
-        if (MarkKind.FUNDING.name().equals(row.text("kind"))) {
+        if (MarkKind.FUNDING.name().equals(row.get(Text.KIND))) {
             funding = row;
             fundings.add(changedSeq);
         }
     }
 
     void onIndex(EventRow row) {
-        index = row.number("price");
+        index = row.get(Numeric.PRICE);
         changedSeq = row.seq();
     }
 

@@ -9,6 +9,9 @@ import org.agrona.DirectBuffer;
 import org.tallystick.archive.store.HistoryStart;
 import org.tallystick.archive.store.StoreQueries;
 import org.tallystick.archive.table.EventRow;
+import org.tallystick.archive.table.ExportColumn.Id;
+import org.tallystick.archive.table.ExportColumn.Numeric;
+import org.tallystick.archive.table.ExportColumn.Text;
 import org.tallystick.archive.table.TableRows;
 import org.tallystick.client.market.KeptCalendars;
 import org.tallystick.client.market.KeptEvent;
@@ -106,21 +109,21 @@ final class MarketModel {
         }
         switch (templateId) {
             case InstrumentDefinedDecoder.TEMPLATE_ID -> open(Asset.of(row));
-            case ClearingSetDecoder.TEMPLATE_ID -> open(assetOf(row).with(money.clearing(row.id("instrument_id"))));
+            case ClearingSetDecoder.TEMPLATE_ID -> open(assetOf(row).with(money.clearing(row.get(Id.INSTRUMENT_ID))));
             case AssetDefinedDecoder.TEMPLATE_ID -> money.onCurrency(row);
             case ParticipantDefinedDecoder.TEMPLATE_ID -> {
                 Portfolio portfolio = new Portfolio(row, replica, reportRoom, fillRoom, marginRoom, recentTrades);
-                portfolios.put(row.id("participant_id"), portfolio);
-                byName.put(row.text("name"), portfolio);
+                portfolios.put(row.get(Id.PARTICIPANT_ID), portfolio);
+                byName.put(row.get(Text.NAME), portfolio);
             }
             case AccountDefinedDecoder.TEMPLATE_ID -> {
-                Portfolio owner = portfolios.get(row.id("participant_id"));
+                Portfolio owner = portfolios.get(row.get(Id.PARTICIPANT_ID));
                 owner.onAccount(row);
-                money.onOwner(row.id("account_id"), owner);
+                money.onOwner(row.get(Id.ACCOUNT_ID), owner);
             }
             case GenesisAppliedDecoder.TEMPLATE_ID -> genesis = row;
             case SessionCreatedDecoder.TEMPLATE_ID ->
-                portfolios.get(row.id("participant_id")).sessions.put(row.id("session_id"), row.text("name"));
+                portfolios.get(row.get(Id.PARTICIPANT_ID)).sessions.put(row.get(Id.SESSION_ID), row.get(Text.NAME));
             default -> {
                 // No other event defines anything.
             }
@@ -148,21 +151,21 @@ final class MarketModel {
         }
         switch (row.table()) {
             case ORDERS -> onOrder(orders.onAccepted(OrderInfo.entered(assetOf(row), row)));
-            case ORDER_EVENTS -> onOrder(orders.onEvent(row.number("order_id"), row));
+            case ORDER_EVENTS -> onOrder(orders.onEvent(row.get(Numeric.ORDER_ID), row));
             case TRADES -> {
                 onTrade(row);
-                onOrder(orders.onEvent(row.number("buy_order_id"), row));
-                onOrder(orders.onEvent(row.number("sell_order_id"), row));
+                onOrder(orders.onEvent(row.get(Numeric.BUY_ORDER_ID), row));
+                onOrder(orders.onEvent(row.get(Numeric.SELL_ORDER_ID), row));
             }
             case INSTRUMENTS, PHASES -> touch(row).onPhase(row);
-            case ALERTS -> portfolios.get(row.id("participant_id")).onAlert(new AlertInfo(assetOf(row), row));
+            case ALERTS -> portfolios.get(row.get(Id.PARTICIPANT_ID)).onAlert(new AlertInfo(assetOf(row), row));
             case AUCTIONS -> touch(row).onAuction(row);
             case PROTECTIONS -> touch(row);
             case MARKS -> touch(row).marks.onMark(row);
             case INDEX_PRICES -> touch(row).marks.onIndex(row);
             case TRADE_BUSTS -> onBust(row);
             case TRADER_STATUSES ->
-                portfolios.get(row.id("participant_id")).blocks.onStatus(row);
+                portfolios.get(row.get(Id.PARTICIPANT_ID)).blocks.onStatus(row);
             case SCHEDULES -> onSchedule(row, templateId, buffer, offset);
             case SESSION_EVENTS -> {
                 if (templateId == SessionRemovedDecoder.TEMPLATE_ID) {
@@ -171,11 +174,11 @@ final class MarketModel {
                     portfolios.get(event.participantId()).sessions.remove(event.sessionId());
                 }
             }
-            case CONTROLS -> rulesVersion = Math.max(rulesVersion, row.id("rules_version"));
+            case CONTROLS -> rulesVersion = Math.max(rulesVersion, row.get(Id.RULES_VERSION));
             default -> {
                 if (OrderInfo.isRejection(row)) {
-                    orders.noteName(row.text("cl_ord_text"));
-                    portfolios.get(row.id("participant_id")).onOrder(OrderInfo.entered(assetOf(row), row));
+                    orders.noteName(row.get(Text.CL_ORD_TEXT));
+                    portfolios.get(row.get(Id.PARTICIPANT_ID)).onOrder(OrderInfo.entered(assetOf(row), row));
                 }
             }
         }
@@ -188,7 +191,7 @@ final class MarketModel {
         touch(trade).onTrade(trade);
         EventRow oldest = recentTrades.add(trade);
         if (oldest != null) {
-            AssetMarket market = assets.get(oldest.id("instrument_id"));
+            AssetMarket market = assets.get(oldest.get(Id.INSTRUMENT_ID));
             market.onFinal(oldest);
             if (!market.asset.isDerivative()) {
                 OwnFill.of(market.asset, oldest)
@@ -205,7 +208,7 @@ final class MarketModel {
                         row.timeNs());
             }
         } else if (templateId == ScheduleSetDecoder.TEMPLATE_ID) {
-            touch(row).protection.follow(row.text("calendar"));
+            touch(row).protection.follow(row.get(Text.CALENDAR));
         } else {
             touch(row);
         }
@@ -233,7 +236,7 @@ final class MarketModel {
     }
 
     private AssetMarket touch(EventRow row) {
-        return touch(assets.get(row.id("instrument_id")));
+        return touch(assets.get(row.get(Id.INSTRUMENT_ID)));
     }
 
     AssetMarket touch(AssetMarket market) {
@@ -246,7 +249,7 @@ final class MarketModel {
     /** Books are published between transactions only, when no aggressor is on its way. */
     void onCommit(EventRow last) {
         seq = last.seq();
-        logPosition = last.number("log_position");
+        logPosition = last.get(Numeric.LOG_POSITION);
         timeNs = last.timeNs();
         if (state == null) {
             replica.onCommit();
@@ -381,8 +384,8 @@ final class MarketModel {
     }
 
     Asset assetOf(EventRow row) {
-        AssetMarket market = assets.get(row.id("instrument_id"));
-        return market == null ? Asset.unknown(row.id("instrument_id")) : market.asset;
+        AssetMarket market = assets.get(row.get(Id.INSTRUMENT_ID));
+        return market == null ? Asset.unknown(row.get(Id.INSTRUMENT_ID)) : market.asset;
     }
 
     /** The steps of the transaction with an event; null where they are not all kept. */

@@ -19,6 +19,7 @@ import java.util.stream.IntStream;
 import org.agrona.DirectBuffer;
 import org.tallystick.archive.store.HistoryStart;
 import org.tallystick.archive.table.EventRow;
+import org.tallystick.archive.table.ExportColumn.Text;
 import org.tallystick.client.EventHandler;
 import org.tallystick.client.EventStreamConfig.Checkpoint;
 import org.tallystick.client.clearing.LedgerView;
@@ -281,7 +282,7 @@ public final class MarketState {
 
     /** {@return the id of the cluster; 0 before its genesis} */
     public synchronized long clusterId() {
-        return model.genesis == null ? 0 : Long.parseUnsignedLong(model.genesis.text("cluster_id"), 16);
+        return model.genesis == null ? 0 : Long.parseUnsignedLong(model.genesis.get(Text.CLUSTER_ID), 16);
     }
 
     /** {@return an asset; null where there is none. A ticker wins, since some are numbers} */

@@ -12,6 +12,8 @@ import java.util.stream.Collectors;
 import org.agrona.collections.Int2ObjectHashMap;
 import org.agrona.collections.IntArrayQueue;
 import org.tallystick.archive.table.EventRow;
+import org.tallystick.archive.table.ExportColumn.Id;
+import org.tallystick.archive.table.ExportColumn.Text;
 import org.tallystick.archive.table.ExportTable;
 import org.tallystick.client.clearing.Balance;
 import org.tallystick.client.clearing.ClearedInstrument;
@@ -52,7 +54,7 @@ final class MoneyModel implements LedgerListener {
     }
 
     void onCurrency(EventRow row) {
-        Currency currency = new Currency(row.id("asset_id"), row.text("symbol"), row.id("decimals"));
+        Currency currency = new Currency(row.get(Id.ASSET_ID), row.get(Text.SYMBOL), row.get(Id.DECIMALS));
         bySymbol.put(currency.symbol(), currency);
         byId.put(currency.id(), currency);
     }
@@ -79,11 +81,10 @@ final class MoneyModel implements LedgerListener {
     /** Takes a row of one of the tables about accounts. */
     void onRow(EventRow row) {
         if (row.table() == ExportTable.TRANSFERS) {
-            onTransfer(row, row.text("from_ledger"), row.id("from_account_id"), "from_balance");
-            onTransfer(row, row.text("to_ledger"), row.id("to_account_id"), "to_balance");
+            TransferEnd.of(row).forEach(end -> onTransfer(row, end));
             return;
         }
-        int accountId = row.id("account_id");
+        int accountId = row.get(Id.ACCOUNT_ID);
         if (accountId == Contract.HOUSE) {
             return;
         }
@@ -96,11 +97,11 @@ final class MoneyModel implements LedgerListener {
         }
     }
 
-    private void onTransfer(EventRow row, String ledgerAccount, int accountId, String balance) {
-        if (LedgerAccount.CASH.name().equals(ledgerAccount)) {
-            holdings(accountId).onTransfer(byId.get(row.id("asset_id")), row.seq());
-        } else if (LedgerAccount.OUTSIDE.name().equals(ledgerAccount)) {
-            totals.put(row.id("asset_id"), -row.number(balance));
+    private void onTransfer(EventRow row, TransferEnd end) {
+        if (end.is(LedgerAccount.CASH)) {
+            holdings(end.accountId()).onTransfer(byId.get(row.get(Id.ASSET_ID)), row.seq());
+        } else if (end.is(LedgerAccount.OUTSIDE)) {
+            totals.put(row.get(Id.ASSET_ID), -end.balance());
         }
     }
 

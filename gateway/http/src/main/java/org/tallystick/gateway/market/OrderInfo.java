@@ -8,9 +8,10 @@ import java.math.BigInteger;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
-import java.util.stream.Collectors;
-import org.tallystick.archive.table.Column;
 import org.tallystick.archive.table.EventRow;
+import org.tallystick.archive.table.ExportColumn.Id;
+import org.tallystick.archive.table.ExportColumn.Numeric;
+import org.tallystick.archive.table.ExportColumn.Text;
 import org.tallystick.archive.table.ExportTable;
 import org.tallystick.client.protection.Refusal;
 import org.tallystick.codecs.schema.DataDictionary;
@@ -39,10 +40,6 @@ public record OrderInfo(
             .filter(field -> !Set.of("price", "clOrdText", "standing").contains(field.name()))
             .toList();
 
-    /** The columns whose values may change while an order lives. */
-    private static final Set<String> CHANGING =
-            ExportTable.ORDER_EVENTS.columns().stream().map(Column::name).collect(Collectors.toUnmodifiableSet());
-
     private static final Set<String> KEEP_THE_PLACE = Set.of("DECREMENTED", "OTHER_FILLED", "POSITION_REDUCED");
 
     /** {@return an order that was just accepted or rejected} */
@@ -51,35 +48,38 @@ public record OrderInfo(
     }
 
     public static boolean isRejection(EventRow row) {
-        return row.table() == ExportTable.REJECTIONS && row.text("kind").equals("NEW_ORDER");
+        return row.table() == ExportTable.REJECTIONS && row.get(Text.KIND).equals("NEW_ORDER");
     }
 
     /** {@return what a limit, block, collar or the check of money says in a rejection; null for any other event} */
     public static Refusal refusalOf(EventRow row) {
-        String kind = row.text("limit_kind");
-        String scope = row.text("limit_scope");
-        long collar = row.number("collar_price");
-        long shortfall = row.number("shortfall");
+        if (row.table() != ExportTable.REJECTIONS) {
+            return null;
+        }
+        String kind = row.get(Text.LIMIT_KIND);
+        String scope = row.get(Text.LIMIT_SCOPE);
+        long collar = row.get(Numeric.COLLAR_PRICE);
+        long shortfall = row.get(Numeric.SHORTFALL);
         return scope == null && collar == ABSENT && shortfall == ABSENT
                 ? null
                 : new Refusal(
                         kind == null ? null : LimitKind.valueOf(kind),
                         scope == null ? null : Scope.valueOf(scope),
-                        row.number("limit_value"),
-                        row.number("limit_asked"),
+                        row.get(Numeric.LIMIT_VALUE),
+                        row.get(Numeric.LIMIT_ASKED),
                         collar,
                         shortfall,
-                        row.id("asset_id"));
+                        row.get(Id.ASSET_ID));
     }
 
     OrderInfo after(EventRow event) {
         if (event.table() == ExportTable.TRADES) {
             BigInteger amount =
-                    BigInteger.valueOf(event.number("price")).multiply(BigInteger.valueOf(event.number("qty")));
+                    BigInteger.valueOf(event.get(Numeric.PRICE)).multiply(BigInteger.valueOf(event.get(Numeric.QTY)));
             return new OrderInfo(asset, entry, change, event, placedSeq, notional.add(amount), trades + 1);
         }
-        String restated = event.text("restate_reason");
-        boolean isPlaced = event.number("priority_kept") == 0 || restated != null && !KEEP_THE_PLACE.contains(restated);
+        String restated = event.get(Text.RESTATE_REASON);
+        boolean isPlaced = event.get(Numeric.PRIORITY_KEPT) == 0 || restated != null && !KEEP_THE_PLACE.contains(restated);
         return new OrderInfo(asset, entry, event, event, isPlaced ? event.seq() : placedSeq, notional, trades);
     }
 
@@ -89,34 +89,34 @@ public record OrderInfo(
             case ORDERS -> "ACCEPTED";
             case REJECTIONS -> "REJECTED";
             case TRADES -> "TRADE";
-            default -> Objects.requireNonNullElse(event.text("restate_reason"), event.text("kind"));
+            default -> Objects.requireNonNullElse(event.get(Text.RESTATE_REASON), event.get(Text.KIND));
         };
     }
 
     /** {@return its id; {@link Long#MIN_VALUE} where it was rejected} */
     public long orderId() {
-        return entry.number("order_id");
+        return entry.get(Numeric.ORDER_ID);
     }
 
     public long clOrdId() {
-        return change.number("cl_ord_id");
+        return change.get(Numeric.CL_ORD_ID);
     }
 
     /** {@return its text id; null where it has none} */
     public String clientId() {
-        return change.text("cl_ord_text");
+        return change.get(Text.CL_ORD_TEXT);
     }
 
     public int participantId() {
-        return entry.id("participant_id");
+        return entry.get(Id.PARTICIPANT_ID);
     }
 
     public int accountId() {
-        return entry.id("account_id");
+        return entry.get(Id.ACCOUNT_ID);
     }
 
     public boolean isBuy() {
-        return "BUY".equals(entry.text("side"));
+        return "BUY".equals(entry.get(Text.SIDE));
     }
 
     public boolean isRejected() {
@@ -134,15 +134,15 @@ public record OrderInfo(
 
     public long openQty() {
         return switch (last.table()) {
-            case ORDERS -> last.number("qty");
+            case ORDERS -> last.get(Numeric.QTY);
             case TRADES -> fill().openQty();
-            case ORDER_EVENTS -> last.number("leaves_qty");
+            case ORDER_EVENTS -> last.get(Numeric.LEAVES_QTY);
             default -> 0;
         };
     }
 
     public long filledQty() {
-        return last.table() == ExportTable.TRADES ? fill().filledQty() : Math.max(0, last.number("cum_qty"));
+        return last.table() == ExportTable.TRADES ? fill().filledQty() : Math.max(0, last.find(Numeric.CUM_QTY));
     }
 
     public OrdStatus status() {
@@ -159,18 +159,18 @@ public record OrderInfo(
 
     /** {@return why it was cancelled or rejected, by the name in the schema; else null} */
     public String reason() {
-        return last.text("reason");
+        return last.find(Text.REASON);
     }
 
     /** Its total quantity, with what a cancel or an expiry took. */
     private long quantity() {
         boolean wasEnded = !isLive() && last.table() == ExportTable.ORDER_EVENTS;
-        return isRejected() ? entry.number("qty") : filledQty() + (wasEnded ? -last.number("open_change") : openQty());
+        return isRejected() ? entry.get(Numeric.QTY) : filledQty() + (wasEnded ? -last.get(Numeric.OPEN_CHANGE) : openQty());
     }
 
     @JsonValue
     public ObjectNode json() {
-        String standing = isLive() ? Objects.requireNonNullElse(change.text("standing"), "ACTIVE") : null;
+        String standing = isLive() ? Objects.requireNonNullElse(change.get(Text.STANDING), "ACTIVE") : null;
         ObjectNode json = Sparse.object()
                 .put("orderID", Sparse.id(orderId()))
                 .put("clOrdId", Sparse.id(clOrdId()))
@@ -178,10 +178,10 @@ public record OrderInfo(
                 .put("assetID", asset.id())
                 .put("ticker", asset.ticker())
                 .put("accountID", accountId())
-                .put("side", entry.text("side"))
-                .put("type", entry.text("ord_type"))
-                .put("timeInForce", entry.text("time_in_force"))
-                .put("limit", asset.price(change.number("price")))
+                .put("side", entry.get(Text.SIDE))
+                .put("type", entry.get(Text.ORD_TYPE))
+                .put("timeInForce", entry.get(Text.TIME_IN_FORCE))
+                .put("limit", asset.price(change.get(Numeric.PRICE)))
                 .put("qty", asset.quantity(quantity()))
                 .put("openQty", asset.quantity(openQty()))
                 .put("filledQty", asset.quantity(filledQty()))
@@ -198,17 +198,17 @@ public record OrderInfo(
     }
 
     private ObjectNode withTerms(ObjectNode json) {
-        String flags = Objects.requireNonNullElse(entry.text("flags"), "");
-        boolean isDark = String.valueOf(entry.text("ord_type")).startsWith("DARK");
+        String flags = Objects.requireNonNullElse(entry.get(Text.FLAGS), "");
+        boolean isDark = String.valueOf(entry.get(Text.ORD_TYPE)).startsWith("DARK");
         json.put("postOnly", flags.contains("POST_ONLY") ? Boolean.TRUE : null)
                 .put("reduceOnly", flags.contains("REDUCE_ONLY") ? Boolean.TRUE : null)
                 .put("onMark", flags.contains("ON_MARK") ? Boolean.TRUE : null)
                 .put("shortSale", flags.contains("SHORT_SALE") ? Boolean.TRUE : null)
                 .put("quote", flags.contains("QUOTE") ? Boolean.TRUE : null);
         for (FieldDefinition field : TERMS) {
-            EventRow row = CHANGING.contains(field.export()) ? change : entry;
+            EventRow row = change.has(field) ? change : entry;
             String key = isDark && "pegOffset".equals(field.name()) ? "priceOffset" : field.http();
-            long value = row.number(field.export());
+            long value = row.find(field);
             if (field.kind() == FieldKind.NUMBER && !field.isOrderId()) {
                 json.put(key, Sparse.number(value));
             } else if (field.kind() == FieldKind.TIME) {

@@ -3,6 +3,9 @@ package org.tallystick.gateway.market;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import org.tallystick.archive.table.EventRow;
+import org.tallystick.archive.table.ExportColumn.Id;
+import org.tallystick.archive.table.ExportColumn.Numeric;
+import org.tallystick.archive.table.ExportColumn.Text;
 import org.tallystick.archive.table.ExportTable;
 import org.tallystick.archive.table.TableRows;
 import org.tallystick.client.market.AccountPosition;
@@ -15,40 +18,40 @@ public record OwnFill(Asset asset, EventRow trade, boolean isBuy) {
     }
 
     public long orderId() {
-        return trade.number(isBuy ? "buy_order_id" : "sell_order_id");
+        return trade.get(isBuy ? Numeric.BUY_ORDER_ID : Numeric.SELL_ORDER_ID);
     }
 
     public int participantId() {
-        return trade.id(isBuy ? "buy_participant_id" : "sell_participant_id");
+        return trade.get(isBuy ? Id.BUY_PARTICIPANT_ID : Id.SELL_PARTICIPANT_ID);
     }
 
     public int accountId() {
-        return trade.id(isBuy ? "buy_account_id" : "sell_account_id");
+        return trade.get(isBuy ? Id.BUY_ACCOUNT_ID : Id.SELL_ACCOUNT_ID);
     }
 
     public long openQty() {
-        return trade.number(isBuy ? "buy_leaves_qty" : "sell_leaves_qty");
+        return trade.find(isBuy ? Numeric.BUY_LEAVES_QTY : Numeric.SELL_LEAVES_QTY);
     }
 
     public long filledQty() {
-        return trade.number(isBuy ? "buy_cum_qty" : "sell_cum_qty");
+        return trade.find(isBuy ? Numeric.BUY_CUM_QTY : Numeric.SELL_CUM_QTY);
     }
 
     void addTo(AccountPosition position) {
-        position.fill(trade.number("price"), (isBuy ? 1 : -1) * trade.number("qty"));
+        position.fill(trade.get(Numeric.PRICE), (isBuy ? 1 : -1) * trade.get(Numeric.QTY));
     }
 
     public ObjectNode json() {
         String side = isBuy ? "BUY" : "SELL";
-        String aggressor = trade.text("aggressor");
+        String aggressor = trade.find(Text.AGGRESSOR);
         // The bust of a trade from before the gateway's history stands in for it, and has no fee.
         Currency currency = trade.table() == ExportTable.TRADES ? asset.currency() : null;
-        long fee = trade.number(isBuy ? "buy_fee" : "sell_fee");
+        long fee = trade.find(isBuy ? Numeric.BUY_FEE : Numeric.SELL_FEE);
         return asset.trade(trade)
                 .<ObjectNode>without("aggressor")
                 .put("orderID", Sparse.id(orderId()))
-                .put("clOrdId", Sparse.id(trade.number(isBuy ? "buy_cl_ord_id" : "sell_cl_ord_id")))
-                .put("clientOrderID", trade.text(isBuy ? "buy_cl_ord_text" : "sell_cl_ord_text"))
+                .put("clOrdId", Sparse.id(trade.get(isBuy ? Numeric.BUY_CL_ORD_ID : Numeric.SELL_CL_ORD_ID)))
+                .put("clientOrderID", trade.find(isBuy ? Text.BUY_CL_ORD_TEXT : Text.SELL_CL_ORD_TEXT))
                 .put("assetID", asset.id())
                 .put("ticker", asset.ticker())
                 .put("accountID", accountId())

@@ -8,6 +8,8 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
 import org.tallystick.archive.table.EventRow;
+import org.tallystick.archive.table.ExportColumn.Id;
+import org.tallystick.archive.table.ExportColumn.Numeric;
 import org.tallystick.archive.table.ExportTable;
 
 /**
@@ -45,9 +47,9 @@ public record OwnTransaction(
                 }
             } else if (table == ExportTable.PHASES || table == ExportTable.AUCTIONS) {
                 own.others.add(row);
-            } else if (row.id("participant_id") == participantId) {
+            } else if (row.find(Id.PARTICIPANT_ID) == participantId) {
                 if (table == ExportTable.ORDERS || table == ExportTable.ORDER_EVENTS) {
-                    ids.add(row.number("order_id"));
+                    ids.add(row.get(Numeric.ORDER_ID));
                 } else if (OrderInfo.isRejection(row)) {
                     rejected.add(OrderInfo.entered(market.assetOf(row), row));
                 } else if (table == ExportTable.ALERTS) {

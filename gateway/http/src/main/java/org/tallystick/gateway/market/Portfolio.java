@@ -9,6 +9,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.tallystick.archive.table.EventRow;
+import org.tallystick.archive.table.ExportColumn.Id;
+import org.tallystick.archive.table.ExportColumn.Text;
 import org.tallystick.client.market.MarketReplica;
 import org.tallystick.client.protection.Owner;
 import org.tallystick.codecs.types.TraderStatus;
@@ -85,19 +87,19 @@ final class Portfolio {
     }
 
     boolean isOperator() {
-        String roles = definition.text("roles");
+        String roles = definition.get(Text.ROLES);
         return roles != null && roles.contains("OPERATOR");
     }
 
     Party party() {
         if (party == null) {
-            party = new Party(definition.id("participant_id"), definition.text("name"), List.copyOf(accounts));
+            party = new Party(definition.get(Id.PARTICIPANT_ID), definition.get(Text.NAME), List.copyOf(accounts));
         }
         return party;
     }
 
     void onAccount(EventRow row) {
-        accounts.add(new Party.Holding(row.id("account_id"), row.text("name")));
+        accounts.add(new Party.Holding(row.get(Id.ACCOUNT_ID), row.get(Text.NAME)));
         party = null;
     }
 
@@ -211,13 +213,13 @@ final class Portfolio {
 
         void onStatus(EventRow row) {
             changedSeq = row.seq();
-            Owner owner = new Owner(row.id("participant_id"), idOrNone(row, "account_id"), idOrNone(row, "session_id"));
-            TraderStatus status = TraderStatus.valueOf(row.text("status"));
+            Owner owner = new Owner(row.get(Id.PARTICIPANT_ID), idOrNone(row, Id.ACCOUNT_ID), idOrNone(row, Id.SESSION_ID));
+            TraderStatus status = TraderStatus.valueOf(row.get(Text.STATUS));
             statuses.compute(owner, (same, before) -> status == TraderStatus.ACTIVE ? null : status);
         }
 
-        private static int idOrNone(EventRow row, String column) {
-            return row.id(column) == 0 ? Owner.NO_ID : row.id(column);
+        private static int idOrNone(EventRow row, Id column) {
+            return row.get(column) == 0 ? Owner.NO_ID : row.get(column);
         }
 
         @Override

@@ -7,6 +7,8 @@ import java.util.NavigableSet;
 import java.util.Set;
 import java.util.TreeSet;
 import org.tallystick.archive.table.EventRow;
+import org.tallystick.archive.table.ExportColumn.Id;
+import org.tallystick.archive.table.ExportColumn.Numeric;
 import org.tallystick.codecs.MessageLimits;
 
 /**
@@ -24,7 +26,7 @@ final class RecentTrades {
     private final Set<Long> toldIds = new TreeSet<>();
 
     static long idOf(EventRow trade) {
-        return trade.number("trade_id");
+        return trade.get(Numeric.TRADE_ID);
     }
 
     /** Returns the trade that this one has made final; null where there is none, or it was busted. */
@@ -54,7 +56,7 @@ final class RecentTrades {
     /** Those of an asset that stand, the oldest first. */
     List<EventRow> standing(Asset asset) {
         return trades.stream()
-                .filter(trade -> trade.id("instrument_id") == asset.id() && !isBusted(trade))
+                .filter(trade -> trade.get(Id.INSTRUMENT_ID) == asset.id() && !isBusted(trade))
                 .toList();
     }
 
