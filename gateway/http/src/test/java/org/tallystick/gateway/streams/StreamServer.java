@@ -62,8 +62,8 @@ final class StreamServer implements AutoCloseable, Entrance {
         catchUp();
         hub = new SocketHub(market, null, limits, System.err::println, failures::add);
         MarketRoutes.add(routes, market);
-        routes.get("/ws", RouteRole.PUBLIC, Scope.SOCKET, call -> hub.upgrade(call, message -> null))
-                .lenient();
+        routes.get("/ws", RouteRole.PUBLIC, Scope.SOCKET, call -> hub.upgrade(call, message -> null));
+        server.setDynamic(true);
         server.setHandler(new Dispatcher(routes, this, System.err::println));
         server.start();
     }
@@ -76,6 +76,7 @@ final class StreamServer implements AutoCloseable, Entrance {
         store = own;
         history = new History(market, store);
         HistoryRoutes.add(routes, market, store);
+        server.setHandler(new Dispatcher(routes, this, System.err::println));
         return this;
     }
 
