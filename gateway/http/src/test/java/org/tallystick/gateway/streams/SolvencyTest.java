@@ -187,6 +187,7 @@ final class SolvencyTest extends MoneyFixture {
         ann.post(asset + CLOSE, "{}").ok();
         assertEquals("CANCELED NOT_REDUCING", ann.get(order).text("status", "reason"));
         assertEquals("ACCEPTED, POSITION_REDUCED, CANCELLED", list(ann, order + "/why", "steps", "event"));
+        assertTrue(ann.get(order + "/why").text("steps/1/text").contains("from 5 to 3"));
     }
 
     @Test
