@@ -27,7 +27,7 @@ final class ManualLinksTest {
 
     @Test
     void shouldResolveEveryLinkAndAnchor() throws IOException {
-        List<Path> pages = new ArrayList<>(List.of(README, ROOT.resolve("CHANGELOG.md")));
+        List<Path> pages = new ArrayList<>(List.of(README, ROOT.resolve("CHANGELOG.md"), ROOT.resolve("SECURITY.md")));
         pages.addAll(files(ROOT.resolve("docs"), Pattern.compile(".*\\.md")));
         List<String> broken = new ArrayList<>();
         for (Path page : pages) {

@@ -15,16 +15,20 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.node.local.LocalCluster;
 
-/** The tour of the README: every command works in its order, and prints what the page shows. */
+/** The README's tour and the runbook: every command works in order, and prints what the page shows. */
 @Tag("process")
 final class TourTest {
     private static final Pattern COMMAND = Pattern.compile("(seq=\\$\\()?scripts/tally (.*?)( \\| cut -d' ' -f3\\))?");
+    private static final Pattern TOKEN_LOOKUP =
+            Pattern.compile("id=\\$\\((.*) \\| awk '\\$2 == \"(\\w+)\" \\{ print \\$1 }'\\)");
+    private static final Pattern NEEDS_NO_CLUSTER = Pattern.compile("--dir |--cluster |--from |keys new ");
 
     @TempDir
     private Path dir;
 
     private String cluster;
     private String seq = "";
+    private String tokenId = "";
 
     @AfterEach
     void stopWhatRuns() {
@@ -36,9 +40,22 @@ final class TourTest {
     @Test
     @Timeout(280)
     void shouldWorkAsWritten() throws IOException {
-        String readme = Files.readString(Path.of(System.getProperty("tallystick.root"), "README.md"));
-        String[] parts = readme.split("\n## The tour\n")[1]
-                .split("\n## ")[0]
+        follow(page("README.md").split("\n## The tour\n")[1].split("\n## ")[0]);
+    }
+
+    @Test
+    @Timeout(280)
+    void shouldRunTheRunbookAsWritten() throws IOException {
+        follow(page("docs/runbook.md"));
+    }
+
+    private static String page(String name) throws IOException {
+        return Files.readString(Path.of(System.getProperty("tallystick.root"), name));
+    }
+
+    /** Skips the code blocks marked {@code sh}, which start servers that never return. */
+    private void follow(String text) throws IOException {
+        String[] parts = text.replaceAll("(?s)```sh\n.*?```\n", "")
                 .replace("target/", dir + "/")
                 .split("(?m)^```\n");
         String printed = "";
@@ -60,17 +77,28 @@ final class TourTest {
         return text.replaceAll("\\d\\d:\\d\\d:\\d\\d", "time");
     }
 
-    /** Does what a shell does with the two variables of the tour. */
+    /** Does what a shell does with the variables of these pages. */
     private String run(String line) throws IOException {
         if (line.startsWith("export TALLY_CLUSTER=")) {
             cluster = line.split("=")[1];
             return "";
         }
+        Matcher lookup = TOKEN_LOOKUP.matcher(line);
+        if (lookup.matches()) {
+            tokenId = run(lookup.group(1))
+                    .lines()
+                    .map(row -> row.split(" +"))
+                    .filter(cells -> cells[1].equals(lookup.group(2)))
+                    .findFirst()
+                    .orElseThrow()[0];
+            return "";
+        }
         Matcher call = COMMAND.matcher(line);
         assertTrue(call.matches(), line);
-        String command = call.group(2).replace("$seq", seq) + (line.contains("--dir") ? "" : " --dir " + cluster);
+        String command = call.group(2).replace("$seq", seq).replace("$id", tokenId)
+                + (NEEDS_NO_CLUSTER.matcher(line).find() ? "" : " --dir " + cluster);
         if (call.group(1) == null) {
-            return Typed.alone(command.replace("--nodes 3", "--nodes 3 --threading quiet"))
+            return Typed.alone(command.replace("--nodes ", "--threading quiet --nodes "))
                     .done();
         }
         Typed.alone(command + " --out " + dir.resolve("row")).done();
