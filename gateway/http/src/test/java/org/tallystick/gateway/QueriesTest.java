@@ -84,7 +84,7 @@ class QueriesTest {
 
     @Test
     void shouldIgnoreAnUnknownParameterAndNameIt() {
-        for (String name : "t ts v cb nonce timestamp recvWindow traceId utm_source limit pageSize order".split(" ")) {
+        for (String name : "t ts v cacheBuster nonce timestamp recvWindow traceId utm_source limit pageSize order".split(" ")) {
             WebClient.Answer answer = alice.get("/positions?" + name + "=1");
             assertEquals(alice.get("/positions").ok(), answer.ok(), name);
             assertEquals("ignored parameters: " + name, answer.header(WARNING));

@@ -8,8 +8,8 @@ import java.util.stream.Stream;
 
 /** Recognizes a parameter that is meant to select rows. Ignoring one would return rows that the client has excluded. */
 final class FilterNames {
-    /** These shape a response, and set no condition on its rows. */
-    private static final Set<String> NO_FILTERS = Set.of("limit", "size", "order", "format", "depth", "timescale", "partial");
+    /** These shape a response or get past a cache, and set no condition on its rows. */
+    private static final Set<String> NO_FILTERS = Set.of("limit", "size", "order", "format", "depth", "timescale", "partial", "buster");
 
     /** Fields of rows, and the filters of other exchanges. */
     private static final String SYNONYMS = "symbol ticker instrument market product contract security subaccount portfolio"

@@ -53,6 +53,9 @@ public final class Route {
 
     /** States that a list has no CSV. A gateway does not start with a list that states neither. */
     public Route jsonOnly() {
+        if (scope == Scope.HOLDINGS || scope == Scope.HISTORY) {
+            throw new IllegalStateException(path + " is paged across shards: name its rows with csv()");
+        }
         isJsonOnly = true;
         return this;
     }
