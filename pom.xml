@@ -233,11 +233,6 @@
         <version>${slf4j.version}</version>
       </dependency>
       <dependency>
-        <groupId>org.slf4j</groupId>
-        <artifactId>slf4j-nop</artifactId>
-        <version>${slf4j.version}</version>
-      </dependency>
-      <dependency>
         <groupId>ch.qos.logback</groupId>
         <artifactId>logback-classic</artifactId>
         <version>${logback.version}</version>
@@ -467,6 +462,8 @@
               <tallystick.root>${tallystick.root}</tallystick.root>
               <tallystick.data>${tallystick.data}</tallystick.data>
               <jazzer.hooks>${fuzz.instrumented}</jazzer.hooks>
+              <!-- Only cli has a logging backend, and SLF4J need not warn of that. -->
+              <slf4j.internal.verbosity>ERROR</slf4j.internal.verbosity>
             </systemPropertyVariables>
           </configuration>
         </plugin>

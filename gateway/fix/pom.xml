@@ -35,11 +35,6 @@
       <artifactId>mina-core</artifactId>
     </dependency>
     <dependency>
-      <groupId>org.slf4j</groupId>
-      <artifactId>slf4j-nop</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
       <groupId>org.tallystick</groupId>
       <artifactId>tallystick-feed</artifactId>
       <scope>test</scope>

@@ -82,9 +82,11 @@ final class MonitoringTest {
 
     @BeforeAll
     static void start(@TempDir Path temporary) throws IOException {
-        folder = temporary;
-        PORTS.put("node", TestPorts.free());
-        cluster = LocalCluster.start(LocalClusterConfig.builder(folder.resolve("c"))
+        folder = TestPorts.clusterFolder(temporary);
+        httpPort = TestPorts.next();
+        fixPort = httpPort + 1;
+        PORTS.put("node", httpPort + 10);
+        cluster = LocalCluster.start(LocalClusterConfig.builder(folder)
                 .nodes(1)
                 .durability(Durability.MEMORY)
                 .threading(Threading.QUIET)
@@ -96,19 +98,17 @@ final class MonitoringTest {
         }
         Files.writeString(
                 folder.resolve("shards"),
-                "shard.0.members=" + cluster.members().get(0) + "\nshard.1.members=127.0.0.1:" + TestPorts.next());
-        String shards = " --shard-file shards --key c/" + LocalCluster.DEVELOPMENT_KEY;
-        httpPort = TestPorts.free();
-        fixPort = TestPorts.free();
+                "shard.0.members=" + cluster.members().get(0) + "\nshard.1.members=127.0.0.1:" + (httpPort + 30));
+        String shards = " --shard-file shards --key " + LocalCluster.DEVELOPMENT_KEY;
         String[] lines = Stream.of(
                         "gateway --data gateway --listen 127.0.0.1:" + httpPort + shards,
-                        "fix --cluster c --timeout 60 --data fix --listen 127.0.0.1:" + fixPort,
-                        "feed --cluster c --data feed --listen 127.0.0.1:" + TestPorts.free(),
-                        "seal run --follow --cluster c",
-                        "backup create --follow --cluster c --to backup",
+                        "fix --cluster . --timeout 60 --data fix --listen 127.0.0.1:" + fixPort,
+                        "feed --cluster . --data feed --listen 127.0.0.1:" + (httpPort + 2),
+                        "seal run --follow --cluster .",
+                        "backup create --follow --cluster . --to backup",
                         "shards relay" + shards)
                 .map(line -> line + " --metrics 127.0.0.1:"
-                        + PORTS.computeIfAbsent(line.split(" ")[0], name -> TestPorts.free()))
+                        + PORTS.computeIfAbsent(line.split(" ")[0], name -> httpPort + 10 + PORTS.size()))
                 .toArray(String[]::new);
         List<String> flags = List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Djava.io.tmpdir=" + folder);
         ProcessBuilder process = TestJvm.of(flags, Servers.class, lines)
@@ -194,7 +194,7 @@ final class MonitoringTest {
         String token = newToken();
         try (Socket http = connect(httpPort);
                 Socket fix = connect(fixPort)) {
-            write(http, "GET /" + token.repeat(200) + " HTTP/1.1\r\n\r\n");
+            write(http, "GET / HTTP/1.1\r\nHost: localhost:" + token + "\r\n\r\n");
             logOn(fix, "ALICE.log", token);
             await("fix", "fix_session_next_in{session=\"ALICE/fix.log\"}", value -> value == 2);
             send(fix, "ALICE.log", "0", "34=2|554=hush|112=x\nforged|");
