@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import org.tallystick.client.clearing.LedgerListing;
 import org.tallystick.client.clearing.LedgerView;
+import org.tallystick.client.trading.NameDirectory;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -20,22 +21,22 @@ public abstract class AboutAccounts extends DeskCommand {
     private String accountName;
 
     /** The keys that name an account. */
-    public static JsonFields json(DeskDirectory.FirmAccount account, String participant) {
+    public static JsonFields json(NameDirectory.Account account, String participant) {
         return new JsonFields()
                 .put("accountId", account.id())
                 .put("participant", participant)
                 .put("account", account.name());
     }
 
-    protected final JsonFields json(DeskDirectory.FirmAccount account) {
+    protected final JsonFields json(NameDirectory.Account account) {
         return json(account, owner(account));
     }
 
     /** The accounts that the options select; none on an empty exchange. */
-    protected final List<DeskDirectory.FirmAccount> accounts() {
+    protected final List<NameDirectory.Account> accounts() {
         return orNone(() -> {
-            DeskDirectory.Firm owner = ownerName == null ? null : directory().participant(ownerName);
-            List<DeskDirectory.FirmAccount> all = accountName == null
+            NameDirectory.Participant owner = ownerName == null ? null : directory().participant(ownerName);
+            List<NameDirectory.Account> all = accountName == null
                     ? directory().accounts()
                     : List.of(
                             owner == null
@@ -49,18 +50,18 @@ public abstract class AboutAccounts extends DeskCommand {
     }
 
     /** The money of one or more accounts, from the exchange's lists. */
-    protected final LedgerView ledger(List<DeskDirectory.FirmAccount> accounts) {
+    protected final LedgerView ledger(List<NameDirectory.Account> accounts) {
         return desk().ledger(session -> accounts.size() == 1
                 ? LedgerListing.ofAccount(session, accounts.get(0).id())
                 : LedgerListing.ofAll(session));
     }
 
-    protected final String owner(DeskDirectory.FirmAccount account) {
+    protected final String owner(NameDirectory.Account account) {
         return owners.get(account.participantId());
     }
 
     /** {@code ALICE/hedge}, or {@code ALICE} for the account that has her name. */
-    protected final String label(DeskDirectory.FirmAccount account) {
+    protected final String label(NameDirectory.Account account) {
         return account.name().equals(owner(account)) ? owner(account) : owner(account) + "/" + account.label();
     }
 }

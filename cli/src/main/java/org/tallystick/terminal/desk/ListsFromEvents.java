@@ -9,6 +9,7 @@ import org.agrona.DirectBuffer;
 import org.tallystick.client.EventHandler;
 import org.tallystick.client.market.MarketFeed;
 import org.tallystick.client.market.ReplicaBook;
+import org.tallystick.client.trading.NameDirectory;
 import org.tallystick.client.trading.Tradable;
 import org.tallystick.codecs.entry.ExecutionReportDecoder;
 import org.tallystick.codecs.events.AccountDefinedDecoder;
@@ -25,8 +26,8 @@ final class ListsFromEvents implements EventHandler {
     final MarketFeed feed = new MarketFeed();
 
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
-    private final List<DeskDirectory.Firm> participants = new ArrayList<>();
-    private final List<DeskDirectory.FirmAccount> accounts = new ArrayList<>();
+    private final List<NameDirectory.Participant> participants = new ArrayList<>();
+    private final List<NameDirectory.Account> accounts = new ArrayList<>();
     private final Map<Long, ExecutionReportDecoder> orders = new HashMap<>();
     private final ReasonFacts bounds;
     private boolean isOutdated;
@@ -47,11 +48,11 @@ final class ListsFromEvents implements EventHandler {
         if (templateId == ParticipantDefinedDecoder.TEMPLATE_ID) {
             ParticipantDefinedDecoder event =
                     new ParticipantDefinedDecoder().wrapAndApplyHeader(buffer, offset, header);
-            participants.add(new DeskDirectory.Firm(
+            participants.add(new NameDirectory.Participant(
                     event.participantId(), event.name(), event.roles().getRaw()));
         } else if (templateId == AccountDefinedDecoder.TEMPLATE_ID) {
             AccountDefinedDecoder event = new AccountDefinedDecoder().wrapAndApplyHeader(buffer, offset, header);
-            accounts.add(new DeskDirectory.FirmAccount(event.accountId(), event.participantId(), event.name()));
+            accounts.add(new NameDirectory.Account(event.accountId(), event.participantId(), event.name()));
         } else if (templateId == GenesisAppliedDecoder.TEMPLATE_ID) {
             for (WireField field : WireSchema.events().message(templateId).fields()) {
                 bounds.with("genesis." + field.name(), field.raw(buffer, offset + header.encodedLength()));
@@ -65,15 +66,15 @@ final class ListsFromEvents implements EventHandler {
         return isOutdated;
     }
 
-    Collection<?> entries(ListKind kind) {
-        return switch (kind) {
-            case INSTRUMENTS ->
-                feed.market().books().stream().map(ListsFromEvents::instrument).toList();
-            case PARTICIPANTS -> participants;
-            case ACCOUNTS -> accounts;
-            case PARTICIPANT_ORDERS -> orders.values();
-            default -> List.of();
-        };
+    void copyTo(NameDirectory names) {
+        feed.market().books().forEach(book -> names.instruments().put(instrument(book)));
+        participants.forEach(names.participants()::put);
+        accounts.forEach(names::put);
+    }
+
+    @SuppressWarnings("unchecked") // The kind of list determines its decoder.
+    <D> Collection<D> entries(ListKind kind) {
+        return kind == ListKind.PARTICIPANT_ORDERS ? (Collection<D>) orders.values() : List.of();
     }
 
     static Tradable instrument(ReplicaBook book) {

@@ -5,6 +5,7 @@ import org.tallystick.client.access.AccessRefusedException;
 import org.tallystick.client.market.DropCopyListener;
 import org.tallystick.client.market.MarketFeed;
 import org.tallystick.client.market.OrderHistory;
+import org.tallystick.client.trading.NameDirectory;
 import org.tallystick.client.transport.FeedQuestion;
 import org.tallystick.client.transport.ReaderLink;
 import org.tallystick.codecs.feed.ReaderRequestEncoder;
@@ -81,7 +82,7 @@ public final class OwnPast {
     }
 
     /** Whether a feed that has read may see an account. */
-    public static boolean has(MarketFeed feed, DeskDirectory.FirmAccount account) {
+    public static boolean has(MarketFeed feed, NameDirectory.Account account) {
         return feed.names().account(account.id()) != Name.UNKNOWN;
     }
 }

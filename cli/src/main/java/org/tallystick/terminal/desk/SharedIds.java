@@ -9,6 +9,7 @@ import java.util.SortedMap;
 import java.util.function.IntToLongFunction;
 import java.util.stream.Collectors;
 import org.tallystick.client.RequestOutcome;
+import org.tallystick.client.trading.NameDirectory;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.terminal.console.ExitCodes;
 
@@ -30,10 +31,10 @@ public final class SharedIds {
         public Map<String, Defined> read(DeskDirectory directory) {
             Map<String, Defined> all = new LinkedHashMap<>();
             if (this == PARTICIPANT) {
-                List<DeskDirectory.Firm> firms = directory.participants();
+                List<NameDirectory.Participant> firms = directory.participants();
                 Map<Integer, String> names =
-                        firms.stream().collect(Collectors.toMap(DeskDirectory.Firm::id, DeskDirectory.Firm::name));
-                for (DeskDirectory.Firm firm : firms) {
+                        firms.stream().collect(Collectors.toMap(NameDirectory.Participant::id, NameDirectory.Participant::name));
+                for (NameDirectory.Participant firm : firms) {
                     List<String> represented = firm.represented().stream()
                             .map(id -> names.getOrDefault(id, id.toString()))
                             .toList();
@@ -68,7 +69,7 @@ public final class SharedIds {
     }
 
     /** The terms of a participant, as the options of {@code participant add}. */
-    public static String termsOf(DeskDirectory.Firm firm, List<String> represented) {
+    public static String termsOf(NameDirectory.Participant firm, List<String> represented) {
         return "--roles " + String.join(",", firm.roleNames())
                 + (represented.isEmpty()
                         ? ""

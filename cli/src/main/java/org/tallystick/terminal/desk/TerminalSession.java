@@ -17,9 +17,11 @@ import java.util.stream.Stream;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.SystemNanoClock;
+import org.agrona.sbe.MessageDecoderFlyweight;
 import org.tallystick.client.ExchangeCommands;
 import org.tallystick.client.ExchangeConnection;
 import org.tallystick.client.ExchangeSession;
+import org.tallystick.client.ListReader;
 import org.tallystick.client.RequestClient;
 import org.tallystick.client.RequestOutcome;
 import org.tallystick.client.SessionConfig;
@@ -30,6 +32,7 @@ import org.tallystick.client.clearing.LedgerListing;
 import org.tallystick.client.clearing.ListedLedger;
 import org.tallystick.client.market.MarketFeed;
 import org.tallystick.client.order.Listing;
+import org.tallystick.client.trading.NameDirectory;
 import org.tallystick.codecs.entry.ListEndDecoder;
 import org.tallystick.codecs.entry.ShardTransferReportDecoder;
 import org.tallystick.codecs.types.ClockMode;
@@ -155,7 +158,7 @@ public final class TerminalSession implements AutoCloseable {
             }
             catchUp();
             return directory.participants().stream()
-                    .map(DeskDirectory.Firm::name)
+                    .map(NameDirectory.Participant::name)
                     .toList();
         } catch (CommandFailure e) {
             return List.of();
@@ -202,40 +205,54 @@ public final class TerminalSession implements AutoCloseable {
                 .with("genesis.maxAccounts", end.maxAccounts());
     }
 
+    /** A reader whose results are complete when it returns them. */
+    public ListReader lists() {
+        return ListReader.blocking(session, this::ask);
+    }
+
+    private void check(CompletableFuture<?> list) {
+        try {
+            ListReader.resultOf(list);
+        } catch (ListReader.PageException e) {
+            bounds.check(e.outcome(), "CommandRejected", "The exchange gives no list.");
+            throw e;
+        }
+    }
+
+    void read(NameDirectory names, ListKind... kinds) {
+        names.genesis(rulesVersion, maxInstruments, maxAccounts);
+        if (oldLists == null) {
+            check(names.read(lists(), kinds));
+        } else {
+            oldLists.copyTo(names);
+        }
+    }
+
     /** All entries of a list. */
-    public <T> List<T> list(ListKind kind, Class<T> type) {
-        return list(kind, type, entry -> true);
+    public <D extends MessageDecoderFlyweight> List<D> list(ListKind kind, Supplier<D> entry) {
+        return list(kind, entry, any -> true);
     }
 
     /** The wanted entries of a list. */
-    public <T> List<T> list(ListKind kind, Class<T> type, Predicate<T> isWanted) {
-        if (oldLists != null) {
-            return oldLists.entries(kind).stream()
-                    .map(type::cast)
-                    .filter(isWanted)
-                    .toList();
-        }
-        return list(ExchangeCommands.NO_ID, kind, type, isWanted, Integer.MAX_VALUE);
+    public <D extends MessageDecoderFlyweight> List<D> list(ListKind kind, Supplier<D> entry, Predicate<D> isWanted) {
+        return oldLists == null
+                ? list(session.listing().begin(kind), entry, isWanted, Integer.MAX_VALUE)
+                : oldLists.<D>entries(kind).stream().filter(isWanted).toList();
     }
 
-    /** The first entries of an instrument's list. */
-    public <T> List<T> list(ListKind kind, int instrumentId, Class<T> type, int most) {
-        return list(instrumentId, kind, type, entry -> true, most);
+    /** The same as values, as with {@code Limit::of}. */
+    public <D extends MessageDecoderFlyweight, T> List<T> list(
+            ListKind kind, Supplier<D> entry, Function<D, T> value, Predicate<T> isWanted) {
+        return list(kind, entry).stream().map(value).filter(isWanted).toList();
     }
 
-    private <T> List<T> list(int instrumentId, ListKind kind, Class<T> type, Predicate<T> isWanted, int most) {
-        List<T> entries = new ArrayList<>();
-        Listing listing = session.listing().begin(kind).instrument(instrumentId);
-        while (!listing.isComplete() && entries.size() < most) {
-            RequestOutcome page = ask(listing::requestPage);
-            bounds.check(page, "CommandRejected", "The exchange gives no list.");
-            DeskDirectory.entries(kind, page).stream()
-                    .map(type::cast)
-                    .filter(isWanted)
-                    .limit(most - entries.size())
-                    .forEach(entries::add);
-            listing.advance(page.first(ListEndDecoder::new));
-        }
+    /** The first wanted entries of a listing. */
+    public <D extends MessageDecoderFlyweight> List<D> list(Listing listing, Supplier<D> entry, Predicate<D> isWanted, int most) {
+        List<D> entries = new ArrayList<>();
+        check(lists().pages(
+                listing,
+                page -> page.all(entry).stream().filter(isWanted).limit(most - entries.size()).forEach(entries::add),
+                () -> entries.size() >= most));
         return entries;
     }
 

@@ -9,9 +9,10 @@ import java.util.Set;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import org.tallystick.client.ListReader;
 import org.tallystick.client.RequestOutcome;
 import org.tallystick.client.access.KeyTable;
-import org.tallystick.codecs.entry.KeyReportDecoder;
+import org.tallystick.client.trading.NameDirectory;
 import org.tallystick.codecs.keys.KeyRole;
 import org.tallystick.codecs.keys.VerifyingKey;
 import org.tallystick.codecs.types.RejectReason;
@@ -19,7 +20,6 @@ import org.tallystick.node.local.LocalCluster;
 import org.tallystick.terminal.console.TextTable;
 import org.tallystick.terminal.desk.CommandFailure;
 import org.tallystick.terminal.desk.DeskCommand;
-import org.tallystick.terminal.desk.DeskDirectory;
 import org.tallystick.terminal.desk.JsonFields;
 import org.tallystick.terminal.desk.ShardScope;
 import org.tallystick.terminal.desk.TerminalSession;
@@ -99,13 +99,7 @@ final class KeyRegistryCommands {
 
         static KeyTable keys(TerminalSession desk) {
             KeyTable table = new KeyTable();
-            for (int next = 1; next > 0; ) {
-                int from = next;
-                List<KeyReportDecoder> page = request(desk, () -> desk.session().listKeys(from), "no list of keys")
-                        .all(KeyReportDecoder::new);
-                page.forEach(table::onKeyReport);
-                next = page.isEmpty() ? 0 : page.get(page.size() - 1).keyId() + 1;
-            }
+            ListReader.resultOf(ListReader.blocking(desk.session(), page -> request(desk, page, "no list of keys")).keys(table));
             return table;
         }
 
@@ -316,10 +310,10 @@ final class KeyRegistryCommands {
         /** The participants that trade, and have no duty to see the others. */
         private Set<String> traders() {
             return directory().participants().stream()
-                    .filter(firm -> firm.has(DeskDirectory.FirmRole.TRADER)
-                            && !firm.has(DeskDirectory.FirmRole.OPERATOR)
-                            && !firm.has(DeskDirectory.FirmRole.AUDITOR))
-                    .map(DeskDirectory.Firm::name)
+                    .filter(firm -> firm.has(NameDirectory.Role.TRADER)
+                            && !firm.has(NameDirectory.Role.OPERATOR)
+                            && !firm.has(NameDirectory.Role.AUDITOR))
+                    .map(NameDirectory.Participant::name)
                     .collect(Collectors.toSet());
         }
 
@@ -328,7 +322,7 @@ final class KeyRegistryCommands {
             KeyTable keys = keys(desk());
             VerifyingKey development = developmentKey();
             // Others would not see that it was revoked.
-            boolean seesAll = directory().self().has(DeskDirectory.FirmRole.OPERATOR);
+            boolean seesAll = directory().self().has(NameDirectory.Role.OPERATOR);
             if (seesAll && development != null && keys.find(development.hex()) == null) {
                 rows.add(new KeyRow(development, "", "", KeyRole.of(KeyRole.ALL), "bootstrap"));
             }

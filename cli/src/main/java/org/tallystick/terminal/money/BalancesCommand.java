@@ -4,9 +4,9 @@ import java.util.ArrayList;
 import java.util.List;
 import org.tallystick.client.clearing.Balance;
 import org.tallystick.client.clearing.LedgerView;
+import org.tallystick.client.trading.NameDirectory;
 import org.tallystick.terminal.console.TextTable;
 import org.tallystick.terminal.desk.AboutAccounts;
-import org.tallystick.terminal.desk.DeskDirectory;
 import org.tallystick.terminal.desk.JsonFields;
 import org.tallystick.terminal.desk.ShardScope;
 import org.tallystick.terminal.desk.TerminalSession;
@@ -28,13 +28,13 @@ public final class BalancesCommand extends AboutAccounts {
 
     @Override
     protected int run() {
-        List<DeskDirectory.FirmAccount> accounts = accounts();
+        List<NameDirectory.Account> accounts = accounts();
         List<JsonFields> rows = new ArrayList<>();
         TextTable table = new TextTable("account", "asset", "balance", "hold", "margin", "available");
         if (!accounts.isEmpty()) {
             desk().requireRules(TerminalSession.CLEARING_RULES);
             LedgerView ledger = ledger(accounts);
-            for (DeskDirectory.FirmAccount account : accounts) {
+            for (NameDirectory.Account account : accounts) {
                 for (Balance it : ledger.balances(account.id())) {
                     rows.add(json(account)
                             .put("asset", it.asset().symbol())

@@ -11,6 +11,7 @@ import org.tallystick.client.clearing.ClearedInstrument;
 import org.tallystick.client.clearing.LedgerListing;
 import org.tallystick.client.clearing.LedgerView;
 import org.tallystick.client.clearing.Position;
+import org.tallystick.client.trading.NameDirectory;
 import org.tallystick.codecs.clearing.Contract;
 import org.tallystick.codecs.clearing.ExactNumber;
 import org.tallystick.codecs.types.LedgerAccount;
@@ -20,7 +21,6 @@ import org.tallystick.terminal.console.TextTable;
 import org.tallystick.terminal.desk.Amounts;
 import org.tallystick.terminal.desk.CommandFailure;
 import org.tallystick.terminal.desk.DeskCommand;
-import org.tallystick.terminal.desk.DeskDirectory;
 import org.tallystick.terminal.desk.JsonFields;
 import org.tallystick.terminal.desk.ShardScope;
 import org.tallystick.terminal.desk.TerminalSession;
@@ -36,8 +36,8 @@ import picocli.CommandLine.Command;
         },
         footer = "  tally money books")
 final class BooksCommand extends DeskCommand {
-    private static final List<DeskDirectory.FirmRole> READERS =
-            List.of(DeskDirectory.FirmRole.OPERATOR, DeskDirectory.FirmRole.AUDITOR, DeskDirectory.FirmRole.CONSUMER);
+    private static final List<NameDirectory.Role> READERS =
+            List.of(NameDirectory.Role.OPERATOR, NameDirectory.Role.AUDITOR, NameDirectory.Role.CONSUMER);
 
     @Override
     protected ShardScope scope() {

@@ -11,13 +11,13 @@ import org.tallystick.client.clearing.LedgerView;
 import org.tallystick.client.clearing.Position;
 import org.tallystick.client.market.AccountPosition;
 import org.tallystick.client.market.MarketFeed;
+import org.tallystick.client.trading.NameDirectory;
 import org.tallystick.codecs.clearing.ExactNumber;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.terminal.console.TextTable;
 import org.tallystick.terminal.desk.AboutAccounts;
 import org.tallystick.terminal.desk.Amounts;
 import org.tallystick.terminal.desk.CommandFailure;
-import org.tallystick.terminal.desk.DeskDirectory;
 import org.tallystick.terminal.desk.JsonFields;
 import org.tallystick.terminal.desk.OwnPast;
 import org.tallystick.terminal.desk.ShardScope;
@@ -66,12 +66,12 @@ public final class PositionsCommand extends AboutAccounts {
     protected int run() {
         rows.clear();
         lines.clear();
-        List<DeskDirectory.FirmAccount> accounts = accounts();
-        List<DeskDirectory.FirmAccount> listed =
+        List<NameDirectory.Account> accounts = accounts();
+        List<NameDirectory.Account> listed =
                 accounts.isEmpty() || onlyDerivatives ? accounts : addFromFeed(accounts);
         if (!listed.isEmpty()) {
             LedgerView ledger = ledger(listed);
-            for (DeskDirectory.FirmAccount account : listed) {
+            for (NameDirectory.Account account : listed) {
                 ledger.positions(account.id()).stream()
                         .filter(Position::isOpen)
                         .forEach(it -> add(account, ledger.instrument(it.instrumentId()), it, null));
@@ -89,11 +89,11 @@ public final class PositionsCommand extends AboutAccounts {
     }
 
     /** Returns the accounts that the key may not read in a feed, of which the lists have something to tell. */
-    private List<DeskDirectory.FirmAccount> addFromFeed(List<DeskDirectory.FirmAccount> accounts) {
+    private List<NameDirectory.Account> addFromFeed(List<NameDirectory.Account> accounts) {
         try (MarketFeed feed = new MarketFeed()) {
             desk().read(feed, err());
             accounts.forEach(account -> addAccount(account, feed));
-            List<DeskDirectory.FirmAccount> others = accounts.stream()
+            List<NameDirectory.Account> others = accounts.stream()
                     .filter(account -> !OwnPast.has(feed, account))
                     .toList();
             if (!others.isEmpty()) {
@@ -110,7 +110,7 @@ public final class PositionsCommand extends AboutAccounts {
         }
     }
 
-    private void addAccount(DeskDirectory.FirmAccount account, MarketFeed feed) {
+    private void addAccount(NameDirectory.Account account, MarketFeed feed) {
         for (AccountPosition traded : feed.positions().of(account.id())) {
             ClearedInstrument instrument =
                     feed.ledger().instrument(traded.book().instrumentId());
@@ -129,7 +129,7 @@ public final class PositionsCommand extends AboutAccounts {
         }
     }
 
-    private static Position flat(DeskDirectory.FirmAccount account, ClearedInstrument instrument) {
+    private static Position flat(NameDirectory.Account account, ClearedInstrument instrument) {
         BigDecimal none = instrument.quantity(new ExactNumber());
         BigDecimal zero = instrument.quote().amount(0);
         return new Position(
@@ -150,7 +150,7 @@ public final class PositionsCommand extends AboutAccounts {
                 null);
     }
 
-    private void add(DeskDirectory.FirmAccount account, AccountPosition it) {
+    private void add(NameDirectory.Account account, AccountPosition it) {
         int decimals = it.book().priceDecimals();
         rows.add(json(account)
                 .put("symbol", it.book().symbol())
@@ -168,7 +168,7 @@ public final class PositionsCommand extends AboutAccounts {
     }
 
     private void add(
-            DeskDirectory.FirmAccount account, ClearedInstrument instrument, Position it, BigDecimal realized) {
+            NameDirectory.Account account, ClearedInstrument instrument, Position it, BigDecimal realized) {
         int decimals = instrument.contract().units().priceDecimals();
         BigDecimal average = it.quantity().signum() == 0
                 ? null

@@ -25,6 +25,7 @@ import org.tallystick.client.clearing.Asset;
 import org.tallystick.client.clearing.ClearedInstrument;
 import org.tallystick.client.clearing.StatementEntry;
 import org.tallystick.client.market.MarketFeed;
+import org.tallystick.client.trading.NameDirectory;
 import org.tallystick.codecs.EngineTime;
 import org.tallystick.codecs.events.FrameHeaderDecoder;
 import org.tallystick.codecs.events.MessageHeaderDecoder;
@@ -39,7 +40,6 @@ import org.tallystick.terminal.console.ExitCodes;
 import org.tallystick.terminal.console.TextTable;
 import org.tallystick.terminal.desk.AboutAccounts;
 import org.tallystick.terminal.desk.CommandFailure;
-import org.tallystick.terminal.desk.DeskDirectory;
 import org.tallystick.terminal.desk.JsonFields;
 import org.tallystick.terminal.desk.LiquidationNews;
 import org.tallystick.terminal.desk.OwnPast;
@@ -105,7 +105,7 @@ public final class StatementCommand extends AboutAccounts {
     @Option(names = "--csv", description = "Write CSV.")
     private boolean isCsv;
 
-    private final Map<Integer, DeskDirectory.FirmAccount> accounts = new HashMap<>();
+    private final Map<Integer, NameDirectory.Account> accounts = new HashMap<>();
     private final Map<List<Integer>, BigDecimal> holds = new HashMap<>();
     private final Deque<Row> newest = new ArrayDeque<>();
     /** By their events, which may be read twice. */
@@ -123,7 +123,7 @@ public final class StatementCommand extends AboutAccounts {
     /** An entry with the account's balance after it. The names are null where it has no instrument or other account. */
     private record Row(
             StatementEntry entry,
-            DeskDirectory.FirmAccount account,
+            NameDirectory.Account account,
             BigDecimal balance,
             String symbol,
             String otherAccount) {
@@ -207,7 +207,7 @@ public final class StatementCommand extends AboutAccounts {
     /** From one participant's history at a feed process, unless the event stream reaches further back. */
     private void readEvents() {
         List<Integer> owners = accounts.values().stream()
-                .map(DeskDirectory.FirmAccount::participantId)
+                .map(NameDirectory.Account::participantId)
                 .distinct()
                 .toList();
         long kept = owners.size() == 1 ? desk().past().firstKept(owners.get(0)) : 0;
@@ -347,7 +347,7 @@ public final class StatementCommand extends AboutAccounts {
                         : names.instrument(entry.instrumentId()).text(),
                 entry.otherAccountId() == 0
                         ? null
-                        : new DeskDirectory.FirmAccount(
+                        : new NameDirectory.Account(
                                         entry.otherAccountId(), 0, names.accountName(entry.otherAccountId()))
                                 .label());
         if (isCsv && last == null) {
@@ -377,7 +377,7 @@ public final class StatementCommand extends AboutAccounts {
                         earlierRows == 0 || it.timeNs >= newest.element().entry.timeNs());
     }
 
-    private DeskDirectory.FirmAccount accountOf(Closing closing) {
+    private NameDirectory.Account accountOf(Closing closing) {
         return accounts.get(closing.news.closed().accountId());
     }
 

@@ -121,7 +121,7 @@ public final class AlertCommand extends CommandGroup {
 
         @Override
         protected int run() {
-            return tell(orNone(() -> desk().list(ListKind.ALERTS, AlertReportDecoder.class)));
+            return tell(orNone(() -> desk().list(ListKind.ALERTS, AlertReportDecoder::new)));
         }
     }
 
@@ -137,7 +137,7 @@ public final class AlertCommand extends CommandGroup {
                     "an alert " + id,
                     desk -> !desk.list(
                                     ListKind.ALERTS,
-                                    AlertReportDecoder.class,
+                                    AlertReportDecoder::new,
                                     each -> each.alert().alertId() == id)
                             .isEmpty());
         }

@@ -72,7 +72,7 @@ final class LiveOrderCommands {
         final boolean isLiveAt(TerminalSession desk) {
             return !desk.list(
                             ListKind.PARTICIPANT_ORDERS,
-                            ExecutionReportDecoder.class,
+                            ExecutionReportDecoder::new,
                             named(desk.directory()).test())
                     .isEmpty();
         }
@@ -107,7 +107,7 @@ final class LiveOrderCommands {
         final ReportFormatter find() {
             Predicate<ExecutionReportDecoder> isNamed = named().test();
             List<ExecutionReportDecoder> found =
-                    desk().list(ListKind.PARTICIPANT_ORDERS, ExecutionReportDecoder.class, isNamed);
+                    desk().list(ListKind.PARTICIPANT_ORDERS, ExecutionReportDecoder::new, isNamed);
             check(found.size() <= 1, "Several accounts have an order '" + name + "': name one with --account");
             return found.isEmpty() ? null : new ReportFormatter(desk(), found.get(0));
         }
@@ -124,7 +124,7 @@ final class LiveOrderCommands {
             List<String> texts = desk()
                     .list(
                             ListKind.PARTICIPANT_ORDERS,
-                            ExecutionReportDecoder.class,
+                            ExecutionReportDecoder::new,
                             order -> ReportFormatter.textId(order) != null)
                     .stream()
                     .map(ReportFormatter::textId)
@@ -349,7 +349,7 @@ final class LiveOrderCommands {
                 if (desk()
                         .list(
                                 ListKind.PARTICIPANT_ORDERS,
-                                ExecutionReportDecoder.class,
+                                ExecutionReportDecoder::new,
                                 now -> now.orderId() == orderId)
                         .stream()
                         .anyMatch(

@@ -10,6 +10,7 @@ import org.tallystick.client.ExchangeCommands;
 import org.tallystick.client.ExchangeSession;
 import org.tallystick.client.RequestOutcome;
 import org.tallystick.client.order.MassCancelBuilder;
+import org.tallystick.client.trading.NameDirectory;
 import org.tallystick.client.trading.Tradable;
 import org.tallystick.codecs.entry.ExecutionReportDecoder;
 import org.tallystick.codecs.entry.MassCancelReportDecoder;
@@ -24,7 +25,6 @@ import org.tallystick.terminal.desk.Amounts;
 import org.tallystick.terminal.desk.CancelNews;
 import org.tallystick.terminal.desk.CommandFailure;
 import org.tallystick.terminal.desk.DeskCommand;
-import org.tallystick.terminal.desk.DeskDirectory;
 import org.tallystick.terminal.desk.JsonFields;
 import org.tallystick.terminal.desk.ReportFormatter;
 import org.tallystick.terminal.desk.ShardAnswers;
@@ -84,7 +84,7 @@ final class ManyOrdersCommands {
             return (account == null
                             ? directory().ownAccounts()
                             : List.of(directory().ownAccount(account)))
-                    .stream().map(DeskDirectory.FirmAccount::id).toList();
+                    .stream().map(NameDirectory.Account::id).toList();
         }
     }
 
@@ -161,7 +161,7 @@ final class ManyOrdersCommands {
         }
 
         private MassCancelBuilder conditions() {
-            DeskDirectory.Firm owner =
+            NameDirectory.Participant owner =
                     participant == null ? directory().self() : directory().participant(participant);
             MassCancelBuilder request =
                     desk().session().cancelWhere().instrument(instrumentId()).side(side());
@@ -296,7 +296,7 @@ final class ManyOrdersCommands {
             return desk()
                     .list(
                             ListKind.PARTICIPANT_ORDERS,
-                            ExecutionReportDecoder.class,
+                            ExecutionReportDecoder::new,
                             order -> accountIds.contains(order.accountId())
                                     && (side == null || order.side() == side)
                                     && (instrumentId < 0 || order.instrumentId() == instrumentId))

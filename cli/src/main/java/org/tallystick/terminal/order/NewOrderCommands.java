@@ -15,6 +15,7 @@ import org.tallystick.client.clearing.LedgerListing;
 import org.tallystick.client.clearing.LedgerView;
 import org.tallystick.client.clearing.Position;
 import org.tallystick.client.order.OrderBuilder;
+import org.tallystick.client.trading.NameDirectory;
 import org.tallystick.client.trading.Tradable;
 import org.tallystick.codecs.entry.AlertReportDecoder;
 import org.tallystick.codecs.entry.ExecutionReportDecoder;
@@ -24,7 +25,6 @@ import org.tallystick.codecs.types.OrderField;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.terminal.console.ExitCodes;
 import org.tallystick.terminal.desk.CommandFailure;
-import org.tallystick.terminal.desk.DeskDirectory;
 import org.tallystick.terminal.desk.JsonFields;
 import org.tallystick.terminal.desk.ReportFormatter;
 import org.tallystick.terminal.desk.ShardScope;
@@ -69,7 +69,7 @@ final class NewOrderCommands {
             return terms.of(spec());
         }
 
-        final DeskDirectory.FirmAccount account() {
+        final NameDirectory.Account account() {
             return directory().ownAccount(accountName);
         }
 
@@ -87,7 +87,7 @@ final class NewOrderCommands {
                 desk().requireRules(TerminalSession.CLEARING_RULES);
             }
             OrderBuilder order = phrase.writeTo(desk().session().order(instrument.id()), instrument, desk().timeNs());
-            DeskDirectory.FirmAccount account = account();
+            NameDirectory.Account account = account();
             check(
                     !phrase.needsNamedAccount() || !account.name().isEmpty(),
                     "The anonymous account has no self-trade prevention: add --self-trade-group 1, or use a named --account");

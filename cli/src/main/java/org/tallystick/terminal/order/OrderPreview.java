@@ -8,13 +8,13 @@ import org.tallystick.client.clearing.ClearedInstrument;
 import org.tallystick.client.clearing.LedgerListing;
 import org.tallystick.client.clearing.LedgerView;
 import org.tallystick.client.clearing.OrderCost;
+import org.tallystick.client.trading.NameDirectory;
 import org.tallystick.client.trading.Tradable;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.codecs.types.Side;
 import org.tallystick.terminal.console.TextTable;
 import org.tallystick.terminal.desk.Amounts;
 import org.tallystick.terminal.desk.CommandFailure;
-import org.tallystick.terminal.desk.DeskDirectory;
 import org.tallystick.terminal.desk.JsonFields;
 import org.tallystick.terminal.desk.TerminalSession;
 import org.tallystick.terminal.desk.Wording;
@@ -26,7 +26,7 @@ import org.tallystick.terminal.desk.Wording;
  */
 record OrderPreview(ClearedInstrument instrument, Side side, BigDecimal price, String basis, OrderCost cost) {
     static OrderPreview of(
-            TerminalSession desk, OrderPhrase phrase, Tradable tradable, DeskDirectory.FirmAccount account) {
+            TerminalSession desk, OrderPhrase phrase, Tradable tradable, NameDirectory.Account account) {
         LedgerView ledger = desk.ledger(session -> LedgerListing.ofAccount(session, account.id()));
         ClearedInstrument instrument = ledger.instrument(tradable.id());
         if (instrument == null) {

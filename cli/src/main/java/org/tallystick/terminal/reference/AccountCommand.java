@@ -1,13 +1,13 @@
 package org.tallystick.terminal.reference;
 
 import java.util.List;
+import org.tallystick.client.trading.NameDirectory;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.terminal.console.CommandGroup;
 import org.tallystick.terminal.console.TextTable;
 import org.tallystick.terminal.desk.AboutAccounts;
 import org.tallystick.terminal.desk.CommandFailure;
 import org.tallystick.terminal.desk.DeskCommand;
-import org.tallystick.terminal.desk.DeskDirectory;
 import org.tallystick.terminal.desk.JsonFields;
 import org.tallystick.terminal.desk.ShardScope;
 import org.tallystick.terminal.desk.SharedIds;
@@ -31,11 +31,11 @@ import picocli.CommandLine.Parameters;
             StatementCommand.class
         })
 public final class AccountCommand extends CommandGroup {
-    static SharedIds.Added addOnShard(SharedIds ids, TerminalSession desk, DeskDirectory.Firm owner, String name) {
+    static SharedIds.Added addOnShard(SharedIds ids, TerminalSession desk, NameDirectory.Participant owner, String name) {
         return ids.add(
                 desk,
                 SharedIds.Kind.ACCOUNT,
-                owner.name() + '/' + (name.isEmpty() ? DeskDirectory.ANONYMOUS : name),
+                owner.name() + '/' + (name.isEmpty() ? NameDirectory.ANONYMOUS : name),
                 new SharedIds.Defined(desk.directory().wantedId(owner, name), ""),
                 id -> desk.session().defineAccount(id, owner.id(), name));
     }
@@ -64,14 +64,14 @@ public final class AccountCommand extends CommandGroup {
         @Override
         protected int run() {
             checkName("name", label);
-            String name = label.equals(DeskDirectory.ANONYMOUS) ? "" : label;
-            if (!directory().self().has(DeskDirectory.FirmRole.OPERATOR)) {
+            String name = label.equals(NameDirectory.ANONYMOUS) ? "" : label;
+            if (!directory().self().has(NameDirectory.Role.OPERATOR)) {
                 throw new CommandFailure(
                         RejectReason.NOT_AUTHORIZED,
                         desk().participant() + " is no operator. An operator adds the account:\n  tally account add "
                                 + label + " --participant " + (ownerName == null ? desk().participant() : ownerName));
             }
-            DeskDirectory.Firm owner =
+            NameDirectory.Participant owner =
                     ownerName == null ? directory().self() : directory().participant(ownerName);
             SharedIds.Added added = sharedIds() == null
                     ? new SharedIds.Added(directory().addAccount(owner, name), true)
@@ -82,7 +82,7 @@ public final class AccountCommand extends CommandGroup {
                         RejectReason.DUPLICATE_ID, owner.name() + " has an account " + label + " already.");
             }
             return isJson()
-                    ? print(AboutAccounts.json(new DeskDirectory.FirmAccount(id, owner.id(), name), owner.name()))
+                    ? print(AboutAccounts.json(new NameDirectory.Account(id, owner.id(), name), owner.name()))
                     : print(
                             added.isNew()
                                     ? "added the account " + label + " of " + owner.name()
@@ -102,7 +102,7 @@ public final class AccountCommand extends CommandGroup {
 
         @Override
         protected int run() {
-            List<DeskDirectory.FirmAccount> all = accounts();
+            List<NameDirectory.Account> all = accounts();
             if (isJson()) {
                 return print(new JsonFields()
                         .put("accounts", all.stream().map(this::json).toList()));

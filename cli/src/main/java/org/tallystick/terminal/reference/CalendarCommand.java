@@ -16,10 +16,12 @@ import org.tallystick.client.RequestOutcome;
 import org.tallystick.client.calendar.CalendarException;
 import org.tallystick.client.calendar.CalendarMessage;
 import org.tallystick.client.calendar.TradingCalendar;
+import org.tallystick.client.order.Listing;
 import org.tallystick.client.protection.ScheduledStep;
 import org.tallystick.client.trading.Tradable;
 import org.tallystick.codecs.EngineTime;
 import org.tallystick.codecs.entry.CalendarRequestEncoder;
+import org.tallystick.codecs.entry.ListedStepDecoder;
 import org.tallystick.codecs.schema.DataDictionary;
 import org.tallystick.codecs.types.ListKind;
 import org.tallystick.codecs.types.RejectReason;
@@ -55,7 +57,8 @@ public final class CalendarCommand extends CommandGroup {
     /** The next steps of an instrument, with an operator's overrides. */
     static List<ScheduledStep> stepsAhead(TerminalSession desk, Tradable instrument, int most) {
         desk.requireRules(OperatorRequest.CONTROL_RULES);
-        return desk.list(ListKind.SCHEDULE, instrument.id(), ScheduledStep.class, most);
+        Listing steps = desk.session().listing().begin(ListKind.SCHEDULE).instrument(instrument.id());
+        return desk.list(steps, ListedStepDecoder::new, any -> true, most).stream().map(ScheduledStep::of).toList();
     }
 
     private static String local(long timeNs, ZoneId zone) {

@@ -11,7 +11,10 @@ import org.tallystick.client.ExchangeCommands;
 import org.tallystick.client.protection.Block;
 import org.tallystick.client.protection.Limit;
 import org.tallystick.client.protection.Owner;
+import org.tallystick.client.trading.NameDirectory;
 import org.tallystick.codecs.MessageLimits;
+import org.tallystick.codecs.entry.ListedBlockDecoder;
+import org.tallystick.codecs.entry.ListedLimitDecoder;
 import org.tallystick.codecs.schema.ValueRange;
 import org.tallystick.codecs.types.LimitKind;
 import org.tallystick.codecs.types.ListKind;
@@ -22,7 +25,6 @@ import org.tallystick.terminal.console.ExitCodes;
 import org.tallystick.terminal.console.TextTable;
 import org.tallystick.terminal.desk.Amounts;
 import org.tallystick.terminal.desk.DeskCommand;
-import org.tallystick.terminal.desk.DeskDirectory;
 import org.tallystick.terminal.desk.JsonFields;
 import org.tallystick.terminal.desk.ShardScope;
 import org.tallystick.terminal.desk.TerminalSession;
@@ -155,7 +157,7 @@ final class LimitCommands {
             Supplier<Optional<Limit>> present = () -> desk()
                     .list(
                             ListKind.LIMITS,
-                            Limit.class,
+                            ListedLimitDecoder::new, Limit::of,
                             each -> each.owner().equals(owner)
                                     && each.instrumentId() == instrumentId
                                     && each.kind() == kind)
@@ -249,8 +251,8 @@ final class LimitCommands {
                     ? Owner.NO_ID
                     : directory().participant(participant).id();
             Predicate<Owner> isWanted = owner -> participant == null || owner.participantId() == id;
-            List<Limit> limits = desk().list(ListKind.LIMITS, Limit.class, each -> isWanted.test(each.owner()));
-            List<Block> blocks = desk().list(ListKind.BLOCKS, Block.class, each -> isWanted.test(each.owner()));
+            List<Limit> limits = desk().list(ListKind.LIMITS, ListedLimitDecoder::new, Limit::of, each -> isWanted.test(each.owner()));
+            List<Block> blocks = desk().list(ListKind.BLOCKS, ListedBlockDecoder::new, Block::of, each -> isWanted.test(each.owner()));
             OwnerNames names = new OwnerNames(desk());
             if (isJson()) {
                 return print(new JsonFields()
@@ -297,15 +299,15 @@ final class LimitCommands {
             part.check();
             desk().requireRules(OperatorRequest.CONTROL_RULES);
             check(
-                    participant != null || !directory().self().has(DeskDirectory.FirmRole.OPERATOR),
+                    participant != null || !directory().self().has(NameDirectory.Role.OPERATOR),
                     "An operator must name the participant");
-            DeskDirectory.Firm firm =
+            NameDirectory.Participant firm =
                     participant == null ? directory().self() : directory().participant(participant);
             Owner owner = part.of(directory(), firm);
             new OperatorRequest(message).of(owner, firm.name()).send(desk(), "Nothing was changed.");
 
             List<Block> others = new ArrayList<>(desk().list(
-                            ListKind.BLOCKS, Block.class, each -> each.owner().participantId() == firm.id()));
+                            ListKind.BLOCKS, ListedBlockDecoder::new, Block::of, each -> each.owner().participantId() == firm.id()));
             Block own = others.stream()
                     .filter(each -> each.owner().equals(owner))
                     .findFirst()

@@ -3,6 +3,7 @@ package org.tallystick.terminal.reference;
 import java.util.HashMap;
 import java.util.Map;
 import org.tallystick.client.protection.Owner;
+import org.tallystick.client.trading.NameDirectory;
 import org.tallystick.codecs.entry.ListedSessionStateDecoder;
 import org.tallystick.codecs.types.ListKind;
 import org.tallystick.codecs.types.Scope;
@@ -42,7 +43,7 @@ final class OwnerNames {
             return ShardScope.changeOfSession(session);
         }
 
-        Owner of(DeskDirectory directory, DeskDirectory.Firm firm) {
+        Owner of(DeskDirectory directory, NameDirectory.Participant firm) {
             return new Owner(
                     firm.id(),
                     account == null
@@ -82,7 +83,7 @@ final class OwnerNames {
 
     private String session(Owner owner) {
         if (sessions.isEmpty()) {
-            desk.list(ListKind.SESSIONS, ListedSessionStateDecoder.class)
+            desk.list(ListKind.SESSIONS, ListedSessionStateDecoder::new)
                     .forEach(each -> sessions.put(each.targetSessionId(), each.name()));
         }
         return sessions.getOrDefault(owner.sessionId(), Integer.toString(owner.sessionId()));

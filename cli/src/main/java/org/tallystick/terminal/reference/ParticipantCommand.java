@@ -2,13 +2,13 @@ package org.tallystick.terminal.reference;
 
 import java.util.ArrayList;
 import java.util.List;
+import org.tallystick.client.trading.NameDirectory;
 import org.tallystick.codecs.MessageLimits;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.terminal.console.CommandGroup;
 import org.tallystick.terminal.console.TextTable;
 import org.tallystick.terminal.desk.CommandFailure;
 import org.tallystick.terminal.desk.DeskCommand;
-import org.tallystick.terminal.desk.DeskDirectory;
 import org.tallystick.terminal.desk.JsonFields;
 import org.tallystick.terminal.desk.ShardScope;
 import org.tallystick.terminal.desk.SharedIds;
@@ -33,7 +33,7 @@ import picocli.CommandLine.Parameters;
             SessionCommands.Remove.class
         })
 public final class ParticipantCommand extends CommandGroup {
-    private static JsonFields json(DeskDirectory.Firm firm) {
+    private static JsonFields json(NameDirectory.Participant firm) {
         return new JsonFields()
                 .put("participantId", firm.id())
                 .put("name", firm.name())
@@ -87,11 +87,11 @@ public final class ParticipantCommand extends CommandGroup {
             int roles = (roleNames == null ? List.of("trader") : roleNames)
                     .stream()
                             .mapToInt(role -> 1
-                                    << Wording.value(DeskDirectory.FirmRole.class, "role", role)
+                                    << Wording.value(NameDirectory.Role.class, "role", role)
                                             .ordinal())
                             .reduce(0, (a, b) -> a | b);
             check(
-                    represented.isEmpty() || new DeskDirectory.Firm(0, name, roles).has(DeskDirectory.FirmRole.GATEWAY),
+                    represented.isEmpty() || new NameDirectory.Participant(0, name, roles).has(NameDirectory.Role.GATEWAY),
                     "--represents needs --roles gateway");
             check(
                     represented.size() <= MessageLimits.MAX_GROUP_ENTRIES,
@@ -107,15 +107,15 @@ public final class ParticipantCommand extends CommandGroup {
                     .add(
                             "participant",
                             directory()::participants,
-                            DeskDirectory.Firm::id,
+                            NameDirectory.Participant::id,
                             each -> each.name().equals(name),
                             free -> desk().session().defineParticipant(free, name, roles, others));
             if (id == 0) {
                 throw new CommandFailure(
                         RejectReason.DUPLICATE_ID, name + " exists already. See 'tally participant list'.");
             }
-            DeskDirectory.Firm firm = new DeskDirectory.Firm(id, name, roles);
-            boolean getsAccount = firm.has(DeskDirectory.FirmRole.TRADER) && !getsNoAccount;
+            NameDirectory.Participant firm = new NameDirectory.Participant(id, name, roles);
+            boolean getsAccount = firm.has(NameDirectory.Role.TRADER) && !getsNoAccount;
             if (getsAccount) {
                 try {
                     directory().addAccount(firm, name);
@@ -129,7 +129,7 @@ public final class ParticipantCommand extends CommandGroup {
 
         /** What the shard has already stays, so a repeat gives it only what it has missed. */
         private int addOnShard(int roles, int... others) {
-            String terms = SharedIds.termsOf(new DeskDirectory.Firm(0, name, roles), represented);
+            String terms = SharedIds.termsOf(new NameDirectory.Participant(0, name, roles), represented);
             SharedIds.Added added = sharedIds()
                     .add(
                             desk(),
@@ -137,8 +137,8 @@ public final class ParticipantCommand extends CommandGroup {
                             name,
                             new SharedIds.Defined(0, terms),
                             id -> desk().session().defineParticipant(id, name, roles, others));
-            DeskDirectory.Firm firm = new DeskDirectory.Firm(added.id(), name, roles);
-            boolean getsAccount = firm.has(DeskDirectory.FirmRole.TRADER) && !getsNoAccount;
+            NameDirectory.Participant firm = new NameDirectory.Participant(added.id(), name, roles);
+            boolean getsAccount = firm.has(NameDirectory.Role.TRADER) && !getsNoAccount;
             boolean isAccountNew = getsAccount
                     && AccountCommand.addOnShard(sharedIds(), desk(), firm, name)
                             .isNew();
@@ -147,7 +147,7 @@ public final class ParticipantCommand extends CommandGroup {
                     : print(name + " is there already" + (isAccountNew ? "; added the account " + name : ""));
         }
 
-        private int tell(DeskDirectory.Firm firm, boolean hasAccount) {
+        private int tell(NameDirectory.Participant firm, boolean hasAccount) {
             return isJson()
                     ? print(json(firm).put("account", hasAccount ? name : null))
                     : print("added " + name + ": " + String.join(", ", firm.roleNames())
@@ -167,7 +167,7 @@ public final class ParticipantCommand extends CommandGroup {
 
         @Override
         protected int run() {
-            List<DeskDirectory.Firm> all = orNone(() -> directory().participants());
+            List<NameDirectory.Participant> all = orNone(() -> directory().participants());
             if (isJson()) {
                 return print(new JsonFields()
                         .put(

@@ -10,6 +10,7 @@ import org.tallystick.client.protection.Protection;
 import org.tallystick.client.trading.Tradable;
 import org.tallystick.codecs.EngineTime;
 import org.tallystick.codecs.PriceProtection;
+import org.tallystick.codecs.entry.ListedProtectionDecoder;
 import org.tallystick.codecs.types.ListKind;
 import org.tallystick.terminal.console.TextTable;
 import org.tallystick.terminal.desk.Amounts;
@@ -27,7 +28,7 @@ record ProtectionView(Tradable instrument, Protection protection) {
     static List<ProtectionView> of(TerminalSession desk, List<Tradable> instruments) {
         Map<Integer, Protection> byId = new HashMap<>();
         if (desk.rulesVersion() >= OperatorRequest.CONTROL_RULES) {
-            desk.list(ListKind.PROTECTIONS, Protection.class).forEach(each -> byId.put(each.instrumentId(), each));
+            desk.list(ListKind.PROTECTIONS, ListedProtectionDecoder::new, Protection::of, any -> true).forEach(each -> byId.put(each.instrumentId(), each));
         }
         return instruments.stream()
                 .map(each -> new ProtectionView(each, byId.getOrDefault(each.id(), NOTHING)))

@@ -8,6 +8,7 @@ import java.util.TreeMap;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import org.tallystick.client.RequestOutcome;
+import org.tallystick.client.trading.NameDirectory;
 import org.tallystick.codecs.entry.ListedSessionStateDecoder;
 import org.tallystick.codecs.schema.CommandDefinition;
 import org.tallystick.codecs.schema.DataDictionary;
@@ -17,7 +18,6 @@ import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.terminal.console.TextTable;
 import org.tallystick.terminal.desk.CommandFailure;
 import org.tallystick.terminal.desk.DeskCommand;
-import org.tallystick.terminal.desk.DeskDirectory;
 import org.tallystick.terminal.desk.JsonFields;
 import org.tallystick.terminal.desk.ShardScope;
 import org.tallystick.terminal.desk.TerminalSession;
@@ -38,7 +38,7 @@ final class SessionCommands {
                 ? 0
                 : desk.directory().participant(participant).id();
         return desk.list(
-                ListKind.SESSIONS, ListedSessionStateDecoder.class, each -> id == 0 || each.participantId() == id);
+                ListKind.SESSIONS, ListedSessionStateDecoder::new, each -> id == 0 || each.participantId() == id);
     }
 
     static boolean isIdle(ListedSessionStateDecoder session) {
@@ -75,7 +75,7 @@ final class SessionCommands {
         protected int run() {
             List<ListedSessionStateDecoder> all = sessions(desk(), participant);
             Map<Integer, String> owners = directory().participants().stream()
-                    .collect(Collectors.toMap(DeskDirectory.Firm::id, DeskDirectory.Firm::name));
+                    .collect(Collectors.toMap(NameDirectory.Participant::id, NameDirectory.Participant::name));
             if (isJson()) {
                 return print(new JsonFields()
                         .put(

@@ -13,9 +13,9 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.tallystick.client.access.KeyTable;
+import org.tallystick.client.trading.NameDirectory;
 import org.tallystick.codecs.keys.KeyRole;
 import org.tallystick.codecs.types.TraderStatus;
-import org.tallystick.terminal.desk.DeskDirectory;
 import org.tallystick.terminal.desk.ShardAnswers;
 import org.tallystick.terminal.desk.SharedIds;
 import org.tallystick.terminal.desk.Wording;
@@ -134,7 +134,7 @@ final class ShardDifferences {
         boolean areEqual = holders.values().stream().allMatch(any::equals);
         // A shard makes an anonymous account when it first needs it.
         if (versions.size() == 1
-                || areEqual && kind == SharedIds.Kind.ACCOUNT && DeskDirectory.ANONYMOUS.equals(label(name))) {
+                || areEqual && kind == SharedIds.Kind.ACCOUNT && NameDirectory.ANONYMOUS.equals(label(name))) {
             return;
         }
         boolean isFree = versions.getOrDefault(MISSING, List.of()).stream()

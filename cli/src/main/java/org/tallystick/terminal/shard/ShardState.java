@@ -9,7 +9,9 @@ import org.tallystick.client.RequestOutcome;
 import org.tallystick.client.access.KeyTable;
 import org.tallystick.client.access.TokenTable;
 import org.tallystick.client.protection.Block;
+import org.tallystick.client.trading.NameDirectory;
 import org.tallystick.codecs.Rules;
+import org.tallystick.codecs.entry.ListedBlockDecoder;
 import org.tallystick.codecs.types.ListKind;
 import org.tallystick.codecs.types.Scope;
 import org.tallystick.codecs.types.TraderStatus;
@@ -44,7 +46,7 @@ record ShardState(
         DeskDirectory directory = desk.directory();
         var definitions = SharedIds.read(desk, List.of(SharedIds.Kind.values()));
         Map<Integer, String> firms = directory.participants().stream()
-                .collect(Collectors.toMap(DeskDirectory.Firm::id, DeskDirectory.Firm::name));
+                .collect(Collectors.toMap(NameDirectory.Participant::id, NameDirectory.Participant::name));
         Map<String, String> owners = new HashMap<>();
         directory.accountsByOwner().forEach((name, account) -> owners.put(name, firms.get(account.participantId())));
         Map<String, KeyTable.Entry> keys = new LinkedHashMap<>();
@@ -57,7 +59,7 @@ record ShardState(
         if (desk.rulesVersion() >= BLOCK_RULES) {
             // Sessions are those of one shard.
             for (Block block :
-                    desk.list(ListKind.BLOCKS, Block.class, each -> each.owner().scope() != Scope.SESSION)) {
+                    desk.list(ListKind.BLOCKS, ListedBlockDecoder::new, Block::of, each -> each.owner().scope() != Scope.SESSION)) {
                 String firm = String.valueOf(firms.get(block.owner().participantId()));
                 blocks.put(
                         block.owner().scope() == Scope.ACCOUNT
@@ -70,8 +72,8 @@ record ShardState(
                         block.status());
             }
         }
-        boolean seesAll = directory.self().has(DeskDirectory.FirmRole.OPERATOR)
-                || directory.self().has(DeskDirectory.FirmRole.AUDITOR);
+        boolean seesAll = directory.self().has(NameDirectory.Role.OPERATOR)
+                || directory.self().has(NameDirectory.Role.AUDITOR);
         return new ShardState(desk.rulesVersion(), seesAll, definitions, owners, keys, tokensAt(desk), blocks);
     }
 

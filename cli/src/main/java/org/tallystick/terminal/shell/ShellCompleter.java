@@ -12,6 +12,7 @@ import org.jline.reader.Completer;
 import org.jline.reader.LineReader;
 import org.jline.reader.ParsedLine;
 import org.tallystick.client.clearing.Asset;
+import org.tallystick.client.trading.NameDirectory;
 import org.tallystick.client.trading.Tradable;
 import org.tallystick.codecs.entry.AlertReportDecoder;
 import org.tallystick.codecs.entry.ExecutionReportDecoder;
@@ -24,7 +25,6 @@ import org.tallystick.codecs.types.Topic;
 import org.tallystick.codecs.types.TradingPhase;
 import org.tallystick.codecs.types.TransferKind;
 import org.tallystick.terminal.desk.CommandFailure;
-import org.tallystick.terminal.desk.DeskDirectory;
 import org.tallystick.terminal.desk.ReportFormatter;
 import org.tallystick.terminal.desk.TerminalSession;
 import org.tallystick.terminal.desk.Wording;
@@ -142,13 +142,13 @@ final class ShellCompleter implements Completer {
                 ask(
                         options,
                         desk -> plain(desk.directory().participants().stream()
-                                .map(DeskDirectory.Firm::name)
+                                .map(NameDirectory.Participant::name)
                                 .toList()));
             case "ACCOUNT" ->
                 ask(
                         options,
                         desk -> plain(desk.directory().ownAccounts().stream()
-                                .map(DeskDirectory.FirmAccount::label)
+                                .map(NameDirectory.Account::label)
                                 .toList()));
             case DictionaryCommand.ANY_ACCOUNT ->
                 ask(options, desk -> plain(desk.directory().accountsByOwner().keySet()));
@@ -156,7 +156,7 @@ final class ShellCompleter implements Completer {
             case "ALERT" ->
                 ask(
                         options,
-                        desk -> plain(desk.list(ListKind.ALERTS, AlertReportDecoder.class).stream()
+                        desk -> plain(desk.list(ListKind.ALERTS, AlertReportDecoder::new).stream()
                                 .map(each -> Long.toString(each.alert().alertId()))
                                 .toList()));
             case "TERM" -> plain(OrderTerm.words());
@@ -192,7 +192,7 @@ final class ShellCompleter implements Completer {
     }
 
     private static List<Candidate> orders(TerminalSession desk, String word) {
-        return desk.list(ListKind.PARTICIPANT_ORDERS, ExecutionReportDecoder.class).stream()
+        return desk.list(ListKind.PARTICIPANT_ORDERS, ExecutionReportDecoder::new).stream()
                 .flatMap(order -> Stream.of(ReportFormatter.number(order.orderId()), textName(order))
                         .filter(name -> name != null && name.startsWith(word))
                         .map(name -> new Candidate(

@@ -25,6 +25,7 @@ import org.tallystick.client.clearing.Liquidation;
 import org.tallystick.client.market.DropCopyListener;
 import org.tallystick.client.market.MarketFeed;
 import org.tallystick.client.protection.Refusal;
+import org.tallystick.client.trading.NameDirectory;
 import org.tallystick.codecs.EngineTime;
 import org.tallystick.codecs.entry.AlertReportDecoder;
 import org.tallystick.codecs.entry.ExecutionReportDecoder;
@@ -36,7 +37,6 @@ import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.terminal.desk.AlertNews;
 import org.tallystick.terminal.desk.BustNews;
 import org.tallystick.terminal.desk.CancelNews;
-import org.tallystick.terminal.desk.DeskDirectory;
 import org.tallystick.terminal.desk.JsonFields;
 import org.tallystick.terminal.desk.LiquidationNews;
 import org.tallystick.terminal.desk.RefusalNews;
@@ -249,7 +249,7 @@ final class Watch {
                     && isWanted(it.instrumentId())
                     && feed.names().account(it.accountId()).participantId() == ownId) {
                 desk.directory().learn(feed, it.instrumentId(), it.accountId());
-                DeskDirectory.FirmAccount account = desk.directory().account(it.accountId());
+                NameDirectory.Account account = desk.directory().account(it.accountId());
                 ClearedInstrument instrument = desk.directory().cleared(it.instrumentId());
                 tell(
                         it.cause().name(),

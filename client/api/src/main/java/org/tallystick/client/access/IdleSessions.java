@@ -3,10 +3,9 @@ package org.tallystick.client.access;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import org.tallystick.client.ListReader;
 import org.tallystick.client.RequestClient;
 import org.tallystick.client.RequestOutcome;
-import org.tallystick.client.order.Listing;
-import org.tallystick.codecs.entry.ListEndDecoder;
 import org.tallystick.codecs.entry.ListedSessionStateDecoder;
 import org.tallystick.codecs.schema.OperatorCommand;
 import org.tallystick.codecs.types.ListKind;
@@ -18,14 +17,9 @@ import org.tallystick.codecs.types.RejectReason;
  */
 public final class IdleSessions {
     private final RequestClient client;
-    private final String prefix;
-    private final Listing listing;
-    private final List<ListedSessionStateDecoder> found = new ArrayList<>();
 
-    private IdleSessions(RequestClient client, String prefix) {
+    private IdleSessions(RequestClient client) {
         this.client = client;
-        this.prefix = prefix + "-";
-        listing = client.session().listing().begin(ListKind.SESSIONS);
     }
 
     /**
@@ -36,26 +30,16 @@ public final class IdleSessions {
      * @param prefix that of the leases
      */
     public static void remove(RequestClient client, String prefix) {
-        new IdleSessions(client, prefix).readPage();
+        IdleSessions idle = new IdleSessions(client);
+        List<ListedSessionStateDecoder> found = new ArrayList<>();
+        ListReader.of(client)
+                .pages(ListKind.SESSIONS, page -> page.all(ListedSessionStateDecoder::new).stream()
+                        .filter(session -> session.name().startsWith(prefix + "-"))
+                        .forEach(found::add))
+                .thenRun(() -> idle.removeNext(idle.leftOver(found)));
     }
 
-    private void readPage() {
-        client.submit(listing::requestPage).thenAccept(page -> {
-            ListEndDecoder end = page.first(ListEndDecoder::new);
-            if (end != null && listing.advance(end)) {
-                page.all(ListedSessionStateDecoder::new).stream()
-                        .filter(session -> session.name().startsWith(prefix))
-                        .forEach(found::add);
-                if (listing.isComplete()) {
-                    removeNext(leftOver());
-                } else {
-                    readPage();
-                }
-            }
-        });
-    }
-
-    private Iterator<ListedSessionStateDecoder> leftOver() {
+    private Iterator<ListedSessionStateDecoder> leftOver(List<ListedSessionStateDecoder> found) {
         int owner = found.stream()
                 .filter(session -> session.targetSessionId() == client.session().sessionId())
                 .mapToInt(ListedSessionStateDecoder::participantId)

@@ -1,9 +1,8 @@
 package org.tallystick.client.trading;
 
-import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import org.agrona.collections.Int2ObjectHashMap;
+import java.util.Set;
 import org.tallystick.client.clearing.Asset;
 
 /** The instruments of one venue and the participant's accounts there, by the names that the user writes. */
@@ -15,10 +14,8 @@ final class Catalogue {
     /** What follows each name: a dot and the venue at a router of venues, else nothing. */
     final String suffix;
 
-    final Int2ObjectHashMap<Asset> assets = new Int2ObjectHashMap<>();
-
-    private final Map<String, Tradable> bySymbol = new LinkedHashMap<>();
-    private final Int2ObjectHashMap<Tradable> byId = new Int2ObjectHashMap<>();
+    final NameIndex<Asset> assets = new NameIndex<>(Asset::id, Asset::symbol);
+    final NameIndex<Tradable> instruments = new NameIndex<>(Tradable::id, Tradable::symbol);
     private final Map<String, Integer> accounts = new LinkedHashMap<>();
 
     Catalogue(String venue, boolean isShard) {
@@ -26,30 +23,24 @@ final class Catalogue {
         suffix = venue.isEmpty() || isShard ? "" : "." + venue;
     }
 
-    /** Returns whether it is new. */
-    boolean add(Tradable instrument) {
-        byId.put(instrument.id(), instrument);
-        return bySymbol.put(instrument.symbol(), instrument) == null;
-    }
-
     void addAccount(String name, int accountId) {
         accounts.put(name + suffix, accountId);
     }
 
-    Collection<Tradable> instruments() {
-        return bySymbol.values();
-    }
-
     Tradable instrument(int instrumentId) {
-        return byId.get(instrumentId);
+        return instruments.get(instrumentId);
     }
 
     Tradable instrument(String symbol) {
-        return named(bySymbol, "symbol", symbol);
+        Tradable found = instruments.get(symbol);
+        if (found == null) {
+            throw unknown(instruments.names(), "symbol", symbol);
+        }
+        return found;
     }
 
     String symbol(int instrumentId) {
-        Tradable instrument = byId.get(instrumentId);
+        Tradable instrument = instruments.get(instrumentId);
         return instrument == null ? "#" + instrumentId + suffix : instrument.symbol();
     }
 
@@ -58,7 +49,10 @@ final class Catalogue {
     }
 
     int accountId(String name) {
-        return named(accounts, "account", name);
+        if (!hasAccount(name)) {
+            throw unknown(accounts.keySet(), "account", name);
+        }
+        return accounts.get(name);
     }
 
     /** The one that was listed first, 0 without any. */
@@ -66,14 +60,10 @@ final class Catalogue {
         return accounts.isEmpty() ? 0 : accounts.values().iterator().next();
     }
 
-    private static <T> T named(Map<String, T> all, String what, String name) {
-        T found = all.get(name);
-        if (found == null) {
-            throw new IllegalArgumentException("unknown " + what + " '" + name + "'; known are "
-                    + all.keySet().stream().limit(NAMES_IN_ERROR).toList()
-                    + (all.size() > NAMES_IN_ERROR ? " and more" : "")
-                    + ". If it was defined after connecting, call refresh().join()");
-        }
-        return found;
+    private static IllegalArgumentException unknown(Set<String> all, String what, String name) {
+        return new IllegalArgumentException("unknown " + what + " '" + name + "'; known are "
+                + all.stream().limit(NAMES_IN_ERROR).toList()
+                + (all.size() > NAMES_IN_ERROR ? " and more" : "")
+                + ". If it was defined after connecting, call refresh().join()");
     }
 }

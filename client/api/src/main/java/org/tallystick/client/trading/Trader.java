@@ -114,7 +114,7 @@ public sealed class Trader implements AutoCloseable permits Router {
     /** As of the last connect or {@link #refresh}. */
     public final List<Tradable> instruments() {
         return Stream.of(venues)
-                .flatMap(venue -> venue.catalogue.instruments().stream())
+                .flatMap(venue -> venue.catalogue.instruments.all().stream())
                 .toList();
     }
 

@@ -230,7 +230,7 @@ final class VenueSession implements SessionListener, ConnectionListener {
     @Override
     public void onListedInstrument(ListedInstrumentDecoder report) {
         Tradable instrument = Tradable.of(report, catalogue.suffix);
-        if (catalogue.add(instrument)) {
+        if (catalogue.instruments.put(instrument)) {
             trader.onNewSymbol(instrument.symbol(), this);
             callbacks.tell(listener -> listener.onInstrument(instrument));
         }
@@ -238,7 +238,7 @@ final class VenueSession implements SessionListener, ConnectionListener {
 
     @Override
     public void onListedAsset(ListedAssetDecoder report) {
-        catalogue.assets.put(report.assetId(), new Asset(report.assetId(), report.symbol(), report.decimals()));
+        catalogue.assets.put(new Asset(report.assetId(), report.symbol(), report.decimals()));
     }
 
     @Override

@@ -5,6 +5,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.tallystick.client.trading.NameDirectory;
 import org.tallystick.codecs.schema.FieldKind;
 import org.tallystick.gateway.http.ApiException;
 import org.tallystick.gateway.http.Caller;
@@ -65,7 +66,7 @@ final class Owners {
                 party -> party.accounts().stream()
                         .filter(account -> isNumber
                                 ? text.equals(Integer.toString(account.id()))
-                                : isName(text, party, account.name()))
+                                : NameDirectory.isName(text, party.name(), account.name()))
                         .map(Party.Holding::id));
     }
 
@@ -79,14 +80,8 @@ final class Owners {
                 party -> market.sessions(party.id()).entrySet().stream()
                         .filter(session -> isNumber
                                 ? text.equals(session.getKey().toString())
-                                : isName(text, party, session.getValue()))
+                                : NameDirectory.isName(text, party.name(), session.getValue()))
                         .map(Map.Entry::getKey));
-    }
-
-    private static boolean isName(String text, Party owner, String name) {
-        return text.equals(name)
-                || text.equals(owner.name() + '/' + name)
-                || name.isEmpty() && text.equals(owner.name());
     }
 
     private int find(FieldKind kind, String key, Function<Party, Stream<Integer>> matches) {

@@ -6,12 +6,12 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeParseException;
 import java.util.concurrent.TimeUnit;
+import org.tallystick.client.trading.Tradable;
 import org.tallystick.codecs.DecimalText;
 import org.tallystick.codecs.MessageLimits;
 import org.tallystick.codecs.schema.ValueRange;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.codecs.types.Side;
-import org.tallystick.gateway.fix.message.ListedReference.Security;
 import quickfix.FieldException;
 import quickfix.FieldMap;
 import quickfix.FieldNotFound;
@@ -49,11 +49,11 @@ public final class FixValues {
         };
     }
 
-    static long price(FieldMap request, int tag, Security security) {
+    static long price(FieldMap request, int tag, Tradable security) {
         return decimal(request, tag, security.priceDecimals(), RejectReason.PRICE_OFF_TICK);
     }
 
-    static long quantity(FieldMap request, int tag, Security security) {
+    static long quantity(FieldMap request, int tag, Tradable security) {
         return decimal(request, tag, security.qtyDecimals(), RejectReason.QUANTITY_OFF_LOT);
     }
 
@@ -80,7 +80,7 @@ public final class FixValues {
         return units;
     }
 
-    static long of(FieldMap request, FixFields.PlainField field, Security security) {
+    static long of(FieldMap request, FixFields.PlainField field, Tradable security) {
         return switch (field.definition().kind()) {
             case PRICE -> price(request, field.tag(), security);
             case QUANTITY -> quantity(request, field.tag(), security);

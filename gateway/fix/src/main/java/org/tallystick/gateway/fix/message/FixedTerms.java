@@ -1,6 +1,7 @@
 package org.tallystick.gateway.fix.message;
 
 import java.util.List;
+import org.tallystick.client.trading.Tradable;
 import org.tallystick.codecs.TaggedTerms;
 import org.tallystick.codecs.entry.ExecutionReportDecoder;
 import org.tallystick.codecs.types.OrdType;
@@ -8,7 +9,6 @@ import org.tallystick.codecs.types.OrderTermsDecoder;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.codecs.types.TimeInForce;
 import org.tallystick.codecs.types.TrailUnit;
-import org.tallystick.gateway.fix.message.ListedReference.Security;
 import quickfix.FieldMap;
 import quickfix.field.ExpireDate;
 
@@ -24,7 +24,7 @@ final class FixedTerms {
     private FixedTerms() {}
 
     /** Refuses a replace that states another value than the order has. */
-    static void check(FieldMap request, ExecutionReportDecoder order, Security security) {
+    static void check(FieldMap request, ExecutionReportDecoder order, Tradable security) {
         FixOrderType type = ReportWriter.typeOf(order);
         require(FixValues.side(request) == order.side(), FixFields.SIDE);
         require(type.isRestatedBy(FixFields.get(request, FixFields.ORD_TYPE)), FixFields.ORD_TYPE);
@@ -85,7 +85,7 @@ final class FixedTerms {
         };
     }
 
-    private static boolean hasOffset(FieldMap request, ExecutionReportDecoder order, Security security) {
+    private static boolean hasOffset(FieldMap request, ExecutionReportDecoder order, Tradable security) {
         OrderTermsDecoder terms = order.terms();
         long stated = NewOrders.offsetOf(request, security);
         boolean isInBasisPoints = NewOrders.IN_BASIS_POINTS.equals(FixFields.get(request, FixFields.PEG_OFFSET_TYPE));

@@ -6,8 +6,8 @@ import java.util.List;
 import org.tallystick.client.clearing.Asset;
 import org.tallystick.client.market.AccountPosition;
 import org.tallystick.client.market.ReplicaBook;
+import org.tallystick.client.trading.Tradable;
 import org.tallystick.codecs.DecimalText;
-import org.tallystick.gateway.fix.message.ListedReference.Security;
 import quickfix.Message;
 import quickfix.field.Account;
 import quickfix.field.AccountType;
@@ -66,7 +66,7 @@ public final class ListAnswers {
             return List.of(securityList(request, id, SecurityRequestResult.INVALID_OR_UNSUPPORTED_REQUEST));
         }
         String symbol = type == SecurityListRequestType.SYMBOL ? FixFields.get(request, FixFields.SYMBOL) : null;
-        List<Security> all = reference.securities().stream()
+        List<Tradable> all = reference.securities().stream()
                 .filter(each -> symbol == null || symbol.equals(each.symbol()))
                 .toList();
         if (all.isEmpty()) {
@@ -95,18 +95,18 @@ public final class ListAnswers {
 
     /** FIX 4.4 has no tags for the tick and the greatest quantity, so the text has them too. */
     private static void describe(
-            FixBody message, Security security, ListedReference reference, boolean sendsExtraTags) {
-        Asset quote = reference.quoteAsset(security.id());
-        String tick = DecimalText.toString(security.tick(), security.priceDecimals());
+            FixBody message, Tradable security, ListedReference reference, boolean sendsExtraTags) {
+        Asset quote = reference.names.quoteAsset(security.id());
+        String tick = DecimalText.toString(security.tickSize(), security.priceDecimals());
         String maxQty = DecimalText.toString(security.maxQty(), security.qtyDecimals());
         message.add(FixFields.SYMBOL, security.symbol()).add(SecurityDesc.FIELD, security.description());
-        if (reference.isUnprotected(security.id())) {
+        if (reference.names.isUnprotected(security.id())) {
             message.add(NoInstrAttrib.FIELD, 1)
                     .add(InstrAttribType.FIELD, ATTRIBUTE_AS_TEXT)
                     .add(InstrAttribValue.FIELD, "unprotected");
         }
         message.add(quickfix.field.Currency.FIELD, quote == null ? null : quote.symbol())
-                .decimal(RoundLot.FIELD, security.lot(), security.qtyDecimals())
+                .decimal(RoundLot.FIELD, security.lotSize(), security.qtyDecimals())
                 .decimal(MinTradeVol.FIELD, security.minQty(), security.qtyDecimals())
                 .add(Text.FIELD, "tick=" + tick + " maxQty=" + maxQty)
                 .add(FixFields.MIN_PRICE_INCREMENT, sendsExtraTags ? tick : null)

@@ -3,13 +3,14 @@ package org.tallystick.gateway.fix.message;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.tallystick.client.order.OrderBuilder;
+import org.tallystick.client.trading.Tradable;
 import org.tallystick.codecs.Rules;
+import org.tallystick.codecs.types.InstrumentKind;
 import org.tallystick.codecs.types.OrdType;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.codecs.types.Side;
 import org.tallystick.codecs.types.TimeInForce;
 import org.tallystick.codecs.types.TrailUnit;
-import org.tallystick.gateway.fix.message.ListedReference.Security;
 import quickfix.FieldMap;
 import quickfix.field.CashOrderQty;
 import quickfix.field.DiscretionInst;
@@ -68,11 +69,11 @@ final class NewOrders {
     }
 
     /** Whether a tag holds the 0 that many engines send for a value that the order does not have. */
-    static boolean isFiller(FieldMap order, int tag, Security security) {
+    static boolean isFiller(FieldMap order, int tag, Tradable security) {
         String type = FixFields.get(order, FixFields.ORD_TYPE, "?");
         boolean mayBeFiller = tag == FixFields.MIN_QTY
-                || tag == FixFields.STOP_PX && ("125BK".contains(type) || "P".equals(type) && !security.isSpread())
-                || tag == FixFields.PRICE && ("35K".contains(type) || "1P".contains(type) && !security.isSpread());
+                || tag == FixFields.STOP_PX && ("125BK".contains(type) || "P".equals(type) && security.kind() != InstrumentKind.SPREAD)
+                || tag == FixFields.PRICE && ("35K".contains(type) || "1P".contains(type) && security.kind() != InstrumentKind.SPREAD);
         return mayBeFiller && isZero(order, tag);
     }
 
@@ -81,7 +82,7 @@ final class NewOrders {
         return execInst == null ? List.of() : List.of(execInst.split(" "));
     }
 
-    static void read(FieldMap order, Security security, Rules rules, OrderBuilder builder) {
+    static void read(FieldMap order, Tradable security, Rules rules, OrderBuilder builder) {
         checkSupported(order);
         if (!order.isSetField(FixFields.ORDER_QTY)) {
             throw new RefusedRequestException(RejectReason.MISSING_FIELD, "OrderQty(38) is needed");
@@ -145,7 +146,7 @@ final class NewOrders {
         }
     }
 
-    private static void offset(FieldMap order, FixOrderType type, Side side, Security security, OrderBuilder builder) {
+    private static void offset(FieldMap order, FixOrderType type, Side side, Tradable security, OrderBuilder builder) {
         String unit = FixFields.get(order, FixFields.PEG_OFFSET_TYPE, AS_PRICE);
         boolean isTrailing = type.ordType(side) == OrdType.TRAILING_STOP;
         boolean isInBasisPoints = isTrailing && IN_BASIS_POINTS.equals(unit);
@@ -171,15 +172,15 @@ final class NewOrders {
     }
 
     /** PegOffsetValue(211) in ticks or basis points. */
-    static long offsetOf(FieldMap order, Security security) {
+    static long offsetOf(FieldMap order, Tradable security) {
         if (!AS_PRICE.equals(FixFields.get(order, FixFields.PEG_OFFSET_TYPE, AS_PRICE))) {
             return FixValues.whole(order, FixFields.PEG_OFFSET);
         }
         long distance = FixValues.price(order, FixFields.PEG_OFFSET, security);
-        if (distance != FixValues.ABSENT && distance % security.tick() != 0) {
+        if (distance != FixValues.ABSENT && distance % security.tickSize() != 0) {
             throw new RefusedRequestException(
                     RejectReason.PRICE_OFF_TICK, "PegOffsetValue(211) must be a multiple of the tick");
         }
-        return distance == FixValues.ABSENT ? distance : distance / security.tick();
+        return distance == FixValues.ABSENT ? distance : distance / security.tickSize();
     }
 }

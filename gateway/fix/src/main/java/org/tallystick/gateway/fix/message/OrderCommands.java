@@ -14,11 +14,11 @@ import org.tallystick.client.order.ChangeBuilder;
 import org.tallystick.client.order.MassCancelBuilder;
 import org.tallystick.client.order.OrderBuilder;
 import org.tallystick.client.order.QuoteBuilder;
+import org.tallystick.client.trading.Tradable;
 import org.tallystick.codecs.MessageLimits;
 import org.tallystick.codecs.entry.ExecutionReportDecoder;
 import org.tallystick.codecs.schema.FieldDefinition;
 import org.tallystick.codecs.types.RejectReason;
-import org.tallystick.gateway.fix.message.ListedReference.Security;
 import quickfix.FieldMap;
 import quickfix.Group;
 import quickfix.Message;
@@ -81,9 +81,9 @@ public final class OrderCommands {
     }
 
     public long newOrder(Message request) {
-        Security security = reference.security(request);
+        Tradable security = reference.security(request);
         OrderBuilder builder = session.order(security.id()).account(account(request));
-        NewOrders.read(request, security, reference.rules(), builder);
+        NewOrders.read(request, security, reference.names.rules(), builder);
         return send(request, FixFields.CL_ORD_ID, builder::send);
     }
 
@@ -102,18 +102,18 @@ public final class OrderCommands {
             if (order.isSetField(Account.FIELD) && account(order) != account) {
                 throw new RefusedRequestException(RejectReason.BAD_GROUP, "the orders of a list have one Account(1)");
             }
-            Security security = reference.security(order);
+            Tradable security = reference.security(order);
             builder = builder == null
                     ? session.order(security.id()).account(account)
                     : builder.linkedOrder(security.id());
             inherit(orders.get(0), security, builder);
             inherit(request, security, builder);
-            NewOrders.read(order, security, reference.rules(), builder);
+            NewOrders.read(order, security, reference.names.rules(), builder);
         }
         return send(request, ListID.FIELD, builder::send);
     }
 
-    private static void inherit(FieldMap from, Security security, OrderBuilder builder) {
+    private static void inherit(FieldMap from, Tradable security, OrderBuilder builder) {
         for (FixFields.PlainField field : FixFields.PLAIN) {
             if (field.definition().role() == FieldDefinition.Role.INHERITED && from.isSetField(field.tag())) {
                 builder.set(field.definition(), FixValues.of(from, field, security));
@@ -130,7 +130,7 @@ public final class OrderCommands {
     }
 
     public long replace(Message request) {
-        Security security = reference.security(request);
+        Tradable security = reference.security(request);
         NewOrders.checkSupported(request);
         ExecutionReportDecoder known = known(request, OrigClOrdID.FIELD);
         long stop = NewOrders.isFiller(request, FixFields.STOP_PX, security)
@@ -262,7 +262,7 @@ public final class OrderCommands {
         }
         QuoteBuilder quote = null;
         for (Group entry : entries) {
-            Security security = reference.security(entry);
+            Tradable security = reference.security(entry);
             quote = quote == null ? session.quote(security.id()).account(account(request)) : quote.and(security.id());
             quote.bid(
                     size(request, entry, BidPx.FIELD, BidSize.FIELD, DefBidSize.FIELD, security),
@@ -275,7 +275,7 @@ public final class OrderCommands {
     }
 
     private static long size(
-            Message request, Group entry, int priceTag, int sizeTag, int defaultTag, Security security) {
+            Message request, Group entry, int priceTag, int sizeTag, int defaultTag, Tradable security) {
         if (entry.isSetField(sizeTag) || !entry.isSetField(priceTag)) {
             return FixValues.quantity(entry, sizeTag, security);
         }

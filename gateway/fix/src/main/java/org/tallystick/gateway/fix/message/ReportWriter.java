@@ -8,6 +8,7 @@ import java.util.stream.Stream;
 import org.tallystick.client.clearing.Asset;
 import org.tallystick.client.clearing.Liquidation;
 import org.tallystick.client.protection.Refusal;
+import org.tallystick.client.trading.Tradable;
 import org.tallystick.codecs.DecimalText;
 import org.tallystick.codecs.TaggedTerms;
 import org.tallystick.codecs.entry.BusinessMessageRejectDecoder;
@@ -34,7 +35,6 @@ import org.tallystick.codecs.types.RestateReason;
 import org.tallystick.codecs.types.Side;
 import org.tallystick.codecs.types.Standing;
 import org.tallystick.codecs.types.TrailUnit;
-import org.tallystick.gateway.fix.message.ListedReference.Security;
 import quickfix.field.Account;
 import quickfix.field.AvgPx;
 import quickfix.field.CumQty;
@@ -128,7 +128,7 @@ public final class ReportWriter {
         FixBody body = order(report, clOrdId, execId, execType).add(OrigClOrdID.FIELD, origClOrdId);
         boolean isEntry = execType == ExecType.NEW || execType == ExecType.REJECTED;
         body.add(ListID.FIELD, isEntry && MsgType.ORDER_LIST.equals(cause) ? id : null);
-        Security security = reference.security(order.instrumentId());
+        Tradable security = reference.security(order.instrumentId());
         return switch (execType) {
             case TRADE -> fill(body, order, security);
             case CANCELED -> body.add(Text.FIELD, FixRejects.text(order.cancelReason()));
@@ -173,7 +173,7 @@ public final class ReportWriter {
 
     private FixBody order(ExchangeReport report, String clOrdId, String execId, ExecType execType) {
         ExecutionReportDecoder order = report.execution();
-        Security security = reference.security(order.instrumentId());
+        Tradable security = reference.security(order.instrumentId());
         FixOrderType type = typeOf(order);
         OrderTermsDecoder terms = order.terms();
         boolean hasPegPrice = order.ordType() == OrdType.PEGGED && terms != null && order.orderId() != ABSENT;
@@ -217,7 +217,7 @@ public final class ReportWriter {
                 .collect(Collectors.joining(" "));
     }
 
-    private FixBody terms(FixBody body, ExecutionReportDecoder order, Security security) {
+    private FixBody terms(FixBody body, ExecutionReportDecoder order, Tradable security) {
         OrderTermsDecoder terms = order.terms();
         if (terms.trailOffset() != ABSENT) {
             boolean isInTicks = terms.trailUnit() != TrailUnit.BASIS_POINTS;
@@ -251,7 +251,7 @@ public final class ReportWriter {
         return body;
     }
 
-    private FixBody fill(FixBody body, ExecutionReportDecoder order, Security security) {
+    private FixBody fill(FixBody body, ExecutionReportDecoder order, Tradable security) {
         body.decimal(LastQty.FIELD, order.lastQty(), security.qtyDecimals())
                 .decimal(LastPx.FIELD, order.lastPx(), security.priceDecimals())
                 .add(SecondaryExecID.FIELD, order.tradeId());
@@ -263,8 +263,8 @@ public final class ReportWriter {
         return fee(body, security, order.fee(), MiscFeeType.EXCHANGE_FEES);
     }
 
-    private FixBody fee(FixBody body, Security security, long amount, String type) {
-        Asset asset = reference.quoteAsset(security.id());
+    private FixBody fee(FixBody body, Tradable security, long amount, String type) {
+        Asset asset = reference.names.quoteAsset(security.id());
         if (amount != ABSENT && asset != null) {
             body.add(NoMiscFees.FIELD, 1)
                     .decimal(MiscFeeAmt.FIELD, amount, asset.decimals())
@@ -283,14 +283,14 @@ public final class ReportWriter {
         };
     }
 
-    private String why(RejectReason reason, OrderField field, RefusalDecoder refused, Security security) {
+    private String why(RejectReason reason, OrderField field, RefusalDecoder refused, Tradable security) {
         Refusal refusal = refused == null || !Refusal.comesWith(reason) ? null : Refusal.of(refused);
         String text = refusal == null
                 ? FixRejects.text(reason)
-                : reason + ": " + refusal.text(security.priceDecimals(), reference.asset(refusal.assetId()));
+                : reason + ": " + refusal.text(security.priceDecimals(), reference.names.assets().get(refusal.assetId()));
         String bound = switch (reason) {
-            case PRICE_OFF_TICK -> ", " + DecimalText.toString(security.tick(), security.priceDecimals());
-            case QUANTITY_OFF_LOT -> ", " + DecimalText.toString(security.lot(), security.qtyDecimals());
+            case PRICE_OFF_TICK -> ", " + DecimalText.toString(security.tickSize(), security.priceDecimals());
+            case QUANTITY_OFF_LOT -> ", " + DecimalText.toString(security.lotSize(), security.qtyDecimals());
             case QUANTITY_BELOW_MINIMUM -> ": " + DecimalText.toString(security.minQty(), security.qtyDecimals());
             case QUANTITY_ABOVE_MAXIMUM -> ": " + DecimalText.toString(security.maxQty(), security.qtyDecimals());
             default -> "";
@@ -358,7 +358,7 @@ public final class ReportWriter {
     /** Firms keep positions from fills, so it is the only fill of an order that they did not send. */
     private FixBody liquidation(ExchangeReport report) {
         LiquidationReportDecoder stated = report.liquidation();
-        Security security = reference.security(stated.instrumentId());
+        Tradable security = reference.security(stated.instrumentId());
         Liquidation closed = Liquidation.of(stated, security.symbol());
         String quantity = new BigDecimal(closed.change().abs(), security.qtyDecimals()).toPlainString();
         String left = new BigDecimal(closed.position(), security.qtyDecimals()).toPlainString();
@@ -386,7 +386,7 @@ public final class ReportWriter {
     /** A bust leaves the order as it is, and its report does not say how that is. */
     private FixBody bust(ExchangeReport report) {
         TradeBustReportDecoder bust = report.as(new TradeBustReportDecoder());
-        Security security = reference.security(bust.instrumentId());
+        Tradable security = reference.security(bust.instrumentId());
         String fill = fillId(bust.tradeId(), bust.side());
         ExchangeReport last = recent.find(bust.orderId());
         ExecutionReportDecoder order = last == null ? null : last.execution();

@@ -2,16 +2,11 @@ package org.tallystick.gateway.fix.reader;
 
 import java.nio.ByteBuffer;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Consumer;
-import java.util.function.LongSupplier;
-import java.util.function.Supplier;
 import org.agrona.concurrent.SystemNanoClock;
-import org.agrona.sbe.MessageDecoderFlyweight;
 import org.tallystick.client.ExchangeConnection;
 import org.tallystick.client.ExchangeSession;
+import org.tallystick.client.ListReader;
 import org.tallystick.client.RequestClient;
 import org.tallystick.client.RequestOutcome;
 import org.tallystick.client.SessionConfig;
@@ -19,16 +14,8 @@ import org.tallystick.client.SessionListener;
 import org.tallystick.client.access.IdleSessions;
 import org.tallystick.client.access.KeyTable;
 import org.tallystick.client.access.TokenTable;
-import org.tallystick.client.order.Listing;
 import org.tallystick.codecs.Rules;
-import org.tallystick.codecs.entry.AdminReportDecoder;
-import org.tallystick.codecs.entry.KeyReportDecoder;
 import org.tallystick.codecs.entry.ListEndDecoder;
-import org.tallystick.codecs.entry.ListedAccountDecoder;
-import org.tallystick.codecs.entry.ListedAssetDecoder;
-import org.tallystick.codecs.entry.ListedClearingDecoder;
-import org.tallystick.codecs.entry.ListedInstrumentDecoder;
-import org.tallystick.codecs.entry.ListedParticipantDecoder;
 import org.tallystick.codecs.types.ListKind;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.gateway.fix.message.ListedReference;
@@ -41,9 +28,9 @@ public final class ExchangeLists {
     public final KeyTable keys = new KeyTable();
     public final TokenTable tokens = new TokenTable();
     public final SharedReading referenceReading = new SharedReading(this::readReference);
-    public final SharedReading keyReading = new SharedReading(() -> readKeys(1));
+    public final SharedReading keyReading = new SharedReading(() -> ListReader.of(this.client).keys(keys));
 
-    public final SharedReading tokenReading = new SharedReading(() -> readTokens(new CompletableFuture<>()));
+    public final SharedReading tokenReading = new SharedReading(this::readTokens);
 
     private final ExchangeConnection connection;
     private final SessionConfig own;
@@ -86,70 +73,21 @@ public final class ExchangeLists {
                         : "the exchange refuses the gateway's own session: " + outcome.reason());
     }
 
-    /** An instrument becomes known after the asset of its fees, or its first fills could lack them. */
+    /** Assets are read after the instruments, or the first fills of a new one could lack their fees. */
     private CompletableFuture<?> readReference() {
-        List<ListedInstrumentDecoder> instruments = new ArrayList<>();
-        return read(ListKind.PARTICIPANTS, ListedParticipantDecoder::new, reference::add)
-                .thenCompose(done -> read(ListKind.ACCOUNTS, ListedAccountDecoder::new, reference::add))
-                .thenCompose(done -> read(ListKind.INSTRUMENTS, ListedInstrumentDecoder::new, instruments::add))
-                .thenCompose(done -> read(ListKind.CLEARING, ListedClearingDecoder::new, reference::add))
-                .thenCompose(done -> read(ListKind.ASSETS, ListedAssetDecoder::new, reference::add))
-                .thenRun(() -> instruments.forEach(reference::add));
-    }
-
-    private <D extends MessageDecoderFlyweight> CompletableFuture<Void> read(
-            ListKind kind, Supplier<D> entry, Consumer<D> taker) {
-        CompletableFuture<Void> done = new CompletableFuture<>();
-        read(client.session().listing().begin(kind), page -> page.all(entry).forEach(taker), done);
-        return done;
-    }
-
-    private void read(Listing listing, Consumer<RequestOutcome> taker, CompletableFuture<Void> done) {
-        ask(listing::requestPage, done, page -> {
-            taker.accept(page);
-            ListEndDecoder end = page.first(ListEndDecoder::new);
-            reference.add(end);
-            listing.advance(end);
-            if (listing.isComplete()) {
-                done.complete(null);
-            } else {
-                read(listing, taker, done);
-            }
-        });
-    }
-
-    private CompletableFuture<Void> readKeys(int fromKeyId) {
-        CompletableFuture<Void> done = new CompletableFuture<>();
-        readKeys(fromKeyId, done);
-        return done;
-    }
-
-    private void readKeys(int fromKeyId, CompletableFuture<Void> done) {
-        ask(() -> client.session().listKeys(fromKeyId), done, page -> {
-            page.all(KeyReportDecoder::new).forEach(keys::onKeyReport);
-            int next = page.first(AdminReportDecoder::new).entityId();
-            if (next == AdminReportDecoder.entityIdNullValue()) {
-                done.complete(null);
-            } else {
-                readKeys(next, done);
-            }
-        });
+        return reference.names.read(
+                ListReader.of(client), ListKind.PARTICIPANTS, ListKind.ACCOUNTS, ListKind.INSTRUMENTS, ListKind.CLEARING, ListKind.ASSETS);
     }
 
     /** Reads only what has changed since the last reading. */
-    private CompletableFuture<Void> readTokens(CompletableFuture<Void> done) {
+    private CompletableFuture<Void> readTokens() {
         if (areTokensInDoubt) {
             areTokensInDoubt = false;
             tokens.clear();
         }
-        ask(() -> tokens.requestPage(client.session()), done, page -> {
-            if (tokens.onPage(page) && !areTokensInDoubt) {
-                done.complete(null);
-            } else {
-                readTokens(done);
-            }
-        });
-        return done;
+        return ListReader.of(client)
+                .repeat(() -> tokens.requestPage(client.session()), tokens::onPage)
+                .thenCompose(done -> areTokensInDoubt ? readTokens() : CompletableFuture.completedFuture(null));
     }
 
     /** A new connection may be one to a restored exchange, so the next reading begins anew. */
@@ -172,16 +110,6 @@ public final class ExchangeLists {
     /** Removes the own sessions of gateways that are gone. */
     public void removeIdleSessions(String prefix) {
         IdleSessions.remove(client, prefix);
-    }
-
-    private void ask(LongSupplier request, CompletableFuture<Void> done, Consumer<RequestOutcome> taker) {
-        client.submit(request).thenAccept(page -> {
-            if (page.status() == RequestOutcome.Status.APPLIED && !page.hasLostReports()) {
-                taker.accept(page);
-            } else {
-                done.completeExceptionally(failure(page));
-            }
-        });
     }
 
     /** Claims a signature: {@code REPEATED} where a gateway of this principal has seen it in the last 24 hours. */

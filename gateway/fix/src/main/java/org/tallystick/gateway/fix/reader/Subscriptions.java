@@ -12,13 +12,13 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import org.tallystick.client.market.MarketListener;
 import org.tallystick.client.market.ReplicaBook;
+import org.tallystick.client.trading.Tradable;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.codecs.types.TradingPhase;
 import org.tallystick.gateway.fix.message.FixBody;
 import org.tallystick.gateway.fix.message.FixFields;
 import org.tallystick.gateway.fix.message.FixRejects;
 import org.tallystick.gateway.fix.message.ListedReference;
-import org.tallystick.gateway.fix.message.ListedReference.Security;
 import org.tallystick.gateway.fix.message.RefusedRequestException;
 import quickfix.Message;
 import quickfix.field.AggregatedBook;
@@ -112,7 +112,7 @@ public final class Subscriptions {
                 .decimal(LastPx.FIELD, book.lastPrice(), book.priceDecimals());
     }
 
-    private List<Security> securities(Message request) {
+    private List<Tradable> securities(Message request) {
         if (UNSUBSCRIBE.equals(FixFields.get(request, SubscriptionRequestType.FIELD))) {
             return List.of();
         }
@@ -129,14 +129,14 @@ public final class Subscriptions {
      * have reached the engine time of the session's last report. The feed passes over private events, so that wait is short.
      */
     public BooleanSupplier readiness(Message request, long reportTimeNs, long heardNs) {
-        List<Security> wanted = securities(request);
+        List<Tradable> wanted = securities(request);
         long deadlineNs = System.nanoTime() + PATIENCE_NS;
         return () -> wanted.isEmpty()
                 || haveBooks(wanted) && (market.timeNs() >= reportTimeNs || System.nanoTime() - heardNs >= FEED_LAG_NS)
                 || System.nanoTime() - deadlineNs >= 0;
     }
 
-    private boolean haveBooks(List<Security> wanted) {
+    private boolean haveBooks(List<Tradable> wanted) {
         return wanted.stream().allMatch(security -> market.book(security.symbol()) != null);
     }
 
@@ -156,7 +156,7 @@ public final class Subscriptions {
                 .collect(Collectors.toSet());
         BookSubscription.Request request = new BookSubscription.Request(
                 id, types, depth == 0 ? MOST_LEVELS : (int) depth, FixFields.number(message, MDUpdateType.FIELD) != 0);
-        List<Security> wanted = securities(message);
+        List<Tradable> wanted = securities(message);
         FixBody refusal = depth < 0 || depth > MOST_LEVELS
                 ? FixRejects.marketData(id, "5", "MarketDepth(264) must be 0 to " + MOST_LEVELS)
                 : check(message, request, wanted);
@@ -164,7 +164,7 @@ public final class Subscriptions {
             push(refusal);
             return;
         }
-        for (Security security : wanted) {
+        for (Tradable security : wanted) {
             BookSubscription subscription = new BookSubscription(request, market.book(security.symbol()), market, this);
             push(subscription.snapshot());
             if (SUBSCRIBE.equals(kind)) {
@@ -174,7 +174,7 @@ public final class Subscriptions {
         }
     }
 
-    private FixBody check(Message message, BookSubscription.Request request, List<Security> wanted) {
+    private FixBody check(Message message, BookSubscription.Request request, List<Tradable> wanted) {
         String id = request.id();
         if (books.containsKey(id)) {
             return FixRejects.marketData(id, "1", "a subscription has this MDReqID(262)");

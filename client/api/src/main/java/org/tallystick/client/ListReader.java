@@ -1,0 +1,131 @@
+package org.tallystick.client;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import org.agrona.sbe.MessageDecoderFlyweight;
+import org.tallystick.client.access.KeyTable;
+import org.tallystick.client.order.Listing;
+import org.tallystick.codecs.entry.AdminReportDecoder;
+import org.tallystick.codecs.entry.KeyReportDecoder;
+import org.tallystick.codecs.entry.ListEndDecoder;
+import org.tallystick.codecs.types.ListKind;
+import org.tallystick.codecs.types.RejectReason;
+
+/**
+ * Reads the paged lists of an exchange. It has no thread and knows no kind of list: the caller names the decoder of the
+ * entries, and decides how a request is sent. A page whose reports were lost is requested again. One that is rejected or
+ * not answered fails the result with a {@link PageException}.
+ */
+public final class ListReader {
+    private final ExchangeSession session;
+    private final Function<LongSupplier, CompletableFuture<RequestOutcome>> requests;
+
+    /** A page was rejected, or not answered. */
+    public static final class PageException extends IllegalStateException {
+        private static final long serialVersionUID = 1;
+
+        private final transient RequestOutcome outcome;
+
+        PageException(RequestOutcome outcome) {
+            super(outcome.reason() == RejectReason.NONE
+                    ? "the exchange does not answer"
+                    : "the exchange rejected a list request: " + outcome.reason());
+            this.outcome = outcome;
+        }
+
+        /** {@return the outcome of the page's request} */
+        public RequestOutcome outcome() {
+            return outcome;
+        }
+    }
+
+    private ListReader(ExchangeSession session, Function<LongSupplier, CompletableFuture<RequestOutcome>> requests) {
+        this.session = session;
+        this.requests = requests;
+    }
+
+    /** A reader whose results complete while the client is polled. */
+    public static ListReader of(RequestClient client) {
+        return new ListReader(client.session(), client::submit);
+    }
+
+    /** A reader that waits for each page, so its results are ready for {@link #resultOf}. */
+    public static ListReader blocking(ExchangeSession session, Function<LongSupplier, RequestOutcome> requests) {
+        return new ListReader(session, request -> CompletableFuture.completedFuture(requests.apply(request)));
+    }
+
+    /** Returns a completed result, or throws the cause of its failure. */
+    public static <T> T resultOf(CompletableFuture<T> done) {
+        try {
+            return done.getNow(null);
+        } catch (CompletionException e) {
+            throw e.getCause() instanceof RuntimeException cause ? cause : e;
+        }
+    }
+
+    /** All entries of a list, as in {@code all(ListKind.LIMITS, ListedLimitDecoder::new)}. */
+    public <D extends MessageDecoderFlyweight> CompletableFuture<List<D>> all(ListKind kind, Supplier<D> entry) {
+        List<D> entries = new ArrayList<>();
+        return pages(kind, page -> entries.addAll(page.all(entry))).thenApply(done -> entries);
+    }
+
+    /** Passes on each page of a list. */
+    public CompletableFuture<Void> pages(ListKind kind, Consumer<RequestOutcome> onPage) {
+        return pages(session.listing().begin(kind), onPage, () -> false);
+    }
+
+    /** The same for a listing with filters, until it ends or the caller has enough. */
+    public CompletableFuture<Void> pages(Listing listing, Consumer<RequestOutcome> onPage, BooleanSupplier hasEnough) {
+        return repeat(listing::requestPage, page -> {
+            listing.advance(page.first(ListEndDecoder::new));
+            onPage.accept(page);
+            return listing.isComplete() || hasEnough.getAsBoolean();
+        });
+    }
+
+    /** Adds the keys that the session may see to a table. */
+    public CompletableFuture<Void> keys(KeyTable table) {
+        int[] next = {1};
+        return repeat(() -> session.listKeys(next[0]), page -> {
+            page.all(KeyReportDecoder::new).forEach(table::onKeyReport);
+            next[0] = page.first(AdminReportDecoder::new).entityId();
+            return next[0] == AdminReportDecoder.entityIdNullValue();
+        });
+    }
+
+    /** Repeats a request until a page is the last, for a list that keeps its own cursor. */
+    public CompletableFuture<Void> repeat(LongSupplier request, Predicate<RequestOutcome> isLast) {
+        CompletableFuture<Void> result = new CompletableFuture<>();
+        repeat(request, isLast, result);
+        return result;
+    }
+
+    /** Composed futures would need a stack as deep as the list has pages. */
+    private void repeat(LongSupplier request, Predicate<RequestOutcome> isLast, CompletableFuture<Void> result) {
+        while (!result.isDone()) {
+            CompletableFuture<?> step = requests.apply(request)
+                    .thenApply(page -> !page.hasLostReports() && isLast.test(applied(page)))
+                    .handle((isDone, failure) ->
+                            failure == null ? isDone && result.complete(null) : result.completeExceptionally(failure));
+            if (!step.isDone()) {
+                step.thenRun(() -> repeat(request, isLast, result));
+                return;
+            }
+        }
+    }
+
+    private static RequestOutcome applied(RequestOutcome page) {
+        if (page.status() != RequestOutcome.Status.APPLIED) {
+            throw new PageException(page);
+        }
+        return page;
+    }
+}

@@ -1,0 +1,241 @@
+package org.tallystick.client.trading;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.agrona.collections.Int2IntHashMap;
+import org.agrona.collections.Int2ObjectHashMap;
+import org.agrona.collections.IntHashSet;
+import org.agrona.sbe.MessageDecoderFlyweight;
+import org.tallystick.client.ListReader;
+import org.tallystick.client.RequestOutcome;
+import org.tallystick.client.clearing.Asset;
+import org.tallystick.client.clearing.ClearedInstrument;
+import org.tallystick.codecs.MessageLimits;
+import org.tallystick.codecs.Rules;
+import org.tallystick.codecs.entry.ListEndDecoder;
+import org.tallystick.codecs.entry.ListedAccountDecoder;
+import org.tallystick.codecs.entry.ListedAssetDecoder;
+import org.tallystick.codecs.entry.ListedClearingDecoder;
+import org.tallystick.codecs.entry.ListedInstrumentDecoder;
+import org.tallystick.codecs.entry.ListedParticipantDecoder;
+import org.tallystick.codecs.types.ListKind;
+
+/** The instruments, assets, participants and accounts of one cluster, as they were last read. For one thread. */
+public final class NameDirectory {
+    /** How users write the account without a name. */
+    public static final String ANONYMOUS = "-";
+
+    private final NameIndex<Tradable> instruments = new NameIndex<>(Tradable::id, Tradable::symbol);
+    private final NameIndex<Asset> assets = new NameIndex<>(Asset::id, Asset::symbol);
+    private final NameIndex<Participant> participants = new NameIndex<>(Participant::id, Participant::name);
+    private final NameIndex<Account> accounts = new NameIndex<>(Account::id, it -> it.participantId + " " + it.name);
+    private final Int2ObjectHashMap<Map<String, Account>> accountsOfOwners = new Int2ObjectHashMap<>();
+    private final Int2IntHashMap quoteAssets = new Int2IntHashMap(0);
+    private final IntHashSet unprotected = new IntHashSet();
+    private Rules rules = Rules.NEWEST;
+    private int maxInstruments = MessageLimits.MAX_INSTRUMENTS;
+    private int maxAccounts;
+
+    /** The roles of a participant, in the order of the bits of the schema's {@code Roles}. */
+    public enum Role {
+        TRADER,
+        GATEWAY,
+        CONSUMER,
+        AUDITOR,
+        OPERATOR;
+
+        /** The bit set of some roles. */
+        public static int bits(Collection<Role> roles) {
+            return roles.stream().mapToInt(role -> 1 << role.ordinal()).reduce(0, (a, b) -> a | b);
+        }
+    }
+
+    /** A participant, with its roles as bits, and the ids of those for whom it may open sessions. */
+    public record Participant(int id, String name, int roles, List<Integer> represented) {
+        /** One that represents nobody. */
+        public Participant(int id, String name, int roles) {
+            this(id, name, roles, List.of());
+        }
+
+        static Participant of(ListedParticipantDecoder listed) {
+            List<Integer> others = new ArrayList<>();
+            listed.represents().forEach(each -> others.add(each.participantId()));
+            return new Participant(listed.participantId(), listed.name(), listed.roles().getRaw(), others);
+        }
+
+        /** Whether it has this role. */
+        public boolean has(Role role) {
+            return (roles & 1 << role.ordinal()) != 0;
+        }
+
+        /** {@return its roles in lower case} */
+        public List<String> roleNames() {
+            return Stream.of(Role.values()).filter(this::has).map(role -> role.name().toLowerCase(Locale.ROOT)).toList();
+        }
+    }
+
+    /** An account; its name is empty if it is anonymous. */
+    public record Account(int id, int participantId, String name) {
+        /** {@return its name as users write it} */
+        public String label() {
+            return name.isEmpty() ? ANONYMOUS : name;
+        }
+    }
+
+    /** Creates an empty directory. */
+    public NameDirectory() {
+        // It is filled by read, or through its indexes.
+    }
+
+    /** Whether a text names an account or a session, as NAME or OWNER/NAME. An anonymous one is also "-" or OWNER. */
+    public static boolean isName(String text, String owner, String name) {
+        return text.equals(name)
+                || text.equals(owner + '/' + name)
+                || name.isEmpty() && (text.equals(owner) || isName(text, owner, ANONYMOUS));
+    }
+
+    /**
+     * Reads some of {@code PARTICIPANTS}, {@code ACCOUNTS}, {@code INSTRUMENTS}, {@code CLEARING} and {@code ASSETS}. They
+     * replace their earlier versions together, once the last page has arrived. Rules without money skip the last two.
+     */
+    public CompletableFuture<NameDirectory> read(ListReader lists, ListKind... kinds) {
+        List<RequestOutcome> pages = new ArrayList<>();
+        CompletableFuture<Void> done = CompletableFuture.completedFuture(null);
+        for (ListKind kind : kinds) {
+            boolean isOfMoney = kind == ListKind.CLEARING || kind == ListKind.ASSETS;
+            done = done.thenCompose(before -> isOfMoney && !rules.has(Rules.Feature.CONTROLS)
+                    ? CompletableFuture.completedFuture(null)
+                    : lists.pages(kind, page -> {
+                        ListEndDecoder end = page.first(ListEndDecoder::new);
+                        genesis(end.rulesVersion(), end.maxInstruments(), end.maxAccounts());
+                        pages.add(page);
+                    }));
+        }
+        return done.thenApply(all -> {
+            Stream.of(kinds).forEach(kind -> replace(kind, pages));
+            return this;
+        });
+    }
+
+    private void replace(ListKind kind, List<RequestOutcome> pages) {
+        switch (kind) {
+            case PARTICIPANTS -> participants.replace(entries(pages, ListedParticipantDecoder::new).map(Participant::of));
+            case INSTRUMENTS -> instruments.replace(entries(pages, ListedInstrumentDecoder::new).map(it -> Tradable.of(it, "")));
+            case ASSETS -> assets.replace(entries(pages, ListedAssetDecoder::new).map(it -> new Asset(it.assetId(), it.symbol(), it.decimals())));
+            case ACCOUNTS -> {
+                accounts.replace(Stream.empty());
+                accountsOfOwners.clear();
+                entries(pages, ListedAccountDecoder::new).forEach(it -> put(new Account(it.accountId(), it.participantId(), it.name())));
+            }
+            case CLEARING -> {
+                unprotected.clear();
+                entries(pages, ListedClearingDecoder::new).forEach(it -> {
+                    putQuoteAsset(it.instrumentId(), it.clearing().quoteAssetId());
+                    if (ClearedInstrument.isUnprotected(it)) {
+                        unprotected.add(it.instrumentId());
+                    }
+                });
+            }
+            default -> throw new IllegalArgumentException(kind + " is not a list of names");
+        }
+    }
+
+    private static <D extends MessageDecoderFlyweight> Stream<D> entries(List<RequestOutcome> pages, Supplier<D> type) {
+        return pages.stream().flatMap(page -> page.all(type).stream());
+    }
+
+    /** Sets the version of the rules and the highest ids, for a caller that does not read lists. */
+    public void genesis(int rulesVersion, int instrumentLimit, int accountLimit) {
+        rules = new Rules(rulesVersion);
+        maxInstruments = instrumentLimit;
+        maxAccounts = accountLimit;
+    }
+
+    /** Adds an account. */
+    public void put(Account account) {
+        accounts.put(account);
+        accountsOfOwners.computeIfAbsent(account.participantId, id -> new HashMap<>()).put(account.name, account);
+    }
+
+    /** Records that an instrument is cleared in an asset. */
+    public void putQuoteAsset(int instrumentId, int assetId) {
+        quoteAssets.put(instrumentId, assetId);
+    }
+
+    /** {@return the instruments} */
+    public NameIndex<Tradable> instruments() {
+        return instruments;
+    }
+
+    /** {@return the assets, which share ids and symbols with the instruments} */
+    public NameIndex<Asset> assets() {
+        return assets;
+    }
+
+    /** {@return the participants} */
+    public NameIndex<Participant> participants() {
+        return participants;
+    }
+
+    /** {@return all accounts, in list order} */
+    public List<Account> accounts() {
+        return accounts.all();
+    }
+
+    /** The account with this id, or null. */
+    public Account account(int id) {
+        return accounts.get(id);
+    }
+
+    /** A participant's accounts by name. Do not modify the map. */
+    public Map<String, Account> accountsOf(int participantId) {
+        return accountsOfOwners.getOrDefault(participantId, Map.of());
+    }
+
+    /** {@return all accounts, by OWNER/NAME} */
+    public SortedMap<String, Account> accountsByOwner() {
+        SortedMap<String, Account> all = new TreeMap<>();
+        accounts().forEach(each -> all.put(participantName(each.participantId) + '/' + each.label(), each));
+        return all;
+    }
+
+    /** A participant's name, or its id if it is not listed. */
+    public String participantName(int id) {
+        Participant participant = participants.get(id);
+        return participant == null ? Integer.toString(id) : participant.name;
+    }
+
+    /** The asset of an instrument's prices and fees; null if it is not cleared. */
+    public Asset quoteAsset(int instrumentId) {
+        return assets.get(quoteAssets.get(instrumentId));
+    }
+
+    /** Whether an instrument is a derivative whose mark price no index protects. */
+    public boolean isUnprotected(int instrumentId) {
+        return unprotected.contains(instrumentId);
+    }
+
+    /** {@return the rules in force} */
+    public Rules rules() {
+        return rules;
+    }
+
+    /** {@return the highest id of an instrument or asset} */
+    public int maxInstruments() {
+        return maxInstruments;
+    }
+
+    /** {@return the highest id of an account; 0 if it is unknown} */
+    public int maxAccounts() {
+        return maxAccounts;
+    }
+}

@@ -1,0 +1,63 @@
+package org.tallystick.client.trading;
+
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.ToIntFunction;
+import java.util.stream.Stream;
+import org.agrona.collections.Int2ObjectHashMap;
+
+/**
+ * The entries of one list, by id and by name. An entry that has left the list frees its name. Its id still resolves until
+ * another entry takes it, because late reports may refer to it. For one thread; lookups allocate nothing.
+ *
+ * @param <T> an entry
+ */
+public final class NameIndex<T> {
+    private final Int2ObjectHashMap<T> byId = new Int2ObjectHashMap<>();
+    private final Map<String, T> byName = new LinkedHashMap<>();
+    private final ToIntFunction<T> idOf;
+    private final Function<T, String> nameOf;
+
+    NameIndex(ToIntFunction<T> idOf, Function<T, String> nameOf) {
+        this.idOf = idOf;
+        this.nameOf = nameOf;
+    }
+
+    /** Adds, updates or renames an entry, and returns whether its name is new. */
+    public boolean put(T entry) {
+        T old = byId.put(idOf.applyAsInt(entry), entry);
+        if (old != null && !nameOf.apply(old).equals(nameOf.apply(entry))) {
+            byName.remove(nameOf.apply(old), old);
+        }
+        return byName.put(nameOf.apply(entry), entry) == null;
+    }
+
+    void replace(Stream<T> entries) {
+        byName.clear();
+        entries.forEach(this::put);
+    }
+
+    /** The entry with this id, or null. */
+    public T get(int id) {
+        return byId.get(id);
+    }
+
+    /** The entry with exactly this name, or null. */
+    public T get(String name) {
+        return byName.get(name);
+    }
+
+    /** {@return a copy of the current entries, in list order} */
+    public List<T> all() {
+        return List.copyOf(byName.values());
+    }
+
+    /** {@return a view of their names} */
+    public Set<String> names() {
+        return Collections.unmodifiableSet(byName.keySet());
+    }
+}
