@@ -2,6 +2,7 @@ package org.tallystick.terminal.desk;
 
 import java.util.Collection;
 import java.util.List;
+import org.tallystick.admin.ShardException;
 import org.tallystick.client.ContradictingNodesException;
 import org.tallystick.client.access.AccessRefusedException;
 import org.tallystick.codecs.types.RejectReason;
@@ -17,7 +18,7 @@ public final class CommandFailure extends RuntimeException {
     public static final int INTERRUPTED = 130;
 
     private static final long serialVersionUID = 1;
-    private static final String UNAVAILABLE = "UNAVAILABLE";
+    private static final String UNAVAILABLE = ShardException.UNAVAILABLE;
 
     private final String code;
     private final int exitCode;
@@ -46,6 +47,9 @@ public final class CommandFailure extends RuntimeException {
                     ExitCodes.FAILED,
                     failure.getMessage() + ". What was shown may be lost: run the command again.");
         }
+        if (failure instanceof ShardException rule) {
+            return new CommandFailure(rule.code(), ExitCodes.FAILED, rule.getMessage());
+        }
         return failure instanceof CommandFailure known
                 ? known
                 : new CommandFailure("FAILED", ExitCodes.FAILED, Failures.messageOf(failure));
@@ -70,7 +74,7 @@ public final class CommandFailure extends RuntimeException {
     /** Names the command that finds out, which is given without its first word. */
     public static CommandFailure outcomeUnknown(String why, String findOut, String participant) {
         return new CommandFailure(
-                "OUTCOME_UNKNOWN",
+                ShardException.OUTCOME_UNKNOWN,
                 OUTCOME_UNKNOWN,
                 why + "\nThe request was sent, and its outcome is unknown. Before you repeat it, see:\n  tally "
                         + findOut + " --as " + participant);

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jline.terminal.Terminal;
+import org.tallystick.admin.ShardRules;
 import org.tallystick.client.ContradictingNodesException;
 import org.tallystick.codecs.MessageLimits;
 import org.tallystick.codecs.types.RejectReason;
@@ -51,7 +52,7 @@ public abstract class DeskCommand extends TallyCommand {
     /** Null unless the command runs once for each of several shards. */
     private UnitedAnswer united;
 
-    private SharedIds ids;
+    private ShardRules rules;
 
     /** Null unless all shards are empty. */
     private CommandFailure emptiness;
@@ -75,7 +76,7 @@ public abstract class DeskCommand extends TallyCommand {
     public final Integer call() throws Exception {
         desk = null;
         shards = null;
-        ids = null;
+        rules = null;
         emptiness = null;
         if (desks != null) {
             return answer();
@@ -135,8 +136,8 @@ public abstract class DeskCommand extends TallyCommand {
 
     private int define(ShardScope scope) throws IOException {
         Integer chosen = connection.shard();
-        var known = shards.askAll(each -> SharedIds.read(each, scope.kinds));
-        ids = new SharedIds(known.values(), shards.file().numbers().get(0), chosen != null);
+        var known = shards.askAll(each -> each.directory().read(scope.kind.lists()));
+        rules = ShardAnswers.rules(known, chosen);
         if (chosen == null) {
             return runOnEach(scope, known);
         }
@@ -208,8 +209,8 @@ public abstract class DeskCommand extends TallyCommand {
     }
 
     /** Null unless the scope is {@link ShardScope#defining} and the exchange has shards. */
-    protected final SharedIds sharedIds() {
-        return ids;
+    protected final ShardRules shardRules() {
+        return rules;
     }
 
     /** Whether this run is one of several, whose answers are united. */

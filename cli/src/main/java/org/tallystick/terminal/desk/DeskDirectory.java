@@ -1,19 +1,18 @@
 package org.tallystick.terminal.desk;
 
-import java.util.BitSet;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.IntToLongFunction;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
-import org.tallystick.client.ExchangeCommands;
-import org.tallystick.client.RequestOutcome;
+import org.tallystick.admin.Definition;
+import org.tallystick.admin.ShardRules;
 import org.tallystick.client.access.ExchangeEndpoint;
 import org.tallystick.client.clearing.Asset;
 import org.tallystick.client.clearing.ClearedInstrument;
@@ -26,16 +25,11 @@ import org.tallystick.client.trading.NameDirectory.Role;
 import org.tallystick.client.trading.Tradable;
 import org.tallystick.codecs.entry.ListedSessionStateDecoder;
 import org.tallystick.codecs.schema.Name;
-import org.tallystick.codecs.types.InstrumentKind;
 import org.tallystick.codecs.types.ListKind;
 import org.tallystick.codecs.types.RejectReason;
-import org.tallystick.codecs.types.TradingPhase;
 
 /** The terminal's use of a {@link NameDirectory}: a name reads its list again, and an unknown one ends the command. */
 public final class DeskDirectory {
-    /** Anonymous accounts of shards have their numbers from here downwards; it is the default bound. */
-    private static final int HIGHEST_ANONYMOUS = 10_000;
-
     private final TerminalSession desk;
     private final NameDirectory names = new NameDirectory();
     private final Map<Integer, ClearedInstrument> cleared = new HashMap<>();
@@ -65,7 +59,7 @@ public final class DeskDirectory {
         if (names.instruments().get(id) == null) {
             instruments();
         }
-        return Objects.requireNonNullElse(names.instruments().get(id), undefined(id));
+        return Objects.requireNonNullElse(names.instruments().get(id), Tradable.named(id, "instrument:" + id));
     }
 
     /** By symbol; none under older rules. */
@@ -108,22 +102,6 @@ public final class DeskDirectory {
             names.instruments().put(ListsFromEvents.instrument(feed.market().book(instrumentId)));
             cleared.computeIfAbsent(instrumentId, feed.ledger()::instrument);
         }
-    }
-
-    private static Tradable undefined(int id) {
-        return new Tradable(
-                id,
-                "instrument:" + id,
-                "",
-                InstrumentKind.SPOT,
-                0,
-                0,
-                0,
-                0,
-                0,
-                0,
-                TradingPhase.CLOSED,
-                ExchangeCommands.ABSENT);
     }
 
     public List<Participant> participants() {
@@ -234,83 +212,33 @@ public final class DeskDirectory {
                     self.name() + " has no account. An operator adds one:\n  tally account add main --participant "
                             + self.name());
         }
-        addAccount(self, "");
+        addAccount(null, self, "");
         return ownAccounts().get(0);
     }
 
-    /** Returns its number, or 0 where it exists. */
-    public int addAccount(Participant owner, String name) {
-        return add(
-                "account",
-                this::accounts,
-                Account::id,
-                each -> each.participantId() == owner.id() && each.name().equals(name),
-                wantedId(owner, name),
-                id -> desk.session().defineAccount(id, owner.id(), name));
+    /** As {@link #add}. */
+    public ShardRules.Defined addAccount(ShardRules rules, Participant owner, String name) {
+        int maxAccounts = desk.shard() == ExchangeEndpoint.ANY_SHARD ? 0 : names.maxAccounts();
+        return add(rules, Definition.account(owner, name, maxAccounts), id -> desk.session().defineAccount(id, owner.id(), name));
     }
 
-    /**
-     * The number that a new account should have, or 0. An operator's first order on a shard makes the anonymous one, and must not
-     * need the other shards. So its number follows from its owner's, far from those of named accounts.
-     */
-    public int wantedId(Participant owner, String name) {
-        return name.isEmpty() && desk.shard() != ExchangeEndpoint.ANY_SHARD
-                ? Math.max(0, Math.min(desk.maxAccounts(), HIGHEST_ANONYMOUS) + 1 - owner.id())
-                : 0;
-    }
-
-    /** Returns its number, which no asset has, or 0 where an instrument or an asset has the symbol. It prefers the wanted one. */
-    public int addInstrument(String symbol, int wanted, IntToLongFunction define) {
-        return add(
-                "instrument",
-                () -> Stream.concat(
-                                instruments().stream().map(each -> Map.entry(each.id(), each.symbol())),
-                                assets().stream().map(each -> Map.entry(each.id(), each.symbol())))
-                        .toList(),
-                Map.Entry::getKey,
-                each -> each.getValue().equals(symbol),
-                wanted <= desk.maxInstruments() ? wanted : 0,
-                define);
-    }
-
-    /**
-     * Defines something under the lowest free number, and again if another terminal takes that number first. Returns the
-     * number, or 0 where the name is taken.
-     */
-    public <T> int add(
-            String what,
-            Supplier<List<T>> list,
-            ToIntFunction<T> idOf,
-            Predicate<T> hasName,
-            IntToLongFunction define) {
-        return add(what, list, idOf, hasName, 0, define);
-    }
-
-    private <T> int add(
-            String what,
-            Supplier<List<T>> list,
-            ToIntFunction<T> idOf,
-            Predicate<T> hasName,
-            int wanted,
-            IntToLongFunction define) {
-        int tried = 0;
-        while (true) {
-            List<T> all = list.get();
-            if (all.stream().anyMatch(hasName)) {
-                return 0;
-            }
-            BitSet taken = new BitSet();
-            all.forEach(each -> taken.set(idOf.applyAsInt(each)));
-            int id = wanted > 0 && !taken.get(wanted) ? wanted : taken.nextClearBit(1);
-            ReasonFacts facts = desk.facts().with("event.entityId", id);
-            RequestOutcome answer = desk.request(() -> define.applyAsLong(id), () -> what + " list");
-            if (id == tried || answer.reason() != RejectReason.DUPLICATE_ID) {
-                facts.with("field", answer.badField())
-                        .check(answer, "CommandRejected", "The " + what + " was not added.");
-                return id;
-            }
-            tried = id;
+    /** Defines something unless this cluster has its name. With null for the rules, no other shard is considered. */
+    public ShardRules.Defined add(ShardRules rules, Definition wanted, IntToLongFunction define) {
+        Supplier<NameDirectory> lists = () -> read(wanted.kind().lists());
+        ShardRules used = rules == null ? new ShardRules(Map.of(desk.shard(), lists.get()), Set.of(), null) : rules;
+        if (rules == null && used.has(desk.shard(), wanted)) {
+            return new ShardRules.Defined(0, null);
         }
+        String what = Wording.word(wanted.kind());
+        Supplier<String> findOut = () -> rules == null ? what + " list" : "shards check";
+        ReasonFacts facts = desk.facts();
+        ShardRules.Defined added = used.define(desk.shard(), wanted, id -> desk.request(() -> define.applyAsLong(id), findOut), lists);
+        if (added.isNew()) {
+            facts.with("event.entityId", added.id())
+                    .with("field", added.outcome().badField())
+                    .check(added.outcome(), "CommandRejected", "The " + what + " was not added.");
+        }
+        return added;
     }
 
     private static <T> T named(List<T> all, Function<T, String> nameOf, String name, String what, RejectReason reason) {

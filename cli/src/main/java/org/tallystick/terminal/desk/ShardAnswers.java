@@ -7,6 +7,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import org.tallystick.admin.ShardException;
+import org.tallystick.admin.ShardResults;
+import org.tallystick.admin.ShardRules;
+import org.tallystick.client.trading.NameDirectory;
 import org.tallystick.codecs.types.RejectReason;
 
 /**
@@ -29,8 +33,7 @@ public record ShardAnswers<T>(SortedMap<Integer, T> values, SortedMap<Integer, C
 
     /** Ends the command unless each shard has answered, or is empty and so has nothing to say. */
     public void requireAll(String lead) {
-        SortedMap<Integer, CommandFailure> unknown = new TreeMap<>(failures);
-        unknown.values().removeIf(failure -> failure.is(RejectReason.NO_GENESIS));
+        SortedMap<Integer, CommandFailure> unknown = unknown();
         if (!unknown.isEmpty()) {
             throw values.isEmpty() && isSame(failures) ? failures.get(failures.firstKey()) : together(lead, unknown);
         }
@@ -61,11 +64,9 @@ public record ShardAnswers<T>(SortedMap<Integer, T> values, SortedMap<Integer, C
                         == 1;
     }
 
-    /** One failure with a line for each shard. An unknown outcome decides its code, else the first shard does. */
+    /** One failure with a line for each shard. */
     static CommandFailure together(String lead, SortedMap<Integer, CommandFailure> failures) {
-        CommandFailure gravest = failures.values().stream()
-                .reduce((first, next) -> next.exitCode() > first.exitCode() ? next : first)
-                .orElseThrow();
+        CommandFailure gravest = failures.get(results(failures).decisiveShard());
         String lines = failures.entrySet().stream()
                 .map(each -> line(each.getKey(), each.getValue()))
                 .collect(Collectors.joining("\n"));
@@ -77,11 +78,23 @@ public record ShardAnswers<T>(SortedMap<Integer, T> values, SortedMap<Integer, C
         return "shard " + shard + (failure.isUnavailable() ? " is away: " : ": ") + failure.getMessage();
     }
 
-    /** "shard 1", or "shards 0, 1". */
-    public static String named(List<Integer> shards) {
-        return shards.stream()
-                .map(String::valueOf)
-                .collect(Collectors.joining(", ", shards.size() == 1 ? "shard " : "shards ", ""));
+    static ShardResults<Void> results(Map<Integer, CommandFailure> failures) {
+        ShardResults<Void> results = new ShardResults<>();
+        failures.forEach((shard, it) -> results.failures().put(shard, new ShardException(it.code(), it.getMessage())));
+        return results;
+    }
+
+    /** An empty shard is known to have nothing. */
+    static ShardRules rules(ShardAnswers<NameDirectory> known, Integer chosen) {
+        Map<Integer, NameDirectory> all = new TreeMap<>(known.values);
+        known.failures.keySet().forEach(shard -> all.put(shard, new NameDirectory()));
+        return new ShardRules(all, known.unknown().keySet(), chosen);
+    }
+
+    private SortedMap<Integer, CommandFailure> unknown() {
+        SortedMap<Integer, CommandFailure> unknown = new TreeMap<>(failures);
+        unknown.values().removeIf(failure -> failure.is(RejectReason.NO_GENESIS));
+        return unknown;
     }
 
     static CommandFailure late(Duration waited) {

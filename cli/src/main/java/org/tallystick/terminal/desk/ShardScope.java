@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
+import org.tallystick.admin.Definition;
 
 /** On which shards a command runs, and how their answers become one. It counts only where several shards are named. */
 public final class ShardScope {
@@ -39,18 +40,18 @@ public final class ShardScope {
 
     final Mode mode;
     final Function<ShardSearch, List<Integer>> shards;
-    final List<SharedIds.Kind> kinds;
+    final Definition.Kind kind;
     final boolean asksAllAlways;
 
     private ShardScope(Mode mode, Function<ShardSearch, List<Integer>> shards) {
-        this(mode, shards, List.of(), false);
+        this(mode, shards, null, false);
     }
 
     private ShardScope(
-            Mode mode, Function<ShardSearch, List<Integer>> shards, List<SharedIds.Kind> kinds, boolean asksAllAlways) {
+            Mode mode, Function<ShardSearch, List<Integer>> shards, Definition.Kind kind, boolean asksAllAlways) {
         this.mode = mode;
         this.shards = shards;
-        this.kinds = kinds;
+        this.kind = kind;
         this.asksAllAlways = asksAllAlways;
     }
 
@@ -84,9 +85,9 @@ public final class ShardScope {
         return session != null && session.matches("\\d+") ? NAMED : CHANGE;
     }
 
-    /** Defines things with {@link SharedIds} on all shards. With {@code --shard}, it only asks the others. */
-    public static ShardScope defining(SharedIds.Kind... kinds) {
-        return new ShardScope(Mode.DEFINITION, null, List.of(kinds), true);
+    /** Defines things with the same id on all shards. With {@code --shard}, it only asks the others. */
+    public static ShardScope defining(Definition.Kind kind) {
+        return new ShardScope(Mode.DEFINITION, null, kind, true);
     }
 
     /** The same change, which an empty shard has not missed: it has no orders and no instruments. */
@@ -96,6 +97,6 @@ public final class ShardScope {
 
     /** The same scope, whose choice is asked even where the user has named a shard. */
     public ShardScope alsoWithShardOption() {
-        return new ShardScope(mode, shards, kinds, true);
+        return new ShardScope(mode, shards, kind, true);
     }
 }

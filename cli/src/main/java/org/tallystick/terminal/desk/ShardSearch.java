@@ -17,6 +17,11 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import org.tallystick.admin.Definition;
+import org.tallystick.admin.ShardException;
+import org.tallystick.admin.ShardResults;
+import org.tallystick.admin.ShardRules;
+import org.tallystick.client.trading.NameDirectory;
 import org.tallystick.client.trading.Tradable;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.embedded.ShardFile;
@@ -188,6 +193,19 @@ public final class ShardSearch {
         return ready.get(shard);
     }
 
+    /** The shard and id of a new instrument. The quote asset may be null. */
+    public ShardRules.Placement place(String symbol, String quote) {
+        ShardAnswers<NameDirectory> all = askAll(desk -> desk.directory().read(Definition.Kind.INSTRUMENT.lists()));
+        try {
+            return ShardAnswers.rules(all, options.shard()).place(symbol, quote);
+        } catch (ShardException e) {
+            if (!e.is(RejectReason.DUPLICATE_ID)) {
+                all.requireAll(e.getMessage());
+            }
+            throw e;
+        }
+    }
+
     /** The shard that has an instrument. */
     public int ofSymbol(String symbol) {
         if (bySymbol.containsKey(symbol)) {
@@ -198,7 +216,7 @@ public final class ShardSearch {
         if (found.size() > 1) {
             throw new CommandFailure(
                     RejectReason.DUPLICATE_ID,
-                    symbol + " is on " + ShardAnswers.named(found)
+                    symbol + " is on " + ShardResults.named(found)
                             + ". Nothing was sent. Say which with --shard, and see 'tally shards check'.");
         }
         if (found.isEmpty()) {
@@ -225,7 +243,7 @@ public final class ShardSearch {
         List<Integer> found = answers.where(Boolean::booleanValue);
         if (found.size() > 1) {
             throw new IllegalArgumentException(
-                    "There is " + what + " on " + ShardAnswers.named(found) + ": say which with --shard");
+                    "There is " + what + " on " + ShardResults.named(found) + ": say which with --shard");
         }
         if (found.isEmpty()) {
             answers.requireAll("No shard that answers has " + what + ".");

@@ -33,6 +33,7 @@ import org.tallystick.client.clearing.ListedLedger;
 import org.tallystick.client.market.MarketFeed;
 import org.tallystick.client.order.Listing;
 import org.tallystick.client.trading.NameDirectory;
+import org.tallystick.codecs.MessageLimits;
 import org.tallystick.codecs.entry.ListEndDecoder;
 import org.tallystick.codecs.entry.ShardTransferReportDecoder;
 import org.tallystick.codecs.types.ClockMode;
@@ -67,7 +68,7 @@ public final class TerminalSession implements AutoCloseable {
     private final ReasonFacts bounds = new ReasonFacts();
     private Inbox inbox = new Inbox();
     private SessionLease lease;
-    private int maxInstruments;
+    private int maxInstruments = MessageLimits.MAX_INSTRUMENTS;
     private int maxAccounts;
     private ExchangeConnection connection;
     private ExchangeSession session;
@@ -465,14 +466,6 @@ public final class TerminalSession implements AutoCloseable {
     /** The number that the user's file or option gives this cluster, or {@link ExchangeEndpoint#ANY_SHARD}. */
     public int shard() {
         return exchange.shard();
-    }
-
-    int maxInstruments() {
-        return maxInstruments;
-    }
-
-    int maxAccounts() {
-        return maxAccounts;
     }
 
     public DeskDirectory directory() {

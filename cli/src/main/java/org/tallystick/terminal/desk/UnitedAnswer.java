@@ -8,24 +8,14 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.tallystick.admin.ShardException;
+import org.tallystick.admin.ShardResults;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.terminal.console.TextTable;
 
 /** Collects what a command prints for each shard, and makes one answer of it. */
 final class UnitedAnswer {
-    /** The code of a shard that was left out because another failed. It is not told beside that failure. */
-    static final String SKIPPED = "SKIPPED";
-
-    /** Keys whose numbers add up over the shards. */
-    private static final Set<String> COUNTS =
-            Set.of("cancelled", "found", "tooLate", "removed", "kept", "earlierEntries");
-
-    /** Refusals that only say that a shard has nothing of what was named, so another may have it. */
-    private static final List<RejectReason> NOT_HERE =
-            List.of(RejectReason.UNKNOWN_SESSION, RejectReason.UNKNOWN_ORDER);
-
     private final boolean isList;
     private final boolean isShared;
     private final boolean skipsEmpty;
@@ -116,7 +106,7 @@ final class UnitedAnswer {
     private JsonFields answerOf(int shard) {
         JsonFields own = objects.getOrDefault(shard, new JsonFields()).copy().put("shard", shard);
         CommandFailure failure = failures.get(shard);
-        return failure == null || hasDoneAny() && isNotHere(failure)
+        return failure == null || hasDoneAny() && !missed().contains(shard)
                 ? own
                 : own.error(failure.code(), failure.getMessage());
     }
@@ -129,7 +119,7 @@ final class UnitedAnswer {
             }
         });
         Object first = values.get(values.firstKey());
-        if (COUNTS.contains(name) && first instanceof Number) {
+        if (ShardResults.COUNTS.contains(name) && first instanceof Number) {
             long sum = values.values().stream()
                     .mapToLong(each -> ((Number) each).longValue())
                     .sum();
@@ -173,10 +163,10 @@ final class UnitedAnswer {
     /** Null where the command has done its job. */
     CommandFailure failure() {
         SortedMap<Integer, CommandFailure> told = new TreeMap<>(failures);
-        told.values().removeIf(each -> SKIPPED.equals(each.code()) || isNotHere(each));
+        told.keySet().retainAll(missed());
         if (done.isEmpty()) {
             SortedMap<Integer, CommandFailure> causes = told.isEmpty() ? failures : told;
-            boolean isOfAll = failures.values().stream().allMatch(each -> SKIPPED.equals(each.code()))
+            boolean isOfAll = failures.values().stream().allMatch(each -> ShardException.SKIPPED.equals(each.code()))
                     || causes.size() + skipped().size() == failures.size();
             if (ShardAnswers.isSame(causes) && isOfAll) {
                 return causes.get(causes.firstKey());
@@ -187,22 +177,23 @@ final class UnitedAnswer {
         if (isList ? told.values().stream().allMatch(CommandFailure::isUnavailable) : told.isEmpty()) {
             return null;
         }
-        String missed = told.keySet().stream().map(String::valueOf).collect(Collectors.joining(", "));
         return ShardAnswers.together(
                 isList
                         ? "The list is not complete."
-                        : "NOT done on shard" + (told.size() == 1 ? " " : "s ") + missed
+                        : "NOT done on " + ShardResults.named(told.keySet())
                                 + ". It is done on the others; repeat it when the cause is gone.",
                 told);
     }
 
     private List<CommandFailure> skipped() {
         return failures.values().stream()
-                .filter(each -> SKIPPED.equals(each.code()))
+                .filter(each -> ShardException.SKIPPED.equals(each.code()))
                 .toList();
     }
 
-    private boolean isNotHere(CommandFailure failure) {
-        return NOT_HERE.stream().anyMatch(failure::is) || skipsEmpty && failure.is(RejectReason.NO_GENESIS);
+    private List<Integer> missed() {
+        return ShardAnswers.results(failures).missed().stream()
+                .filter(shard -> !skipsEmpty || !failures.get(shard).is(RejectReason.NO_GENESIS))
+                .toList();
     }
 }

@@ -88,9 +88,12 @@ public final class Wording {
 
     /** An indented command line, quoted for a POSIX shell. */
     static String command(List<String> words) {
-        return words.stream()
-                .map(word -> word.matches("[\\w./:,=+-]+") ? word : "'" + word.replace("'", "'\\''") + "'")
-                .collect(Collectors.joining(" ", COMMAND, ""));
+        return words.stream().map(Wording::quoted).collect(Collectors.joining(" ", COMMAND, ""));
+    }
+
+    /** A word as a POSIX shell takes it. */
+    public static String quoted(String word) {
+        return word.matches("[\\w./:,@%=+-]+") ? word : "'" + word.replace("'", "'\\''") + "'";
     }
 
     /** Breaks lines at blanks, and indents what goes on. A command stays on one line, to be pasted. */

@@ -1,8 +1,6 @@
 package org.tallystick.terminal.keys;
 
-import org.tallystick.client.access.KeyTable;
 import org.tallystick.terminal.console.CommandGroup;
-import org.tallystick.terminal.desk.TerminalSession;
 import picocli.CommandLine.Command;
 
 /** {@code tally keys}: key files, and the keys that an exchange knows. */
@@ -25,9 +23,4 @@ import picocli.CommandLine.Command;
             "  tally keys register alice.key --roles trade --cluster target/c3",
             "  tally keys list --cluster target/c3"
         })
-public final class KeysCommand extends CommandGroup {
-    /** The keys that a desk may see. */
-    public static KeyTable keysAt(TerminalSession desk) {
-        return KeyRegistryCommands.KeyJob.keys(desk);
-    }
-}
+public final class KeysCommand extends CommandGroup {}

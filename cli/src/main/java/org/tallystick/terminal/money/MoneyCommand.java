@@ -1,16 +1,16 @@
 package org.tallystick.terminal.money;
 
 import java.util.List;
+import org.tallystick.admin.Definition;
+import org.tallystick.admin.ShardRules;
 import org.tallystick.client.clearing.Asset;
 import org.tallystick.client.clearing.ClearedInstrument;
 import org.tallystick.codecs.DecimalText;
-import org.tallystick.codecs.schema.OperatorCommand;
 import org.tallystick.terminal.console.CommandGroup;
 import org.tallystick.terminal.console.TextTable;
 import org.tallystick.terminal.desk.DeskCommand;
 import org.tallystick.terminal.desk.JsonFields;
 import org.tallystick.terminal.desk.ShardScope;
-import org.tallystick.terminal.desk.SharedIds;
 import org.tallystick.terminal.desk.TerminalSession;
 import org.tallystick.terminal.reference.OperatorRequest;
 import org.tallystick.terminal.reference.SafeguardCommands;
@@ -66,7 +66,7 @@ public final class MoneyCommand extends CommandGroup {
 
         @Override
         protected ShardScope scope() {
-            return ShardScope.defining(SharedIds.Kind.ASSET);
+            return ShardScope.defining(Definition.Kind.ASSET);
         }
 
         @Override
@@ -84,7 +84,7 @@ public final class MoneyCommand extends CommandGroup {
                     .set("newId", id)
                     .set("symbol", symbol)
                     .set("decimals", Integer.toString(decimals));
-            if (sharedIds() == null) {
+            if (shardRules() == null) {
                 request.send(desk(), "The asset " + symbol + " was not added.");
             } else if (!addOnShard().isNew() && !isJson()) {
                 return print("the asset " + symbol + " is there already");
@@ -96,17 +96,10 @@ public final class MoneyCommand extends CommandGroup {
                             + asset.amount(1).toPlainString());
         }
 
-        private SharedIds.Added addOnShard() {
+        private ShardRules.Defined addOnShard() {
             desk().requireRules(TerminalSession.CLEARING_RULES);
-            OperatorCommand command =
-                    OperatorCommand.of("AssetDefinition").set("symbol", symbol).set("decimals", decimals);
-            return sharedIds()
-                    .add(
-                            desk(),
-                            SharedIds.Kind.ASSET,
-                            symbol,
-                            new SharedIds.Defined(id == null ? 0 : Integer.parseInt(id), SharedIds.termsOf(decimals)),
-                            number -> desk().session().command(command.copy().set("newId", number)));
+            Definition wanted = Definition.asset(symbol, decimals, id == null ? 0 : Integer.parseInt(id));
+            return directory().add(shardRules(), wanted, number -> desk().session().defineAsset(number, symbol, decimals));
         }
     }
 

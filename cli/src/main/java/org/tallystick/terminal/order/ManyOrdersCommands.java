@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.tallystick.admin.ShardResults;
 import org.tallystick.client.ExchangeCommands;
 import org.tallystick.client.ExchangeSession;
 import org.tallystick.client.RequestOutcome;
@@ -27,7 +28,6 @@ import org.tallystick.terminal.desk.CommandFailure;
 import org.tallystick.terminal.desk.DeskCommand;
 import org.tallystick.terminal.desk.JsonFields;
 import org.tallystick.terminal.desk.ReportFormatter;
-import org.tallystick.terminal.desk.ShardAnswers;
 import org.tallystick.terminal.desk.ShardScope;
 import org.tallystick.terminal.desk.ShardSearch;
 import org.tallystick.terminal.desk.Wording;
@@ -46,7 +46,7 @@ final class ManyOrdersCommands {
             throw new CommandFailure(
                     RejectReason.UNKNOWN_ORDER,
                     "Order " + number + " would be of shard " + shard + ", but the exchange has the "
-                            + ShardAnswers.named(shards.file().numbers()) + ".");
+                            + ShardResults.named(shards.file().numbers()) + ".");
         }
         return shard;
     }

@@ -1,6 +1,8 @@
 package org.tallystick.terminal.reference;
 
 import java.util.List;
+import org.tallystick.admin.Definition;
+import org.tallystick.admin.ShardRules;
 import org.tallystick.client.trading.NameDirectory;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.terminal.console.CommandGroup;
@@ -10,8 +12,6 @@ import org.tallystick.terminal.desk.CommandFailure;
 import org.tallystick.terminal.desk.DeskCommand;
 import org.tallystick.terminal.desk.JsonFields;
 import org.tallystick.terminal.desk.ShardScope;
-import org.tallystick.terminal.desk.SharedIds;
-import org.tallystick.terminal.desk.TerminalSession;
 import org.tallystick.terminal.money.BalancesCommand;
 import org.tallystick.terminal.money.PositionsCommand;
 import org.tallystick.terminal.money.StatementCommand;
@@ -31,15 +31,6 @@ import picocli.CommandLine.Parameters;
             StatementCommand.class
         })
 public final class AccountCommand extends CommandGroup {
-    static SharedIds.Added addOnShard(SharedIds ids, TerminalSession desk, NameDirectory.Participant owner, String name) {
-        return ids.add(
-                desk,
-                SharedIds.Kind.ACCOUNT,
-                owner.name() + '/' + (name.isEmpty() ? NameDirectory.ANONYMOUS : name),
-                new SharedIds.Defined(desk.directory().wantedId(owner, name), ""),
-                id -> desk.session().defineAccount(id, owner.id(), name));
-    }
-
     @Command(
             name = "add",
             description = "Adds an account to a participant. An operator does this.",
@@ -53,7 +44,7 @@ public final class AccountCommand extends CommandGroup {
 
         @Override
         protected ShardScope scope() {
-            return ShardScope.defining(SharedIds.Kind.ACCOUNT);
+            return ShardScope.defining(Definition.Kind.ACCOUNT);
         }
 
         @Override
@@ -73,11 +64,9 @@ public final class AccountCommand extends CommandGroup {
             }
             NameDirectory.Participant owner =
                     ownerName == null ? directory().self() : directory().participant(ownerName);
-            SharedIds.Added added = sharedIds() == null
-                    ? new SharedIds.Added(directory().addAccount(owner, name), true)
-                    : addOnShard(sharedIds(), desk(), owner, name);
+            ShardRules.Defined added = directory().addAccount(shardRules(), owner, name);
             int id = added.id();
-            if (id == 0) {
+            if (!added.isNew() && shardRules() == null) {
                 throw new CommandFailure(
                         RejectReason.DUPLICATE_ID, owner.name() + " has an account " + label + " already.");
             }

@@ -5,6 +5,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.IntFunction;
 import java.util.stream.Stream;
+import org.tallystick.admin.Definition;
+import org.tallystick.admin.ShardRules;
 import org.tallystick.client.ExchangeCommands;
 import org.tallystick.client.ExchangeSession;
 import org.tallystick.client.clearing.ClearedInstrument;
@@ -128,11 +130,14 @@ public final class InstrumentCommand extends CommandGroup {
         @Mixin
         private ClearingOptions clearing;
 
-        private final ShardChoice choice = new ShardChoice();
+        private ShardRules.Placement place;
 
         @Override
         protected ShardScope scope() {
-            return ShardScope.one(shards -> choice.make(shards, connection().shard(), symbol, clearing.quote()))
+            return ShardScope.one(shards -> {
+                        place = shards.place(symbol, clearing.quote());
+                        return place.shard();
+                    })
                     .alsoWithShardOption();
         }
 
@@ -176,8 +181,9 @@ public final class InstrumentCommand extends CommandGroup {
                     ExchangeCommands.ABSENT);
             checkControls(planned.apply(0));
             ClearingTerms terms = clearing.isCleared() ? clearing.terms(directory(), planned.apply(0)) : null;
-            int id = directory().addInstrument(symbol, choice.freeId(), free -> define(planned.apply(free), terms));
-            if (id == 0) {
+            Definition wanted = Definition.instrument(symbol, shards() == null ? 0 : place.id());
+            ShardRules.Defined added = directory().add(null, wanted, free -> define(planned.apply(free), terms));
+            if (!added.isNew()) {
                 throw new CommandFailure(
                         RejectReason.DUPLICATE_ID,
                         directory().assets().stream()
@@ -185,7 +191,7 @@ public final class InstrumentCommand extends CommandGroup {
                                 ? symbol + " is an asset, and no instrument may have its symbol."
                                 : symbol + " exists already. See 'tally instrument show " + symbol + "'.");
             }
-            return open(planned.apply(id));
+            return open(planned.apply(added.id()));
         }
 
         private long define(Tradable it, ClearingTerms terms) {
@@ -270,7 +276,7 @@ public final class InstrumentCommand extends CommandGroup {
             print("added " + symbol + ": tick " + now.priceText(now.tickSize()) + ", lot "
                     + now.quantityText(now.lotSize()) + ", phase " + Wording.word(now.phase()));
             if (shards() != null) {
-                print("  on shard " + desk().shard() + choice.reason());
+                print("  on shard " + desk().shard() + place.reason());
             }
             TextTable terms = new TextTable("", "");
             if (cleared != null) {

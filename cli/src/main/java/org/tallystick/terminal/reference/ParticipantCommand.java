@@ -2,6 +2,8 @@ package org.tallystick.terminal.reference;
 
 import java.util.ArrayList;
 import java.util.List;
+import org.tallystick.admin.Definition;
+import org.tallystick.admin.ShardRules;
 import org.tallystick.client.trading.NameDirectory;
 import org.tallystick.codecs.MessageLimits;
 import org.tallystick.codecs.types.RejectReason;
@@ -11,7 +13,6 @@ import org.tallystick.terminal.desk.CommandFailure;
 import org.tallystick.terminal.desk.DeskCommand;
 import org.tallystick.terminal.desk.JsonFields;
 import org.tallystick.terminal.desk.ShardScope;
-import org.tallystick.terminal.desk.SharedIds;
 import org.tallystick.terminal.desk.Wording;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -73,7 +74,7 @@ public final class ParticipantCommand extends CommandGroup {
 
         @Override
         protected ShardScope scope() {
-            return ShardScope.defining(SharedIds.Kind.PARTICIPANT, SharedIds.Kind.ACCOUNT);
+            return ShardScope.defining(Definition.Kind.ACCOUNT);
         }
 
         @Override
@@ -84,12 +85,8 @@ public final class ParticipantCommand extends CommandGroup {
         @Override
         protected int run() {
             checkName("name", name);
-            int roles = (roleNames == null ? List.of("trader") : roleNames)
-                    .stream()
-                            .mapToInt(role -> 1
-                                    << Wording.value(NameDirectory.Role.class, "role", role)
-                                            .ordinal())
-                            .reduce(0, (a, b) -> a | b);
+            int roles = NameDirectory.Role.bits((roleNames == null ? List.of("trader") : roleNames)
+                    .stream().map(role -> Wording.value(NameDirectory.Role.class, "role", role)).toList());
             check(
                     represented.isEmpty() || new NameDirectory.Participant(0, name, roles).has(NameDirectory.Role.GATEWAY),
                     "--represents needs --roles gateway");
@@ -100,48 +97,21 @@ public final class ParticipantCommand extends CommandGroup {
                     .distinct()
                     .mapToInt(other -> directory().participant(other).id())
                     .toArray();
-            if (sharedIds() != null) {
-                return addOnShard(roles, others);
-            }
-            int id = directory()
-                    .add(
-                            "participant",
-                            directory()::participants,
-                            NameDirectory.Participant::id,
-                            each -> each.name().equals(name),
-                            free -> desk().session().defineParticipant(free, name, roles, others));
-            if (id == 0) {
+            Definition wanted = Definition.participant(new NameDirectory.Participant(0, name, roles), represented);
+            ShardRules.Defined added = directory().add(shardRules(), wanted, id -> desk().session().defineParticipant(id, name, roles, others));
+            if (!added.isNew() && shardRules() == null) {
                 throw new CommandFailure(
                         RejectReason.DUPLICATE_ID, name + " exists already. See 'tally participant list'.");
             }
-            NameDirectory.Participant firm = new NameDirectory.Participant(id, name, roles);
-            boolean getsAccount = firm.has(NameDirectory.Role.TRADER) && !getsNoAccount;
-            if (getsAccount) {
-                try {
-                    directory().addAccount(firm, name);
-                } catch (CommandFailure e) {
-                    warn(name + " was added. For its account: tally account add " + name + " --participant " + name);
-                    return fail(json(firm), e);
-                }
-            }
-            return tell(firm, getsAccount);
-        }
-
-        /** What the shard has already stays, so a repeat gives it only what it has missed. */
-        private int addOnShard(int roles, int... others) {
-            String terms = SharedIds.termsOf(new NameDirectory.Participant(0, name, roles), represented);
-            SharedIds.Added added = sharedIds()
-                    .add(
-                            desk(),
-                            SharedIds.Kind.PARTICIPANT,
-                            name,
-                            new SharedIds.Defined(0, terms),
-                            id -> desk().session().defineParticipant(id, name, roles, others));
             NameDirectory.Participant firm = new NameDirectory.Participant(added.id(), name, roles);
             boolean getsAccount = firm.has(NameDirectory.Role.TRADER) && !getsNoAccount;
-            boolean isAccountNew = getsAccount
-                    && AccountCommand.addOnShard(sharedIds(), desk(), firm, name)
-                            .isNew();
+            boolean isAccountNew;
+            try {
+                isAccountNew = getsAccount && directory().addAccount(shardRules(), firm, name).isNew();
+            } catch (CommandFailure e) {
+                warn(name + " was added. For its account: tally account add " + name + " --participant " + name);
+                return fail(json(firm), e);
+            }
             return added.isNew() || isJson()
                     ? tell(firm, getsAccount)
                     : print(name + " is there already" + (isAccountNew ? "; added the account " + name : ""));

@@ -7,8 +7,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
+import org.tallystick.admin.ShardDifferences;
+import org.tallystick.admin.ShardDifferences.Difference;
+import org.tallystick.admin.ShardResults;
+import org.tallystick.admin.ShardState;
 import org.tallystick.client.relay.TransferAudit;
+import org.tallystick.client.trading.NameDirectory;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.embedded.ShardFile;
 import org.tallystick.node.Member;
@@ -20,7 +26,6 @@ import org.tallystick.terminal.desk.JsonFields;
 import org.tallystick.terminal.desk.ShardAnswers;
 import org.tallystick.terminal.desk.ShardSearch;
 import org.tallystick.terminal.desk.Wording;
-import org.tallystick.terminal.shard.ShardDifferences.Difference;
 import picocli.CommandLine.Command;
 
 /** {@code tally shards check}. */
@@ -42,7 +47,12 @@ final class ShardsCheckCommand extends DeskCommand {
     protected int run() {
         ShardSearch search = desks().shards(connection(), false);
         ShardFile file = search.file();
-        ShardAnswers<ShardState> answers = search.askAll(ShardState::of);
+        AtomicBoolean seesAll = new AtomicBoolean(true);
+        ShardAnswers<ShardState> answers = search.askAll(desk -> {
+            NameDirectory.Participant self = desk.directory().self();
+            seesAll.compareAndSet(true, self.has(NameDirectory.Role.OPERATOR) || self.has(NameDirectory.Role.AUDITOR));
+            return ShardState.read(desk.session(), desk.lists(), desk.directory()::read);
+        });
         SortedMap<Integer, ShardState> states = new TreeMap<>(answers.values());
         List<Difference> all = sameClusters(file);
         answers.failures().forEach((shard, failure) -> {
@@ -53,7 +63,7 @@ final class ShardsCheckCommand extends DeskCommand {
             }
         });
         all.addAll(ShardDifferences.among(states, shard -> nodesOf(file.entry(shard))));
-        if (!states.values().stream().allMatch(ShardState::seesAll)) {
+        if (!seesAll.get()) {
             warn("only your own accounts and keys were compared: an operator or an auditor sees all");
         } else if (answers.failures().isEmpty()) {
             TransfersCommand.withAudit(connection(), TransferAudit::read)
@@ -71,7 +81,7 @@ final class ShardsCheckCommand extends DeskCommand {
         } else {
             all.forEach(this::tell);
             print((all.isEmpty() ? "no difference" : Wording.count(all.size(), "difference")) + "; compared: "
-                    + (states.isEmpty() ? "no shard" : ShardAnswers.named(List.copyOf(states.keySet()))));
+                    + (states.isEmpty() ? "no shard" : ShardResults.named(List.copyOf(states.keySet()))));
         }
         return all.isEmpty() ? ExitCodes.DONE : ExitCodes.FAILED;
     }
@@ -119,9 +129,9 @@ final class ShardsCheckCommand extends DeskCommand {
     private static String nodesOf(ShardFile.Entry shard) {
         return shard.cluster() == null
                 ? "--members "
-                        + ShardDifferences.quoted(
+                        + Wording.quoted(
                                 shard.members().stream().map(Member::toString).collect(Collectors.joining(",")))
-                : "--dir " + ShardDifferences.quoted(shard.cluster());
+                : "--dir " + Wording.quoted(shard.cluster().toString());
     }
 
     /** The file refuses a name that stands twice; this finds two names of one address. */
@@ -136,7 +146,7 @@ final class ShardsCheckCommand extends DeskCommand {
                         "same-cluster",
                         null,
                         both,
-                        ShardAnswers.named(both) + " are the same cluster: both have a node at "
+                        ShardResults.named(both) + " are the same cluster: both have a node at "
                                 + address.getAddress().getHostAddress() + ":" + address.getPort(),
                         null,
                         "Correct " + file.path() + "."));

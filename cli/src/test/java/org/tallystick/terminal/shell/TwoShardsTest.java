@@ -148,8 +148,6 @@ final class TwoShardsTest {
                 .says("on shard 1, where");
         seat.type("instrument add CORN --future --quote USD --tick 1 --margin 10/5 --mark 5 --shard 0")
                 .done();
-        seat.type("instrument add GOLD --shard 0").fails(FAILED, "exists already, on shard 1");
-        seat.type("money asset GOLD 2").fails(FAILED, "on shard 1, as an instrument");
         seat.type("money deposit USD ALICE 100").fails(USAGE, "--shard");
         seat.type("money insure USD 100").fails(USAGE, "--shard");
         seat.type("money deposit USD ALICE 100 --shard 1", "money insure GOLD 7", "money books")

@@ -52,17 +52,31 @@ public final class ListReader {
         this.requests = requests;
     }
 
-    /** A reader whose results complete while the client is polled. */
+    /**
+     * {@return a reader whose results complete while a client is polled}
+     *
+     * @param client sends the requests
+     */
     public static ListReader of(RequestClient client) {
         return new ListReader(client.session(), client::submit);
     }
 
-    /** A reader that waits for each page, so its results are ready for {@link #resultOf}. */
+    /**
+     * {@return a reader that waits for each page} Its results are ready for {@link #resultOf}.
+     *
+     * @param session  at the exchange
+     * @param requests sends a request on that session, and waits for its outcome
+     */
     public static ListReader blocking(ExchangeSession session, Function<LongSupplier, RequestOutcome> requests) {
         return new ListReader(session, request -> CompletableFuture.completedFuture(requests.apply(request)));
     }
 
-    /** Returns a completed result, or throws the cause of its failure. */
+    /**
+     * {@return the value of a result} It throws the cause of a failure.
+     *
+     * @param done a completed result
+     * @param <T>  its value
+     */
     public static <T> T resultOf(CompletableFuture<T> done) {
         try {
             return done.getNow(null);
@@ -71,18 +85,35 @@ public final class ListReader {
         }
     }
 
-    /** All entries of a list, as in {@code all(ListKind.LIMITS, ListedLimitDecoder::new)}. */
+    /**
+     * {@return all entries of a list}
+     *
+     * @param kind  such as {@code LIMITS}
+     * @param entry such as {@code ListedLimitDecoder::new}
+     * @param <D>   the decoder
+     */
     public <D extends MessageDecoderFlyweight> CompletableFuture<List<D>> all(ListKind kind, Supplier<D> entry) {
         List<D> entries = new ArrayList<>();
         return pages(kind, page -> entries.addAll(page.all(entry))).thenApply(done -> entries);
     }
 
-    /** Passes on each page of a list. */
+    /**
+     * {@return a future that completes after the last page}
+     *
+     * @param kind   of the list
+     * @param onPage receives each page once
+     */
     public CompletableFuture<Void> pages(ListKind kind, Consumer<RequestOutcome> onPage) {
         return pages(session.listing().begin(kind), onPage, () -> false);
     }
 
-    /** The same for a listing with filters, until it ends or the caller has enough. */
+    /**
+     * {@return a future that completes after the last wanted page}
+     *
+     * @param listing   at its first page, with any filters
+     * @param onPage    receives each page once
+     * @param hasEnough ends the reading early
+     */
     public CompletableFuture<Void> pages(Listing listing, Consumer<RequestOutcome> onPage, BooleanSupplier hasEnough) {
         return repeat(listing::requestPage, page -> {
             listing.advance(page.first(ListEndDecoder::new));
@@ -91,7 +122,11 @@ public final class ListReader {
         });
     }
 
-    /** Adds the keys that the session may see to a table. */
+    /**
+     * {@return a future that completes after the last key}
+     *
+     * @param table receives the keys that the session may see
+     */
     public CompletableFuture<Void> keys(KeyTable table) {
         int[] next = {1};
         return repeat(() -> session.listKeys(next[0]), page -> {
@@ -101,7 +136,12 @@ public final class ListReader {
         });
     }
 
-    /** Repeats a request until a page is the last, for a list that keeps its own cursor. */
+    /**
+     * {@return a future that completes after the last page of a list with its own cursor}
+     *
+     * @param request asks for the page at the cursor
+     * @param isLast  receives each page once, and moves the cursor
+     */
     public CompletableFuture<Void> repeat(LongSupplier request, Predicate<RequestOutcome> isLast) {
         CompletableFuture<Void> result = new CompletableFuture<>();
         repeat(request, isLast, result);

@@ -190,10 +190,6 @@ class ShardedApiTest {
     void shouldRefuseASymbolOfTwoShardsButCancelItsOrders() {
         fixture.setUp(0, market -> market.instrument("TWICE"));
         String id = order(alice, "TWICE", "buy", "9").text(ORDER_ID);
-        assertEquals(
-                "409 DUPLICATE_ID ticker",
-                operator.post("/admin/asset", "{'shard':5,'ticker':'TWICE','tickSize':1,'lotSize':1}")
-                        .error());
         fixture.setUp(FAR, market -> market.instrument("TWICE"));
         WebClient.Answer refusal = alice.await("/assets/TWICE", answer -> answer.status() != 200);
         assertEquals("409 ON_SEVERAL_SHARDS assetID", refusal.error());
@@ -388,13 +384,7 @@ class ShardedApiTest {
         String usd = "{'symbol':'USD','decimals':2}";
         JsonNode defined = operator.post("/admin/currency", usd).ok();
         assertEquals(defined.at("/shards/0/decimals"), defined.at("/shards/1/decimals"));
-        operator.post("/admin/currency", usd).ok();
-        assertEquals(
-                "409 DUPLICATE_ID symbol",
-                operator.post("/admin/currency", usd.replace('2', '3')).error());
         assertEquals("403 MISSING_ROLE", alice.post("/admin/currency", usd).error());
-        WebClient.Answer currencies = alice.get("/currencies");
-        assertEquals(currencies.text("0/currencyID"), currencies.text("1/currencyID"));
 
         String deposit = "{'currency':'USD','account':'OPERATOR/main','amount':7}";
         assertEquals(

@@ -39,6 +39,11 @@ public record Tradable(
                 listed.lastPx());
     }
 
+    /** A placeholder for an instrument of which only id and symbol are known. */
+    public static Tradable named(int id, String symbol) {
+        return new Tradable(id, symbol, "", InstrumentKind.SPOT, 0, 0, 1, 1, 1, 1, TradingPhase.CLOSED, Dialog.ABSENT);
+    }
+
     /** A price such as "10.05" in the smallest unit. It is never rounded: too many decimals are an {@link IllegalArgumentException}. */
     public long price(CharSequence text) {
         return parse("price", text, priceDecimals);

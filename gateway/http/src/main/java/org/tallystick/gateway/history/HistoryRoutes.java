@@ -235,7 +235,7 @@ public final class HistoryRoutes {
                 step -> Stream.of(new Why(
                                 order,
                                 step,
-                                market.genesis(),
+                                market,
                                 step.table() == ExportTable.TRADES && market.isBusted(step))
                         .json()));
     }

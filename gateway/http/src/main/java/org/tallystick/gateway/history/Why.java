@@ -1,17 +1,17 @@
 package org.tallystick.gateway.history;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.util.stream.Stream;
 import org.tallystick.archive.table.EventRow;
 import org.tallystick.archive.table.ExportColumn.Numeric;
 import org.tallystick.archive.table.ExportColumn.Text;
 import org.tallystick.codecs.schema.Reasons;
 import org.tallystick.gateway.market.Asset;
+import org.tallystick.gateway.market.MarketState;
 import org.tallystick.gateway.market.OrderInfo;
 import org.tallystick.gateway.market.Sparse;
 
 /** Why something happened to an order, in the sentences of {@code tally log explain}. It states the owner's facts only. */
-record Why(OrderInfo order, EventRow step, EventRow genesis, boolean isBusted) {
+record Why(OrderInfo order, EventRow step, MarketState market, boolean isBusted) {
     ObjectNode json() {
         Reasons.Reason reason = reason();
         ObjectNode json = Sparse.at(step)
@@ -63,18 +63,10 @@ record Why(OrderInfo order, EventRow step, EventRow genesis, boolean isBusted) {
             case "event.standing" -> "ACTIVE".equals(step.find(Text.STANDING)) ? null : step.find(Text.STANDING);
             default ->
                 name.startsWith("genesis.")
-                        ? bound(name.substring("genesis.".length()) + '=')
+                        ? market.capacityLimit(name.substring("genesis.".length()))
                         : order.json()
                                 .path(name.substring(name.indexOf('.') + 1))
                                 .asText(null);
         };
-    }
-
-    private String bound(String prefix) {
-        return Stream.of(genesis.get(Text.BOUNDS).split(" "))
-                .filter(bound -> bound.startsWith(prefix))
-                .map(bound -> bound.substring(prefix.length()))
-                .findFirst()
-                .orElse(null);
     }
 }

@@ -16,6 +16,7 @@ import java.util.function.LongPredicate;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.agrona.DirectBuffer;
 import org.tallystick.archive.store.HistoryStart;
 import org.tallystick.archive.table.EventRow;
@@ -278,6 +279,15 @@ public final class MarketState {
     /** {@return the row of the genesis; null before it} */
     public synchronized EventRow genesis() {
         return model.genesis;
+    }
+
+    /** {@return a capacity limit by its field in the genesis; null if there is none} */
+    public String capacityLimit(String field) {
+        return Stream.of(genesis().get(Text.BOUNDS).split(" "))
+                .filter(limit -> limit.startsWith(field + '='))
+                .map(limit -> limit.substring(field.length() + 1))
+                .findFirst()
+                .orElse(null);
     }
 
     /** {@return the id of the cluster; 0 before its genesis} */

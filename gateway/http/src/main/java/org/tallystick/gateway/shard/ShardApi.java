@@ -36,7 +36,7 @@ final class ShardApi {
     private static void describe(ObjectNode api, Route route) {
         ObjectNode operation = OpenApi.operation(api, route);
         Scope scope = route.scope();
-        addParameter(operation, ShardDirectory.SHARD);
+        addParameter(operation, scope == Scope.NEW_ASSET ? "newShard" : ShardDirectory.SHARD);
         if (scope.isList() && route.csvRows() != null) {
             addParameter(operation, ShardReplies.PARTIAL);
         }

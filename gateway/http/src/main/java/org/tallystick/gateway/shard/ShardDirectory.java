@@ -3,9 +3,10 @@ package org.tallystick.gateway.shard;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.stream.Collectors;
+import org.tallystick.admin.ShardResults;
 import org.tallystick.codecs.MessageLimits;
 import org.tallystick.codecs.schema.OrderNumber;
 import org.tallystick.gateway.http.ApiException;
@@ -27,11 +28,10 @@ final class ShardDirectory implements ShardFeeds {
     }
 
     static String numbers(List<ShardSlot> slots) {
-        return (slots.size() == 1 ? "shard " : "shards ")
-                + slots.stream().map(slot -> Integer.toString(slot.number())).collect(Collectors.joining(", "));
+        return ShardResults.named(slots.stream().map(ShardSlot::number).toList());
     }
 
-    private ShardSlot slot(int number) {
+    ShardSlot slot(int number) {
         return all.stream().filter(slot -> slot.number() == number).findFirst().orElse(null);
     }
 
@@ -112,14 +112,16 @@ final class ShardDirectory implements ShardFeeds {
                 : catchUp(executor).thenApply(now -> holder(asset, field, named));
     }
 
-    /** Waits until the gateway knows what each shard that answers has defined. */
-    CompletableFuture<Void> catchUp(Executor executor) {
-        return CompletableFuture.allOf(all.stream()
+    /** Waits until the gateway knows what each shard has defined, and returns the shards that did not answer. */
+    CompletableFuture<List<Integer>> catchUp(Executor executor) {
+        List<CompletableFuture<Integer>> answers = all.stream()
                 .map(slot -> CompletableFuture.completedFuture(slot)
                         .thenCompose(each -> each.served().orders().link().catchUp())
                         .thenRunAsync(slot::refresh, executor)
-                        .exceptionally(away -> null))
-                .toArray(CompletableFuture<?>[]::new));
+                        .handle((done, failure) -> failure == null ? null : slot.number()))
+                .toList();
+        return CompletableFuture.allOf(answers.toArray(CompletableFuture<?>[]::new))
+                .thenApply(done -> answers.stream().map(CompletableFuture::join).filter(Objects::nonNull).toList());
     }
 
     /** A ticker wins, since some are numbers. */

@@ -3,7 +3,6 @@ package org.tallystick.gateway.shard;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -11,6 +10,8 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.tallystick.admin.ShardException;
+import org.tallystick.admin.ShardResults;
 import org.tallystick.gateway.door.SignedRequest;
 import org.tallystick.gateway.http.ApiException;
 import org.tallystick.gateway.http.ApiJson;
@@ -151,15 +152,26 @@ record ShardReplies(ShardDirectory directory, Consumer<String> log) {
         return replies.stream().filter(ShardReply::isGood).findFirst().orElseGet(() -> mostTelling(replies));
     }
 
-    /** Of errors, an unknown outcome says most, and a shard that is away least. */
     static ShardReply mostTelling(List<ShardReply> refusals) {
-        return refusals.stream()
-                .min(Comparator.comparingInt(reply -> switch (reply.error().status()) {
-                    case 500, 504 -> 0;
-                    case 503 -> 2;
-                    default -> 1;
-                }))
-                .orElseThrow();
+        int shard = results(refusals).decisiveShard();
+        return refusals.stream().filter(reply -> reply.shard() == shard).findFirst().orElseThrow();
+    }
+
+    static ShardResults<ShardReply> results(List<ShardReply> replies) {
+        ShardResults<ShardReply> results = new ShardResults<>();
+        for (ShardReply reply : replies) {
+            if (reply.isGood()) {
+                results.done().put(reply.shard(), reply);
+            } else {
+                String code = switch (reply.error().status()) {
+                    case 500, 504 -> ShardException.OUTCOME_UNKNOWN;
+                    case 503 -> ShardException.UNAVAILABLE;
+                    default -> reply.error().code();
+                };
+                results.failures().put(reply.shard(), new ShardException(code, reply.error().getMessage()));
+            }
+        }
+        return results;
     }
 
     /** {@return the answer of one shard as that of the whole request} It and its rows name the shard. */

@@ -37,6 +37,7 @@ public final class ShardRoutes implements Request.Handler, AutoCloseable {
     private final ShardReplies replies;
     private final ShardLists lists;
     private final ShardCommands commands;
+    private final ShardDefinitions definitions;
     private final ShardOrders orders;
     private final SocketHub sockets;
     private final Sites sites;
@@ -54,6 +55,7 @@ public final class ShardRoutes implements Request.Handler, AutoCloseable {
         replies = new ShardReplies(directory, log);
         lists = new ShardLists(directory, replies);
         commands = new ShardCommands(directory, replies);
+        definitions = new ShardDefinitions(directory, replies);
         orders = new ShardOrders(directory, replies);
         table = tableOf(List.of());
         sockets = new SocketHub(directory, config.socketLimits(), log, onFailure);
@@ -141,7 +143,8 @@ public final class ShardRoutes implements Request.Handler, AutoCloseable {
             case BATCH ->
                 replies.admitAnywhere(call).thenCompose(reply -> messages(reply).batch(call));
             case SOCKET -> replies.admitAnywhere(call).thenApply(reply -> upgrade(call, messages(reply)));
-            case NEW_ASSET -> commands.defineAsset(call);
+            case NEW_ASSET -> definitions.defineInstrument(call);
+            case NEW_CURRENCY -> definitions.defineCurrency(call);
             case QUOTES -> commands.ofQuotes(call).thenCompose(slot -> alone(slot, call));
             default ->
                 directory.narrow(call).thenCompose(slot -> slot == null ? unnamed(scope, call) : alone(slot, call));
@@ -183,7 +186,6 @@ public final class ShardRoutes implements Request.Handler, AutoCloseable {
                 replies.ask(directory.all, call, ShardReplies.Change.NONE)
                         .thenApply(all -> ShardReplies.alone(ShardReplies.firstGood(all), call));
             case ALL -> commands.toAll(call);
-            case NEW_CURRENCY -> commands.defineCurrency(call);
             default -> lists.unite(scope, call);
         };
     }

@@ -13,10 +13,14 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.tallystick.client.clearing.LedgerView;
+import org.tallystick.client.trading.NameDirectory;
+import org.tallystick.client.trading.Tradable;
 import org.tallystick.codecs.internal.AtomicFile;
 import org.tallystick.gateway.http.ApiException;
 import org.tallystick.gateway.http.ApiJson;
 import org.tallystick.gateway.market.HistoryLoss;
+import org.tallystick.gateway.market.MarketState;
 import org.tallystick.gateway.market.Sparse;
 import org.tallystick.gateway.socket.ShardFeeds;
 
@@ -162,6 +166,23 @@ public final class ShardSlot {
                 ? new ShardFeeds.Feed(number, false, null, loss, null)
                 : new ShardFeeds.Feed(
                         number, isServing(shard), shard.market(), shard.loss(), shard.identities()::recognize);
+    }
+
+    /** {@return the symbols and ids of its instruments and assets, as they were last seen} */
+    NameDirectory names() {
+        NameDirectory names = new NameDirectory();
+        for (JsonNode each : definitions()) {
+            int id = each.get(ASSET_ID).asInt();
+            names.instruments().put(Tradable.named(id, each.get(TICKER).asText()));
+        }
+        ServedShard shard = served;
+        if (shard != null) {
+            MarketState market = shard.market();
+            market.readLedger(LedgerView::assets).forEach(names.assets()::put);
+            market.readLedger(LedgerView::instruments).forEach(it -> names.putQuoteAsset(it.id(), it.quote().id()));
+            names.genesis(market.rulesVersion(), Integer.parseInt(market.capacityLimit("maxInstruments")), 0);
+        }
+        return names;
     }
 
     boolean wasSeen() {

@@ -8,16 +8,13 @@ import org.tallystick.client.trading.Tradable;
 import org.tallystick.codecs.entry.ExecutionReportDecoder;
 import org.tallystick.codecs.entry.LiquidationReportDecoder;
 import org.tallystick.codecs.entry.TradeBustReportDecoder;
-import org.tallystick.codecs.types.InstrumentKind;
 import org.tallystick.codecs.types.RejectReason;
-import org.tallystick.codecs.types.TradingPhase;
 import quickfix.FieldMap;
 
 /** Resolves the names and ids of FIX messages in the gateway's directory. For one thread. */
 public final class ListedReference {
     /** Stands for an instrument that does not exist, as a rejected order of another interface may name. */
-    private static final Tradable UNKNOWN =
-            new Tradable(0, FixFields.NO_SYMBOL, "", InstrumentKind.SPOT, 0, 0, 1, 1, 1, 1, TradingPhase.CLOSED, 0);
+    private static final Tradable UNKNOWN = Tradable.named(0, FixFields.NO_SYMBOL);
 
     public final NameDirectory names = new NameDirectory();
 

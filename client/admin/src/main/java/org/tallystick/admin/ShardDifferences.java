@@ -1,44 +1,48 @@
-package org.tallystick.terminal.shard;
+package org.tallystick.admin;
 
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.tallystick.client.access.KeyTable;
 import org.tallystick.client.trading.NameDirectory;
 import org.tallystick.codecs.keys.KeyRole;
 import org.tallystick.codecs.types.TraderStatus;
-import org.tallystick.terminal.desk.ShardAnswers;
-import org.tallystick.terminal.desk.SharedIds;
-import org.tallystick.terminal.desk.Wording;
 
-/** Compares what the shards have. The differences come in the order in which their commands can mend them. */
-final class ShardDifferences {
+/** Compares what the shards have. The differences come in the order in which their commands can fix them. */
+public final class ShardDifferences {
     private static final String MISSING = "missing";
 
     private final SortedMap<Integer, ShardState> shards;
+    private final Map<ShardState, Map<String, Definition>> definitions = new HashMap<>();
+    private final Map<String, String> owners = new HashMap<>();
     private final List<Difference> found = new ArrayList<>();
 
-    /** One difference. The command that mends it is null where there is none, and so may be the advice. */
-    record Difference(String kind, String name, List<Integer> shards, String text, String mend, String advice) {}
+    /** One difference. {@code mend} is the terminal command that fixes it. That and the advice may be null. */
+    public record Difference(String kind, String name, List<Integer> shards, String text, String mend, String advice) {}
 
     private ShardDifferences(SortedMap<Integer, ShardState> shards) {
         this.shards = shards;
+        for (ShardState state : shards.values()) {
+            state.names.accountsByOwner().forEach((name, it) -> owners.put(name, state.names.participantName(it.participantId())));
+        }
     }
 
     /** The function gives the options that name a shard's nodes. */
-    static List<Difference> among(SortedMap<Integer, ShardState> shards, Function<Integer, String> nodesOf) {
+    public static List<Difference> among(SortedMap<Integer, ShardState> shards, IntFunction<String> nodesOf) {
         ShardDifferences all = new ShardDifferences(shards);
         all.compareRules(nodesOf);
-        Stream.of(SharedIds.Kind.values()).forEach(all::compare);
+        Stream.of(Definition.Kind.PARTICIPANT, Definition.Kind.ACCOUNT, Definition.Kind.ASSET).forEach(all::compare);
         all.compareKeys();
         all.compareTokens();
         all.compareBlocks();
@@ -46,23 +50,23 @@ final class ShardDifferences {
     }
 
     /** A word as a shell takes it. */
-    static String quoted(Object word) {
+    private static String quoted(Object word) {
         String text = word.toString();
         return text.matches("[\\w./:,@%+=-]+") ? text : "'" + text.replace("'", "'\\''") + "'";
     }
 
-    private void compareRules(Function<Integer, String> nodesOf) {
+    private void compareRules(IntFunction<String> nodesOf) {
         int newest = shards.values().stream()
-                .mapToInt(ShardState::rulesVersion)
+                .mapToInt(state -> state.rulesVersion)
                 .max()
                 .orElse(0);
         shards.forEach((shard, state) -> {
-            if (state.rulesVersion() > 0 && state.rulesVersion() < newest) {
+            if (state.rulesVersion > 0 && state.rulesVersion < newest) {
                 found.add(new Difference(
                         "rules",
                         null,
                         List.of(shard),
-                        "shard " + shard + " follows version " + state.rulesVersion()
+                        "shard " + shard + " follows version " + state.rulesVersion
                                 + " of the rules, another version " + newest,
                         "tally cluster upgrade " + nodesOf.apply(shard),
                         null));
@@ -90,17 +94,18 @@ final class ShardDifferences {
 
     private void add(String kind, String name, Map<String, List<Integer>> versions, String mend, String advice) {
         String text = versions.entrySet().stream()
-                .map(each -> each.getKey() + " on " + ShardAnswers.named(each.getValue()))
+                .map(each -> each.getKey() + " on " + ShardResults.named(each.getValue()))
                 .collect(Collectors.joining("; ", kind + " " + name + ": ", ""));
         found.add(new Difference(
                 kind, name, versions.getOrDefault(MISSING, List.copyOf(shards.keySet())), text, mend, advice));
     }
 
-    private void compare(SharedIds.Kind kind) {
-        byName(state -> state.of(kind)).entrySet().stream()
+    private void compare(Definition.Kind kind) {
+        shards.values().forEach(state -> definitions.put(state, kind.in(state.names)));
+        byName(definitions::get).entrySet().stream()
                 .sorted(Comparator.comparingInt(each -> first(each.getValue()).id()))
                 .forEach(each -> {
-                    if (each.getValue().values().stream().anyMatch(it -> SharedIds.INSTRUMENT.equals(it.terms()))) {
+                    if (each.getValue().values().stream().anyMatch(it -> it.kind() == Definition.Kind.INSTRUMENT)) {
                         compareSymbol(each.getKey(), each.getValue());
                     } else {
                         compare(kind, each.getKey(), each.getValue());
@@ -108,11 +113,11 @@ final class ShardDifferences {
                 });
     }
 
-    private void compareSymbol(String symbol, SortedMap<Integer, SharedIds.Defined> holders) {
+    private void compareSymbol(String symbol, SortedMap<Integer, Definition> holders) {
         if (holders.size() > 1) {
             int last = holders.keySet().stream()
                     .filter(shard ->
-                            SharedIds.INSTRUMENT.equals(holders.get(shard).terms()))
+                            holders.get(shard).kind() == Definition.Kind.INSTRUMENT)
                     .reduce((earlier, later) -> later)
                     .orElseThrow();
             List<Integer> numbers = List.copyOf(holders.keySet());
@@ -121,30 +126,30 @@ final class ShardDifferences {
                             "symbol",
                             symbol,
                             numbers,
-                            "the symbol " + symbol + " is on " + ShardAnswers.named(numbers),
+                            "the symbol " + symbol + " is on " + ShardResults.named(numbers),
                             "tally instrument halt " + quoted(symbol) + " --shard " + last,
                             "An instrument cannot be removed, so this stays. Halt one, and reach the other with --shard, or add a new symbol."));
         }
     }
 
-    private void compare(SharedIds.Kind kind, String name, SortedMap<Integer, SharedIds.Defined> holders) {
+    private void compare(Definition.Kind kind, String name, SortedMap<Integer, Definition> holders) {
         Map<String, List<Integer>> versions = versions(
-                holders, it -> "number " + it.id() + (it.terms().isEmpty() ? "" : " (" + it.terms() + ")"), MISSING);
-        SharedIds.Defined any = first(holders);
+                holders, it -> "number " + it.id() + (it.attributes().isEmpty() ? "" : " (" + it.attributes() + ")"), MISSING);
+        Definition any = first(holders);
         boolean areEqual = holders.values().stream().allMatch(any::equals);
         // A shard makes an anonymous account when it first needs it.
         if (versions.size() == 1
-                || areEqual && kind == SharedIds.Kind.ACCOUNT && NameDirectory.ANONYMOUS.equals(label(name))) {
+                || areEqual && kind == Definition.Kind.ACCOUNT && NameDirectory.ANONYMOUS.equals(label(name))) {
             return;
         }
         boolean isFree = versions.getOrDefault(MISSING, List.of()).stream()
-                .flatMap(shard -> shards.get(shard).of(kind).values().stream())
+                .flatMap(shard -> definitions.get(shards.get(shard)).values().stream())
                 .noneMatch(other -> other.id() == any.id());
         if (areEqual && isFree) {
-            add(Wording.word(kind), name, versions, "tally " + definition(kind, name, any), null);
+            add(word(kind), name, versions, "tally " + definition(kind, name, any), null);
         } else {
             add(
-                    Wording.word(kind),
+                    word(kind),
                     name,
                     versions,
                     null,
@@ -153,31 +158,27 @@ final class ShardDifferences {
         }
     }
 
-    private String definition(SharedIds.Kind kind, String name, SharedIds.Defined it) {
+    private String definition(Definition.Kind kind, String name, Definition it) {
         return switch (kind) {
             case PARTICIPANT ->
-                Stream.of(it.terms().split(" "))
+                Stream.of(it.attributes().split(" "))
                         .map(ShardDifferences::quoted)
                         .collect(Collectors.joining(" ", "participant add " + quoted(name) + " ", " --no-account"));
-            case ACCOUNT -> "account add " + quoted(label(name)) + " --participant " + quoted(owner(name));
-            case ASSET -> "money asset " + quoted(name) + " " + it.terms().split(" ")[0];
+            case ACCOUNT -> "account add " + quoted(label(name)) + " --participant " + quoted(owners.get(name));
+            default -> "money asset " + quoted(name) + " " + it.attributes().split(" ")[0];
         };
     }
 
-    private String owner(String account) {
-        return shards.values().stream()
-                .map(state -> state.owners().get(account))
-                .filter(Objects::nonNull)
-                .findFirst()
-                .orElse("");
+    private static String word(Enum<?> value) {
+        return value.name().toLowerCase(Locale.ROOT);
     }
 
     private String label(String account) {
-        return account.substring(owner(account).length() + 1);
+        return account.substring(owners.get(account).length() + 1);
     }
 
     private void compareKeys() {
-        byName(ShardState::keys).forEach((hex, holders) -> {
+        byName(state -> state.keys).forEach((hex, holders) -> {
             Map<String, List<Integer>> versions = versions(
                     holders,
                     it -> it.isRevoked()
@@ -201,7 +202,7 @@ final class ShardDifferences {
     }
 
     private void compareTokens() {
-        byName(ShardState::tokens).forEach((id, holders) -> {
+        byName(state -> state.tokens).forEach((id, holders) -> {
             Map<String, List<Integer>> versions = versions(
                     holders,
                     it -> it.isRevoked() ? "revoked" : "live for " + it.participant() + " (" + roles(it.roles()) + ")",
@@ -224,8 +225,8 @@ final class ShardDifferences {
     }
 
     private void compareBlocks() {
-        byName(ShardState::blocks).forEach((owner, holders) -> {
-            Map<String, List<Integer>> versions = versions(holders, Wording::word, "active");
+        byName(state -> state.blocks).forEach((owner, holders) -> {
+            Map<String, List<Integer>> versions = versions(holders, ShardDifferences::word, "active");
             String words = quoted(owner.get(0)) + (owner.size() == 1 ? "" : " --account " + quoted(owner.get(1)));
             if (versions.size() > 1) {
                 add(

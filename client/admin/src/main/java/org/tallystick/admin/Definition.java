@@ -1,0 +1,85 @@
+package org.tallystick.admin;
+
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.tallystick.client.trading.NameDirectory;
+import org.tallystick.client.trading.NameDirectory.Participant;
+import org.tallystick.codecs.types.ListKind;
+
+/**
+ * A name with its id and attributes, as a shard has it or should get it.
+ *
+ * @param kind       what it names
+ * @param name       case-sensitive; OWNER/NAME for an account
+ * @param id         0 if any free id will do
+ * @param attributes what else must be equal on all shards, as text
+ */
+public record Definition(Kind kind, String name, int id, String attributes) {
+    /** Anonymous accounts are numbered downwards from the default capacity limit. */
+    private static final int HIGHEST_ANONYMOUS = 10_000;
+
+    /** What has a name and an id. Assets and instruments share one set of each. */
+    public enum Kind {
+        PARTICIPANT,
+        ACCOUNT,
+        ASSET,
+        INSTRUMENT;
+
+        /** {@return the lists that a directory must have read before one is defined} */
+        public ListKind[] lists() {
+            return switch (this) {
+                case PARTICIPANT -> new ListKind[] {ListKind.PARTICIPANTS};
+                case ACCOUNT -> new ListKind[] {ListKind.ACCOUNTS, ListKind.PARTICIPANTS};
+                case ASSET -> new ListKind[] {ListKind.INSTRUMENTS, ListKind.ASSETS};
+                case INSTRUMENT -> new ListKind[] {ListKind.INSTRUMENTS, ListKind.CLEARING, ListKind.ASSETS};
+            };
+        }
+
+        /** Everything on a shard that competes with this kind for names and ids. */
+        Map<String, Definition> in(NameDirectory shard) {
+            Stream<Definition> all = switch (this) {
+                case PARTICIPANT -> shard.participants().all().stream()
+                        .map(it -> participant(it, it.represented().stream().map(shard::participantName).toList()));
+                case ACCOUNT -> shard.accountsByOwner().entrySet().stream()
+                        .map(it -> new Definition(this, it.getKey(), it.getValue().id(), ""));
+                case ASSET, INSTRUMENT -> Stream.concat(
+                        shard.instruments().all().stream().map(it -> instrument(it.symbol(), it.id())),
+                        shard.assets().all().stream().map(it -> asset(it.symbol(), it.decimals(), it.id())));
+            };
+            return all.collect(Collectors.toMap(Definition::name, it -> it, (first, next) -> next, LinkedHashMap::new));
+        }
+    }
+
+    /** A participant, with the names of those that it represents. */
+    public static Definition participant(Participant firm, Collection<String> represented) {
+        return new Definition(
+                Kind.PARTICIPANT,
+                firm.name(),
+                firm.id(),
+                "--roles " + String.join(",", firm.roleNames())
+                        + (represented.isEmpty() ? "" : " --represents " + String.join(",", new TreeSet<>(represented))));
+    }
+
+    /**
+     * An account; an empty name is the anonymous one. An operator's first order creates that without asking other shards,
+     * so its id follows from its owner's and the shard's capacity limit. Pass a limit of 0 for an exchange without shards.
+     */
+    public static Definition account(Participant owner, String name, int maxAccounts) {
+        int id = name.isEmpty() ? Math.max(0, Math.min(maxAccounts, HIGHEST_ANONYMOUS) + 1 - owner.id()) : 0;
+        return new Definition(Kind.ACCOUNT, owner.name() + '/' + (name.isEmpty() ? NameDirectory.ANONYMOUS : name), id, "");
+    }
+
+    /** An asset. An id other than 0 is binding. */
+    public static Definition asset(String symbol, int decimals, int id) {
+        return new Definition(Kind.ASSET, symbol, id, decimals + " decimals");
+    }
+
+    /** An instrument. It gets another id if this one is taken. */
+    public static Definition instrument(String symbol, int id) {
+        return new Definition(Kind.INSTRUMENT, symbol, id, "");
+    }
+}

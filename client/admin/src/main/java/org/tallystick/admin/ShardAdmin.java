@@ -1,0 +1,263 @@
+package org.tallystick.admin;
+
+import io.aeron.exceptions.AeronException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
+import org.tallystick.admin.Definition.Kind;
+import org.tallystick.client.ExchangeSession;
+import org.tallystick.client.ListReader;
+import org.tallystick.client.RequestOutcome;
+import org.tallystick.client.SessionConfig;
+import org.tallystick.client.access.SessionLease;
+import org.tallystick.client.access.Shard;
+import org.tallystick.client.trading.NameDirectory;
+import org.tallystick.client.trading.NameDirectory.Participant;
+import org.tallystick.client.trading.NameDirectory.Role;
+import org.tallystick.codecs.DecimalText;
+import org.tallystick.codecs.MessageLimits;
+import org.tallystick.codecs.types.InstrumentKind;
+import org.tallystick.codecs.types.RejectReason;
+import org.tallystick.codecs.types.TradingPhase;
+
+/**
+ * Administers the shards of an exchange by the same {@link ShardRules} as the terminal and the HTTP gateway. Each call
+ * asks all shards at once, and blocks until they answer or time out. A definition gives an empty shard the default
+ * genesis. For one thread, and for version 2 of the rules or newer.
+ *
+ * <pre>{@code
+ * try (ShardAdmin admin = new ShardAdmin(shards.all(), "OPERATOR", Duration.ofSeconds(15))) {
+ *     admin.addParticipant("ALICE", Set.of(Role.TRADER)).orThrow();
+ *     int shard = admin.addInstrument("ABC", null).shard();
+ * }
+ * }</pre>
+ */
+public final class ShardAdmin implements AutoCloseable {
+    /** Nothing sends heartbeats between calls, so connections are reused only this long. */
+    private static final long REUSE_NS = TimeUnit.MILLISECONDS.toNanos(500);
+
+    private static final long MAX_QUANTITY = 1_000_000_000;
+
+    private final SortedMap<Integer, Shard> shards = new TreeMap<>();
+    private final Map<Integer, AdminSession> sessions = new TreeMap<>();
+    private final String operator;
+    private final Duration timeout;
+    private final SessionLease lease;
+    private long polledNs;
+
+    /** Writes a definition. */
+    @FunctionalInterface
+    public interface DefinitionWriter {
+        /** Sends it with this id, and returns what the session's method returned. */
+        long send(ExchangeSession session, int id);
+    }
+
+    /** Takes all shards of the exchange, the participant to act as, and the timeout of each request. It connects later. */
+    public ShardAdmin(List<Shard> all, String operator, Duration timeout) {
+        all.forEach(shard -> shards.put(shard.number(), shard));
+        if (all.isEmpty() || shards.size() < all.size()) {
+            throw new IllegalArgumentException("expected each shard once, but got " + all);
+        }
+        this.operator = checked(operator);
+        this.timeout = timeout;
+        lease = all.get(0).exchange().leaseSession("admin");
+    }
+
+    /** Defines a participant without accounts on the shards that lack it, and returns its id on each. */
+    public ShardResults<Integer> addParticipant(String name, Set<Role> roles, String... represented) {
+        Participant firm = new Participant(0, checked(name), Role.bits(roles));
+        Definition wanted = Definition.participant(firm, List.of(represented));
+        return defineOnAll(Kind.PARTICIPANT, (rules, shard) -> {
+            int[] others = Stream.of(represented).distinct().mapToInt(other -> participant(shard, other).id()).toArray();
+            return define(rules, shard, wanted, (session, id) -> session.defineParticipant(id, name, firm.roles(), others));
+        });
+    }
+
+    /** The same for an account. An empty name is the anonymous account. */
+    public ShardResults<Integer> addAccount(String participant, String name) {
+        checked(name.isEmpty() ? participant : name);
+        return defineOnAll(Kind.ACCOUNT, (rules, shard) -> {
+            Participant owner = participant(shard, participant);
+            Definition wanted = Definition.account(owner, name, sessions.get(shard).names.maxAccounts());
+            return define(rules, shard, wanted, (session, id) -> session.defineAccount(id, owner.id(), name));
+        });
+    }
+
+    /** The same for an asset, with 0 to 18 decimals. */
+    public ShardResults<Integer> addAsset(String symbol, int decimals) {
+        Definition wanted = Definition.asset(checked(symbol), decimals, 0);
+        if (decimals < 0 || decimals > DecimalText.MAX_DECIMALS) {
+            throw new IllegalArgumentException("an asset cannot have " + decimals + " decimals");
+        }
+        return defineOnAll(Kind.ASSET, (rules, shard) -> define(rules, shard, wanted, (session, id) -> session.defineAsset(id, symbol, decimals)));
+    }
+
+    /** Adds an instrument without clearing, with a tick of 0.01 and a lot of 1, and opens it. The shard may be null. */
+    public ShardRules.Placement addInstrument(String symbol, Integer shard) {
+        ShardRules.Placement place = addInstrument(symbol, shard, null, (session, id) ->
+                session.defineInstrument(id, symbol, "", InstrumentKind.SPOT, 2, 1, 0, 1, 1, MAX_QUANTITY));
+        send(place.shard(), session -> session.tradingPhase(place.id(), TradingPhase.CONTINUOUS));
+        return place;
+    }
+
+    /**
+     * Adds any instrument, in the phase {@code CLOSED}.
+     *
+     * @param symbol the one that the writer sends
+     * @param shard  null lets {@link ShardRules#place} choose
+     * @param quote  the symbol of its quote asset; null if it is not cleared
+     * @param writer calls {@code defineInstrument} or {@code defineClearedInstrument}
+     * @throws ShardException if the symbol is taken, any shard is unavailable, or the definition is rejected
+     */
+    public ShardRules.Placement addInstrument(String symbol, Integer shard, String quote, DefinitionWriter writer) {
+        checked(symbol);
+        ShardResults<NameDirectory> known = read(Kind.INSTRUMENT);
+        ShardRules rules = rules(known, shard);
+        ShardRules.Placement place;
+        try {
+            place = rules.place(symbol, quote);
+        } catch (ShardException e) {
+            // The shard's own failure names the cause, which may be a rejected key.
+            throw e.is(RejectReason.DUPLICATE_ID) ? e : known.failures().get(known.decisiveShard());
+        }
+        ShardRules.Defined added = define(rules(known, place.shard()), place.shard(), Definition.instrument(symbol, place.id()), writer);
+        if (!added.isNew()) {
+            throw new ShardException(RejectReason.DUPLICATE_ID.name(), symbol + " was just added by another client.");
+        }
+        return new ShardRules.Placement(place.shard(), added.id(), place.reason());
+    }
+
+    /** Sends a command, such as a kill or a limit, to all shards. One that is unavailable delays no other. */
+    public ShardResults<RequestOutcome> sendToAll(ToLongFunction<ExchangeSession> command) {
+        return ask(shards.keySet(), at -> submit(at, command).thenApply(at::checked));
+    }
+
+    /** Sends a command to one shard. Throws a {@link ShardException} unless it is applied. */
+    public RequestOutcome send(int shard, ToLongFunction<ExchangeSession> command) {
+        if (!shards.containsKey(shard)) {
+            throw new IllegalArgumentException("The exchange has no shard " + shard + ", only " + shards.keySet());
+        }
+        return ask(Set.of(shard), at -> submit(at, command).thenApply(at::checked)).orThrow();
+    }
+
+    /** Compares the shards' definitions, keys, API tokens, trading blocks and rules. Throws if one cannot be read. */
+    public List<ShardDifferences.Difference> differences() {
+        SortedMap<Integer, ShardState> states = new TreeMap<>();
+        for (int shard : shards.keySet()) {
+            ShardResults<ShardState> state = ask(Set.of(shard), at -> {
+                ListReader lists = ListReader.blocking(at.requests.session(), page -> await(at.requests.submit(page)));
+                return CompletableFuture.completedFuture(ShardState.read(at.requests.session(), lists, kinds -> await(at.names.read(lists, kinds))));
+            });
+            states.put(shard, empty(state).isEmpty() ? state.orThrow() : ShardState.EMPTY);
+        }
+        return ShardDifferences.among(states, shard -> "--shard " + shard);
+    }
+
+    private ShardResults<Integer> defineOnAll(Kind kind, BiFunction<ShardRules, Integer, ShardRules.Defined> step) {
+        ShardResults<NameDirectory> known = read(kind);
+        ShardRules rules = rules(known, null);
+        ShardResults<Integer> results = new ShardResults<>(new TreeMap<>(), known.failures());
+        known.done().keySet().forEach(shard -> collect(results, shard, () -> step.apply(rules, shard).id()));
+        return results;
+    }
+
+    private ShardRules.Defined define(ShardRules rules, int shard, Definition wanted, DefinitionWriter writer) {
+        AdminSession at = sessions.get(shard);
+        ShardRules.Defined defined = rules.define(
+                shard, wanted, id -> await(submit(at, session -> writer.send(session, id))), () -> await(read(at, wanted.kind())));
+        if (defined.isNew()) {
+            at.checked(defined.outcome());
+        }
+        return defined;
+    }
+
+    private Participant participant(int shard, String name) {
+        return Optional.ofNullable(sessions.get(shard).names.participants().get(name))
+                .orElseThrow(() -> new ShardException(RejectReason.UNKNOWN_PARTICIPANT.name(), "there is no participant " + name));
+    }
+
+    private static ShardRules rules(ShardResults<NameDirectory> known, Integer chosen) {
+        return new ShardRules(known.done(), known.failures().keySet(), chosen);
+    }
+
+    private ShardResults<NameDirectory> read(Kind kind) {
+        ShardResults<NameDirectory> known = ask(shards.keySet(), at -> read(at, kind));
+        empty(known).forEach(shard -> AdminSession.sendGenesis(shards.get(shard), operator, timeout));
+        return empty(known).isEmpty() ? known : ask(shards.keySet(), at -> read(at, kind));
+    }
+
+    private static CompletableFuture<NameDirectory> read(AdminSession at, Kind kind) {
+        return at.names.read(ListReader.of(at.requests), kind.lists());
+    }
+
+    private static List<Integer> empty(ShardResults<?> results) {
+        return results.missed().stream().filter(shard -> results.failures().get(shard).is(RejectReason.NO_GENESIS)).toList();
+    }
+
+    private static CompletableFuture<RequestOutcome> submit(AdminSession at, ToLongFunction<ExchangeSession> command) {
+        return at.requests.submit(() -> command.applyAsLong(at.requests.session()));
+    }
+
+    private <T> ShardResults<T> ask(Set<Integer> numbers, Function<AdminSession, CompletableFuture<T>> question) {
+        // A session would resend an unanswered command whenever its shard returns.
+        if (System.nanoTime() - polledNs > REUSE_NS || !sessions.values().stream().allMatch(AdminSession::isIdle)) {
+            disconnect();
+        }
+        SessionConfig config = SessionConfig.of(operator, lease.name());
+        Map<Integer, CompletableFuture<T>> answers = new TreeMap<>();
+        numbers.forEach(shard -> answers.put(shard, CompletableFuture.completedFuture(shards.get(shard))
+                .thenApply(it -> sessions.computeIfAbsent(shard, any -> new AdminSession(it, config, timeout)))
+                .thenCompose(question)));
+        ShardResults<T> results = new ShardResults<>();
+        answers.forEach((shard, answer) -> collect(results, shard, () -> await(answer)));
+        return results;
+    }
+
+    private <T> void collect(ShardResults<T> results, int shard, Supplier<T> answer) {
+        try {
+            results.done().put(shard, answer.get());
+        } catch (ShardException | IllegalStateException | AeronException e) {
+            RuntimeException cause = e instanceof ListReader.PageException page ? sessions.get(shard).failure(page.outcome()) : e;
+            String code = cause instanceof ShardException known ? known.code() : ShardException.UNAVAILABLE;
+            results.failures().put(shard, new ShardException(code, "shard " + shard + ": " + cause.getMessage()));
+        }
+    }
+
+    private <T> T await(CompletableFuture<T> answer) {
+        while (!answer.isDone()) {
+            sessions.values().forEach(AdminSession::poll);
+            polledNs = System.nanoTime();
+        }
+        return ListReader.resultOf(answer);
+    }
+
+    private static String checked(String name) {
+        if (!name.matches("[!-~]{1," + MessageLimits.MAX_NAME_LENGTH + "}")) {
+            throw new IllegalArgumentException("'" + name + "': expected 1 to " + MessageLimits.MAX_NAME_LENGTH
+                    + " printable ASCII characters without spaces");
+        }
+        return name;
+    }
+
+    private void disconnect() {
+        sessions.values().forEach(AdminSession::close);
+        sessions.clear();
+    }
+
+    @Override
+    public void close() {
+        disconnect();
+        lease.close();
+    }
+}
