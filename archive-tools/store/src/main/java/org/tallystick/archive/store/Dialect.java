@@ -6,6 +6,10 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.tallystick.archive.table.Column;
 import org.tallystick.codecs.schema.FieldKind;
 
@@ -20,6 +24,8 @@ public enum Dialect {
     private static final String DUCKDB_TIERS = """
             (SELECT unnest(from_json(m.tiers,
                 '[{"from_value_units": "BIGINT", "initial_ppm": "INTEGER", "maintenance_ppm": "INTEGER"}]'), recursive := true)) t""";
+
+    private static final Pattern PLACEHOLDER = Pattern.compile("\\$\\{(\\w+) ?([^}]*)}");
 
     private final String division;
     private final String micros;
@@ -58,16 +64,46 @@ public enum Dialect {
         return column.isOptional() ? type : type + " NOT NULL";
     }
 
-    /** The statements that create or replace the views and functions: its own, then those about money, which both share. */
+    /**
+     * The statements that create or replace the views and functions: its own, then the shared ones. In those, a line that
+     * begins with {@code duckdb:} or {@code postgres:} is for that dialect alone.
+     */
     List<String> views() {
-        boolean isPostgres = this == POSTGRES;
-        String shared = resource("views-money.sql")
-                .replace("${try}", isPostgres ? "" : "TRY")
-                .replace("${whole}", isPostgres ? "NUMERIC" : "HUGEINT")
-                .replace("${tiers}", isPostgres ? POSTGRES_TIERS : DUCKDB_TIERS)
-                .replace("${div}", isPostgres ? "div" : "divide");
-        String own = resource("views-" + name().toLowerCase(Locale.ROOT) + ".sql");
-        return List.of((own + "\n\n" + shared).split("\n\n"));
+        String own = name().toLowerCase(Locale.ROOT);
+        String all = Stream.of(own, "trading", "money")
+                .map(part -> resource("views-" + part + ".sql"))
+                .collect(Collectors.joining("\n\n"))
+                .replaceAll("\n" + own + ":", "\n")
+                .replaceAll("\n(duckdb|postgres):.*", "");
+        return List.of(PLACEHOLDER
+                .matcher(all)
+                .replaceAll(
+                        found -> Matcher.quoteReplacement(sqlOf(found.group(1)).formatted(found.group(2))))
+                .split("\n\n"));
+    }
+
+    /** What a placeholder stands for; {@code %s} is its argument. Any other is left to {@link ViewScales}. */
+    private String sqlOf(String placeholder) {
+        return switch (placeholder) {
+            case "units" -> either("instrument_factors", "instrument_units");
+            case "price" -> either("CAST(%s AS DECIMAL(38, 0)) * i.price_factor", "%s * i.price_unit");
+            case "qty" -> either("CAST(%s AS DECIMAL(38, 0)) * i.qty_factor", "%s * i.qty_unit");
+            case "volume" ->
+                either("CAST(rounded(%s, i.volume_divisor) AS DECIMAL(38, 0)) * i.volume_factor", "%s * i.qty_unit");
+            case "timestamp" ->
+                either("make_timestamptz(%s // 1000)", "TIMESTAMPTZ 'epoch' + %s / 1000 * INTERVAL '1 microsecond'");
+            case "first" -> either("arg_min(%s, seq)", "(array_agg(%s ORDER BY seq))[1]");
+            case "last" -> either("arg_max(%s, seq)", "(array_agg(%s ORDER BY seq DESC))[1]");
+            case "try" -> either("TRY", "");
+            case "whole" -> either("HUGEINT", "NUMERIC");
+            case "div" -> either("divide", "div");
+            case "tiers" -> either(DUCKDB_TIERS, POSTGRES_TIERS);
+            default -> "${" + placeholder + "}";
+        };
+    }
+
+    private String either(String duckdb, String postgres) {
+        return this == DUCKDB ? duckdb : postgres;
     }
 
     private static String resource(String name) {
