@@ -24,9 +24,10 @@ import picocli.CommandLine.Parameters;
             "Says what a file is, how it is read, and what is wrong in it.",
             "Knows flows, instruments files, and the recorded market data that tally flow import reads. Shows the",
             "first rows as they are understood, and the first problems with their places. A flow is run through the",
-            "engine, and each row that it refuses is a problem."
+            "engine. A row that no market could accept is a problem. One that the market's state rejects, such as a",
+            "late cancel, is a warning."
         },
-        exitCodeList = {"0:nothing is wrong in it", "1:something is wrong in it, or it cannot be read"})
+        exitCodeList = {"0:no problems", "1:it has problems, or warnings with --strict, or it cannot be read"})
 public final class FlowCheckCommand extends TallyCommand {
     @Parameters(paramLabel = "FILE", description = "The file, plain or compressed.")
     private Path file;
@@ -36,6 +37,9 @@ public final class FlowCheckCommand extends TallyCommand {
             paramLabel = "FILE",
             description = "A flow's instruments; default: as for tally flow run.")
     private Path instruments;
+
+    @Option(names = "--strict", description = "Also fail on warnings.")
+    private boolean isStrict;
 
     @Mixin
     private FlowRulesOption rules;
@@ -71,10 +75,20 @@ public final class FlowCheckCommand extends TallyCommand {
         if (finding.format() != null) {
             say("to make a flow of it: tally flow import --format %s %s --out FLOW.csv", finding.format(), file);
         }
-        finding.problems().forEach(problem -> say("problem: %s", problem));
-        long more = finding.problemCount() - finding.problems().size();
-        say("%s", finding.problemCount() == 0 ? "nothing is wrong in it" : more > 0 ? more + " problems more" : "");
-        return finding.problemCount() == 0 ? ExitCodes.DONE : ExitCodes.FAILED;
+        list("warning", finding.warnings(), finding.warningCount());
+        list("problem", finding.problems(), finding.problemCount());
+        if (finding.problemCount() > 0 || isStrict && finding.warningCount() > 0) {
+            return ExitCodes.FAILED;
+        }
+        say("nothing is wrong in it%s", finding.warningCount() == 0 ? "" : ", but --strict would fail on the warnings");
+        return ExitCodes.DONE;
+    }
+
+    private void list(String kind, List<String> first, long count) {
+        first.forEach(text -> say("%s: %s", kind, text));
+        if (count > first.size()) {
+            say("%d %ss more", count - first.size(), kind);
+        }
     }
 
     /** The fields of a row that we wrote, as a reader understands them. */

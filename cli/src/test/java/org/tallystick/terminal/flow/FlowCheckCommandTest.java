@@ -9,12 +9,16 @@ import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.tallystick.flow.generate.FlowGenerator;
+import org.tallystick.flow.generate.FlowProfile;
 import org.tallystick.terminal.Tally;
 import org.tallystick.terminal.console.ExitCodes;
 import picocli.CommandLine;
@@ -116,6 +120,58 @@ final class FlowCheckCommandTest {
                 Files.readAllLines(run.resolve("refusals.csv")).stream()
                         .map(line -> line.split(",")[0])
                         .toList());
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+                    CONTINUOUS | CANCEL,ABC,7,,,,          | 0 | warning | UNKNOWN_ORDER
+                    CONTINUOUS | NEW,ABC,1,B,LIMIT,9,1     | 0 | warning | DUPLICATE_CL_ORD_ID
+                    CONTINUOUS | REPLACE,ABC,1,,,,,8       | 0 | warning | FIELD_NOT_ALLOWED
+                    HALTED     | NEW,ABC,2,B,LIMIT,9,1     | 0 | warning | NOT_ALLOWED_IN_PHASE
+                    CONTINUOUS | NEW,ABC,2,B,LIMIT,9,1,8   | 1 | problem | FIELD_NOT_ALLOWED
+                    CONTINUOUS | NEW,ABC,2,B,LIMIT,9,0     | 1 | problem | QUANTITY_NOT_POSITIVE
+                    HALTED     | NEW,ABC,2,B,LIMIT,9,0     | 1 | problem | QUANTITY_NOT_POSITIVE
+                    CONTINUOUS | REPLACE,ABC,7,,,-1,       | 1 | problem | PRICE_NOT_POSITIVE
+                    """)
+    void shouldFailOnlyOnRowsThatNoMarketAcceptsUnlessStrict(
+            String phase, String row, int exitCode, String kind, String reason) throws IOException {
+        Files.writeString(flow, """
+                time_ns,action,symbol,cl_ord_id,side,type,price,qty,stop_price
+                1,PHASE,ABC,,,%s,,,
+                2,NEW,ABC,1,B,LIMIT,9,1,
+                3,%s
+                """.formatted(phase, row));
+
+        assertHas(check(exitCode, flow), kind + ": " + flow + " row 3", reason);
+        assertEquals(ExitCodes.FAILED, tally.execute("flow", "check", "--strict", flow.toString()));
+    }
+
+    @Test
+    void shouldPassAFlowWithoutWarningsWhenStrict() {
+        assertEquals(ExitCodes.DONE, tally.execute("flow", "check", "--strict", flow.toString()));
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void shouldPassEveryGeneratedFlow(FlowProfile profile) throws IOException {
+        Path generated = folder.resolve("generated.csv");
+        new FlowGenerator(profile, 8_000, 1).write(generated);
+
+        assertHas(check(ExitCodes.DONE, generated), "nothing is wrong in it");
+    }
+
+    @Test
+    void shouldFindAMistakeAfterTheRowsThatTheGeneratorPlanted() throws IOException {
+        Path generated = folder.resolve("generated.csv");
+        new FlowGenerator(FlowProfile.EQUITY, 10_000, 1).write(generated);
+        Files.writeString(
+                generated, "1800000000000000000,NEW,TALLY,99999,B,LIMIT,DAY,10.00,0\n", StandardOpenOption.APPEND);
+
+        assertHas(
+                check(ExitCodes.FAILED, generated),
+                "on purpose",
+                "warnings more",
+                "problem: " + generated + " row 10001, QUANTITY_NOT_POSITIVE");
     }
 
     @Test

@@ -5,9 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDate;
 import java.time.ZoneId;
-import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,6 +17,7 @@ import java.util.stream.Stream;
 import org.agrona.IoUtil;
 import org.tallystick.client.EventStreamException;
 import org.tallystick.codecs.DecimalText;
+import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.flow.CsvRows;
 import org.tallystick.flow.FlowColumn;
 import org.tallystick.flow.FlowFormatException;
@@ -42,7 +41,6 @@ import org.tallystick.flow.run.FlowRun;
 /** Says what a file is, how it is read, and what is wrong in it: a flow, its instruments, or recorded market data. */
 public final class FileCheck {
     private static final int FIRST_ROWS = 5;
-    private static final int PROBLEMS = 10;
     private static final Pattern COINBASE_ORDERS = Pattern.compile("[\"'](received|open|done|noop|full|level3)[\"']");
     private static final Pattern LOBSTER_MESSAGE =
             Pattern.compile("\\d{1,5}(\\.\\d+)?,[1-7],-?\\d+,\\d+,-?\\d+,-?1\\b");
@@ -53,8 +51,8 @@ public final class FileCheck {
     private final Path scratch;
     private final FlowProtection protection;
     private final int rulesVersion;
-    private final List<Problem> problems = new ArrayList<>();
-    private long problemCount;
+    private final Remarks problems = new Remarks();
+    private final Remarks warnings = new Remarks();
 
     /**
      * What was found.
@@ -68,6 +66,8 @@ public final class FileCheck {
      * @param beginNs time of the first row, and of the last one; 0 where there is none
      * @param problems the first ones, in the order of the file
      * @param problemCount how many there are
+     * @param warnings the first ones: what depends on the market's state, or may be intended
+     * @param warningCount how many there are
      */
     public record Finding(
             String kind,
@@ -79,7 +79,24 @@ public final class FileCheck {
             long beginNs,
             long endNs,
             List<String> problems,
-            long problemCount) {}
+            long problemCount,
+            List<String> warnings,
+            long warningCount) {
+        /** Without warnings. */
+        public Finding(
+                String kind,
+                String format,
+                String form,
+                List<String> ignored,
+                List<String> firstRows,
+                long rows,
+                long beginNs,
+                long endNs,
+                List<String> problems,
+                long problemCount) {
+            this(kind, format, form, ignored, firstRows, rows, beginNs, endNs, problems, problemCount, List.of(), 0);
+        }
+    }
 
     /** A kind of recorded data, and how it is imported if nothing is said of its day, symbol and prices. */
     private record Recorded(String kind, String format, String form, Importer importer, Table alone) {
@@ -92,9 +109,6 @@ public final class FileCheck {
     private interface Table {
         long check(Path file) throws IOException;
     }
-
-    /** What is wrong, and in which row; 0 in front of all rows. */
-    private record Problem(long row, String text) {}
 
     private FileCheck(Path file, FlowProtection protection, int rulesVersion, FlowRun.Listener progress, Path scratch) {
         this.rulesVersion = rulesVersion;
@@ -266,14 +280,16 @@ public final class FileCheck {
         }
         Instruments instruments = beside == null ? neededInstruments() : InstrumentsFile.read(beside);
         Path understood = scratch.resolve("flow.csv");
+        InvalidNumbers numbers = new InvalidNumbers(instruments);
         long beginNs = 0;
         try (FlowReader reader = FlowReader.open(file, instruments)) {
             FlowRow row = new FlowRow();
             try (FlowWriter writer = FlowWriter.create(
                     understood, instruments, reader.accounts(), reader.commandColumns(), reader.columns())) {
                 int shown = 0;
-                while (reader.readOn(row, fault -> problem(reader.rowsRead(), fault.getMessage()))) {
+                while (reader.readOn(row, fault -> problems.add(reader.rowsRead(), fault.getMessage()))) {
                     beginNs = beginNs == 0 ? row.timeNs : beginNs;
+                    numbers.onRow(row);
                     if (row.refusal == null && !row.hasTooManyDecimals() && shown++ < FIRST_ROWS) {
                         writer.write(row);
                     }
@@ -283,10 +299,10 @@ public final class FileCheck {
                 }
             }
             if (beside != null) {
-                run(file, beside);
+                run(file, beside, numbers);
             }
             reader.accountsWithoutOrders()
-                    .forEach(account -> problem(
+                    .forEach(account -> warnings.add(
                             Long.MAX_VALUE,
                             file + ": only commands name the account " + account + "; is it misspelt?"));
             return new Finding(
@@ -298,8 +314,10 @@ public final class FileCheck {
                     reader.rowsRead(),
                     beginNs,
                     reader.timeNs(),
-                    problems(),
-                    problemCount);
+                    problems.first(),
+                    problems.count(),
+                    warnings.first(),
+                    warnings.count());
         }
     }
 
@@ -334,8 +352,7 @@ public final class FileCheck {
     }
 
     /** Lets the engine judge the instruments and the rows, so that a check and a run cannot differ. */
-    private void run(Path flow, Path instruments) {
-        List<FlowRun.Refusal> first = new ArrayList<>();
+    private void run(Path flow, Path instruments, InvalidNumbers numbers) {
         FlowRun.Listener listener = new FlowRun.Listener() {
             @Override
             public void onProgress(String stage, long done, long total) {
@@ -343,15 +360,22 @@ public final class FileCheck {
             }
 
             @Override
-            public void onFirstRefusals(List<FlowRun.Refusal> refusals) {
-                first.addAll(refusals);
+            public void onRejection(FlowRun.Refusal rejection, boolean dependsOnState) {
+                long row = rejection.row();
+                String text = file + " " + rejection.text();
+                RejectReason mistake = numbers.takeMistake(row);
+                if (numbers.isPlanted(row)) {
+                    warnings.add(row, text + " (The generator writes such rows on purpose.)");
+                } else if (dependsOnState && mistake != null) {
+                    problems.add(row, text + " (No market could accept it: " + mistake + ".)");
+                } else {
+                    (dependsOnState ? warnings : problems).add(row, text);
+                }
             }
         };
         try {
             FlowRun run = new FlowRun(flow, instruments, scratch.resolve("run"), 0, protection, rulesVersion);
-            long rejected = new EngineRunner(run, listener).runReadableRows().rejected();
-            first.forEach(refusal -> problem(refusal.row(), file + " " + refusal.text()));
-            problemCount += Math.max(0, rejected - first.size());
+            new EngineRunner(run, listener).runReadableRows();
         } catch (IOException | EventStreamException e) {
             problem("a run stops: " + e.getMessage());
         }
@@ -372,7 +396,7 @@ public final class FileCheck {
         Instruments instruments = InstrumentsFile.read(file);
         InstrumentsFile.write(understood, instruments);
         String noRows = String.join(",", FlowColumn.headers(FlowColumn.REQUIRED)) + "\n";
-        run(Files.writeString(scratch.resolve("flow.csv"), noRows), file);
+        run(Files.writeString(scratch.resolve("flow.csv"), noRows), file, new InvalidNumbers(instruments));
         return new Finding(
                 "instruments of a flow",
                 null,
@@ -382,8 +406,8 @@ public final class FileCheck {
                 instruments.count(),
                 0,
                 0,
-                problems(),
-                problemCount);
+                problems.first(),
+                problems.count());
     }
 
     /** Imports a file to see what comes of it. */
@@ -409,25 +433,12 @@ public final class FileCheck {
                 rows,
                 0,
                 0,
-                problems(),
-                problemCount);
+                problems.first(),
+                problems.count());
     }
 
     private void problem(String text) {
-        problem(0, text);
-    }
-
-    private void problem(long row, String text) {
-        problemCount++;
-        problems.add(new Problem(row, text));
-        problems.sort(Comparator.comparingLong(Problem::row));
-        if (problems.size() > PROBLEMS) {
-            problems.remove(PROBLEMS);
-        }
-    }
-
-    private List<String> problems() {
-        return problems.stream().map(Problem::text).toList();
+        problems.add(0, text);
     }
 
     private static List<String> firstLines(Path csv) throws IOException {

@@ -47,7 +47,7 @@ public final class EngineRunner {
 
         RowLedger ledger = new RowLedger();
         try (RowBatches batches = new RowBatches(reader, skipsUnreadable);
-                RunFiles files = new RunFiles(run, instruments, ledger, SESSION, 0);
+                RunFiles files = new RunFiles(run, instruments, ledger, SESSION, 0, listener);
                 FrameRelay relay = new FrameRelay(files)) {
             EngineSession session = new EngineSession(relay);
             RowFeed feed = new RowFeed(
@@ -71,7 +71,7 @@ public final class EngineRunner {
             MoneyFiles money = new MoneyFiles(instruments, feed, session::list);
             relay.drain();
             money.write(run.out());
-            files.endRefusals(listener);
+            files.endRefusals();
             long marketHash = session.engine().marketHash();
             long stateHash = session.engine().stateHash();
             return files.finish("engine", feed, marketHash, stateHash, System.nanoTime() - beganNs, null);

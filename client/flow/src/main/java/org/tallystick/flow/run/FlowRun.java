@@ -61,5 +61,12 @@ public record FlowRun(
 
         /** Tells the first ten rows of {@code refusals.csv}. */
         default void onFirstRefusals(List<Refusal> refusals) {}
+
+        /**
+         * Reports each row of {@code refusals.csv}, possibly on another thread.
+         *
+         * @param dependsOnState whether the cause is the market's state, such as its book, and not the row itself
+         */
+        default void onRejection(Refusal rejection, boolean dependsOnState) {}
     }
 }

@@ -24,12 +24,14 @@ final class RefusalsFile implements AutoCloseable {
     private static final Pattern UNPRINTABLE = Pattern.compile("[^ -~]");
 
     private final Path folder;
+    private final FlowRun.Listener listener;
     private final EventText text = new EventText();
     private final List<FlowRun.Refusal> first = new ArrayList<>();
     private CsvFile csv;
 
     /** Unless the file is always written, it begins with the first refusal. */
-    RefusalsFile(Path folder, boolean isAlwaysWritten) {
+    RefusalsFile(Path folder, boolean isAlwaysWritten, FlowRun.Listener listener) {
+        this.listener = listener;
         this.folder = folder;
         if (isAlwaysWritten) {
             begin();
@@ -58,9 +60,7 @@ final class RefusalsFile implements AutoCloseable {
 
     void addUnsent(AskedRow row) {
         write(row.row(), row.refusal().reason(), row.text());
-        if (first.size() < FIRST) {
-            first.add(new FlowRun.Refusal(row.row(), row.column(), row.refusal().reason(), row.text(), ""));
-        }
+        report(new FlowRun.Refusal(row.row(), row.column(), row.refusal().reason(), row.text(), ""), false);
     }
 
     /**
@@ -71,10 +71,17 @@ final class RefusalsFile implements AutoCloseable {
      */
     void add(long row, RejectReason reason, String detail, String event, OrderField field) {
         String printable = write(row, reason, detail);
+        String rule = Reasons.of(event, reason.name()).sentence();
+        // A sentence with figures would need the request, and the detail has them already.
+        report(
+                new FlowRun.Refusal(row, column(field), reason, printable, rule.contains("{") ? "" : rule),
+                RejectCauses.dependsOnState(reason, "OrderChangeRejected".equals(event)));
+    }
+
+    private void report(FlowRun.Refusal rejection, boolean dependsOnState) {
+        listener.onRejection(rejection, dependsOnState);
         if (first.size() < FIRST) {
-            String rule = Reasons.of(event, reason.name()).sentence();
-            // A sentence with figures would need the request, and the detail has them already.
-            first.add(new FlowRun.Refusal(row, column(field), reason, printable, rule.contains("{") ? "" : rule));
+            first.add(rejection);
         }
     }
 
@@ -96,8 +103,8 @@ final class RefusalsFile implements AutoCloseable {
         return printable;
     }
 
-    List<FlowRun.Refusal> first() {
-        return first;
+    void reportFirst() {
+        listener.onFirstRefusals(first);
     }
 
     @Override

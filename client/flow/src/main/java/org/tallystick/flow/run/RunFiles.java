@@ -95,7 +95,13 @@ final class RunFiles implements EventHandler, AutoCloseable {
      * Begins the files of a run whose rows come from a session. Trades up to event {@code lastSeqBefore} are those of
      * earlier flows.
      */
-    RunFiles(FlowRun run, Instruments instruments, RowLedger ledger, int sessionId, long lastSeqBefore)
+    RunFiles(
+            FlowRun run,
+            Instruments instruments,
+            RowLedger ledger,
+            int sessionId,
+            long lastSeqBefore,
+            FlowRun.Listener listener)
             throws IOException {
         this.folder = run.out();
         this.instruments = instruments;
@@ -108,7 +114,7 @@ final class RunFiles implements EventHandler, AutoCloseable {
                 folder.resolve("trades.csv"),
                 "seq,time_ns,symbol,price,qty,buy_cl_ord_id,sell_cl_ord_id,aggressor"
                         + (instruments.hasAssets() ? ",buy_account,sell_account,buy_fee,sell_fee" : ""));
-        refusals = new RefusalsFile(folder, instruments.hasAssets());
+        refusals = new RefusalsFile(folder, instruments.hasAssets(), listener);
         for (int i = 0; i < instruments.count(); i++) {
             if (instruments.get(i).clearing() != null) {
                 feeDecimals.put(instruments.get(i).symbol(), instruments.amountDecimals(i));
@@ -300,9 +306,9 @@ final class RunFiles implements EventHandler, AutoCloseable {
     }
 
     /** To be called after the last event. */
-    void endRefusals(FlowRun.Listener listener) {
+    void endRefusals() {
         ledger.noted(Long.MAX_VALUE, refusals::addUnsent);
-        listener.onFirstRefusals(refusals.first());
+        refusals.reportFirst();
     }
 
     @Override

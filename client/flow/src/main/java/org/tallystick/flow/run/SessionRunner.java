@@ -158,12 +158,12 @@ public final class SessionRunner {
 
     private RunSummary writeFiles(ExchangeAccess exchange, Instruments instruments, long wallNs) throws IOException {
         long last = roundTrips.lastEventSeq();
-        try (RunFiles files =
-                        new RunFiles(run, instruments, ledger, entry.session().sessionId(), entry.lastSeqBefore());
+        try (RunFiles files = new RunFiles(
+                        run, instruments, ledger, entry.session().sessionId(), entry.lastSeqBefore(), listener);
                 EventStreamReader events = exchange.events(files)) {
             readTo(last, events, exchange.patience, listener);
             money.write(run.out());
-            files.endRefusals(listener);
+            files.endRefusals();
             RunSummary.Log log = new RunSummary.Log(
                     exchange.durability, ratePerSecond, roundTrips.histogramNs, last, entry.earlier());
             return files.finish(exchange.mode, feed, roundTrips.marketHash(), roundTrips.stateHash(), wallNs, log);
