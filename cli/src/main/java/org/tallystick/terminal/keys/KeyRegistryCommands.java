@@ -4,6 +4,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongSupplier;
@@ -22,6 +23,7 @@ import org.tallystick.terminal.desk.CommandFailure;
 import org.tallystick.terminal.desk.DeskCommand;
 import org.tallystick.terminal.desk.JsonFields;
 import org.tallystick.terminal.desk.ShardScope;
+import org.tallystick.terminal.desk.ShardSearch;
 import org.tallystick.terminal.desk.TerminalSession;
 import org.tallystick.terminal.keys.KeyFileCommands.KeyFile;
 import picocli.CommandLine.Command;
@@ -109,6 +111,15 @@ final class KeyRegistryCommands {
                     : VerifyingKey.read(Path.of(text));
         }
 
+        /** A key as any shard knows it, or null. */
+        static KeyTable.Entry find(ShardSearch shards, String name) {
+            var answers = shards.askUntil(desk -> Optional.ofNullable(keys(desk).find(name)), any -> true);
+            return answers.values().values().stream()
+                    .flatMap(Optional::stream)
+                    .findFirst()
+                    .orElse(null);
+        }
+
         /** That of the cluster's folder, or null. */
         final VerifyingKey developmentKey() {
             Path file =
@@ -126,6 +137,8 @@ final class KeyRegistryCommands {
             },
             footer = "  tally keys register bot.pub --participant ALICE --client bot --dir target/c3")
     static final class Register extends KeyJob {
+        private static final String MAIN = "main";
+
         @Parameters(paramLabel = "KEY", description = "A key file, private or public, or 64 hexadecimal digits.")
         private String key;
 
@@ -138,23 +151,29 @@ final class KeyRegistryCommands {
         @Option(
                 names = "--client",
                 paramLabel = "NAME",
-                description = "Which client of the participant has it; default: ${DEFAULT-VALUE}.")
-        private String client = "main";
+                description = "Which client of the participant has it; default: main.")
+        private String client;
 
         @Option(
                 names = "--roles",
                 paramLabel = "ROLE",
                 split = ",",
-                defaultValue = "trade",
                 description =
-                        "Of ${COMPLETION-CANDIDATES}; default: ${DEFAULT-VALUE}. With trade or read a key sees the"
+                        "Of ${COMPLETION-CANDIDATES}; default: trade, or the roles that the key already has."
+                                + " With trade or read a key sees the"
                                 + " market and its participant's own things. The role view is for auditors: it opens "
                                 + VIEW_OPENS + ".")
         private Set<KeyRole> roles;
 
+        /** The key as any shard knows it, or null. A shard that missed its registration gets the same one. */
+        private KeyTable.Entry elsewhere;
+
         @Override
         protected ShardScope scope() {
-            return ShardScope.CHANGE;
+            return ShardScope.change(shards -> {
+                elsewhere = roles == null ? find(shards, keyOf(key).hex()) : null;
+                return shards.file().numbers();
+            });
         }
 
         @Override
@@ -170,17 +189,30 @@ final class KeyRegistryCommands {
                     : KeyFile.read(Path.of(key)).participant();
             check(owner != null, "Whose key is it? Give --participant NAME");
             checkName("participant", owner);
-            checkName("client", client);
-            check(!roles.isEmpty(), "--roles: name one at least");
-            if (roles.contains(KeyRole.READ)) {
+            checkName("client", Objects.requireNonNullElse(client, MAIN));
+            if (roles != null) {
+                check(!roles.isEmpty(), "--roles: name one at least");
+                return register(publicKey, owner, MAIN, roles);
+            }
+            KeyTable.Entry known = Optional.ofNullable(keys(desk()).find(publicKey.hex()))
+                    .orElse(elsewhere);
+            // The exchange accepts an equal registration, and rejects a revoked key or another holder.
+            return known != null && !known.isRevoked() && known.participant().equals(directory().participant(owner).name())
+                    ? register(publicKey, owner, known.client(), known.roles())
+                    : register(publicKey, owner, MAIN, Set.of(KeyRole.TRADE));
+        }
+
+        private int register(VerifyingKey publicKey, String owner, String defaultClient, Set<KeyRole> granted) {
+            if (granted.contains(KeyRole.READ)) {
                 desk().requireRules(READ_RULES);
             }
-            KeyRow row = new KeyRow(publicKey, directory().participant(owner).name(), client, roles, "live");
+            String holder = Objects.requireNonNullElse(client, defaultClient);
+            KeyRow row = new KeyRow(publicKey, directory().participant(owner).name(), holder, granted, "live");
             request(
                     desk(),
-                    () -> desk().session().registerKey(row.participant(), client, publicKey, roles),
+                    () -> desk().session().registerKey(row.participant(), holder, publicKey, granted),
                     "not registered");
-            if (roles.contains(KeyRole.VIEW)) {
+            if (granted.contains(KeyRole.VIEW)) {
                 warn("the role view opens " + VIEW_OPENS + ". A trader needs only trade or read");
             }
             return answer(
@@ -210,16 +242,7 @@ final class KeyRegistryCommands {
         @Override
         protected ShardScope scope() {
             return ShardScope.change(shards -> {
-                String name = key.matches(FINGERPRINT) ? key : keyOf(key).hex();
-                elsewhere =
-                        shards
-                                .askUntil(desk -> Optional.ofNullable(keys(desk).find(name)), any -> true)
-                                .values()
-                                .values()
-                                .stream()
-                                .flatMap(Optional::stream)
-                                .findFirst()
-                                .orElse(null);
+                elsewhere = find(shards, key.matches(FINGERPRINT) ? key : keyOf(key).hex());
                 return shards.file().numbers();
             });
         }

@@ -374,6 +374,26 @@ final class TradingCommandsTest {
     }
 
     @Test
+    void shouldAcceptAnExistingRegistrationWithoutRoles(@TempDir Path dir) {
+        Path old = dir.resolve("old.key");
+        Path fresh = dir.resolve("fresh.key");
+        seat.type("participant add KIM", "participant add KAI").done();
+        seat.type("keys new " + old + " --participant KIM", "keys new " + fresh + " --participant KIM")
+                .done();
+        seat.type("keys register " + old + " --client bot --roles view,trade").done();
+
+        seat.type("keys register " + old).says("KIM/bot: view,trade");
+        seat.type("keys register " + fresh).says("KIM/main: trade");
+        for (String other : List.of(" --roles trade --client bot", " --participant KAI", " --client main")) {
+            assertEquals(
+                    "DUPLICATE_ID",
+                    seat.type("keys register --json " + old + other).text("/error/code"));
+        }
+        seat.type("keys revoke " + old).done();
+        assertEquals("KEY_REVOKED", seat.type("keys register --json " + old).text("/error/code"));
+    }
+
+    @Test
     void shouldKeepToTheRolesOfAKey(@TempDir Path dir) {
         Path key = dir.resolve("dave.key");
         seat.type("instrument add KEY", "participant add DAVE", "keys new " + key + " --participant DAVE")

@@ -195,6 +195,12 @@ final class TwoShardsTest {
                 .done();
 
         assertEquals(List.of("participant", "participant", "account", "asset", "key", "block"), mend());
+
+        Path old = dir.resolve("old.key");
+        Typed.alone("keys new " + old + " --participant CY").done();
+        seat.type("keys register " + old + " --roles view,trade --shard 0").done();
+        seat.type("keys register " + old, "keys register " + old, "shards check")
+                .says("CY/main: view,trade", "no difference");
     }
 
     @Test
@@ -225,6 +231,12 @@ final class TwoShardsTest {
             assertTrue(router.place(router.order("XYZ").buy(1).limit(1)).join().isPlaced());
         }
         assertEquals(List.of("participant", "account", "key", "block"), mend());
+
+        Path old = dir.resolve("old.key");
+        Typed.alone("keys new " + old + " --participant CY").done();
+        seat.type("keys register " + old + " --roles view,trade --shard 0").done();
+        seat.type("keys register " + old, "keys register " + old, "shards check")
+                .says("CY/main: view,trade", "no difference");
         seat.type("buy 1 XYZ at 1 --as DI").says("order 1-");
         Typed.alone("shards relay --once --cluster " + dir).says("under way: 0");
         assertEquals(
