@@ -47,7 +47,7 @@
     <quickfixj.version>2.3.1</quickfixj.version>
     <mina.version>2.1.13</mina.version>
     <zstd.version>1.5.7-28</zstd.version>
-    <duckdb.version>1.4.4.0</duckdb.version>
+    <duckdb.version>2.0.0.1</duckdb.version>
     <postgresql.driver.version>42.7.15</postgresql.driver.version>
     <jline.version>4.6.0</jline.version>
     <picocli.version>4.7.7</picocli.version>

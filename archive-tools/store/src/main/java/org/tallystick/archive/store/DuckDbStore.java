@@ -13,6 +13,7 @@ import java.util.Objects;
 import java.util.Properties;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.stream.Collectors;
 import org.agrona.IoUtil;
 import org.duckdb.DuckDBAppender;
 import org.duckdb.DuckDBConnection;
@@ -30,6 +31,9 @@ import org.tallystick.archive.table.TableRows;
 final class DuckDbStore extends RowStore {
     /** Log size before DuckDB works it into the file. With the default, 16 MB, an export takes three times as long. */
     private static final String CHECKPOINT_THRESHOLD = "256MB";
+
+    /** The file format that DuckDB 1.x writes by default. Those tools cannot open a file in the default format of 2.0. */
+    private static final String STORAGE_VERSION = "v0.10.2";
 
     private static final int EXPORT_MB = 1000;
 
@@ -94,6 +98,11 @@ final class DuckDbStore extends RowStore {
     @Override
     String schemaOf(int shard) {
         return "shard_" + shard;
+    }
+
+    @Override
+    boolean hasComments() {
+        return !isCache;
     }
 
     private boolean isShard() {
@@ -182,7 +191,7 @@ final class DuckDbStore extends RowStore {
     }
 
     private void createRowCount() throws SQLException {
-        run("CREATE TABLE IF NOT EXISTS " + ROW_COUNT + " AS SELECT 0::BIGINT AS next_seq, 0::BIGINT AS row_count");
+        run("CREATE TABLE IF NOT EXISTS " + ROW_COUNT + " AS SELECT 1::BIGINT AS next_seq, 0::BIGINT AS row_count");
     }
 
     /** Whether the file and its log give a whole store. DuckDB replays the log in memory for this, and writes nothing. */
@@ -250,10 +259,9 @@ final class DuckDbStore extends RowStore {
     /** An older release moves the checkpoint without the count of rows, which then says nothing. */
     @Override
     String missingRows(ExportCheckpoint at) throws SQLException {
-        rowCount = 0;
-        for (ExportTable table : filledTables()) {
-            rowCount += number("SELECT count(*) FROM " + table.tableName());
-        }
+        rowCount = number(filledTables().stream()
+                .map(table -> "SELECT count(*) AS n FROM " + table.tableName())
+                .collect(Collectors.joining(" UNION ALL ", "SELECT CAST(sum(n) AS BIGINT) FROM (", ")")));
         long written = existing(List.of(ROW_COUNT)) == null
                 ? -1
                 : number("SELECT coalesce(max(row_count), -1) FROM " + ROW_COUNT + " WHERE next_seq = "
@@ -329,6 +337,8 @@ final class DuckDbStore extends RowStore {
         properties.setProperty("memory_limit", memoryMb + "MB");
         properties.setProperty("threads", isCache ? "1" : "2");
         properties.setProperty("temp_directory", beside(to, ".tmp").toString());
+        properties.setProperty("storage_compatibility_version", STORAGE_VERSION);
+        properties.setProperty("autoinstall_known_extensions", "false");
         connection = (DuckDBConnection) DriverManager.getConnection("jdbc:duckdb:", properties);
         use(connection);
         removeLibraryFile();
@@ -351,7 +361,7 @@ final class DuckDbStore extends RowStore {
         return "'" + path.toAbsolutePath().toString().replace("'", "''") + "'";
     }
 
-    /** Removes the driver's unpacked library of 57 MB, which a killed process would leave behind. */
+    /** Removes the driver's unpacked library of about 70 MB, which a killed process would leave behind. */
     private static void removeLibraryFile() {
         if (!Files.isReadable(MAPS)) {
             return;

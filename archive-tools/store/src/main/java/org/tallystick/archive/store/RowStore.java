@@ -314,8 +314,13 @@ public abstract class RowStore implements RowSink, AutoCloseable {
         if (hasShards) {
             run("CREATE TABLE " + StoreTables.SHARDS + " (shard INTEGER NOT NULL)");
         } else {
-            StoreTables.create(connection, dialect, wanted);
+            StoreTables.create(connection, dialect, wanted, hasComments());
         }
+    }
+
+    /** Whether people query it. Comments take most of the time that creating the tables needs. */
+    boolean hasComments() {
+        return true;
     }
 
     private boolean hasTables() throws SQLException {

@@ -20,7 +20,8 @@ final class StoreTables {
 
     private StoreTables() {}
 
-    static void create(Connection connection, Dialect dialect, ExportOptions options) throws SQLException {
+    static void create(Connection connection, Dialect dialect, ExportOptions options, boolean hasComments)
+            throws SQLException {
         String zero = ExportCheckpoint.hex(0);
         try (Statement statement = connection.createStatement()) {
             statement.execute("CREATE TABLE " + CHECKPOINT + " (cluster_id TEXT NOT NULL, next_seq BIGINT NOT NULL,"
@@ -29,7 +30,7 @@ final class StoreTables {
             statement.execute("INSERT INTO " + CHECKPOINT + " VALUES ('" + zero + "', 1, 0, '" + zero + "', 0, 0, "
                     + ExportTable.VERSION + ", '" + options.asText() + "')");
             for (ExportTable table : ExportTable.values()) {
-                statement.execute(creation(dialect, table));
+                statement.execute(hasComments ? creation(dialect, table) : definition(dialect, table));
             }
         }
     }
