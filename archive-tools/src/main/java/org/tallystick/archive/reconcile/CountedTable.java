@@ -53,14 +53,14 @@ record CountedTable(ExportTable inStore, boolean isByInstrument, String column, 
     }
 
     /**
-     * A query for rows of instrument, day, count, sum, and sum of prices where the table has trades; one parameter, the event
-     * before which it ends.
+     * A query for rows of instrument, day, count, sum, and sum of prices where the table has trades. It ends before
+     * the event {@code endSeq}.
      */
-    String query(Dialect dialect) {
+    String query(Dialect dialect, long endSeq) {
         return "SELECT " + (isByInstrument ? "instrument_id" : "0") + " AS instrument, "
                 + dialect.quotient("engine_time_ns", "86400000000000")
                 + " AS day, count(*), CAST(sum(" + column + ") AS TEXT), CAST("
                 + (inStore == ExportTable.TRADES ? "sum(price_units)" : "0") + " AS TEXT) FROM " + tableName()
-                + " WHERE seq < ? GROUP BY 1, 2";
+                + " WHERE seq < " + endSeq + " GROUP BY 1, 2";
     }
 }

@@ -1,13 +1,10 @@
 package org.tallystick.archive.reconcile;
 
-import java.sql.Connection;
-import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.ArrayList;
-import java.util.EnumMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import org.tallystick.archive.store.RowStore;
 import org.tallystick.archive.table.Column;
@@ -19,12 +16,11 @@ import org.tallystick.archive.table.RowSink;
 import org.tallystick.archive.table.TableRows;
 
 /** Holds the rows of a store against those that the stream gives, one by one, instead of writing them. */
-final class RowComparison implements RowSink, AutoCloseable {
+final class RowComparison implements RowSink {
     private static final int FETCH_ROWS = 4096;
 
     private final RowStore store;
     private final Differences differences;
-    private final Map<ExportTable, PreparedStatement> queries = new EnumMap<>(ExportTable.class);
     private long beginSeq = 1;
 
     RowComparison(RowStore store, Differences differences) {
@@ -46,21 +42,20 @@ final class RowComparison implements RowSink, AutoCloseable {
 
     private void compare(TableRows expected, long endSeq) throws SQLException {
         ExportTable table = expected.table();
-        PreparedStatement query = queries.get(table);
-        if (query == null) {
-            query = prepare(table);
-            queries.put(table, query);
-        }
         // A sample of books belongs to the transaction before the one with which it is made.
         int shift = table.isOfEvents() ? 0 : 1;
-        query.setLong(1, beginSeq - shift);
-        query.setLong(2, endSeq - shift);
-        try (ResultSet found = query.executeQuery()) {
-            compare(expected, found);
+        // DuckDB plans a query twice if it has parameters.
+        String query = select(table) + " WHERE seq >= " + (beginSeq - shift) + " AND seq < " + (endSeq - shift)
+                + " ORDER BY " + table.key();
+        try (Statement statement = store.connection().createStatement()) {
+            statement.setFetchSize(FETCH_ROWS);
+            try (ResultSet found = statement.executeQuery(query)) {
+                compare(expected, found);
+            }
         }
     }
 
-    private PreparedStatement prepare(ExportTable table) throws SQLException {
+    private String select(ExportTable table) throws SQLException {
         List<String> columns = new ArrayList<>();
         List<Column> later = store.laterColumns(table);
         for (Column column : table.columns()) {
@@ -72,11 +67,7 @@ final class RowComparison implements RowSink, AutoCloseable {
                 columns.add(store.dialect().micros(column.timestampName()));
             }
         }
-        Connection connection = store.connection();
-        PreparedStatement query = connection.prepareStatement("SELECT " + String.join(", ", columns) + " FROM "
-                + table.tableName() + " WHERE seq >= ? AND seq < ? ORDER BY " + table.key());
-        query.setFetchSize(FETCH_ROWS);
-        return query;
+        return "SELECT " + String.join(", ", columns) + " FROM " + table.tableName();
     }
 
     /** Both are in the order of the table's key. */
@@ -171,16 +162,5 @@ final class RowComparison implements RowSink, AutoCloseable {
         }
         long value = column.kind() == ColumnKind.FLAG ? (found.getBoolean(at) ? 1 : 0) : found.getLong(at);
         return found.wasNull() ? TableRows.ABSENT : value;
-    }
-
-    @Override
-    public void close() {
-        try {
-            for (PreparedStatement query : queries.values()) {
-                query.close();
-            }
-        } catch (SQLException e) {
-            throw new ExportException(store.name() + ": " + e.getMessage(), e);
-        }
     }
 }

@@ -1,9 +1,9 @@
 package org.tallystick.archive.reconcile;
 
 import java.math.BigInteger;
-import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,6 +12,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.stream.Collectors;
 import org.tallystick.archive.export.RecordedEvents;
 import org.tallystick.archive.feed.ExportFeed;
 import org.tallystick.archive.reconcile.Recount.Part;
@@ -24,7 +25,6 @@ import org.tallystick.archive.source.NodeSource;
 import org.tallystick.archive.store.RowStore;
 import org.tallystick.archive.table.ExportCheckpoint;
 import org.tallystick.archive.table.ExportException;
-import org.tallystick.archive.table.ExportTable;
 import org.tallystick.codecs.schema.Names;
 import org.tallystick.node.storage.LogEntries;
 import org.tallystick.node.storage.StorageException;
@@ -84,8 +84,8 @@ public final class StoreCheck {
     }
 
     private void compareRows(ExportCheckpoint checkpoint) {
-        try (RowComparison comparison = new RowComparison(store, differences);
-                ExportFeed feed = new ExportFeed(store.options(), new Names(), ExportCheckpoint.START, comparison)) {
+        RowComparison comparison = new RowComparison(store, differences);
+        try (ExportFeed feed = new ExportFeed(store.options(), new Names(), ExportCheckpoint.START, comparison)) {
             recount = new Recount(feed);
             readRows(checkpoint, feed);
         }
@@ -110,9 +110,7 @@ public final class StoreCheck {
     }
 
     private List<CheckReport.Table> compareSums(long nextSeq) throws SQLException {
-        for (ExportTable table : store.options().tables()) {
-            checkNothingBehind(table, nextSeq);
-        }
+        checkNothingBehind(nextSeq);
         List<CheckReport.Table> tables = new ArrayList<>();
         for (CountedTable table : CountedTable.ALL) {
             if (store.options().has(table.inStore())) {
@@ -123,19 +121,19 @@ public final class StoreCheck {
         return tables;
     }
 
-    private void checkNothingBehind(ExportTable table, long nextSeq) throws SQLException {
-        try (PreparedStatement query = store.connection()
-                .prepareStatement("SELECT count(*) FROM " + table.tableName() + " WHERE seq >= ? OR seq < 1")) {
-            // A sample of books comes with the transaction after it.
-            query.setLong(1, nextSeq - (table.isOfEvents() ? 0 : 1));
-            try (ResultSet row = query.executeQuery()) {
-                row.next();
-                if (row.getLong(1) > 0) {
-                    differences.add(
-                            "rows outside",
-                            table.tableName(),
-                            row.getLong(1) + " rows of events before the first or behind the checkpoint");
-                }
+    private void checkNothingBehind(long nextSeq) throws SQLException {
+        // A sample of books comes with the transaction after it.
+        String query = store.options().tables().stream()
+                .map(table -> "SELECT '%1$s' AS name FROM %1$s WHERE seq >= %2$s OR seq < 1"
+                        .formatted(table.tableName(), nextSeq - (table.isOfEvents() ? 0 : 1)))
+                .collect(Collectors.joining(" UNION ALL ", "SELECT name, count(*) FROM (", ") o GROUP BY 1 ORDER BY 1"));
+        try (Statement statement = store.connection().createStatement();
+                ResultSet row = statement.executeQuery(query)) {
+            while (row.next()) {
+                differences.add(
+                        "rows outside",
+                        row.getString(1),
+                        row.getLong(2) + " rows of events before the first or behind the checkpoint");
             }
         }
     }
@@ -168,17 +166,12 @@ public final class StoreCheck {
 
     private Map<Part, Sums> sumsInStore(CountedTable table, long nextSeq) throws SQLException {
         Map<Part, Sums> sums = new TreeMap<>();
-        try (PreparedStatement query = store.connection().prepareStatement(table.query(store.dialect()))) {
-            query.setLong(1, nextSeq);
-            try (ResultSet row = query.executeQuery()) {
-                while (row.next()) {
-                    sums.put(
-                            new Part(table.inStore(), row.getInt(1), row.getLong(2)),
-                            new Sums(
-                                    row.getLong(3),
-                                    new BigInteger(row.getString(4)),
-                                    new BigInteger(row.getString(5))));
-                }
+        try (Statement statement = store.connection().createStatement();
+                ResultSet row = statement.executeQuery(table.query(store.dialect(), nextSeq))) {
+            while (row.next()) {
+                sums.put(
+                        new Part(table.inStore(), row.getInt(1), row.getLong(2)),
+                        new Sums(row.getLong(3), new BigInteger(row.getString(4)), new BigInteger(row.getString(5))));
             }
         }
         return sums;

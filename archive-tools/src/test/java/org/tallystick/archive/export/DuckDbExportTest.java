@@ -65,8 +65,23 @@ final class DuckDbExportTest extends StoreExportContract {
         if (!Files.exists(full)) {
             export("duckdb:" + full, ExportOptions.ALL);
         }
+        copy(full);
+    }
+
+    @Override
+    void createEmpty() {
+        Path empty = shared.resolve("empty.duckdb");
+        if (!Files.exists(empty)) {
+            try (RowStore store = RowStore.at("duckdb:" + empty)) {
+                store.open(ExportOptions.ALL);
+            }
+        }
+        copy(empty);
+    }
+
+    private void copy(Path store) {
         try {
-            Files.copy(full, Path.of(address().substring("duckdb:".length())));
+            Files.copy(store, Path.of(address().substring("duckdb:".length())));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -98,7 +113,7 @@ final class DuckDbExportTest extends StoreExportContract {
     }
 
     @Test
-    void shouldLeaveNothingBesideTheFile() throws Exception {
+    void shouldLeaveOnlyAFileThatOlderToolsCanOpen() throws Exception {
         export(address(), ExportOptions.ALL);
 
         try (Stream<Path> left = Files.list(folder)) {
@@ -106,6 +121,7 @@ final class DuckDbExportTest extends StoreExportContract {
                     List.of("store-1.duckdb"),
                     left.map(path -> path.getFileName().toString()).toList());
         }
+        OlderDuckDbTest.assertHasOlderFormat(folder.resolve("store-1.duckdb"));
     }
 
     @Test
@@ -127,7 +143,6 @@ final class DuckDbExportTest extends StoreExportContract {
     @ValueSource(strings = {"x.duckdb", "a;b/c;d=e.duckdb", "it's \"a\" #1 %20 [*]{x}$/what?.duckdb "})
     void shouldMakeAWholeStoreBesideTheLogOfADeletedOne(String name) throws IOException {
         Path file = folder.resolve(name);
-        exportUntil(file, ExportOptions.ALL, 10);
         leaveLog(file, ExportOptions.ALL);
         Files.delete(file);
 

@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -45,6 +46,7 @@ final class FileExportTest {
     @TempDir
     private static Path shared;
 
+    private static Connection duckdb;
     private static Path recorded;
     private static Path csv;
     private static Path jsonl;
@@ -54,15 +56,20 @@ final class FileExportTest {
     private Path folder;
 
     @BeforeAll
-    static void exportInEveryFormat() {
-        recorded = shared.resolve("node");
-        RecordedMarket.record(recorded, 711, 1, 6_000);
+    static void exportInEveryFormat() throws SQLException {
+        duckdb = DriverManager.getConnection("jdbc:duckdb:");
+        recorded = RecordedMarket.shared();
         csv = shared.resolve("csv");
         jsonl = shared.resolve("jsonl");
         parquet = shared.resolve("parquet");
         export(csv, request(FileFormat.CSV, List.of()));
         export(jsonl, request(FileFormat.JSONL, List.of()));
         export(parquet, request(FileFormat.PARQUET, List.of()));
+    }
+
+    @AfterAll
+    static void disconnect() throws SQLException {
+        duckdb.close();
     }
 
     private static FileExport.Request request(FileFormat format, List<String> tables) {
@@ -77,23 +84,19 @@ final class FileExportTest {
     @EnumSource
     void shouldHoldTheSameInEveryFormat(ExportTable table) throws SQLException {
         String name = table.tableName();
-        try (Connection duckdb = DriverManager.getConnection("jdbc:duckdb:");
-                Statement statement = duckdb.createStatement()) {
+        try (Statement statement = duckdb.createStatement()) {
             statement.execute("SET TimeZone = 'UTC'");
             String types = types(statement, parquet.resolve(name + ".parquet"));
             String fromParquet = "SELECT * FROM '" + parquet.resolve(name + ".parquet") + "'";
             String fromCsv = "SELECT * FROM read_csv('" + csv.resolve(name + ".csv") + "', header = true, columns = {"
-                    + types + "}, nullstr = '', allow_quoted_nulls = false)";
+                    + types + "}, auto_detect = false, nullstr = '', allow_quoted_nulls = false)";
             String fromJson = "SELECT * FROM read_json('" + jsonl.resolve(name + ".jsonl")
                     + "', format = 'newline_delimited', columns = {" + types + "})";
 
-            long rows = count(statement, fromParquet);
-            assertEquals(rows, count(statement, fromCsv));
-            assertEquals(0, count(statement, fromParquet + " EXCEPT ALL " + fromCsv));
-            if (rows > 0) {
-                assertEquals(rows, count(statement, fromJson));
-                assertEquals(0, count(statement, fromParquet + " EXCEPT ALL " + fromJson));
-            }
+            List<String> expected = cells(statement, fromParquet);
+
+            assertEquals(expected, cells(statement, fromCsv));
+            assertEquals(expected, cells(statement, fromJson));
         }
     }
 
@@ -108,11 +111,17 @@ final class FileExportTest {
         return String.join(", ", types);
     }
 
-    private static long count(Statement statement, String query) throws SQLException {
-        try (ResultSet row = statement.executeQuery("SELECT count(*) FROM (" + query + ") q")) {
-            row.next();
-            return row.getLong(1);
+    /** All values in the order of the file, as text or null. */
+    private static List<String> cells(Statement statement, String query) throws SQLException {
+        List<String> cells = new ArrayList<>();
+        try (ResultSet row = statement.executeQuery(query)) {
+            while (row.next()) {
+                for (int i = 1; i <= row.getMetaData().getColumnCount(); i++) {
+                    cells.add(row.getString(i));
+                }
+            }
         }
+        return cells;
     }
 
     @Test

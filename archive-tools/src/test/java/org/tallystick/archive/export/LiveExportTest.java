@@ -68,6 +68,7 @@ final class LiveExportTest {
                 .nodes(1)
                 .durability(Durability.MEMORY)
                 .threading(Threading.QUIET)
+                .jvmFlag("-XX:TieredStopAtLevel=1")
                 .build());
     }
 
@@ -121,6 +122,7 @@ final class LiveExportTest {
         ExportResult result = export.get();
 
         assertTrue(result.to().lastSeq() >= last, result::toString);
+        assertRejectsTheStoreOfAnotherCluster();
         // A block ends every second.
         Polling.await(() -> recordedSeq() > result.to().lastSeq());
         cluster.stop(0);
@@ -165,12 +167,10 @@ final class LiveExportTest {
         assertClean(address);
     }
 
-    @Test
-    void shouldRefuseTheStreamOfAnotherCluster() throws IOException {
-        trade(100).join();
-        Path other = folder.resolve("other");
-        RecordedMarket.record(other, 711, 1, 500);
-        String address = "duckdb:" + folder.resolve("store.duckdb");
+    private void assertRejectsTheStoreOfAnotherCluster() {
+        isStopped.set(false);
+        Path other = RecordedMarket.shared(711, 1, 100, false);
+        String address = "duckdb:" + folder.resolve("other.duckdb");
         StoreExportContract.export(other, address, ExportOptions.ALL);
 
         ExecutionException failure = assertThrows(

@@ -17,7 +17,6 @@ import java.util.List;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.archive.source.JobProgress;
 import org.tallystick.archive.source.NodeFolder;
 import org.tallystick.archive.store.RowStore;
@@ -43,8 +42,9 @@ final class PostgresExportTest extends StoreExportContract {
     void shouldRefuseASchemaThatAnotherFeeds() {
         try (RowStore other = RowStore.at(address())) {
             other.open(ExportOptions.ALL);
+            String impatient = address() + "&options=-c%20lock_timeout=100";
 
-            ExportException failure = assertThrows(ExportException.class, () -> export(address(), ExportOptions.ALL));
+            ExportException failure = assertThrows(ExportException.class, () -> export(impatient, ExportOptions.ALL));
 
             assertTrue(failure.getMessage().endsWith("is being fed by another process: one at a time can do that"));
         }
@@ -103,8 +103,8 @@ final class PostgresExportTest extends StoreExportContract {
     }
 
     @Test
-    void shouldAnswerFromEveryViewAndFunctionWithoutASearchPath(@TempDir Path folder) throws SQLException {
-        RecordedMarket.record(folder, 711, 1, 1_000, true);
+    void shouldAnswerFromEveryViewAndFunctionWithoutASearchPath() throws SQLException {
+        Path folder = RecordedMarket.shared(711, 1, 1_000, true);
         export(folder, address(), new ExportOptions(ExportTable.OF_EVENTS, 60_000_000_000L, 1));
 
         try (Connection connection = connect(address());
@@ -133,6 +133,8 @@ final class PostgresExportTest extends StoreExportContract {
                 .recorded(NodeFolder.open(recorded()), RecordedMarket.BEGIN_NS + 600_000_000_000L, () -> false);
         try (Connection reader = connect(address());
                 Statement statement = reader.createStatement()) {
+            // Waits until the server has released the lock of that export.
+            statement.execute("SELECT pg_advisory_xact_lock(7110, hashtext(current_schema()))");
             // The functions as older releases made them.
             for (String definition : rows(
                     reader,

@@ -1,12 +1,15 @@
 package org.tallystick.archive.export;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
+
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
@@ -55,7 +58,7 @@ public final class RecordedMarket implements ConnectionListener, SessionListener
     private static final long DAY_NS = TimeUnit.DAYS.toNanos(1);
     private static final long GREATEST = 1_000_000_000L;
 
-    private static Path shared;
+    private static final Map<List<Object>, FutureTask<Path>> SHARED = new ConcurrentHashMap<>();
 
     private final EmbeddedExchange exchange;
     private final Random random;
@@ -92,18 +95,22 @@ public final class RecordedMarket implements ConnectionListener, SessionListener
     }
 
     /** A recording of cluster 711 with 4,000 commands for all tests of the process, which must not change it. */
-    static synchronized Path shared() {
-        if (shared == null) {
-            try {
-                Path folder = Files.createTempDirectory("tallystick-market-");
-                new DeletedOnExit(folder.toFile());
-                record(folder.resolve("node"), 711, 1, 4_000);
-                shared = folder.resolve("node");
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            }
-        }
-        return shared;
+    static Path shared() {
+        return shared(711, 1, 4_000, false);
+    }
+
+    /** Any other recording, made once for all tests of the process. */
+    public static Path shared(long clusterId, long seed, int commands, boolean withMoney) {
+        FutureTask<Path> recording = SHARED.computeIfAbsent(
+                List.of(clusterId, seed, commands, withMoney),
+                key -> new FutureTask<>(() -> {
+                    Path folder = Files.createTempDirectory("tallystick-market-");
+                    new DeletedOnExit(folder.toFile());
+                    record(folder.resolve("node"), clusterId, seed, commands, withMoney);
+                    return folder.resolve("node");
+                }));
+        recording.run();
+        return assertDoesNotThrow(() -> recording.get());
     }
 
     private void run(long clusterId, int commands, boolean withMoney) {

@@ -24,7 +24,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.tallystick.archive.export.StoreExport.ExportResult;
@@ -72,9 +71,6 @@ abstract class StoreExportContract {
     private static final ExportOptions WITH_BOOKS =
             new ExportOptions(ExportTable.OF_EVENTS, TimeUnit.MINUTES.toNanos(1), 3);
 
-    @TempDir
-    private Path others;
-
     private static Path recorded;
     private static long lastSeq;
 
@@ -100,6 +96,9 @@ abstract class StoreExportContract {
 
     /** A connection of somebody who asks. */
     abstract Connection connect(String to) throws SQLException;
+
+    /** May prepare an empty store with all tables, where that is quicker than letting the export create it. */
+    void createEmpty() {}
 
     /** Gives the store all of the recording, for a test that begins with a full one. */
     void fill() {
@@ -127,6 +126,7 @@ abstract class StoreExportContract {
 
     @Test
     void shouldGoOnWhereItWasLeft() throws SQLException {
+        createEmpty();
         Random random = new Random(3);
         int exports = 0;
         long reached = 0;
@@ -252,6 +252,7 @@ abstract class StoreExportContract {
 
     @Test
     void shouldEndBeforeATimeAndGoOnLater() throws SQLException {
+        createEmpty();
         long noonNs = RecordedMarket.BEGIN_NS + TimeUnit.MINUTES.toNanos(20);
         new StoreExport(RowStore.at(address), ExportOptions.ALL, JobProgress.NONE)
                 .recorded(NodeFolder.open(recorded), noonNs, () -> false);
@@ -271,8 +272,7 @@ abstract class StoreExportContract {
     @Test
     void shouldRefuseAnotherCluster() {
         fill();
-        Path other = others.resolve("other");
-        RecordedMarket.record(other, CLUSTER_ID + 1, 1, 200);
+        Path other = RecordedMarket.shared(CLUSTER_ID + 1, 1, 200, false);
 
         ExportException failure = assertThrows(ExportException.class, () -> export(other, address, ExportOptions.ALL));
 
@@ -285,11 +285,11 @@ abstract class StoreExportContract {
 
     @Test
     void shouldRefuseAnotherHistoryOfTheSameCluster() {
+        createEmpty();
         long soonNs = RecordedMarket.BEGIN_NS + TimeUnit.MINUTES.toNanos(10);
         new StoreExport(RowStore.at(address), ExportOptions.ALL, JobProgress.NONE)
                 .recorded(NodeFolder.open(recorded), soonNs, () -> false);
-        Path other = others.resolve("history");
-        RecordedMarket.record(other, CLUSTER_ID, 2, 1_500);
+        Path other = RecordedMarket.shared(CLUSTER_ID, 2, 1_500, false);
 
         ExportException failure = assertThrows(ExportException.class, () -> export(other, address, ExportOptions.ALL));
 
@@ -299,8 +299,7 @@ abstract class StoreExportContract {
     @Test
     void shouldRefuseANodeThatHasRecordedLess() {
         fill();
-        Path less = others.resolve("less");
-        RecordedMarket.record(less, CLUSTER_ID, 1, 100);
+        Path less = RecordedMarket.shared(CLUSTER_ID, 1, 100, false);
 
         ExportException failure = assertThrows(ExportException.class, () -> export(less, address, ExportOptions.ALL));
 
@@ -483,6 +482,7 @@ abstract class StoreExportContract {
 
     @Test
     void shouldShowBustsLimitsBlocksAndSchedules() throws SQLException {
+        createEmpty();
         Scenario day = new ProtectedDay(ClockMode.LOG).node;
         feed(day, ExportOptions.ALL, Long.MAX_VALUE);
 
@@ -532,6 +532,7 @@ abstract class StoreExportContract {
 
     @Test
     void shouldResumeWithoutTheSessionsThatWereRemovedLongAgo() throws SQLException {
+        createEmpty();
         feed(new ProtectedDay(ClockMode.LOG).node, ExportOptions.ALL, Long.MAX_VALUE);
         int oldest = 1_000_000;
         boolean computesTime = address.startsWith("duckdb:");
@@ -571,6 +572,7 @@ abstract class StoreExportContract {
 
     @Test
     void shouldCheckAndMigrateTablesOfVersion1() throws SQLException {
+        createEmpty();
         OrderTypesDay day = new OrderTypesDay(ClockMode.LOG);
         feed(day.node, ExportOptions.ALL, day.upgradedNs);
         try (Connection connection = connect(address);
@@ -590,6 +592,7 @@ abstract class StoreExportContract {
 
     @Test
     void shouldAddColumnsForTaggedTermsToAnOlderStore() throws SQLException {
+        createEmpty();
         Scenario node = new Scenario(ClockMode.LOG).open(genesis -> genesis.rulesVersion = 3);
         ScenarioClient client = node.client(Scenario.OPERATOR, "main");
         client.defineAccount(1, 1, "a");
@@ -620,6 +623,7 @@ abstract class StoreExportContract {
 
     /** Takes away the tables and columns that a version did not have. */
     static void goBack(Statement statement, int version, Map<ExportTable, Integer> columns) throws SQLException {
+        statement.execute("BEGIN");
         for (ExportTable table : ExportTable.values()) {
             for (int i = table.columns().size() - 1; i >= columns.getOrDefault(table, Integer.MAX_VALUE); i--) {
                 statement.execute("ALTER TABLE " + table.tableName() + " DROP COLUMN "
@@ -630,6 +634,7 @@ abstract class StoreExportContract {
             }
         }
         statement.execute("UPDATE export_checkpoint SET schema_version = " + version);
+        statement.execute("COMMIT");
     }
 
     private void feed(Scenario node, ExportOptions options, long untilNs) {

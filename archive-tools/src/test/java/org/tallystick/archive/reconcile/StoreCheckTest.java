@@ -20,6 +20,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.StringJoiner;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -64,9 +65,8 @@ final class StoreCheckTest {
 
     @BeforeAll
     static void record() {
-        recorded = shared.resolve("node");
+        recorded = RecordedMarket.shared(711, 1, 1_000, true);
         exported = shared.resolve("store.duckdb");
-        RecordedMarket.record(recorded, 711, 1, 1_000, true);
         export("duckdb:" + exported);
     }
 
@@ -168,11 +168,13 @@ final class StoreCheckTest {
         List<Column> columns = table.columns();
         List<String> altered = new ArrayList<>();
         try (Statement statement = connection.createStatement()) {
-            long rows;
-            try (ResultSet row = statement.executeQuery("SELECT count(*) FROM " + table.tableName())) {
-                row.next();
-                rows = row.getLong(1);
+            List<Long> seqs = new ArrayList<>();
+            try (ResultSet row = statement.executeQuery("SELECT seq FROM " + table.tableName() + " ORDER BY seq")) {
+                while (row.next()) {
+                    seqs.add(row.getLong(1));
+                }
             }
+            StringJoiner update = new StringJoiner(", ", "UPDATE " + table.tableName() + " SET ", "");
             for (int i = 1; i < columns.size(); i++) {
                 Column column = columns.get(i);
                 if (table.key().contains(column.name())) {
@@ -184,11 +186,11 @@ final class StoreCheckTest {
                     case FLAG -> "NOT coalesce(" + name + ", false)";
                     default -> "coalesce(" + name + ", 0) + 1";
                 };
-                statement.execute("UPDATE " + table.tableName() + " SET " + name + " = " + other
-                        + " WHERE seq = (SELECT seq FROM " + table.tableName() + " ORDER BY seq LIMIT 1 OFFSET "
-                        + i % rows + ")");
+                update.add("%1$s = CASE WHEN seq = %2$s THEN %3$s ELSE %1$s END"
+                        .formatted(name, seqs.get(i % seqs.size()), other));
                 altered.add(name);
             }
+            statement.execute(update.toString());
         }
 
         return altered;

@@ -5,14 +5,10 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.DriverManager;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Savepoint;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.postgresql.PGConnection;
@@ -40,10 +36,10 @@ final class PostgresStore extends RowStore {
 
     private static final int LONGEST_NAME = 63;
 
-    /** A server takes a moment to notice that a process was killed. */
-    private static final long LOCK_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(10);
+    /** A server takes a moment to notice that a process was killed. A lock_timeout of the user's takes precedence. */
+    private static final String LOCK_TIMEOUT = "10s";
 
-    private static final long LOCK_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(100);
+    private static final String LOCK_NOT_AVAILABLE = "55P03";
 
     /** An export counts the rows of so many last events; to count all would take longer with every day. */
     private static final long COUNTED_EVENTS = 100_000;
@@ -161,25 +157,16 @@ final class PostgresStore extends RowStore {
 
     private void lock() throws SQLException {
         run("SET client_connection_check_interval TO '1s'");
-        long deadlineNs = System.nanoTime() + LOCK_TIMEOUT_NS;
-        while (!tryLock()) {
-            if (System.nanoTime() - deadlineNs > 0) {
-                throw new ExportException(name() + " is being fed by another process: one at a time can do that");
+        run("SELECT set_config('lock_timeout', '" + LOCK_TIMEOUT + "', true) WHERE current_setting('lock_timeout') = '0'");
+        try {
+            number("SELECT count(*) FROM pg_advisory_lock(" + LOCK + ", hashtext(?))", address.schema());
+        } catch (SQLException e) {
+            if (LOCK_NOT_AVAILABLE.equals(e.getSQLState())) {
+                throw new ExportException(name() + " is being fed by another process: one at a time can do that", e);
             }
-            LockSupport.parkNanos(LOCK_INTERVAL_NS);
+            throw e;
         }
         connection.commit();
-    }
-
-    private boolean tryLock() throws SQLException {
-        try (PreparedStatement query = connection.prepareStatement("SELECT pg_try_advisory_lock(?, hashtext(?))")) {
-            query.setInt(1, LOCK);
-            query.setString(2, address.schema());
-            try (ResultSet row = query.executeQuery()) {
-                row.next();
-                return row.getBoolean(1);
-            }
-        }
     }
 
     private String schema() {
