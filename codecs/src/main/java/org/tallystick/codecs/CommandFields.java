@@ -10,6 +10,7 @@ import org.tallystick.codecs.entry.MessageHeaderDecoder;
  * A copy of a message's header and block, read at the offsets that the generated decoders name. A decoder checks the
  * bounds of its buffer for every field; at fixed places of an array, the compiler checks them once for all fields.
  */
+@InternalApi
 public final class CommandFields {
     private static final VarHandle LONG = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
     private static final VarHandle INT = MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.LITTLE_ENDIAN);

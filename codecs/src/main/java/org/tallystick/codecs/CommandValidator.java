@@ -21,6 +21,7 @@ import org.tallystick.codecs.types.RejectReason;
  *
  * <p>One instance, used by one thread. The getters speak of the message given last.
  */
+@InternalApi
 public final class CommandValidator {
     /** What the getters give for a 64-bit number that could not be read: the null value of the wire. */
     public static final long ABSENT = Long.MIN_VALUE;

@@ -15,6 +15,7 @@ package org.tallystick.codecs;
  * @param runningHash      over all events before it
  * @param notedAtNs        when it was noted, ns since the epoch by the node's clock; for people
  */
+@InternalApi
 public record HighWaterMark(
         long clusterId,
         int memberId,

@@ -10,6 +10,7 @@ import org.agrona.MutableDirectBuffer;
  * leaves the other. A slot carries a generation, one more with every write, and a CRC32C over all before it. Numbers are
  * little-endian.
  */
+@InternalApi
 public final class HighWaterMarkFormat {
     /** Name of the file in the node's folder. */
     public static final String FILE_NAME = "high-water-mark.dat";

@@ -7,6 +7,7 @@ import java.util.regex.Pattern;
  * The principal under which a node of the cluster speaks to its own cluster: {@code tallystick-node-} and its member id.
  * Names that begin so are reserved: no participant can have one.
  */
+@InternalApi
 public final class NodePrincipal {
     /** What all reserved names begin with. */
     public static final String PREFIX = "tallystick-node-";

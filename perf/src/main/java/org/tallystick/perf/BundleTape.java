@@ -3,7 +3,7 @@ package org.tallystick.perf;
 import org.agrona.DirectBuffer;
 import org.agrona.ExpandableDirectByteBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
-import org.tallystick.codecs.bundle.CommandBundler;
+import org.tallystick.codecs.internal.CommandBundler;
 
 /** Commands as the log of a loaded node holds them: in bundles, packed before anything is measured. */
 final class BundleTape {

@@ -12,6 +12,7 @@ import org.tallystick.archive.index.Checkpoint.LogIdentity;
 import org.tallystick.archive.replay.LogReplay.SavedState;
 import org.tallystick.archive.source.EventReader;
 import org.tallystick.archive.source.JobProgress;
+import org.tallystick.archive.source.NodeFolder;
 import org.tallystick.archive.source.NodeSource;
 import org.tallystick.node.storage.StorageException;
 
@@ -53,6 +54,11 @@ public final class CheckpointIndex {
             throw new StorageException(path + " has no place beside it: name a folder with --index");
         }
         return path.resolveSibling(path.getFileName() + ".index");
+    }
+
+    /** The same, for programs that were compiled with this signature. */
+    public static Path beside(NodeFolder node) {
+        return beside((NodeSource) node);
     }
 
     /** Opens an index, new or not. That of another log is refused if the user named the folder, and else replaced. */

@@ -2,8 +2,10 @@ package org.tallystick.archive.replay;
 
 import org.agrona.concurrent.UnsafeBuffer;
 import org.tallystick.codecs.FrameSplitter;
+import org.tallystick.codecs.InternalApi;
 
 /** Two frames of the same place that differ. */
+@InternalApi
 public record FramePair(UnsafeBuffer first, UnsafeBuffer second) {
     /** Of joined frames, the first transactions whose events differ. If there are none, the frames as they are. */
     public FramePair narrowed() {

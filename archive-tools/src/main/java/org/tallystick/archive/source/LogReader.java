@@ -14,7 +14,7 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.tallystick.archive.source.LogEntry.Kind;
 import org.tallystick.codecs.bundle.BundleReader;
-import org.tallystick.codecs.bundle.BundledRows;
+import org.tallystick.codecs.bundle.internal.BundledRows;
 import org.tallystick.node.storage.Frames;
 import org.tallystick.node.storage.RecordedMessages;
 import org.tallystick.node.storage.Recording;

@@ -30,7 +30,7 @@ import org.tallystick.codecs.EngineTime;
 import org.tallystick.codecs.EventStreamFormat;
 import org.tallystick.codecs.HighWaterMark;
 import org.tallystick.codecs.bundle.BundleWriter;
-import org.tallystick.codecs.bundle.RowWriter;
+import org.tallystick.codecs.bundle.internal.RowWriter;
 import org.tallystick.codecs.keys.KeyPrincipal;
 import org.tallystick.codecs.keys.VerifyingKey;
 import org.tallystick.codecs.snapshot.EventStreamStateEncoder;

@@ -46,12 +46,12 @@ public class BlockingClient<E extends Exception> implements AutoCloseable {
     }
 
     /** {@return the connection} */
-    public final ExchangeConnection connection() {
+    public ExchangeConnection connection() {
         return connection;
     }
 
     /** {@return the session that was attached last, or null} */
-    public final ExchangeSession session() {
+    public ExchangeSession session() {
         return requests == null ? null : requests.session();
     }
 
@@ -61,7 +61,7 @@ public class BlockingClient<E extends Exception> implements AutoCloseable {
      * @param genesis see {@link ExchangeConnection#sendGenesis}
      * @throws E where no answer comes
      */
-    public final RejectReason sendGenesis(GenesisParameters genesis) throws E {
+    public RejectReason sendGenesis(GenesisParameters genesis) throws E {
         send(() -> connection.sendGenesis(genesis));
         await("the genesis is answered", () -> connection.genesisAnswer() != null);
         return connection.genesisAnswer();
@@ -74,7 +74,7 @@ public class BlockingClient<E extends Exception> implements AutoCloseable {
      * @param listener hears the session
      * @throws E where it is refused, or not established in time
      */
-    public final ExchangeSession attach(SessionConfig config, SessionListener listener) throws E {
+    public ExchangeSession attach(SessionConfig config, SessionListener listener) throws E {
         ExchangeSession session = connection.openSession(config, listener);
         sessions.add(session);
         requests = new RequestClient(session, SessionConfig.UNLIMITED, connection.clock());
@@ -92,7 +92,7 @@ public class BlockingClient<E extends Exception> implements AutoCloseable {
      * @param session one that {@link #attach} gave
      * @throws E where that does not happen in time
      */
-    public final void detach(ExchangeSession session) throws E {
+    public void detach(ExchangeSession session) throws E {
         sessions.remove(session);
         if (session.equals(session())) {
             requests = null;
@@ -107,7 +107,7 @@ public class BlockingClient<E extends Exception> implements AutoCloseable {
      * @param writer sends one message; called again after a negative result
      * @throws E where the outcome is not known in time
      */
-    public final RequestOutcome request(LongSupplier writer) throws E {
+    public RequestOutcome request(LongSupplier writer) throws E {
         CompletableFuture<RequestOutcome> outcome = requests.submit(writer);
         try {
             await("a request is answered", () -> {
@@ -131,7 +131,7 @@ public class BlockingClient<E extends Exception> implements AutoCloseable {
      * @param <D>     the decoder
      * @throws E where the exchange refuses the list, or a page does not come in time
      */
-    public final <D extends MessageDecoderFlyweight> List<D> list(Listing listing, Supplier<D> entry) throws E {
+    public <D extends MessageDecoderFlyweight> List<D> list(Listing listing, Supplier<D> entry) throws E {
         List<D> entries = new ArrayList<>();
         while (!listing.isComplete()) {
             RequestOutcome page = request(listing::requestPage);
@@ -155,7 +155,7 @@ public class BlockingClient<E extends Exception> implements AutoCloseable {
      * @param writer sends one message; called again after a negative result
      * @throws E where the exchange does not take it in time
      */
-    public final long send(LongSupplier writer) throws E {
+    public long send(LongSupplier writer) throws E {
         long first = writer.getAsLong();
         if (first >= 0) {
             return first;
@@ -173,7 +173,7 @@ public class BlockingClient<E extends Exception> implements AutoCloseable {
      *
      * @throws E where that does not happen in time
      */
-    public final void awaitAnswers() throws E {
+    public void awaitAnswers() throws E {
         await("every message is answered", () -> sessions.stream().allMatch(each -> each.unacknowledged() == 0));
     }
 
@@ -184,7 +184,7 @@ public class BlockingClient<E extends Exception> implements AutoCloseable {
      * @param condition tested between polls
      * @throws E where it does not hold in time
      */
-    public final void await(String what, BooleanSupplier condition) throws E {
+    public void await(String what, BooleanSupplier condition) throws E {
         if (!pollUntil(condition)) {
             throw failure.apply("waited in vain until " + what + ": " + obstacle());
         }
@@ -195,12 +195,12 @@ public class BlockingClient<E extends Exception> implements AutoCloseable {
      *
      * @param text says what went wrong
      */
-    public final E failure(String text) {
+    public E failure(String text) {
         return failure.apply(text);
     }
 
     /** {@return how much was read or sent} It idles if that is nothing. */
-    public final int poll() {
+    public int poll() {
         int work = connection.poll();
         idle.accept(work);
         return work;

@@ -8,12 +8,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import org.tallystick.codecs.DecimalText;
+import org.tallystick.codecs.InternalApi;
 import org.tallystick.codecs.MessageLimits;
 import org.tallystick.codecs.clearing.ClearingTerms.Tier;
 import org.tallystick.codecs.clearing.MarginTerms;
 import org.tallystick.codecs.types.RejectReason;
 
 /** Reads and writes the columns of a {@code TERMS} row. The exchange checks every value that a message can carry. */
+@InternalApi
 public final class TermsColumns {
     static final String PRICE_AGE = "max_price_age_ms";
     static final String TIER_FORM = "tiers like 50000/20000/10000 250000/50000/25000";

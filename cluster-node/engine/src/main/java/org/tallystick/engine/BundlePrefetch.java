@@ -4,8 +4,8 @@ import static java.nio.ByteOrder.LITTLE_ENDIAN;
 
 import org.agrona.DirectBuffer;
 import org.tallystick.codecs.bundle.BundleReader;
-import org.tallystick.codecs.bundle.RowReader;
-import org.tallystick.codecs.bundle.RowShape;
+import org.tallystick.codecs.bundle.internal.RowReader;
+import org.tallystick.codecs.bundle.internal.RowShape;
 import org.tallystick.codecs.entry.MessageHeaderDecoder;
 import org.tallystick.codecs.entry.NewOrderSingleDecoder;
 import org.tallystick.codecs.entry.OrderCancelRequestDecoder;

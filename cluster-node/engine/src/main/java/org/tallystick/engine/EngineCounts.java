@@ -1,6 +1,7 @@
 package org.tallystick.engine;
 
 import org.tallystick.codecs.types.RejectReason;
+import org.tallystick.engine.session.Connections;
 
 /** What an engine has done since it was made, and holds now, for operators. No part of the replicated state. */
 public final class EngineCounts {
@@ -8,6 +9,19 @@ public final class EngineCounts {
     long commands;
     long timerFirings;
     long duplicates;
+
+    private final ExchangeEngine engine;
+    private final Connections connections;
+
+    /** Counters that stay at zero. Only {@link ExchangeEngine#counts} can say what an engine holds. */
+    public EngineCounts() {
+        this(null, null);
+    }
+
+    EngineCounts(ExchangeEngine engine, Connections connections) {
+        this.engine = engine;
+        this.connections = connections;
+    }
 
     void onReject(RejectReason reason) {
         rejects[reason.ordinal()]++;
@@ -29,5 +43,41 @@ public final class EngineCounts {
 
     public long rejects(RejectReason reason) {
         return rejects[reason.ordinal()];
+    }
+
+    public long ringBytes() {
+        return engine.venue().sessions().budget().bytes();
+    }
+
+    public long ringBytesBound() {
+        return engine.hasGenesis() ? engine.venue().genesis().ringBytesTotal() : 0;
+    }
+
+    public int instruments() {
+        return engine.venue().exchange().instruments().count();
+    }
+
+    public int openOrders() {
+        return engine.venue().exchange().openOrders();
+    }
+
+    public int pendingWork() {
+        return engine.venue().exchange().pendingWork();
+    }
+
+    public int sessions() {
+        return engine.venue().sessions().count();
+    }
+
+    public int cancelWindows() {
+        return engine.venue().sessions().cancelWindows();
+    }
+
+    public int connections() {
+        return connections.count();
+    }
+
+    public long eventSeq() {
+        return engine.eventSeq();
     }
 }

@@ -7,7 +7,7 @@ import org.tallystick.codecs.CommandValidator;
 import org.tallystick.codecs.Rules;
 import org.tallystick.codecs.TaggedTerms;
 import org.tallystick.codecs.bundle.BundleReader;
-import org.tallystick.codecs.bundle.RowReader;
+import org.tallystick.codecs.bundle.internal.RowReader;
 import org.tallystick.codecs.entry.BlockHashDecoder;
 import org.tallystick.codecs.entry.BundleDecoder;
 import org.tallystick.codecs.entry.CommandRowsDecoder;
@@ -63,7 +63,7 @@ public final class ExchangeEngine {
     private final FrameEncoder events;
     private final Blocks blocks;
     private final SessionNotes notes;
-    private final EngineCounts counts = new EngineCounts();
+    private final EngineCounts counts = new EngineCounts(this, connections);
 
     // Made anew by the genesis.
     private CommandValidator validator;

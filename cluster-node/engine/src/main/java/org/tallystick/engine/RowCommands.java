@@ -1,8 +1,8 @@
 package org.tallystick.engine;
 
 import java.util.function.IntConsumer;
-import org.tallystick.codecs.bundle.RowReader;
-import org.tallystick.codecs.bundle.RowShape;
+import org.tallystick.codecs.bundle.internal.RowReader;
+import org.tallystick.codecs.bundle.internal.RowShape;
 import org.tallystick.codecs.entry.NewOrderSingleDecoder;
 import org.tallystick.codecs.entry.RowKind;
 import org.tallystick.codecs.entry.RowOptionsDecoder;

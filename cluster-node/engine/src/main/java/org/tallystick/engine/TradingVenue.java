@@ -48,6 +48,37 @@ public record TradingVenue(
         Alerts alerts,
         RequestWindow requests,
         PaymentReferences references) {
+    /** A venue that has seen no payment reference. */
+    public TradingVenue(
+            Genesis genesis,
+            Participants participants,
+            Accounts accounts,
+            Sessions sessions,
+            Exchange exchange,
+            Alerts alerts,
+            RequestWindow requests) {
+        this(
+                genesis,
+                participants,
+                accounts,
+                sessions,
+                exchange,
+                alerts,
+                requests,
+                references(genesis, participants, exchange, (participantId, first, last, lastUsedNs) -> {}));
+    }
+
+    private static PaymentReferences references(
+            Genesis genesis, Participants participants, Exchange exchange, PaymentReferences.Listener listener) {
+        PaymentReferences references = new PaymentReferences(
+                MessageLimits.MAX_REFERENCE_RANGES,
+                exchange.shares(),
+                id -> participants.hasRole(id, Participant.OPERATOR),
+                listener);
+        references.follow(genesis.rules());
+        return references;
+    }
+
     static TradingVenue of(
             Genesis genesis,
             Connections connections,
@@ -94,12 +125,7 @@ public record TradingVenue(
                 MessageLimits.MAX_REQUEST_KEYS,
                 MessageLimits.REQUEST_KEY_WINDOW_NS,
                 indexSeed);
-        PaymentReferences references = new PaymentReferences(
-                MessageLimits.MAX_REFERENCE_RANGES,
-                exchange.shares(),
-                id -> participants.hasRole(id, Participant.OPERATOR),
-                events::referencesForgotten);
-        references.follow(genesis.rules());
+        PaymentReferences references = references(genesis, participants, exchange, events::referencesForgotten);
         return new TradingVenue(genesis, participants, accounts, sessions, exchange, alerts, requests, references);
     }
 

@@ -14,7 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.tallystick.codecs.MessageLimits;
 import org.tallystick.codecs.NodePrincipal;
-import org.tallystick.codecs.bundle.RowWriter;
+import org.tallystick.codecs.bundle.internal.RowWriter;
 import org.tallystick.codecs.entry.CommandRowsEncoder;
 import org.tallystick.codecs.entry.MessageHeaderEncoder;
 import org.tallystick.codecs.entry.RulesUpgradeEncoder;

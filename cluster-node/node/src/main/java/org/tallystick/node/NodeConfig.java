@@ -61,6 +61,95 @@ public record NodeConfig(
         }
     }
 
+    /** A node that joins its cluster when its folder is empty. */
+    public NodeConfig(
+            Path folder,
+            Path aeronFolder,
+            int memberId,
+            List<Member> members,
+            boolean isOpenNetwork,
+            Durability durability,
+            Threading threading,
+            List<Integer> cpus,
+            Buffers buffers,
+            int maxConnections,
+            Duration connectionTimeout,
+            Duration heartbeatTimeout,
+            Duration stallTimeout,
+            Snapshots snapshots,
+            long diskWarning,
+            long diskReserve,
+            long acceptLoss,
+            String metricsAddress,
+            Path logFile,
+            AccessConfig access) {
+        this(
+                folder,
+                aeronFolder,
+                memberId,
+                members,
+                isOpenNetwork,
+                durability,
+                threading,
+                cpus,
+                buffers,
+                maxConnections,
+                connectionTimeout,
+                heartbeatTimeout,
+                stallTimeout,
+                snapshots,
+                diskWarning,
+                diskReserve,
+                acceptLoss,
+                WhenEmpty.JOIN,
+                metricsAddress,
+                logFile,
+                access);
+    }
+
+    /** A node with the builder's defaults for disk space, keys and an empty folder. */
+    public NodeConfig(
+            Path folder,
+            Path aeronFolder,
+            int memberId,
+            List<Member> members,
+            boolean isOpenNetwork,
+            Durability durability,
+            Threading threading,
+            List<Integer> cpus,
+            Buffers buffers,
+            int maxConnections,
+            Duration connectionTimeout,
+            Duration heartbeatTimeout,
+            Duration stallTimeout,
+            Snapshots snapshots,
+            long acceptLoss,
+            String metricsAddress,
+            Path logFile) {
+        this(
+                folder,
+                aeronFolder,
+                memberId,
+                members,
+                isOpenNetwork,
+                durability,
+                threading,
+                cpus,
+                buffers,
+                maxConnections,
+                connectionTimeout,
+                heartbeatTimeout,
+                stallTimeout,
+                snapshots,
+                0,
+                0,
+                acceptLoss,
+                WhenEmpty.JOIN,
+                metricsAddress,
+                logFile,
+                AccessConfig.DEFAULT);
+    }
+
     /** Lengths of Aeron's buffers in bytes, powers of two but the first; the last is fixed with the first start. */
     public record Buffers(int mtuLength, int logTermLength, int termLength, int segmentLength) {
         /** What measured best. */

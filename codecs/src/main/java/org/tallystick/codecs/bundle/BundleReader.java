@@ -1,7 +1,12 @@
 package org.tallystick.codecs.bundle;
 
+import static org.tallystick.codecs.bundle.internal.Words.putWord;
+import static org.tallystick.codecs.bundle.internal.Words.wholeSteps;
+import static org.tallystick.codecs.bundle.internal.Words.word;
+
 import org.agrona.DirectBuffer;
 import org.tallystick.codecs.MessageLimits;
+import org.tallystick.codecs.bundle.internal.RowReader;
 import org.tallystick.codecs.entry.BundleDecoder;
 import org.tallystick.codecs.entry.MessageHeaderDecoder;
 

@@ -1,8 +1,13 @@
 package org.tallystick.codecs.bundle;
 
+import static org.tallystick.codecs.bundle.internal.Words.putWord;
+import static org.tallystick.codecs.bundle.internal.Words.wholeSteps;
+import static org.tallystick.codecs.bundle.internal.Words.word;
+
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.tallystick.codecs.MessageLimits;
+import org.tallystick.codecs.bundle.internal.BundledRows;
 import org.tallystick.codecs.entry.BundleEncoder;
 import org.tallystick.codecs.entry.MessageHeaderEncoder;
 

@@ -1,12 +1,11 @@
 package org.tallystick.codecs.bundle;
 
-import java.lang.invoke.MethodHandles;
-import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.tallystick.codecs.MessageLimits;
 import org.tallystick.codecs.TaggedTerms;
+import org.tallystick.codecs.bundle.internal.Words;
 import org.tallystick.codecs.entry.BundleEncoder;
 import org.tallystick.codecs.entry.MessageHeaderEncoder;
 
@@ -25,15 +24,13 @@ public abstract class BundledMessages {
             | (long) BundleEncoder.SCHEMA_ID << 32
             | (long) TaggedTerms.VERSION << 48;
 
-    static final int STEP = 2 * Long.BYTES;
+    static final int STEP = Words.STEP;
     /** An entry begins with 16 bits: the message's length, and above it the distance to its base. */
     static final int LENGTH_BITS = 11;
 
     static final int MAX_DISTANCE = (1 << Short.SIZE - LENGTH_BITS) - 1;
     /** Bytes that the longest message takes where it has nothing in common with its base. */
     static final int MAX_ENTRY_LENGTH = Short.BYTES + MAX_LENGTH / STEP * (1 + STEP);
-
-    private static final VarHandle LONG = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
 
     /** Has room for a last entry that ends behind the bound, and for a word that is written whole. */
     final byte[] packed = new byte[MAX_LENGTH + MAX_ENTRY_LENGTH + 2 * STEP];
@@ -90,17 +87,5 @@ public abstract class BundledMessages {
      */
     public final int length(int index) {
         return lengths[index];
-    }
-
-    static long word(byte[] bytes, int index) {
-        return (long) LONG.get(bytes, index);
-    }
-
-    static void putWord(byte[] bytes, int index, long value) {
-        LONG.set(bytes, index, value);
-    }
-
-    static int wholeSteps(int length) {
-        return length + STEP - 1 & -STEP;
     }
 }

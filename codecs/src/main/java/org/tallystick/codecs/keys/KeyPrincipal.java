@@ -5,6 +5,7 @@ import java.util.HexFormat;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.agrona.DirectBuffer;
+import org.tallystick.codecs.InternalApi;
 import org.tallystick.codecs.MessageLimits;
 
 /**
@@ -16,6 +17,7 @@ import org.tallystick.codecs.MessageLimits;
  * @param isBootstrap whether the leader's settings vouch for the key, not the state
  * @param token       secret of the connection
  */
+@InternalApi
 public record KeyPrincipal(String name, String publicKey, boolean isBootstrap, long token) {
     private static final Pattern FORM =
             Pattern.compile("([ -~]{0,24}) (key|bootstrap)=([0-9a-f]{64}) token=([0-9a-f]{16})");

@@ -196,6 +196,50 @@ public record GatewayConfig(
                 RowStore.CACHE_MB);
     }
 
+    /** A gateway that trusts no proxy. */
+    public GatewayConfig(
+            ExchangeEndpoint exchange,
+            String principal,
+            Path recorded,
+            Path folder,
+            String host,
+            int port,
+            URI url,
+            List<URI> peers,
+            String cookieDomain,
+            SSLContext tls,
+            boolean allowPlain,
+            int rateLimit,
+            int maxConnections,
+            Duration timeout,
+            Map<String, List<String>> demoUsers,
+            Clock clock,
+            Consumer<String> log,
+            int window,
+            SocketLimits socketLimits) {
+        this(
+                exchange,
+                principal,
+                recorded,
+                folder,
+                host,
+                port,
+                url,
+                peers,
+                cookieDomain,
+                tls,
+                allowPlain,
+                TrustedProxies.NONE,
+                rateLimit,
+                maxConnections,
+                timeout,
+                demoUsers,
+                clock,
+                log,
+                window,
+                socketLimits);
+    }
+
     public static Builder of(ExchangeEndpoint exchange, String principal, Path folder) {
         return new Builder(exchange, principal, null, folder);
     }
@@ -205,7 +249,7 @@ public record GatewayConfig(
         return new Builder(null, null, null, folder);
     }
 
-    /** Plays a node's folder. This needs {@code tallystick-archive-tools} on the class path. */
+    /** Plays a node's folder. */
     public static Builder ofRecorded(Path node, Path folder) {
         return new Builder(null, null, node, folder);
     }

@@ -80,7 +80,20 @@ public final class ClusterSoak {
             Durability durability,
             Threading threading,
             Map<String, String> settings,
-            Purging purging) {}
+            Purging purging) {
+        /** Without purging. */
+        public Terms(
+                Duration length,
+                long ratePerSecond,
+                Duration killInterval,
+                Duration quiet,
+                int nodes,
+                Durability durability,
+                Threading threading,
+                Map<String, String> settings) {
+            this(length, ratePerSecond, killInterval, quiet, nodes, durability, threading, settings, null);
+        }
+    }
 
     /** How much the nodes keep while a backup follows them. The main class is that of {@code tally}. */
     public record Purging(KeptPart retention, String mainClass) {}
@@ -107,7 +120,62 @@ public final class ClusterSoak {
             Map<String, List<Trend>> trends,
             RecordsComparison.Result nodes,
             List<String> purging,
-            List<String> doubts) {}
+            List<String> doubts) {
+        /** Without joined frames. */
+        public Outcome(
+                long messages,
+                long perSecond,
+                long orders,
+                long trades,
+                Duration longestWait,
+                List<FaultResult> kills,
+                Duration firstAnswer,
+                Map<String, List<Trend>> trends,
+                RecordsComparison.Result nodes,
+                List<String> purging,
+                List<String> doubts) {
+            this(
+                    messages,
+                    perSecond,
+                    orders,
+                    trades,
+                    new AttachedReader.Joined(0, 0),
+                    longestWait,
+                    kills,
+                    firstAnswer,
+                    trends,
+                    nodes,
+                    purging,
+                    doubts);
+        }
+
+        /** Without joined frames or purging. */
+        public Outcome(
+                long messages,
+                long perSecond,
+                long orders,
+                long trades,
+                Duration longestWait,
+                List<FaultResult> kills,
+                Duration firstAnswer,
+                Map<String, List<Trend>> trends,
+                RecordsComparison.Result nodes,
+                List<String> doubts) {
+            this(
+                    messages,
+                    perSecond,
+                    orders,
+                    trades,
+                    new AttachedReader.Joined(0, 0),
+                    longestWait,
+                    kills,
+                    firstAnswer,
+                    trends,
+                    nodes,
+                    List.of(),
+                    doubts);
+        }
+    }
 
     /** Plans a run whose folder gets the cluster and the samples, and must hold no cluster yet. */
     public ClusterSoak(Path folder, Terms terms, Listener listener) {

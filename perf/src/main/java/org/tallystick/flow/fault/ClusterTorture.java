@@ -113,7 +113,18 @@ public final class ClusterTorture implements AutoCloseable {
             long replays,
             AttachedReader.Joined joined,
             RecordsComparison.Result nodes,
-            List<String> doubts) {}
+            List<String> doubts) {
+        /** Without joined frames. */
+        public Outcome(
+                RunSummary engine,
+                RunSummary cluster,
+                List<FaultResult> faults,
+                long replays,
+                RecordsComparison.Result nodes,
+                List<String> doubts) {
+            this(engine, cluster, faults, replays, new AttachedReader.Joined(0, 0), nodes, doubts);
+        }
+    }
 
     /** Plans a run whose folder gets the cluster and the files of both runs, and must hold no cluster yet. */
     public ClusterTorture(Terms terms, Path out, Listener listener) {

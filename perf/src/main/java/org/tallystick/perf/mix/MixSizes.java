@@ -6,8 +6,8 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.tallystick.client.GenesisParameters;
 import org.tallystick.codecs.MessageLimits;
 import org.tallystick.codecs.bundle.BundleWriter;
-import org.tallystick.codecs.bundle.CommandBundler;
 import org.tallystick.codecs.entry.CommandHeaderEncoder;
+import org.tallystick.codecs.internal.CommandBundler;
 import org.tallystick.codecs.types.ClockMode;
 import org.tallystick.flow.run.EngineSession;
 

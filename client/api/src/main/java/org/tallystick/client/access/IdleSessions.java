@@ -6,6 +6,7 @@ import java.util.List;
 import org.tallystick.client.ListReader;
 import org.tallystick.client.RequestClient;
 import org.tallystick.client.RequestOutcome;
+import org.tallystick.codecs.InternalApi;
 import org.tallystick.codecs.entry.ListedSessionStateDecoder;
 import org.tallystick.codecs.schema.OperatorCommand;
 import org.tallystick.codecs.types.ListKind;
@@ -15,6 +16,7 @@ import org.tallystick.codecs.types.RejectReason;
  * Removes the sessions that earlier runs of a program have left. A {@link SessionLease} finds its name in the temporary folder,
  * which a new container lacks.
  */
+@InternalApi
 public final class IdleSessions {
     private final RequestClient client;
 

@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.agrona.DirectBuffer;
 import org.tallystick.client.EventHandler;
+import org.tallystick.codecs.InternalApi;
 import org.tallystick.codecs.entry.KeyReportDecoder;
 import org.tallystick.codecs.events.KeyRegisteredDecoder;
 import org.tallystick.codecs.events.KeyRevokedDecoder;
@@ -19,6 +20,7 @@ import org.tallystick.codecs.keys.VerifyingKey;
  * The keys of an exchange, from its events of topic {@code ACCOUNTS} or from the answers to {@code listKeys}. One thread
  * feeds it, any may read it. A bootstrap key is a setting of the nodes, and shows here only once it is revoked.
  */
+@InternalApi
 public final class KeyTable implements EventHandler {
     /**
      * A key that the exchange knows.

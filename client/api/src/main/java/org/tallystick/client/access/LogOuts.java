@@ -8,6 +8,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongConsumer;
 import org.agrona.DirectBuffer;
 import org.tallystick.client.EventHandler;
+import org.tallystick.codecs.InternalApi;
 import org.tallystick.codecs.events.FrameHeaderDecoder;
 import org.tallystick.codecs.events.LoggedOutDecoder;
 import org.tallystick.codecs.events.MessageHeaderDecoder;
@@ -16,6 +17,7 @@ import org.tallystick.codecs.events.MessageHeaderDecoder;
  * The log-ins at gateways that have ended early, from an exchange's events. It keeps the last 1,024 of each participant, and
  * drops those that have expired. One thread feeds it, any may read it.
  */
+@InternalApi
 public final class LogOuts implements EventHandler {
     private static final int MOST_OF_A_PARTICIPANT = 1_024;
 

@@ -15,6 +15,7 @@ import org.tallystick.client.BlockingClient;
 import org.tallystick.client.EventHandler;
 import org.tallystick.client.ExchangeSession;
 import org.tallystick.client.RequestOutcome;
+import org.tallystick.codecs.InternalApi;
 import org.tallystick.codecs.MessageLimits;
 import org.tallystick.codecs.entry.AdminReportDecoder;
 import org.tallystick.codecs.entry.TokenReportDecoder;
@@ -27,6 +28,7 @@ import org.tallystick.codecs.keys.KeyRole;
  * The API tokens of an exchange, from its events of topic {@code ACCOUNTS} or from the answers to {@code listTokens}. One thread
  * feeds it, any may read it.
  */
+@InternalApi
 public final class TokenTable implements EventHandler {
     /**
      * A token that the exchange knows.

@@ -11,10 +11,12 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import org.tallystick.client.protection.ScheduledStep;
+import org.tallystick.codecs.InternalApi;
 import org.tallystick.codecs.events.CalendarSetDecoder;
 import org.tallystick.codecs.types.TradingPhase;
 
 /** The steps that the exchange's calendars have ahead. */
+@InternalApi
 public final class KeptCalendars {
     private final NavigableMap<String, NavigableMap<Long, ScheduledStep>> byName = new TreeMap<>();
 

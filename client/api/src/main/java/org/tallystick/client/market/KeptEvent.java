@@ -6,10 +6,12 @@ import java.nio.ByteBuffer;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.tallystick.client.EventHandler;
+import org.tallystick.codecs.InternalApi;
 import org.tallystick.codecs.events.FrameHeaderDecoder;
 import org.tallystick.codecs.events.MessageHeaderDecoder;
 
 /** A past event as it was, with the header of its transaction. */
+@InternalApi
 public final class KeptEvent {
     private static final int FRAME = FrameHeaderDecoder.BLOCK_LENGTH;
 

@@ -10,6 +10,7 @@ import org.tallystick.client.EventHandler;
 import org.tallystick.client.access.LogOuts;
 import org.tallystick.client.clearing.LedgerReplica;
 import org.tallystick.codecs.CallPhases;
+import org.tallystick.codecs.InternalApi;
 import org.tallystick.codecs.events.AlertCancelledDecoder;
 import org.tallystick.codecs.events.AlertSetDecoder;
 import org.tallystick.codecs.events.AlertTriggeredDecoder;
@@ -47,6 +48,7 @@ import org.tallystick.codecs.types.TraderStatus;
  * The past events that still say how things are: definitions, keys, tokens, log-outs, alerts, blocks, and the last of each setting. A reader that
  * starts from a state gets them as they were, with their numbers and times. Their count follows the live state.
  */
+@InternalApi
 public final class KeptEvents {
     // Set apart the ids of one template's keys.
     private static final long OF_FUNDING = 1L << Integer.SIZE;

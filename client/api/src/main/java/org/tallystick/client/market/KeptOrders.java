@@ -12,6 +12,7 @@ import java.util.function.Consumer;
 import org.agrona.DirectBuffer;
 import org.agrona.collections.Long2LongHashMap;
 import org.agrona.collections.Long2ObjectHashMap;
+import org.tallystick.codecs.InternalApi;
 import org.tallystick.codecs.events.MessageHeaderDecoder;
 import org.tallystick.codecs.events.OrderRejectedDecoder;
 import org.tallystick.codecs.events.OrderStateDecoder;
@@ -22,6 +23,7 @@ import org.tallystick.codecs.schema.Name;
 import org.tallystick.codecs.schema.OrderView;
 
 /** The events that describe each live order, and how many events each participant's orders and alerts have had. */
+@InternalApi
 public final class KeptOrders {
     /** Of an order with more trades, only these first ones and the last one are kept. */
     public static final int FIRST_TRADES = 64;

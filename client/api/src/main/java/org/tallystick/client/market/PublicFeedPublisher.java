@@ -6,11 +6,13 @@ import java.util.concurrent.TimeUnit;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.IdleStrategy;
 import org.tallystick.client.transport.DriverClient;
+import org.tallystick.codecs.InternalApi;
 
 /**
  * Sends the public feed of a state over Aeron: updates as they happen, and snapshots while anybody listens for them. It waits
  * for no reader. It runs on the thread of the state's feed, and begins when that has caught up.
  */
+@InternalApi
 public final class PublicFeedPublisher implements AutoCloseable {
     private static final long HEARTBEAT_NS = TimeUnit.MILLISECONDS.toNanos(100);
     private static final long SNAPSHOT_PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(200);

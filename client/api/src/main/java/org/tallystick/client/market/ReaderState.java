@@ -20,6 +20,7 @@ import org.agrona.DirectBuffer;
 import org.tallystick.client.EventStreamConfig;
 import org.tallystick.client.transport.FeedQuestion;
 import org.tallystick.client.transport.ReaderLink;
+import org.tallystick.codecs.InternalApi;
 import org.tallystick.codecs.Rules;
 import org.tallystick.codecs.events.RulesUpgradedDecoder;
 import org.tallystick.codecs.feed.ReaderRequestKind;
@@ -28,6 +29,7 @@ import org.tallystick.codecs.feed.ReaderRequestKind;
  * All that a server needs to go on from an event without the events before it: a {@link MarketFeed} of the whole market, the
  * {@link KeptEvents}, and the number of the public feed. Programs that trade need only the feed. One thread at a time.
  */
+@InternalApi
 public final class ReaderState {
     /** {@code TSREAD01} in ASCII. */
     private static final long MARK = 0x5453_5245_4144_3031L;

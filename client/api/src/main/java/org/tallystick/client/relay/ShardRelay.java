@@ -16,6 +16,7 @@ import java.util.function.Supplier;
 import org.agrona.concurrent.NanoClock;
 import org.agrona.concurrent.SystemNanoClock;
 import org.tallystick.client.access.Shard;
+import org.tallystick.codecs.InternalApi;
 import org.tallystick.codecs.entry.ShardTransferReportDecoder;
 
 /**
@@ -31,6 +32,7 @@ import org.tallystick.codecs.entry.ShardTransferReportDecoder;
  * }
  * }</pre>
  */
+@InternalApi
 public final class ShardRelay implements AutoCloseable {
     /** Each question is an entry of the shard's log. */
     private static final long LIST_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(200);

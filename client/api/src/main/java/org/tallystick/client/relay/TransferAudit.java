@@ -14,6 +14,7 @@ import java.util.concurrent.CompletionException;
 import org.agrona.concurrent.NanoClock;
 import org.tallystick.client.access.Shard;
 import org.tallystick.client.clearing.Asset;
+import org.tallystick.codecs.InternalApi;
 import org.tallystick.codecs.clearing.ExactNumber;
 import org.tallystick.codecs.entry.ListedShardAssetDecoder;
 import org.tallystick.codecs.schema.OperatorCommand;
@@ -23,6 +24,7 @@ import org.tallystick.codecs.types.RejectReason;
  * Adds up the transfers between shards: for each asset and pair, sent = received + returned + under way. The result is
  * right while money moves, too. The key must be of a participant that sees all accounts. One thread at a time.
  */
+@InternalApi
 public final class TransferAudit implements AutoCloseable {
     private final ShardSessions sessions;
     private final NanoClock clock;

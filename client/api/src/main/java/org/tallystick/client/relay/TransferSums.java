@@ -2,6 +2,7 @@ package org.tallystick.client.relay;
 
 import java.math.BigDecimal;
 import org.tallystick.client.clearing.Asset;
+import org.tallystick.codecs.InternalApi;
 
 /**
  * What of one asset has moved from one shard to another. The amounts have the decimals of the asset.
@@ -14,6 +15,7 @@ import org.tallystick.client.clearing.Asset;
  * @param returned  because the receiver could not book it
  * @param underWay  neither received nor returned yet
  */
+@InternalApi
 public record TransferSums(
         Asset asset,
         int fromShard,

@@ -16,11 +16,13 @@ import org.agrona.DirectBuffer;
 import org.tallystick.client.ConnectionConfig;
 import org.tallystick.client.ExchangeSession;
 import org.tallystick.client.access.AccessRefusedException;
+import org.tallystick.codecs.InternalApi;
 import org.tallystick.codecs.MessageLimits;
 import org.tallystick.codecs.internal.StatedSchema;
 import org.tallystick.codecs.types.RejectReason;
 
 /** A link over Aeron Cluster, which follows the leader and is made anew where it breaks. */
+@InternalApi
 public final class AeronClusterLink implements ClusterLink {
     private enum State {
         /** Until the next attempt. */

@@ -10,8 +10,10 @@ import io.aeron.logbuffer.ControlledFragmentHandler;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.IdleStrategy;
 import org.tallystick.client.EventStreamConfig;
+import org.tallystick.codecs.InternalApi;
 
 /** One replay of a recording, on a subscription of its own: a slow reader holds up nothing else. */
+@InternalApi
 public final class ArchiveReplay implements AutoCloseable {
     private final AeronArchive archive;
     private final Subscription subscription;

@@ -2,11 +2,13 @@ package org.tallystick.client.transport;
 
 import org.agrona.DirectBuffer;
 import org.tallystick.client.ExchangeSession;
+import org.tallystick.codecs.InternalApi;
 import org.tallystick.codecs.MessageLimits;
 import org.tallystick.codecs.bundle.BundleWriter;
-import org.tallystick.codecs.bundle.CommandBundler;
+import org.tallystick.codecs.internal.CommandBundler;
 
 /** Sends the messages of a connection in order, and packs the commands into bundles while it is told to collect them. */
+@InternalApi
 public final class BundlingSender {
     /** So many messages in a row without a word from the exchange mean that it is behind, and that more would only queue. */
     private static final int MOST_UNHEARD = 8;

@@ -8,12 +8,14 @@ import java.security.SecureRandom;
 import org.tallystick.client.ConnectionConfig;
 import org.tallystick.client.access.AccessRefusedException;
 import org.tallystick.client.access.ClientKey;
+import org.tallystick.codecs.InternalApi;
 import org.tallystick.codecs.keys.Handshake;
 import org.tallystick.codecs.keys.Handshake.Challenge;
 import org.tallystick.codecs.keys.KeyPrincipal;
 import org.tallystick.codecs.types.RejectReason;
 
 /** What a client shows in one attempt to connect: a key, which it then proves, or with null a name alone. */
+@InternalApi
 public final class ClientCredentials implements CredentialsSupplier {
     private final ClientKey key;
     private final String name;

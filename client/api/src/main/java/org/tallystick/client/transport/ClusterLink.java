@@ -2,9 +2,11 @@ package org.tallystick.client.transport;
 
 import org.agrona.DirectBuffer;
 import org.tallystick.client.ExchangeSession;
+import org.tallystick.codecs.InternalApi;
 import org.tallystick.codecs.types.RejectReason;
 
 /** What carries the bytes of a connection, and is made again when it breaks. */
+@InternalApi
 public interface ClusterLink extends AutoCloseable {
     /** Reads what has arrived and does what is due; everything that happens is told from here. Never waits for an answer. */
     int poll(long nowNs);

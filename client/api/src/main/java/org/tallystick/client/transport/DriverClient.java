@@ -11,9 +11,11 @@ import org.agrona.CloseHelper;
 import org.agrona.concurrent.AgentTerminationException;
 import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.NoOpLock;
+import org.tallystick.codecs.InternalApi;
 import org.tallystick.codecs.internal.WakingIdle;
 
 /** A client of a media driver that may be restarted: then it is dead, and connects anew. Driven by its owner. */
+@InternalApi
 public final class DriverClient implements AutoCloseable {
     /** How often the housekeeping is done. */
     private static final long HOUSEKEEPING_NS = TimeUnit.MILLISECONDS.toNanos(1);

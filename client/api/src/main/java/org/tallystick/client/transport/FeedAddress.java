@@ -1,8 +1,10 @@
 package org.tallystick.client.transport;
 
 import java.net.InetSocketAddress;
+import org.tallystick.codecs.InternalApi;
 
 /** The {@code host:port} of a feed process. */
+@InternalApi
 public final class FeedAddress {
     private FeedAddress() {}
 

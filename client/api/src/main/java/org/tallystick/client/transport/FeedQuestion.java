@@ -6,10 +6,12 @@ import java.util.StringJoiner;
 import org.agrona.CloseHelper;
 import org.tallystick.client.EventStreamConfig;
 import org.tallystick.client.access.AccessRefusedException;
+import org.tallystick.codecs.InternalApi;
 import org.tallystick.codecs.feed.ReaderFrame;
 import org.tallystick.codecs.feed.ReaderRequestEncoder;
 
 /** A request whose answer is one frame. It asks the feed processes in turn until one answers, each once. */
+@InternalApi
 public final class FeedQuestion implements AutoCloseable {
     private final EventStreamConfig config;
     private final ReaderRequestEncoder request;

@@ -10,8 +10,10 @@ import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import org.tallystick.codecs.InternalApi;
 
 /** Finds this machine's address on the route to the first member that has one. Nothing is sent, and nothing waits. */
+@InternalApi
 public final class OwnAddress {
     /** A channel for answers whose address is found when it is first needed. */
     public static final String ON_THE_ROUTE = "aeron:udp?endpoint=0.0.0.0:0";

@@ -14,6 +14,7 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.tallystick.client.EventStreamConfig;
 import org.tallystick.client.access.AccessRefusedException;
+import org.tallystick.codecs.InternalApi;
 import org.tallystick.codecs.Rules;
 import org.tallystick.codecs.feed.ReaderFrame;
 import org.tallystick.codecs.feed.ReaderPrefixDecoder;
@@ -22,6 +23,7 @@ import org.tallystick.codecs.feed.ReaderRequestKind;
 import org.tallystick.codecs.internal.Sleeper;
 
 /** One request to a feed process, over TCP: it proves the key, and then hands over the frames of the answer. It never waits. */
+@InternalApi
 public final class ReaderLink implements AutoCloseable {
     private static final int PREFIX = ReaderPrefixDecoder.BLOCK_LENGTH;
     private static final int MAX_FRAME_LENGTH = 1 << 30;

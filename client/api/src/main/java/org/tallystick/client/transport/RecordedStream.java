@@ -3,8 +3,10 @@ package org.tallystick.client.transport;
 import io.aeron.Aeron;
 import io.aeron.archive.client.AeronArchive;
 import org.tallystick.codecs.EventStreamFormat;
+import org.tallystick.codecs.InternalApi;
 
 /** The recording of the event stream in one node's archive; it starts above 0 where its beginning was purged. */
+@InternalApi
 public record RecordedStream(long id, long startPosition, long endPosition, int termLength) {
     private static final int MAX_RECORDINGS = 1_000;
 

@@ -18,7 +18,7 @@ import org.tallystick.codecs.types.TradingPhase;
 import org.tallystick.node.local.LocalCluster;
 
 /** A connection of one participant, which waits for the exchange as long as elections and restarts may take. */
-public final class MarketClient extends BlockingClient<IOException> {
+public final class MarketClient extends BlockingClient<IOException> implements ConnectionListener {
     /** Account of all orders in a market that {@link #open} has opened; anonymous, so it may trade with itself. */
     public static final int ACCOUNT = 1;
 
@@ -181,6 +181,20 @@ public final class MarketClient extends BlockingClient<IOException> {
     /** Reads what has come, without idling; returns how much was done. */
     public int pollOnly() {
         return connection().poll();
+    }
+
+    public boolean isOpen() {
+        return connection().isOpen();
+    }
+
+    @Override
+    public void onNewLeader(int memberId) {
+        failovers.onNewLeader(memberId);
+    }
+
+    @Override
+    public void onReconnected(long connectionId) {
+        failovers.onReconnected(connectionId);
     }
 
     @Override

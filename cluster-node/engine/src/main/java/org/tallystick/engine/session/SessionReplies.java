@@ -4,7 +4,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.tallystick.codecs.MessageLimits;
 import org.tallystick.codecs.Rules;
 import org.tallystick.codecs.TaggedTerms;
-import org.tallystick.codecs.bundle.BundledRows;
+import org.tallystick.codecs.bundle.internal.BundledRows;
 import org.tallystick.codecs.entry.AlreadyAppliedEncoder;
 import org.tallystick.codecs.entry.ConnectionCutEncoder;
 import org.tallystick.codecs.entry.EstablishmentAckEncoder;

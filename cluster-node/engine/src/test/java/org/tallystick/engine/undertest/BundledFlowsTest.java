@@ -8,7 +8,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.tallystick.codecs.bundle.BundleWriter;
-import org.tallystick.codecs.bundle.RowWriter;
+import org.tallystick.codecs.bundle.internal.RowWriter;
 import org.tallystick.codecs.entry.CommandHeaderEncoder;
 import org.tallystick.codecs.entry.MessageHeaderDecoder;
 import org.tallystick.codecs.entry.MessageHeaderEncoder;

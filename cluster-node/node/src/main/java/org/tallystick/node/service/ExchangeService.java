@@ -16,7 +16,7 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.tallystick.codecs.CommandValidator;
 import org.tallystick.codecs.Rules;
-import org.tallystick.codecs.bundle.BundledRows;
+import org.tallystick.codecs.bundle.internal.BundledRows;
 import org.tallystick.codecs.internal.MessageVersions;
 import org.tallystick.codecs.schema.WireSchema;
 import org.tallystick.engine.ExchangeEngine;

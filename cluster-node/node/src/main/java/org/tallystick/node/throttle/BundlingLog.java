@@ -5,7 +5,7 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.tallystick.codecs.MessageLimits;
 import org.tallystick.codecs.bundle.BundleWriter;
-import org.tallystick.codecs.bundle.RowWriter;
+import org.tallystick.codecs.bundle.internal.RowWriter;
 
 /**
  * The leader's log, which packs consecutive messages of one connection into one entry. Nothing waits for more messages:

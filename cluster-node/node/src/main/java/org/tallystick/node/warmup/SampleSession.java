@@ -10,7 +10,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.sbe.MessageEncoderFlyweight;
 import org.tallystick.codecs.bundle.BundleReader;
 import org.tallystick.codecs.bundle.BundleWriter;
-import org.tallystick.codecs.bundle.RowWriter;
+import org.tallystick.codecs.bundle.internal.RowWriter;
 import org.tallystick.codecs.entry.AdminReportDecoder;
 import org.tallystick.codecs.entry.CommandHeaderEncoder;
 import org.tallystick.codecs.entry.EstablishEncoder;

@@ -15,7 +15,7 @@ import org.tallystick.codecs.MessageLimits;
 import org.tallystick.codecs.Rules;
 import org.tallystick.codecs.bundle.BundleReader;
 import org.tallystick.codecs.bundle.BundleWriter;
-import org.tallystick.codecs.bundle.BundledRows;
+import org.tallystick.codecs.bundle.internal.BundledRows;
 import org.tallystick.codecs.entry.CommandHeaderDecoder;
 import org.tallystick.codecs.entry.CommandRowsEncoder;
 import org.tallystick.codecs.entry.MessageHeaderDecoder;

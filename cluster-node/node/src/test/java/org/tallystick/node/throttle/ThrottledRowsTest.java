@@ -12,7 +12,7 @@ import java.util.stream.LongStream;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 import org.tallystick.codecs.Rules;
-import org.tallystick.codecs.bundle.BundledRows;
+import org.tallystick.codecs.bundle.internal.BundledRows;
 import org.tallystick.codecs.entry.KillRequestDecoder;
 import org.tallystick.codecs.types.ClockMode;
 

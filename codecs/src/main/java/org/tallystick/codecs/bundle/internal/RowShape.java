@@ -1,6 +1,6 @@
-package org.tallystick.codecs.bundle;
+package org.tallystick.codecs.bundle.internal;
 
-import static org.tallystick.codecs.bundle.BundledMessages.word;
+import static org.tallystick.codecs.bundle.internal.Words.word;
 
 import java.util.Arrays;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -39,7 +39,7 @@ public final class RowShape {
     static final int ACCOUNT = BLOCK + NewOrderSingleEncoder.accountIdEncodingOffset();
     static final int NAME = BLOCK + NewOrderSingleEncoder.clOrdIdEncodingOffset();
     /** Room for any such message, in whole words. */
-    static final int ROOM = BundledMessages.wholeSteps(BLOCK + OrderChangeRequestEncoder.BLOCK_LENGTH);
+    static final int ROOM = Words.wholeSteps(BLOCK + OrderChangeRequestEncoder.BLOCK_LENGTH);
 
     /** The options of new orders are the bits below this one, and those of changes the others. */
     private static final int FIRST_CHANGE_OPTION = RowOptionsEncoder.byOrderId((byte) 0, true);

@@ -1,7 +1,7 @@
-package org.tallystick.codecs.bundle;
+package org.tallystick.codecs.bundle.internal;
 
-import static org.tallystick.codecs.bundle.BundledMessages.putWord;
-import static org.tallystick.codecs.bundle.BundledMessages.word;
+import static org.tallystick.codecs.bundle.internal.Words.putWord;
+import static org.tallystick.codecs.bundle.internal.Words.word;
 
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
@@ -142,7 +142,7 @@ public abstract class BundledRows {
     }
 
     /** Writes the message that a row stands for, and returns its length. */
-    final int expand(int row, byte[] into, int at) {
+    public final int expand(int row, byte[] into, int at) {
         RowShape shape = shape(row);
         System.arraycopy(shape.message, 0, into, at, shape.length);
         putWord(into, at + RowShape.TOKEN, token());

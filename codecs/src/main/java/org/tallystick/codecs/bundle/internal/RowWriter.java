@@ -1,7 +1,7 @@
-package org.tallystick.codecs.bundle;
+package org.tallystick.codecs.bundle.internal;
 
-import static org.tallystick.codecs.bundle.BundledMessages.putWord;
-import static org.tallystick.codecs.bundle.BundledMessages.word;
+import static org.tallystick.codecs.bundle.internal.Words.putWord;
+import static org.tallystick.codecs.bundle.internal.Words.word;
 
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -90,7 +90,7 @@ public final class RowWriter extends BundledRows {
         return transport;
     }
 
-    DirectBuffer command(int row) {
+    public DirectBuffer command(int row) {
         transport.wrap(command, 0, expand(row, command, 0));
         return transport;
     }

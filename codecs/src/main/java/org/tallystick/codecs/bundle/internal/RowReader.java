@@ -1,4 +1,4 @@
-package org.tallystick.codecs.bundle;
+package org.tallystick.codecs.bundle.internal;
 
 import org.agrona.DirectBuffer;
 

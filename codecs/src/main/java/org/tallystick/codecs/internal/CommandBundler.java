@@ -1,6 +1,8 @@
-package org.tallystick.codecs.bundle;
+package org.tallystick.codecs.internal;
 
 import org.agrona.DirectBuffer;
+import org.tallystick.codecs.bundle.BundleWriter;
+import org.tallystick.codecs.bundle.internal.RowWriter;
 
 /** Collects commands into one message: as rows where it can, or else packed. Allocates nothing. One thread at a time. */
 public final class CommandBundler {

@@ -1,4 +1,4 @@
-package org.tallystick.codecs.bundle;
+package org.tallystick.codecs.bundle.internal;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -14,9 +14,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.tallystick.codecs.CommandValidator;
 import org.tallystick.codecs.MessageLimits;
+import org.tallystick.codecs.bundle.BundleReader;
 import org.tallystick.codecs.entry.CommandHeaderEncoder;
 import org.tallystick.codecs.entry.CommandRowsEncoder;
 import org.tallystick.codecs.entry.MessageHeaderEncoder;
+import org.tallystick.codecs.internal.CommandBundler;
 import org.tallystick.codecs.types.RejectReason;
 
 final class RowFormatTest {

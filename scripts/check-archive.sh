@@ -1,0 +1,48 @@
+#!/usr/bin/env bash
+# Checks what "mvn package" leaves for users: the unpacked archive, and the folders of jars in the checkout.
+set -euo pipefail
+cd "$(dirname "${BASH_SOURCE[0]}")/.."
+
+java=${JAVA_HOME:+$JAVA_HOME/bin/}java
+
+die() {
+    printf 'check-archive: %s\n' "$*" >&2
+    exit 1
+}
+
+version=$(sed -n 's|^  <version>\(.*\)</version>|\1|p' bom/pom.xml)
+archives=(target/tallystick-*.tar.gz)
+[[ ${archives[*]} == "target/tallystick-$version.tar.gz" ]] || die "expected only the archive of $version, found ${archives[*]}"
+unpacked=$(mktemp -d)
+trap 'rm -rf "$unpacked"' EXIT
+tar -xzf "${archives[0]}" -C "$unpacked" --strip-components=1
+
+for folder in cli/target client/terminal/target; do
+    diff -rq "$unpacked/lib" "$folder/lib" || die "$folder/lib differs from the archive's lib"
+    [[ $("$java" -jar "$folder/tally.jar" --version) == *" $version" ]] || die "$folder/tally.jar is not version $version"
+done
+chart=scripts/kubernetes/tallystick
+diff -rq "$chart" "$unpacked/$chart" || die "the archive's Helm chart is incomplete"
+
+cd "$unpacked"
+[[ $(bin/tally --version) == *" $version" ]] || die "bin/tally is not version $version"
+grep -qxF "appVersion: $version" "$chart/Chart.yaml" || die "the Helm chart is not for version $version"
+grep -qxF "version = \"$version\"" client/python/pyproject.toml || die "the Python package is not version $version"
+
+for jar in lib/tallystick-*.jar; do
+    "${JAVA_HOME:+$JAVA_HOME/bin/}jar" -xf "$jar" META-INF/MANIFEST.MF
+    name=$(basename "$jar" "-$version.jar")
+    grep -qF "Automatic-Module-Name: ${name//-/.}" META-INF/MANIFEST.MF || die "$jar lacks its Automatic-Module-Name"
+done
+"$java" --module-path "$(printf '%s:' lib/tallystick-*.jar)" --validate-modules || die "two jars share a package"
+
+links=0
+missing=()
+while IFS=: read -r page link; do
+    links=$((links + 1))
+    [[ -e $(dirname "$page")/${link#](} ]] || missing+=("$page: ${link#](};")
+done < <(grep -roE --include='*.md' '\]\([^)# ]+' . | grep -vE '\]\([a-z]+:')
+((links > 0 && ${#missing[@]} == 0)) || die "the manual links to files that cli/src/assembly/archive.xml does not pack: ${missing[*]-}"
+echo "check-archive: version $version; all $links relative links of the manual resolve"
+
+bin/tally demo --count 4000 --durability memory
