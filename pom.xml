@@ -88,6 +88,7 @@
     <resources.plugin.version>3.5.0</resources.plugin.version>
     <source.plugin.version>3.4.0</source.plugin.version>
     <surefire.plugin.version>3.6.1</surefire.plugin.version>
+    <japicmp.version>0.27.0</japicmp.version>
     <palantir.format.version>2.103.0</palantir.format.version>
 
     <!-- Javadoc lint of hand-written main sources; a module may ask for more. -->
@@ -436,6 +437,7 @@
               </manifest>
               <manifestEntries>
                 <Add-Opens>java.base/jdk.internal.misc java.base/java.util.zip java.base/sun.nio.ch</Add-Opens>
+                <Automatic-Module-Name>${module.name}</Automatic-Module-Name>
               </manifestEntries>
             </archive>
           </configuration>
@@ -499,6 +501,26 @@
                   </ignores>
                 </banDynamicVersions>
               </rules>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>build-helper-maven-plugin</artifactId>
+        <executions>
+          <execution>
+            <!-- The name that Java derived from the file name of earlier releases, so that "requires" keeps working. -->
+            <id>module-name</id>
+            <goals>
+              <goal>regex-property</goal>
+            </goals>
+            <configuration>
+              <name>module.name</name>
+              <value>${project.artifactId}</value>
+              <regex>-</regex>
+              <replacement>.</replacement>
+              <failIfNoMatch>false</failIfNoMatch>
             </configuration>
           </execution>
         </executions>
@@ -672,6 +694,17 @@
           </plugin>
         </plugins>
       </build>
+    </profile>
+    <profile>
+      <!-- The class path of scripts/check-api.sh. -->
+      <id>japicmp</id>
+      <dependencies>
+        <dependency>
+          <groupId>com.github.siom79.japicmp</groupId>
+          <artifactId>japicmp</artifactId>
+          <version>${japicmp.version}</version>
+        </dependency>
+      </dependencies>
     </profile>
     <profile>
       <id>data-from-environment</id>

@@ -13,6 +13,11 @@
   <name>tallystick-terminal</name>
   <description>The tally command line.</description>
 
+  <properties>
+    <!-- Where the first two releases left their jars. Users' scripts still name it. -->
+    <former.target>${project.basedir}/../client/terminal/target</former.target>
+  </properties>
+
   <dependencies>
     <!-- Java opens the jars in this order until it finds a class, so those of the short commands come first. -->
     <dependency>
@@ -174,6 +179,49 @@
             </configuration>
           </execution>
         </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-antrun-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>finish-libraries</id>
+            <phase>package</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <target xmlns:unless="ant:unless">
+                <!-- What a build of another version left would match lib/* and the Dockerfile's pattern. -->
+                <pathconvert property="current.jars" refid="maven.runtime.classpath" pathsep=",">
+                  <flattenmapper/>
+                </pathconvert>
+                <delete>
+                  <fileset dir="${project.build.directory}/lib" includes="*.jar" excludes="${current.jars}"/>
+                </delete>
+                <delete unless:set="archive.skip">
+                  <fileset dir="${tallystick.root}" includes="target/tallystick-*.tar.gz" excludes="target/tallystick-${project.version}.tar.gz"/>
+                </delete>
+                <!-- Copies, not links: earlier manuals pack and copy this folder. -->
+                <sync todir="${former.target}/lib" granularity="0">
+                  <fileset dir="${project.build.directory}/lib"/>
+                </sync>
+                <copy file="${project.build.directory}/tally.jar" todir="${former.target}" overwrite="true"/>
+              </target>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-clean-plugin</artifactId>
+        <configuration>
+          <filesets>
+            <fileset>
+              <directory>${former.target}</directory>
+            </fileset>
+          </filesets>
+        </configuration>
       </plugin>
     </plugins>
   </build>

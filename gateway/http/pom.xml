@@ -35,9 +35,9 @@
       <artifactId>tallystick-store</artifactId>
     </dependency>
     <dependency>
+      <!-- Provides RecordedStream for GatewayConfig.ofRecorded. Released programs also compile against what it brings. -->
       <groupId>org.tallystick</groupId>
       <artifactId>tallystick-archive-tools</artifactId>
-      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>org.tallystick</groupId>
@@ -101,6 +101,24 @@
                   </includes>
                 </resource>
               </resources>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-dependency-plugin</artifactId>
+        <executions>
+          <execution>
+            <!-- For GatewayArtifactTest: what a program gets with this artifact. -->
+            <id>runtime-class-path</id>
+            <phase>generate-test-resources</phase>
+            <goals>
+              <goal>build-classpath</goal>
+            </goals>
+            <configuration>
+              <includeScope>runtime</includeScope>
+              <outputFile>${project.build.directory}/runtime.classpath</outputFile>
             </configuration>
           </execution>
         </executions>

@@ -175,8 +175,11 @@ public final class ApiCheck {
 
     private static boolean wasVisible(JApiClass type, Map<String, JApiClass> types) {
         String name = type.getFullyQualifiedName();
-        JApiClass outer = types.get(name.substring(0, Math.max(0, name.lastIndexOf('$'))));
-        return type.getOldClass().isPresent() && isVisible(type) && (outer == null || wasVisible(outer, types));
+        int nested = name.lastIndexOf('$');
+        JApiClass outer = nested < 0 ? null : types.get(name.substring(0, nested));
+        return type.getOldClass().isPresent()
+                && isVisible(type)
+                && (nested < 0 || outer != null && wasVisible(outer, types));
     }
 
     /** A new member counts too: an abstract method breaks existing implementations. */

@@ -53,6 +53,18 @@
         <include>LICENSE</include>
         <include>NOTICE</include>
         <include>docs/**</include>
+        <!-- What the manual links to or installs, at the same path as in a checkout. -->
+        <include>.dockerignore</include>
+        <include>Dockerfile</include>
+        <include>compose.yaml</include>
+        <include>archive-tools/src/test/go/verify.go</include>
+        <include>client/embedded/src/test/java/org/tallystick/embedded/TradeFile.java</include>
+        <include>client/examples/src/main/**</include>
+        <include>client/python/read_recording.py</include>
+        <include>codecs/src/main/resources/sbe/*</include>
+        <include>scripts/api/exceptions.txt</include>
+        <include>scripts/example</include>
+        <include>scripts/kubernetes/tallystick/**</include>
       </includes>
     </fileSet>
   </fileSets>

@@ -139,6 +139,8 @@ class ModuleArrowsTest {
                 .filter(found -> !found.group(2).contains("<scope>test</scope>"))
                 .map(found -> found.group(1))
                 .filter(name -> !words(module.modules).contains(name))
+                // The gateway only loads a service from them.
+                .filter(name -> !(module.name.equals("gateway") && name.equals("archive-tools")))
                 .toList();
 
         assertEquals(List.of(), forbidden);

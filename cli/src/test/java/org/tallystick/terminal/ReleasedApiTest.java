@@ -83,7 +83,7 @@ final class ReleasedApiTest {
         }
         FlowRow read = new FlowRow();
         try (FlowReader reader = FlowReader.open(file, instruments)) {
-            assertTrue(reader.next(read));
+            assertTrue(reader.read(read));
         }
 
         assertTrue(Files.readString(file).contains(",99,2,3,TICKS,MID,-4,DECREMENT,5,"));
@@ -104,7 +104,26 @@ final class ReleasedApiTest {
         assertEquals(
                 built,
                 new NodeConfig(
-NODEARGS));
+                        built.folder(),
+                        built.aeronFolder(),
+                        built.memberId(),
+                        built.members(),
+                        built.isOpenNetwork(),
+                        built.durability(),
+                        built.threading(),
+                        built.cpus(),
+                        built.buffers(),
+                        built.maxConnections(),
+                        built.connectionTimeout(),
+                        built.heartbeatTimeout(),
+                        built.stallTimeout(),
+                        built.snapshots(),
+                        built.diskWarning(),
+                        built.diskReserve(),
+                        built.acceptLoss(),
+                        built.metricsAddress(),
+                        built.logFile(),
+                        built.access()));
     }
 
     @Test
@@ -114,7 +133,25 @@ NODEARGS));
         assertEquals(
                 built,
                 new GatewayConfig(
-GATEARGS));
+                        built.exchange(),
+                        built.principal(),
+                        built.recorded(),
+                        built.folder(),
+                        built.host(),
+                        built.port(),
+                        built.url(),
+                        built.peers(),
+                        built.cookieDomain(),
+                        built.tls(),
+                        built.allowPlain(),
+                        built.rateLimit(),
+                        built.maxConnections(),
+                        built.timeout(),
+                        built.demoUsers(),
+                        built.clock(),
+                        built.log(),
+                        built.window(),
+                        built.socketLimits()));
     }
 
     @Test
