@@ -19,13 +19,13 @@ tar -xzf "${archives[0]}" -C "$unpacked" --strip-components=1
 
 for folder in cli/target client/terminal/target; do
     diff -rq "$unpacked/lib" "$folder/lib" || die "$folder/lib differs from the archive's lib"
-    [[ $("$java" -jar "$folder/tally.jar" --version) == *" $version" ]] || die "$folder/tally.jar is not version $version"
+    [[ $("$java" -jar "$folder/tally.jar" --version) == "tally $version"$'\n'* ]] || die "$folder/tally.jar is not version $version"
 done
 chart=scripts/kubernetes/tallystick
 diff -rq "$chart" "$unpacked/$chart" || die "the archive's Helm chart is incomplete"
 
 cd "$unpacked"
-[[ $(bin/tally --version) == *" $version" ]] || die "bin/tally is not version $version"
+[[ $(bin/tally --version) == "tally $version"$'\n'* ]] || die "bin/tally is not version $version"
 grep -qxF "appVersion: $version" "$chart/Chart.yaml" || die "the Helm chart is not for version $version"
 grep -qxF "version = \"$version\"" client/python/pyproject.toml || die "the Python package is not version $version"
 
