@@ -197,7 +197,7 @@
                   <flattenmapper/>
                 </pathconvert>
                 <delete>
-                  <fileset dir="${project.build.directory}/lib" includes="*.jar" excludes="${current.jars}"/>
+                  <fileset dir="${project.build.directory}/lib" includes="*.jar" excludes="${current.jars},tally-logging.jar"/>
                 </delete>
                 <delete unless:set="archive.skip">
                   <fileset dir="${tallystick.root}" includes="target/tallystick-*.tar.gz" excludes="target/tallystick-${project.version}.tar.gz"/>
