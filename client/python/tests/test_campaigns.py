@@ -188,7 +188,7 @@ def test_a_client_trades_on_two_shards_and_its_stream_outlasts_a_kill(tmp_path):
         wait_until(lambda: len(ann.balances()) == 2)
         assert ann.balances().to_pandas().set_index("shard")["balance"].to_dict() == {0: 70, 1: 30}
 
-        with pytest.raises(ValueError, match="give shard"):
+        with pytest.raises(ValueError, match="pass shard"):
             ann.watch_fills()
         fills = parts.enter_context(ann.watch_fills(shard=1))
         trades = parts.enter_context(ann.watch_trades("XYZ"))

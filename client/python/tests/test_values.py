@@ -59,8 +59,8 @@ def test_sends_times_in_utc(value, sent):
         ({"limit": None}, ValueError, "limit is None"),
         ({"stop_loss": {"stop_price": None}}, ValueError, "stop_price is None"),
         ({"type": "market", "limit": 10}, ValueError, "worst_price"),
-        ({"limt": 10}, TypeError, "there is limit"),
-        ({"take_profit": 11}, TypeError, "takes terms"),
+        ({"limt": 10}, TypeError, "did you mean limit"),
+        ({"take_profit": 11}, TypeError, "takes a dict"),
     ],
 )
 def test_refuses_terms_that_would_trade_at_an_unmeant_price(terms, error, message):

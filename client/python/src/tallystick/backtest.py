@@ -27,25 +27,25 @@ _EXACT_DIGITS = 100
 
 @dataclass(frozen=True, kw_only=True)
 class Step(Model):
-    """The state after a step. `raw` has what `tally paper` says, with margins and close-outs."""
+    """The state after a step. `raw` has what `tally paper` reports, with margins and liquidations."""
 
     time: datetime
     """The end of a step by time, else the time of the last row."""
     rows: int
     """The rows played so far."""
     profit: Decimal
-    """So far, after fees and close-outs. An open position counts at its mark, or without one at the last price."""
+    """So far, after fees and liquidations. An open position is valued at its mark price, or else the last price."""
     fees: Decimal
     """So far, less rebates."""
     fills: tuple[Fill, ...]
-    """Since the step before, with those that your orders got at once."""
+    """Since the previous step, including the immediate fills of your orders."""
     positions: Mapping[str, Decimal]
-    """By ticker, negative if short. Every asset has one."""
+    """By ticker, negative if short. Every instrument has one."""
 
 
 @dataclass(frozen=True)
 class Result:
-    """What a backtest has come to. `curve` has every step, and `fills` has no busted ones."""
+    """The result of a backtest. `curve` has every step, and `fills` has no busted ones."""
 
     profit: Decimal
     fees: Decimal
@@ -55,7 +55,7 @@ class Result:
 
     @property
     def max_drawdown(self) -> Decimal:
-        """The greatest fall of the profit from an earlier high, as far as the steps show it."""
+        """The largest drop in profit from an earlier peak, measured at the steps."""
         profits = [Decimal(0), *(step.profit for step in self.curve)]
         return max(high - profit for high, profit in zip(itertools.accumulate(profits, max), profits))
 
@@ -81,7 +81,7 @@ class Backtest:
     ) -> None:
         """
         `cash`, the fees and the margin are those of `tally paper`, and `options` are any further ones.
-        The rows before `start` are played at once. `currency` is that of profit and fees, if the flow has several.
+        The rows before `start` are played immediately. `currency` is that of profit and fees, if the flow has several.
         `tally` is the launcher; the default is the variable TALLY, or else `tally` on the PATH.
         """
         amounts = cash.items() if isinstance(cash, Mapping) else [] if cash is None else [("", cash)]
@@ -100,7 +100,7 @@ class Backtest:
             self.url: str = ready["url"]
             """The gateway, with the trading page."""
             self.cluster: str = ready["cluster"]
-            """The cluster's folder."""
+            """The cluster's directory."""
             self._account = next(iter(ready["tokens"]))
             ids = (f"backtest-{number}" for number in itertools.count(1))
             self.client = parts.enter_context(
@@ -130,25 +130,25 @@ class Backtest:
         return self._next_time is None
 
     def step(self, rows: int | None = None, *, until: Time | None = None) -> Step:
-        """Plays so many rows, by default one, or else all rows before a time."""
+        """Plays the given number of rows, by default one, or else all rows before a time."""
         if until is None:
             if rows is not None and not 0 <= rows < 10**18:
                 raise ValueError(f"expected 0 or more rows, not {rows}")
             return self._play(f"{1 if rows is None else rows:d}", None)
         if rows is not None:
-            raise ValueError("give rows or until, not both")
+            raise ValueError("pass rows or until, not both")
         if not 1678 <= to_time(until).year <= 2261:
             raise ValueError(f"expected a time from 1678 to 2261, not {until}")
         return self._play(f"until {time_text(until)}", to_time(until))
 
     def steps(self, *, seconds: float | None = None, rows: int | None = None) -> Iterator[Step]:
-        """Steps to the flow's end, by so many seconds of its time or by so many rows.
+        """Steps to the flow's end, by the given seconds of flow time or number of rows.
 
         Steps by time end at whole multiples of `seconds`, like candles. An interval without rows is skipped.
         """
         interval = timedelta(seconds=seconds or 0)
         if (seconds is None) == (rows is None) or (interval <= timedelta(0) if rows is None else rows <= 0):
-            raise ValueError("give either seconds or rows, above 0")
+            raise ValueError("pass either seconds or rows, above 0")
         while self._next_time is not None:
             if rows is None:
                 yield self.step(until=self._next_time - (self._next_time - _EPOCH) % interval + interval)

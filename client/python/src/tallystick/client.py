@@ -21,8 +21,8 @@ if TYPE_CHECKING:
 class Client(Reader):
     """Trades and reads at the gateways of one exchange. Any thread may use it.
 
-    Every command gets an id, and is repeated with it until a gateway answers. So it takes effect at most once. Give
-    your own `client_order_id` or `request_id` to have that across runs of your program, too.
+    Every command gets an id, and is retried with it until a gateway answers. So it takes effect at most once. Pass
+    your own `client_order_id` or `request_id` to keep that guarantee across restarts of your program.
     """
 
     def __init__(
@@ -37,34 +37,34 @@ class Client(Reader):
     ) -> None:
         """
         `url` is a gateway or several. The default is the variable TALLY_URL, with commas between several.
-        `token` is needed for all but market data. The default is TALLY_TOKEN.
+        `token` is the API token, needed for everything but market data. The default is TALLY_TOKEN.
         `timeout` is the seconds for one attempt. No attempt begins after `patience` seconds.
-        `tls` has the certificates to trust, if not the usual ones. `new_id` makes the ids of commands.
+        `tls` has the certificates to trust, if not the usual ones. `new_id` generates command ids.
         """
         url = url or os.environ.get("TALLY_URL")
         if not url:
-            raise ValueError("which gateway? Give its address, like http://127.0.0.1:8080, or set TALLY_URL")
+            raise ValueError("no gateway: pass its address, like http://127.0.0.1:8080, or set TALLY_URL")
         urls = [each.strip() for each in (url.split(",") if isinstance(url, str) else url)]
         token = (os.environ.get("TALLY_TOKEN", "") if token is None else token).strip()
         super().__init__(Gateways(urls, token, timeout, patience, tls))
         self._new_id = new_id
 
     def post(self, path: str, *, request_id: str | None = None, **fields: Any) -> Any:
-        """Sends any command below /api/v1, and returns the JSON of its answer."""
+        """Sends any command under /api/v1, and returns the JSON of its answer."""
         body = to_json(fields)
         request_id = body.get("clientOrderID") or request_id or self._new_id()
         return self._gateways.send("POST", path, body=body, request_id=request_id).json()
 
     def buy(self, ticker: str, qty: Number, **terms: Unpack[Terms]) -> Order:
-        """Without terms it is a market order, and with `limit` a limit order. See `place`."""
+        """By default it is a market order, and with `limit` a limit order. See `place`."""
         return self.place(ticker, "buy", qty, **terms)
 
     def sell(self, ticker: str, qty: Number, **terms: Unpack[Terms]) -> Order:
-        """Without terms it is a market order, and with `limit` a limit order. See `place`."""
+        """By default it is a market order, and with `limit` a limit order. See `place`."""
         return self.place(ticker, "sell", qty, **terms)
 
     def place(self, ticker: str, side: Side, qty: Number, **terms: Unpack[Terms]) -> Order:
-        """Returns the order as its entry left it, with its `fills` and `linked` orders. A rejection raises Refused."""
+        """Returns the order as it is after entry, with its `fills` and `linked` orders. A rejection raises Refused."""
         fields = self._named(order_fields(side, qty, terms))
         return Order.from_json(self.post(f"/assets/{segment(ticker)}/orders/makeOrder", **fields))
 
@@ -72,14 +72,14 @@ class Client(Reader):
         return fields if fields.get("client_order_id") is not None else {**fields, "client_order_id": self._new_id()}
 
     def preview(self, ticker: str, side: Side, qty: Number, **terms: Unpack[Terms]) -> dict[str, Any]:
-        """Returns the JSON of what an order would cost, and whether the money suffices."""
+        """Returns the JSON of what an order would cost, and whether the account has the funds."""
         body = to_json(order_fields(side, qty, terms))
         return dict(self._gateways.send("POST", f"/assets/{segment(ticker)}/orders/preview", body=body).json())
 
     def cancel(
         self, order: Order | str | None = None, *, client_order_id: str | None = None, request_id: str | None = None
     ) -> Order:
-        """Takes an order, its id, or your id of it. If it has ended, Refused has that `order`, with its fills."""
+        """Takes an order, its id, or its client order id. If it has ended, Refused has that `order`, with its fills."""
         return self._change("cancelOrder", order, client_order_id, request_id)
 
     def replace(
@@ -92,7 +92,7 @@ class Client(Reader):
         stop_price: Number | None = None,
         request_id: str | None = None,
     ) -> Order:
-        """Finds the order as `cancel` does. `qty` is the new total, with what has been filled."""
+        """Finds the order as `cancel` does. `qty` is the new total, including the filled quantity."""
         fields = {"limit": limit, "qty": qty, "stop_price": stop_price}
         return self._change("replaceOrder", order, client_order_id, request_id, **fields)
 
@@ -104,7 +104,7 @@ class Client(Reader):
         client_order_id: str | None = None,
         request_id: str | None = None,
     ) -> Order:
-        """Finds the order as `cancel` does, and takes quantity off it. It keeps its priority."""
+        """Finds the order as `cancel` does, and reduces its quantity. It keeps its priority."""
         return self._change("reduceOrder", order, client_order_id, request_id, qty=by)
 
     def _change(
@@ -121,12 +121,12 @@ class Client(Reader):
         account: str | int | None = None,
         request_id: str | None = None,
     ) -> int:
-        """Returns the count, without orders that ended with a linked one. It is 0 if the command had to be repeated."""
+        """Returns the count, without orders that ended with a linked one. It is 0 if the command had to be retried."""
         path = "/orders/cancelAll" if ticker is None else f"/assets/{segment(ticker)}/orders/cancelAll"
         return int(self.post(path, request_id=request_id, side=side, account=account)["cancelled"])
 
     def cancel_after(self, seconds: int) -> None:
-        """Cancels all your orders in so many seconds, unless you call it again. 0 turns that off."""
+        """Cancels all your orders after the given number of seconds, unless you call it again. 0 turns that off."""
         self.post("/orders/cancelAfter", timeout=seconds)
 
     def quote(
@@ -137,9 +137,9 @@ class Client(Reader):
         account: str | int | None = None,
         request_id: str | None = None,
     ) -> list[dict[str, Any]]:
-        """Replaces your quotes in up to 25 assets at once.
+        """Replaces your quotes in up to 25 instruments at once.
 
-        Returns the JSON of each side, with its `orderID` or its `error`. It is empty if the command had to be repeated.
+        Returns the JSON of each side, with its `orderID` or its `error`. It is empty if the command had to be retried.
         """
         listed = [{"asset_id": ticker, **sides} for ticker, sides in quotes.items()]
         fields = {"quotes": listed, "post_only": post_only, "account": account}
@@ -159,15 +159,15 @@ class Client(Reader):
         return Order.from_json(self.post(f"/assets/{segment(ticker)}/positions/close", **self._named(fields)))
 
     def set_mark(self, ticker: str, price: Number, *, request_id: str | None = None) -> None:
-        """Gives a derivative's mark; role money. After Refused with PRICE_JUMP, see `confirm_price`."""
+        """Sets a derivative's mark price; role money. After Refused with PRICE_JUMP, see `confirm_price`."""
         self._operate(ticker, "mark", request_id, price=to_decimal(price))
 
     def set_index(self, ticker: str, price: Number, *, request_id: str | None = None) -> None:
-        """Gives its index price; role money. After Refused with PRICE_JUMP, see `confirm_price`."""
+        """Sets a derivative's index price; role money. After Refused with PRICE_JUMP, see `confirm_price`."""
         self._operate(ticker, "index", request_id, price=price)
 
     def set_price_guard(self, ticker: str, max_jump: Number | None, *, request_id: str | None = None) -> None:
-        """Holds an index or mark that jumps by more than so many percent; role market or money. None removes it."""
+        """Holds an index or mark price that jumps by more than this percent; role market or money. None removes it."""
         self._operate(ticker, "priceGuard", request_id, max_jump=max_jump)
 
     def confirm_price(self, ticker: str, price: Number, *, request_id: str | None = None) -> None:
@@ -187,7 +187,7 @@ class Client(Reader):
         max_price_age_ms: int | None,
         request_id: str | None = None,
     ) -> Asset:
-        """Replaces all three terms, and None removes one; role money. Higher margins can liquidate at once."""
+        """Replaces all three terms, and None removes one; role money. Higher margins can liquidate immediately."""
         listed = [{name: getattr(tier, name) for name in field_types(Tier)} for tier in tiers]
         fields = {"tiers": listed, "house_range_ppm": house_range_ppm, "max_price_age_ms": max_price_age_ms}
         return Asset.from_json(self._operate(ticker, "terms", request_id, **fields))
@@ -201,7 +201,7 @@ class Client(Reader):
         account: str | None = None,
         request_id: str | None = None,
     ) -> None:
-        """Bounds the position of a participant or one account, with its orders; role risk. None removes the limit."""
+        """Limits the position of a participant or one account, with its orders; role risk. None removes the limit."""
         fields = {"asset_id": ticker, "participant": participant, "account": account, "value": qty}
         self.post("/admin/limit", request_id=request_id, limit="position", **fields)
 

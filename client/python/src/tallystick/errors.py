@@ -12,7 +12,7 @@ class TallystickError(Exception):
 
 
 class Refused(TallystickError):
-    """The gateway or the exchange said no. `details` has the whole answer, such as a limit's `refusal`."""
+    """The gateway or the exchange rejected the request. `details` has the full answer, such as a limit's `refusal`."""
 
     def __init__(self, details: dict[str, Any], status: int | None = None) -> None:
         super().__init__(details, status)
@@ -43,8 +43,8 @@ class OutcomeUnknown(TallystickError):
 
 
 class HistoryLost(TallystickError):
-    """A stream cannot go on without a gap: the exchange was restored from a backup, or the events are not kept."""
+    """A stream cannot continue without a gap: the exchange was restored from a backup, or the events are not kept."""
 
 
 class BacktestFailed(TallystickError):
-    """`tally paper` did not start, or ended before its time."""
+    """`tally paper` did not start, or exited unexpectedly."""

@@ -24,7 +24,7 @@ _LONGEST_PAUSE_SECONDS = 1.0
 
 
 class Backoff:
-    """Pauses between attempts that grow, until the patience is used up."""
+    """Growing pauses between attempts, until the patience is used up."""
 
     def __init__(self, patience: float) -> None:
         self._deadline = time.monotonic() + patience
@@ -46,7 +46,7 @@ class Gateways:
         self.urls = [_base_url(url) for url in urls]
         self.patience = patience
         self.history: int | None = None
-        """When the exchange was last restored. It goes with each request, so a later restore refuses them."""
+        """When the exchange was last restored. It goes with each request, so a later restore rejects them."""
         self._current = 0
         self._tls = tls
         self._headers = {"Authorization": f"Bearer {token}"} if token else {}
@@ -84,7 +84,7 @@ class Gateways:
                 problem = str(refusal)
                 if not _may_pass_later(refusal):
                     if may_be_done and request_id and _was_turned_away(refusal):
-                        raise OutcomeUnknown(f"the repetition was refused with {problem}", request_id) from refusal
+                        raise OutcomeUnknown(f"the retry was rejected with {problem}", request_id) from refusal
                     raise refusal
                 # A proxy's 503 does not tell how far the request got.
                 may_be_done |= answer.status_code not in (429, 503) or refusal.code == "HTTP_503"
@@ -128,7 +128,7 @@ class Gateways:
         except websocket.WebSocketBadStatusException as error:
             if error.status_code in (401, 403, 404):
                 code = "UNAUTHENTICATED" if error.status_code == 401 else f"HTTP_{error.status_code}"
-                raise Refused({"code": code, "message": f"{url} refused the WebSocket"}, error.status_code) from None
+                raise Refused({"code": code, "message": f"{url} rejected the WebSocket"}, error.status_code) from None
             raise
 
     def close(self) -> None:
@@ -166,6 +166,6 @@ def _may_pass_later(refusal: Refused) -> bool:
 
 
 def _was_turned_away(refusal: Refused) -> bool:
-    """Whether the refusal says nothing about what the exchange did with an earlier attempt."""
+    """Whether the rejection says nothing about what the exchange did with an earlier attempt."""
     is_at_the_door = refusal.status in (401, 403) and "seq" not in refusal.details
     return is_at_the_door or refusal.code in ("OTHER_HISTORY", "TOO_MANY_FAILURES")

@@ -44,14 +44,14 @@ class _Side:
 
 
 class LiveBook:
-    """The book of one asset. It checks every change against the gateway's checksum, and mends itself.
+    """The book of one instrument. It checks every change against the gateway's checksum, and recovers from a mismatch.
 
     Any thread may read it. Iterating gives the newest book after each change, so a slow reader never falls behind.
     """
 
     def __init__(self, subscription: Subscription, patience: float) -> None:
         self.mismatches = 0
-        """How often a checksum was wrong, and the book was fetched anew."""
+        """How often a checksum was wrong, and the book was fetched again."""
         self._subscription = subscription
         self._patience = patience
         self._bids, self._asks = _Side(is_bid=True), _Side(is_bid=False)
@@ -68,11 +68,11 @@ class LiveBook:
 
     @property
     def is_live(self) -> bool:
-        """Whether `current` would answer at once."""
+        """Whether `current` would return immediately."""
         return self._is_live
 
     def current(self, depth: int | None = None) -> Book:
-        """Returns the book, or its best `depth` levels. While it is cut off, it waits, and then raises Unavailable."""
+        """Returns the book, or its best `depth` levels. While disconnected, it waits, and then raises Unavailable."""
         with self._changed:
             self._changed.wait_for(lambda: self._is_live or self._is_closed, self._patience)
             if self._failure:
@@ -127,7 +127,7 @@ class LiveBook:
         if zlib.crc32(f"{self._bids.checked_text()}|{self._asks.checked_text()}".encode()) == message["checksum"]:
             self._mismatches_in_a_row = 0
             return
-        log.warning("the book of %s has a wrong checksum at event %d, and is fetched anew", self._ticker, self._seq)
+        log.warning("the book of %s has a wrong checksum at event %d, and is fetched again", self._ticker, self._seq)
         self.mismatches += 1
         self._mismatches_in_a_row += 1
         self._is_live = False

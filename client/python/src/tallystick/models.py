@@ -149,7 +149,7 @@ class Fill(Model):
 
     @property
     def signed_qty(self) -> Decimal:
-        """What it adds to the position. A bust takes back what its fill added."""
+        """What it adds to the position. A bust reverses what its fill added."""
         return self.qty if (self.side == "BUY") != self.busted else self.qty.copy_negate()
 
 
@@ -288,7 +288,7 @@ class Level(NamedTuple):
 
 @dataclass(frozen=True)
 class Book:
-    """The displayed levels of an asset after the event `seq`, best first."""
+    """The displayed levels of an instrument after the event `seq`, best first."""
 
     ticker: str
     seq: int

@@ -1,4 +1,4 @@
-"""The terms of an order. docs/http-api.md says what they mean, and the exchange judges whether they go together."""
+"""Order attributes. docs/http-api.md explains them, and the exchange checks that they are compatible."""
 
 from __future__ import annotations
 
@@ -56,7 +56,7 @@ class Terms(_CommonTerms, total=False):
 
 
 class Quote(TypedDict, total=False):
-    """The sides of one asset in a mass quote. A side that is left out is cancelled."""
+    """The sides of one instrument in a mass quote. An omitted side is cancelled."""
 
     bid: Number
     bid_qty: Number
@@ -89,14 +89,14 @@ def _checked(terms: Mapping[str, Any], kind: type) -> dict[str, Any]:
     for name, value in terms.items():
         if name not in kind.__annotations__:
             similar = difflib.get_close_matches(name, kind.__annotations__, 1) or list(kind.__annotations__)
-            raise TypeError(f"an order has no term {name!r}; there is {', '.join(similar)}")
+            raise TypeError(f"an order has no attribute {name!r}; did you mean {', '.join(similar)}?")
         if value is None:
             # The best price of an empty book is None, and must not make a market order.
             if name in _TYPE_BY_TERM or name == "worst_price":
-                raise ValueError(f"{name} is None: give a value, or leave it out")
+                raise ValueError(f"{name} is None: pass a value, or omit it")
         elif name in ("oco", "take_profit", "stop_loss"):
             if not isinstance(value, Mapping):
-                raise TypeError(f"{name} takes terms, like {{'limit': '10.50'}} or {{'stop_price': '9.50'}}")
+                raise TypeError(f"{name} takes a dict, like {{'limit': '10.50'}} or {{'stop_price': '9.50'}}")
             fields[name] = _checked(value, Leg)
         elif name == "expire_time":
             fields[name] = time_text(value)

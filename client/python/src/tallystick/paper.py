@@ -25,7 +25,7 @@ class PaperProcess:
         name = os.fspath(tally or os.environ.get("TALLY") or "tally")
         launcher = shutil.which(name)
         if launcher is None:
-            raise BacktestFailed(f"{name} is not found: put scripts/tally on the PATH, or name it in TALLY or tally=")
+            raise BacktestFailed(f"{name} was not found: put scripts/tally on the PATH, or name it in TALLY or tally=")
         self.fills: Counter[str] = Counter()
         """How many fills each account had at the last event that was awaited."""
         self._events: queue.SimpleQueue[dict[str, Any] | None] = queue.SimpleQueue()

@@ -51,14 +51,14 @@ def order_name(order_id: str | int | None, client_order_id: str | None) -> str:
 class Reader:
     """The reading half of `Client`.
 
-    A list of the past has all rows from `start` and before `end`, or only the `last` so many of them.
+    A history query returns all rows from `start` up to but excluding `end`, or only the `last` n of them.
     """
 
     def __init__(self, gateways: Gateways) -> None:
         self._gateways = gateways
 
     def get(self, path: str, **query: Any) -> Any:
-        """Returns the JSON of any route below /api/v1. Parameters may have Python's spelling, like order_id."""
+        """Returns the JSON of any route under /api/v1. Parameters may be in snake case, like order_id."""
         answer = self._gateways.send("GET", path, to_json(query))
         if "Tally-Missing-Shards" in answer.headers:
             warnings.warn(f"{path} lacks the shards {answer.headers['Tally-Missing-Shards']}", stacklevel=2)
@@ -120,7 +120,7 @@ class Reader:
     def marks(
         self, ticker: str, *, start: Time | None = None, end: Time | None = None, last: int | None = None
     ) -> Rows[Mark]:
-        """The marks of a derivative. Those with funding have a `rate`."""
+        """The mark prices of a derivative. Those with funding have a `rate`."""
         return self._past(Mark, f"/assets/{segment(ticker)}/data/marks", "marks", start, end, last)
 
     def fills(
@@ -226,14 +226,14 @@ class Reader:
         return book
 
     def watch_fills(self, *, after: int | None = None, shard: int | None = None) -> Stream[Fill]:
-        """Returns your fills from now on, or those after an event. With 0 it has all that there ever were.
+        """Returns your fills from now on, or those after an event. With 0, it starts from your first fill.
 
-        An exchange of shards has a stream for each `shard`.
+        A sharded exchange has a stream for each `shard`.
         """
         return self._watch(Fill, "/fills", "fills", after, **to_json({"shard": shard}))
 
     def watch_trades(self, ticker: str, *, after: int | None = None) -> Stream[Trade]:
-        """Returns everybody's trades in an asset from now on, or those after an event."""
+        """Returns everybody's trades in an instrument from now on, or those after an event."""
         return self._watch(Trade, f"/assets/{segment(ticker)}/data/trades", "trades", after, asset=ticker)
 
     def watch_margin_events(self, *, after: int | None = None, shard: int | None = None) -> Stream[MarginEvent]:
@@ -261,7 +261,7 @@ class Reader:
         if "seq" in health:
             return int(health["seq"])
         if asset is None:
-            raise ValueError("this exchange has shards, and a stream for each: give shard")
+            raise ValueError("this exchange has shards, and a stream for each: pass shard")
         return self._newest_event(shard=self.get(f"/assets/{segment(asset)}")["shard"])
 
     def subscribe(self, channel: str, **request: Any) -> Subscription:

@@ -17,7 +17,7 @@ _DTYPES = {Decimal: "float64", int: "Int64", bool: "bool"}
 
 
 class Rows(list[M]):
-    """A list, oldest first. If the gateway does not keep all of the past, `kept_from` is where its history begins."""
+    """A list, oldest first. If the gateway does not keep the full history, `kept_from` is where its history begins."""
 
     def __init__(self, kind: type[M], rows: Iterable[M] = ()) -> None:
         super().__init__(rows)

@@ -1,4 +1,4 @@
-"""Fills, trades and margin events as they happen: each once, and in their order."""
+"""Fills, trades and margin events as they happen: each once, and in order."""
 
 from __future__ import annotations
 
@@ -18,9 +18,9 @@ Items = list[dict[str, Any]]
 
 
 class Stream(Generic[M]):
-    """Fills, trades or margin events, without loss or repetition. What a gateway has forgotten comes from its history.
+    """Fills, trades or margin events, without loss or duplicates. What a gateway has forgotten comes from its history.
 
-    A bust comes as its trade once more, with `busted` set. For one thread at a time.
+    A busted trade is delivered again, with `busted` set. For one thread at a time.
     """
 
     def __init__(
@@ -37,11 +37,11 @@ class Stream(Generic[M]):
 
     @property
     def seq(self) -> int:
-        """The event up to which you have got everything. Store it, and pass it as `after` in your next run."""
+        """The event up to which you have received everything. Store it, and pass it as `after` in your next run."""
         return self._pending[0]["seq"] - 1 if self._pending else self._seq
 
     def poll(self, timeout: float | None = 0) -> list[M]:
-        """Returns what has come. It waits up to `timeout` seconds for the first item, or with None for ever."""
+        """Returns what has arrived. It waits up to `timeout` seconds for the first item, or forever with None."""
         self._await_items(timeout)
         items = [self._kind.from_json(item) for item in self._pending]
         self._pending.clear()
@@ -55,7 +55,7 @@ class Stream(Generic[M]):
         deadline = math.inf if timeout is None else time.monotonic() + timeout
         while not self._pending:
             if self._is_lost:
-                raise HistoryLost("the exchange was restored from a backup: drop what you have, and start anew")
+                raise HistoryLost("the exchange was restored from a backup: discard your state and restart")
             message = self._subscription.receive(deadline - time.monotonic())
             if message is None:
                 self._seq = max(self._seq, self._subscription.seq or 0)
@@ -76,7 +76,7 @@ class Stream(Generic[M]):
             self._is_lost = True
             return
         elif len(busts) >= _BUSTS_IN_SNAPSHOT:
-            raise HistoryLost(f"too many trades were busted since event {self._seq} to tell them all")
+            raise HistoryLost(f"too many trades were busted since event {self._seq} to report them all")
         else:
             missed = self._history(self._seq, message["seq"]) if message["seq"] > self._seq else []
             items = [{**item, "busted": False} for item in missed]

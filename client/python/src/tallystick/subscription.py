@@ -25,7 +25,7 @@ class _Broken(Exception):
 
 
 class Subscription:
-    """The snapshots and updates of a channel, as JSON. It connects in `receive`, and resumes by itself.
+    """The snapshots and updates of a channel, as JSON. It connects in `receive`, and resumes automatically.
 
     A snapshot replaces what you have. If it has a `gap`, updates were missed. For one thread at a time.
     """
@@ -119,7 +119,7 @@ class Subscription:
             raise HistoryLost("the gateway now serves another exchange")
         if "shards" in hello and not {"asset", "shard"} & self._request.keys():
             self.restart(self.seq)
-            raise ValueError("this exchange has shards, and a subscription follows one: give shard")
+            raise ValueError("this exchange has shards, and a subscription follows one: pass shard")
         self._hello = hello
         request = {"op": "subscribe", **self._request}
         if self.seq is not None:
@@ -137,7 +137,7 @@ class Subscription:
             self.seq = max(self.seq or 0, heartbeat["seq"])
             self._backoff = None
         if self._stale_heartbeats >= _STALE_HEARTBEATS:
-            raise _Broken("the gateway gets no events")
+            raise _Broken("the gateway receives no events")
 
     def _fail_over(self, problem: str) -> None:
         problem = f"{self._gateways.urls[self._gateway]}: {problem}"

@@ -25,7 +25,7 @@ def to_decimal(value: Number) -> Decimal:
     except InvalidOperation:
         raise ValueError(f"expected a number, not {value!r}") from None
     if not number.is_finite() or abs(number.adjusted()) > _MOST_DIGITS:
-        raise ValueError(f"expected a finite number of a usual size, not {value!r}")
+        raise ValueError(f"expected a finite number of reasonable size, not {value!r}")
     return number
 
 
@@ -39,7 +39,7 @@ def to_time(value: Time) -> datetime:
         except ValueError:
             raise ValueError(f"expected a time like 2026-01-05T09:30:00Z, not {value!r}") from None
     if not isinstance(value, date):
-        raise TypeError(f"expected a datetime, a date or a text, not {value!r}")
+        raise TypeError(f"expected a datetime, a date or a string, not {value!r}")
     if not isinstance(value, datetime):
         value = datetime(value.year, value.month, value.day)
     return value.replace(tzinfo=timezone.utc) if value.tzinfo is None else value.astimezone(timezone.utc)

@@ -47,28 +47,28 @@ const closedText = (event) =>
   `${isPartial(event) ? `${grouped(abs(event.qty))} of your` : "Your"} ${sizeText({ qty: add(event.qty, event.remainingQty) })}`;
 
 const restText = (event) =>
-  `${isPartial(event) ? `That left you ${sizeText({ qty: event.remainingQty })}. ` : ""}Any orders of the account in ${event.ticker} were cancelled, stops too`;
+  `${isPartial(event) ? `That left you ${sizeText({ qty: event.remainingQty })}. ` : ""}Any orders of the account in ${event.ticker} were cancelled, including stops`;
 
 const MARGIN_EVENTS = {
   CLOSE_OUT: (event, amount) => [
     isPartial(event) ? "Position partly liquidated" : "Position liquidated",
-    `${closedText(event)} was closed at the mark of ${event.price}. ` +
+    `${closedText(event)} was closed at the mark price of ${event.price}. ` +
       `The collateral of ${amount("backing")} was below the maintenance margin of ${amount("maintenanceMargin")}. ` +
-      (sign(event.charge) > 0 ? `You paid ${amount("charge")} to the insurance pool. ` : "") +
+      (sign(event.charge) > 0 ? `You paid ${amount("charge")} to the insurance fund. ` : "") +
       restText(event),
   ],
   DELEVERAGING: (event) => [
     isPartial(event) ? "Position partly deleveraged" : "Position deleveraged",
-    `${closedText(event)} was closed at ${event.price} without a fee, against liquidated positions that the book did not take. ` +
-      `The mark was ${event.mark}. ${restText(event)}`,
+    `${closedText(event)} was closed at ${event.price} without a fee, against liquidated positions that the book could not absorb. ` +
+      `The mark price was ${event.mark}. ${restText(event)}`,
   ],
   MARGIN_CALL: ({ orders }, amount) => [
     "Orders cancelled for margin",
-    `Your available money fell to ${amount("available")}, so the exchange cancelled ${orders} of your orders`,
+    `Your available balance fell to ${amount("available")}, so the exchange cancelled ${orders} of your orders`,
   ],
   HAIRCUT: (_, amount) => [
-    "Gain cut",
-    `You were due ${amount("due")}, and got ${amount("paid")}. The losers and the insurance pools had no more`,
+    "Haircut applied",
+    `You were due ${amount("due")}, and received ${amount("paid")}. The losers and the insurance funds could not pay more`,
   ],
   LOSS_UNPAID: (_, amount) => [
     "Loss not paid in full",

@@ -114,7 +114,7 @@ export function terms(order) {
 
 /** Why an order ended before it was filled. */
 export function endReason(order) {
-  if (order.status === "EXPIRED") return order.expireTime ? "its time has come" : "the market closed";
+  if (order.status === "EXPIRED") return order.expireTime ? "its expiry time was reached" : "the market closed";
   const figures = refusalFigures(order.refusal).map(([title, text]) => `. ${title}: ${text}`);
   return reasonText(order.reason) + figures.join("");
 }

@@ -2,8 +2,24 @@
 
 import { abs, sign } from "./decimal.js";
 
+/** The codes for which traders have another term. */
+const LABELS = new Map(
+  Object.entries({
+    DARK: "Limit if touched",
+    DARK_ABOVE: "If touched above",
+    DARK_BELOW: "If touched below",
+    SLEEPING: "Untriggered",
+    ELECTED: "Triggered",
+    CLOSE_OUT: "Liquidation",
+    POOL: "Insurance fund",
+    SHARES: "Quotas",
+    AWAY: "Unavailable",
+  }),
+);
+
 /** STOP_LIMIT becomes "Stop limit". */
-export const words = (code = "") => code.charAt(0).toUpperCase() + code.slice(1).toLowerCase().replaceAll("_", " ");
+export const words = (code = "") =>
+  LABELS.get(code) ?? code.charAt(0).toUpperCase() + code.slice(1).toLowerCase().replaceAll("_", " ");
 
 export const grouped = (text) => text?.replace(/\d+/, (whole) => whole.replace(/\B(?=(\d{3})+$)/g, ",")) ?? "–";
 
@@ -42,10 +58,10 @@ export const toneOfPhase = (phase) => ({ CONTINUOUS: "buy", HALTED: "sell", CLOS
 const REASONS = {
   REQUESTED: "on request",
   MASS_CANCEL: "by cancel all",
-  IOC_REMAINDER: "the rest could not trade at once",
+  IOC_REMAINDER: "the remainder could not trade immediately",
   FOK_NOT_FILLABLE: "it could not trade in full",
-  MARKET_REMAINDER: "the book had nothing more for it",
-  FILL_LIMIT: "it made the most trades that one order may",
+  MARKET_REMAINDER: "the book had no more liquidity for it",
+  FILL_LIMIT: "it reached the maximum number of fills for one order",
   REPLACED_BELOW_FILLED: "its new quantity was already filled",
   DISCONNECT: "its session lost the connection",
   SELF_TRADE: "it would have traded with your own order",
@@ -56,16 +72,16 @@ const REASONS = {
   PRICE_BAND: "it would have traded outside the price band",
   PRICE_COLLAR: "its price was outside the collar",
   KILLED: "by a kill switch",
-  QUOTE_REPLACED: "a newer quote took its place",
+  QUOTE_REPLACED: "a newer quote replaced it",
   LIMIT_EXCEEDED: "a limit did not allow it",
   BLOCKED: "you are blocked",
-  INSUFFICIENT_FUNDS: "the account lacks the money for it",
+  INSUFFICIENT_FUNDS: "the account has insufficient funds",
   CLOSE_OUT: "your position was liquidated, in whole or in part",
   DELEVERAGED: "your position was deleveraged, in whole or in part",
   STALE_PRICE: "prices were stale, so only orders that reduce a position were accepted",
   POSITION_LIMIT: "it would have exceeded your position limit",
   NOT_REDUCING: "it is reduce-only and found no opposite position",
-  POSITION_BOUND: "the exchange has no room for another position",
+  POSITION_BOUND: "the exchange has reached its capacity limit on positions",
   FINAL_PRICE: "its instrument has expired",
 };
 
@@ -82,7 +98,7 @@ export function refusalFigures({ limit, scope, value, asked, collarPrice, shortf
   return [
     [limit ? "Limit" : "Blocked", [words(limit), words(scope).toLowerCase()].filter(Boolean).join(", ")],
     ["Allowed", value && grouped(value)],
-    ["Asked", asked && grouped(asked)],
+    ["Requested", asked && grouped(asked)],
     ["Collar", collarPrice],
     ["Shortfall", shortfall && money(shortfall, currency)],
   ].filter(([, text]) => text);

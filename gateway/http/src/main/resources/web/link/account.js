@@ -67,7 +67,8 @@ function onOrders(snapshot) {
     state.orders.set(order.orderID, order);
   changed("orders");
   if (snapshot.gap === "SEEK") set({ messages: [] });
-  else if (snapshot.gap) post({ text: "The page was away too long, and has loaded your orders again", tone: "warn" });
+  else if (snapshot.gap)
+    post({ text: "The page was disconnected for too long, and has reloaded your orders", tone: "warn" });
   orderHistory.outdate();
   if (reportSeq === 0) return;
   findLegs(state.orders, shard);

@@ -15,9 +15,9 @@ async function readKey(file) {
     return await crypto.subtle.importKey("pkcs8", fromBase64(base64), "Ed25519", true, ["sign"]);
   } catch (error) {
     if (!crypto.subtle || error.name === "NotSupportedError") {
-      throw new Error("A key file needs a browser with Ed25519, and HTTPS or loopback. Use a token.");
+      throw new Error("A key file needs a browser with Ed25519, and HTTPS or loopback. Use an API token.");
     }
-    throw new Error(`${file.name} is no private Ed25519 key. Choose a file from "tally keys new".`);
+    throw new Error(`${file.name} is not a private Ed25519 key. Choose a file from "tally keys new".`);
   }
 }
 

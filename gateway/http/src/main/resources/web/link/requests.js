@@ -105,7 +105,7 @@ export async function command(path, body, subject, order) {
     } catch (error) {
       if (error.code === "SHARD_MISSED") return tell(call, `Only partly ${error.message}`, "sell", order);
       // A limit of the exchange has used up the request's id, so a repetition would get the same answer.
-      if (!error.temporary || error.refusal) return tell(call, `Refused: ${error.message}`, "sell", order);
+      if (!error.temporary || error.refusal) return tell(call, `Rejected: ${error.message}`, "sell", order);
       isUnknown ||= error.unknown;
       failure = error.message;
     }

@@ -107,7 +107,7 @@ function onHello({ clusterID: clusterId, history, shards = [] }) {
   const isRestored = state.link.clusterId === clusterId && history > (state.link.history ?? 0);
   const isOther = state.link.clusterId !== clusterId || shards.length !== state.shards.size || shards.some(isAnother);
   state.shards = new Map(
-    shards.map(({ shard, clusterID, state: now }) => [shard, { shard, clusterID, isAway: now === "AWAY" }]),
+    shards.map(({ shard, clusterID, state: now }) => [shard, { shard, clusterID, isUnavailable: now === "AWAY" }]),
   );
   if (isRestored || isOther) {
     Object.assign(state.link, { clusterId, history });
@@ -161,7 +161,7 @@ function onAnswer(answer) {
     subscription.stale = undefined;
     subscription.onTooLarge();
   } else if (type === "error") {
-    subscription.stale = `The gateway refused the ${subscription.topic.channel}: ${message}`;
+    subscription.stale = `The gateway rejected the ${subscription.topic.channel}: ${message}`;
   } else {
     subscription.confirmed = true;
   }
@@ -182,10 +182,10 @@ const HANDLERS = {
 };
 
 function whyStale() {
-  if (isRebuilding) return "The exchange has another history, which the gateway is reading";
-  if (!state.link.open) return failures > 0 ? "No gateway answers. Trying again" : "Connecting";
-  if (silentTicks > STALE_TICKS) return "The gateway is silent";
-  if (beatsWithoutCluster > 0) return "The gateway has lost the exchange";
+  if (isRebuilding) return "The exchange's history has diverged, and the gateway is reloading it";
+  if (!state.link.open) return failures > 0 ? "No gateway is responding. Trying again" : "Connecting";
+  if (silentTicks > STALE_TICKS) return "The gateway is not responding";
+  if (beatsWithoutCluster > 0) return "The gateway has lost its connection to the exchange";
   return [...subscriptions.values()].find((subscription) => subscription.stale)?.stale ?? "";
 }
 

@@ -58,7 +58,7 @@ export async function askReplace(order) {
     fields.push({ kind: "price", name: "limit", label: "Price", value: order.limit });
   }
   if (!isAlert(order)) fields.push({ kind: "quantity", name: "qty", label: "Total quantity", value: order.qty });
-  const hint = "The total includes what is filled. A new price or more quantity loses the place in the queue.";
+  const hint = "The total includes what is filled. A new price or a higher quantity loses time priority.";
   const values = await askValues("Replace", order, isAlert(order) ? "" : hint, fields);
   if (Object.keys(values).length > 0) replaceChecked(order, values);
 }

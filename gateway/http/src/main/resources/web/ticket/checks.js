@@ -79,14 +79,14 @@ function* ofMatching(order, asset) {
   if (passesBand) {
     const startsAuction = state.protection.auctionSeconds && order.timeInForce !== "FOK" && !order.minQty;
     yield warning(
-      `It would pass the band at ${band}, and ${startsAuction ? "start a volatility auction" : "be cancelled there"}.`,
+      `It would breach the band at ${band}, and ${startsAuction ? "start a volatility auction" : "be cancelled there"}.`,
     );
   }
   const far = !order.limit && distance(worst, asset);
   if (far) yield warning(`It would trade as far as ${worst}, ${far}.`);
   const meets = (own) => own.standing === "ACTIVE" && isBuy(own) !== isBuy(order) && reaches(order, worst, own.limit);
-  if (ordersOf(asset).some(meets)) yield warning("It may meet your own order. Self-trade prevention then decides.");
-  if (!passesBand) yield note(`${isShort ? grouped(offered) : "All"} can trade at once, at ${worst} or better.`);
+  if (ordersOf(asset).some(meets)) yield warning("It may match your own order. Self-trade prevention then decides.");
+  if (!passesBand) yield note(`${isShort ? grouped(offered) : "All"} can trade immediately, at ${worst} or better.`);
 }
 
 function* ofPrices(order, asset) {
@@ -94,7 +94,7 @@ function* ofPrices(order, asset) {
   if (far) yield warning(`The price ${order.limit} is ${far}.`);
   const [watched, price] = order.onMark ? ["mark", asset.mark] : ["last price", asset.last];
   if (reaches(order, price, order.stopPrice)) {
-    yield warning(`The ${watched} ${price} has reached the stop ${order.stopPrice}: it triggers at once.`);
+    yield warning(`The ${watched} ${price} has reached the stop ${order.stopPrice}: it triggers immediately.`);
   }
   if (!order.triggerPrice) return;
   const limit = add(order.triggerPrice, multiply(order.priceOffset ?? "0", asset.tickSize));
@@ -104,7 +104,7 @@ function* ofPrices(order, asset) {
   } else if (
     [0, { AT_OR_ABOVE: 1, AT_OR_BELOW: -1 }[order.direction]].includes(compare(asset.last, order.triggerPrice))
   ) {
-    yield warning(`The last price ${asset.last} has reached the trigger: it triggers at once.`);
+    yield warning(`The last price ${asset.last} has reached the trigger: it triggers immediately.`);
   }
 }
 
@@ -149,7 +149,7 @@ function* ofBlocks(order, { shard }) {
   if (!block || order.type === "ALERT") return;
   const [who, whom] = block.accountID ? ["This account is", "it"] : ["You are", "you"];
   const how = block.status === "KILLED" ? " by a kill switch" : "";
-  yield error(`${who} blocked${how}. New orders are refused until an operator releases ${whom}.`);
+  yield error(`${who} blocked${how}. New orders are rejected until an operator releases ${whom}.`);
 }
 
 /** Findings about an order whose fields are each valid. */
@@ -169,6 +169,7 @@ export function checkMove(order, prices, asset) {
   ];
   const best = isBuy(order) ? asset.ask : asset.bid;
   const canTrade = order.standing === "ACTIVE" && order.type !== "PEGGED" && asset.phase === "CONTINUOUS";
-  if (canTrade && reaches(order, prices.limit, best)) found.push(warning(`At ${prices.limit} it would trade at once.`));
+  if (canTrade && reaches(order, prices.limit, best))
+    found.push(warning(`At ${prices.limit} it would trade immediately.`));
   return found;
 }

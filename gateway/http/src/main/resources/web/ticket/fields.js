@@ -8,13 +8,13 @@ import { readTime, words } from "../base/words.js";
 
 export const TYPES = {
   LIMIT: "Trades at your price or better. The rest waits in the book.",
-  MARKET: "Trades at once at the best prices. The rest is cancelled.",
+  MARKET: "Trades immediately at the best prices. The rest is cancelled.",
   MARKET_TO_LIMIT: "Takes the best opposite price as its limit.",
   STOP: "Becomes a market order when a trade reaches the stop price.",
   STOP_LIMIT: "Becomes a limit order when a trade reaches the stop price.",
   TRAILING_STOP: "A stop that follows the best trade price at a distance.",
-  PEGGED: "Follows the best bid, the best ask or their middle.",
-  DARK: "Waits unseen at the exchange, and becomes a limit order when a trade reaches the trigger.",
+  PEGGED: "Follows the best bid, the best ask or the midpoint.",
+  DARK: "Waits outside the book, and becomes a limit order when a trade reaches the trigger.",
   ALERT: "Sends you a message when a trade reaches the trigger. It trades nothing.",
 };
 
@@ -67,7 +67,7 @@ const always = () => true;
 
 function tagged({ name, noun, kind, codes }) {
   const label = noun.charAt(0).toUpperCase() + noun.slice(1);
-  if (kind === "choice") return choice(name, label, isOrder, () => [["", "Not stated"], ...named(...codes)]);
+  if (kind === "choice") return choice(name, label, isOrder, () => [["", "Not set"], ...named(...codes)]);
   return { kind, name, label, when: isOrder, optional: true };
 }
 
@@ -132,7 +132,7 @@ export const MORE_FIELDS = [
     ["NONE", "Allow"],
     ...named("CANCEL_AGGRESSOR", "CANCEL_RESTING", "CANCEL_BOTH", "DECREMENT"),
   ]),
-  integer("selfTradeGroup", "Owner group", isPlain, true),
+  integer("selfTradeGroup", "Self-trade group", isPlain, true),
   ...TAGGED_TERMS.filter(({ name }) => name !== "contingencyType").map(tagged),
 ];
 

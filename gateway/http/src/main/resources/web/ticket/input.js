@@ -37,7 +37,7 @@ export function faultOf({ kind, name, label, optional }, text, asset) {
   const size = sizeOf(kind, asset);
   if (!isMultiple(text, size)) {
     const near = new Set([-1, 1].map((steps) => stepped(kind, text, steps, asset)));
-    return `${label} ${text} is off the ${kind === "price" ? "tick" : "lot"} of ${size}. Use ${[...near].join(" or ")}.`;
+    return `${label} ${text} is not a multiple of the ${kind === "price" ? "tick" : "lot"} size ${size}. Use ${[...near].join(" or ")}.`;
   }
   if (name === "qty" && (compare(text, asset.minQty) < 0 || compare(text, asset.maxQty) > 0)) {
     return `${label} must be from ${grouped(asset.minQty)} to ${grouped(asset.maxQty)}.`;

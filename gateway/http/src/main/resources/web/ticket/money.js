@@ -31,8 +31,8 @@ export async function askClose(position) {
   const isPart = compare(order.qty, abs(position.qty)) < 0;
   const body = [
     `${describe(order, asset.ticker)}, reduce-only, in account ${accountName(position.accountID)}.`,
-    isPart && "That is the most for one order. The rest of the position stays.",
-    `Unrealized profit at the mark of ${position.mark}: ${signed(position.unrealizedProfit)} ${position.currency}.`,
+    isPart && "That is the maximum for one order. The rest of the position stays.",
+    `Unrealized profit at the mark price of ${position.mark}: ${signed(position.unrealizedProfit)} ${position.currency}.`,
   ]
     .filter(Boolean)
     .map((text) => element("p", {}, text));

@@ -54,11 +54,11 @@ function readFields() {
 }
 
 function obstacle() {
-  if (isRecorded()) return "This is a recorded day. It takes no orders.";
+  if (isRecorded()) return "This is a recorded day. It accepts no orders.";
   if (state.link.stale) return "The prices are not live. The ticket opens when they are.";
   if (!state.asset) return "The exchange has no instrument yet.";
-  if (isAway(state.asset)) return `${state.asset.ticker} is away. The ticket opens when its shard is back.`;
-  return state.session.user && !may("trade") ? "You do not have the role to trade." : undefined;
+  if (isAway(state.asset)) return `${state.asset.ticker} is unavailable. The ticket opens when its shard is back.`;
+  return state.session.user && !may("trade") ? "You do not have permission to trade." : undefined;
 }
 
 function assess() {
@@ -173,7 +173,7 @@ function showRefusal(refused, subject) {
   byId("refusal").hidden = !refused;
   if (!refused) return;
   const figures = refusalFigures(refused.refusal);
-  setText(byId("refusal-title"), `Refused: ${subject}`);
+  setText(byId("refusal-title"), `Rejected: ${subject}`);
   setText(byId("refusal-text"), refused.refusal?.limit || refused.refusal?.shortfall ? "" : refused.message);
   byId("refusal-figures").replaceChildren(
     ...figures.flatMap(([title, text]) => [element("dt", {}, title), element("dd", {}, text)]),

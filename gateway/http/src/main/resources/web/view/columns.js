@@ -33,7 +33,7 @@ const TIME = { title: "Time", width: 90, style: "muted", text: when };
 const ORDER = { title: "Order", width: 76, style: "muted", text: (row) => shortId((row.order ?? row).orderID) };
 const SYMBOL = { title: "Symbol", width: 84, text: (row) => row.ticker };
 const SIDE = { title: "Side", width: 44, text: (row) => words(sideOf(row)), tone: (row) => toneOfSide(row.side) };
-const TYPE = { title: "Type", width: 96, text: (order) => words(order.type) };
+const TYPE = { title: "Type", width: 112, text: (order) => words(order.type) };
 const ACCOUNT = {
   title: "Account",
   text: (row) => accountName(row.accountID),
@@ -42,9 +42,9 @@ const CURRENCY = { title: "Currency", width: 84, text: (row) => row.currency };
 
 const SHARD = {
   title: "Shard",
-  width: 70,
+  width: 100,
   optional: true,
-  text: (row) => (isAway(row) ? `${row.shard}, away` : row.shard?.toString()),
+  text: (row) => (isAway(row) ? `${row.shard}, unavailable` : row.shard?.toString()),
   tone: (row) => (isAway(row) ? "warn" : ""),
 };
 
@@ -72,8 +72,8 @@ function unrealized({ assetID, qty, averagePrice, unrealizedProfit }) {
 function causeOf({ kind, amount, otherAccountID, tradeID, orderID, reference }) {
   const other = otherAccountID && `${sign(amount) < 0 ? "to" : "from"} account ${accountName(otherAccountID)}`;
   const run = {
-    FUNDING: "funding, with what was unsettled",
-    CLOSE_OUT: "liquidation charge, to the insurance pool",
+    FUNDING: "funding, including unsettled profit or loss",
+    CLOSE_OUT: "liquidation charge, to the insurance fund",
   }[kind];
   return [
     run,
@@ -122,8 +122,8 @@ export const TABLES = [
       number("Trigger", (order) => order.triggerPrice ?? order.stopPrice, 84),
       quantity("Open", "openQty"),
       quantity("Filled", "filledQty"),
-      { title: "State", width: 80, text: (order) => (order.ended ? "Ended" : words(order.standing)) },
-      { title: "Terms", style: "prose muted", text: terms },
+      { title: "State", width: 88, text: (order) => (order.ended ? "Ended" : words(order.standing)) },
+      { title: "Attributes", style: "prose muted", text: terms },
     ],
     actions: [
       action("Replace", "e", askReplace),
@@ -155,7 +155,7 @@ export const TABLES = [
         tone: ({ status }) => ({ FILLED: "buy", REJECTED: "sell" })[status],
       },
       {
-        title: "Reason and terms",
+        title: "Reason and attributes",
         style: "prose muted",
         text: (order) => [endReason(order), terms(order)].filter(Boolean).join("; "),
       },

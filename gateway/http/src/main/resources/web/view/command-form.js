@@ -50,22 +50,23 @@ function tradeOf({ assetID, tradeID }) {
 }
 
 const DRASTIC = {
-  BLOCK: (values) => `New orders of ${ownerOf(values)} are refused until an operator releases it. Live orders stay.`,
+  BLOCK: (values) => `New orders from ${ownerOf(values)} are rejected until an operator releases it. Live orders stay.`,
   KILL: (values) =>
-    `All orders of ${ownerOf(values)} are cancelled. New ones are refused until an operator releases it.`,
+    `All orders of ${ownerOf(values)} are cancelled. New ones are rejected until an operator releases it.`,
   HALT: ({ assetID = "all instruments" }) => `Trading stops in ${assetID} until an operator resumes it.`,
   TRADE_BUST: (values) => `${tradeOf(values)} is cancelled for both sides. This cannot be undone.`,
   WITHDRAWAL: ({ amount, currency, account }) => `${amount} ${currency} leaves account ${account} and the exchange.`,
   PAYOUT: ({ amount, source, assetID, currency = assetID }) =>
-    `${amount} from the ${source.toLowerCase()} of ${currency} leaves the exchange.`,
-  MARK: ({ assetID, price = "a computed mark" }) =>
+    `${amount} from the ${words(source).toLowerCase()} of ${currency} leaves the exchange.`,
+  MARK: ({ assetID, price = "a computed mark price" }) =>
     `All positions in ${assetID} are settled at ${price}. Those that then lack margin are liquidated.`,
   INDEX: ({ assetID, price }) =>
-    hasSafeguards() && `The mark of ${assetID} is held near ${price}. Positions that then lack margin are liquidated.`,
+    hasSafeguards() &&
+    `The mark price of ${assetID} is held near ${price}. Positions that then lack margin are liquidated.`,
   PRICE_CONFIRMATION: ({ assetID, price }) =>
     `${assetID} takes the price ${price} despite its guard. Positions that then lack margin are liquidated.`,
   FINAL_PRICE: ({ assetID, price }) =>
-    `${assetID} is settled at ${price} and closed for ever. All its orders and positions end.`,
+    `${assetID} is settled at ${price} and closed permanently. All its orders and positions end.`,
 };
 
 const assetNamed = (wanted) => [...state.assets.values()].find(({ ticker }) => ticker === wanted);
@@ -100,7 +101,7 @@ function createField(name, parameter, assetOf) {
     input.control.value = parameter.optional ? "" : (usual ?? "");
   } else if (parameter.kind === "ENUM") {
     input.control.append(
-      option("", parameter.optional ? "Not stated" : ""),
+      option("", parameter.optional ? "Not set" : ""),
       ...parameter.words.map((word) => option(word, words(word))),
     );
   } else if (parameter.kind === "ACCOUNT" && !parameter.optional) {

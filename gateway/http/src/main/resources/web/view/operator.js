@@ -16,7 +16,7 @@ const PHASES = {
   OPENING_AUCTION: COLLECTS,
   CONTINUOUS: "Orders trade as they arrive.",
   CLOSING_AUCTION: COLLECTS,
-  CLOSED: "All day orders expire, and new orders are refused.",
+  CLOSED: "All day orders expire, and new orders are rejected.",
   HALTED: "Trading stops. Orders stay in the book, and can be cancelled or reduced.",
 };
 

@@ -37,7 +37,7 @@ byId("go-to").onsubmit = (event) => {
   event.preventDefault();
   const text = field.value.trim();
   const seek = readTime(text) ?? readTime(`${state.replay.time.slice(0, 10)} ${text}`);
-  if (!seek) return problem(`"${text}" is no time. Write it like 09:30 or 2027-03-02 09:30:15.`);
+  if (!seek) return problem(`"${text}" is not a valid time. Write it like 09:30 or 2027-03-02 09:30:15.`);
   control({ seek });
   field.blur();
 };

@@ -33,7 +33,7 @@ draw(["protection", "nextPhase", "time"], () => {
     ? "An order that would trade outside them starts a volatility auction"
     : "Nothing trades outside them";
   setText(byId("collar"), lowerCollar && `Collar ${lowerCollar} – ${upperCollar}`);
-  byId("collar").title = "A buy above it, or a sell below it, is refused";
+  byId("collar").title = "A buy above it, or a sell below it, is rejected";
   setText(byId("next-phase"), next && countdown(next));
   byId("next-phase").title = next ? `${dateAndClock(next.time)} UTC` : "";
 });

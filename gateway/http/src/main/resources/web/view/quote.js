@@ -25,7 +25,7 @@ function figures(id, titles) {
 const showDay = figures("day", ["Bid", "Ask", "High", "Low", "Volume", "Last auction"]);
 const showAuction = figures("auction", ["Indicative price", "Volume", "Surplus"]);
 
-const showMarks = figures("marks", ["Mark", "Index", "Last funding", "Insurance pool"]);
+const showMarks = figures("marks", ["Mark", "Index", "Last funding", "Insurance fund"]);
 
 const surplusText = (surplus = "0") => grouped(abs(surplus)) + [" to sell", "", " to buy"][sign(surplus) + 1];
 
@@ -41,12 +41,12 @@ const fundingTitle = ({ fundingPerLot, time }) =>
 function staleText({ heldPrice, heldKind, anchor, anchorTime }) {
   const cause = heldPrice
     ? `the ${heldKind.toLowerCase()} ${heldPrice} is too far from ${anchor}, and awaits an operator`
-    : `the last outside price is from ${dateAndClock(anchorTime)} UTC`;
+    : `the last external price is from ${dateAndClock(anchorTime)} UTC`;
   return `Stale prices: ${cause}. Only orders that reduce a position are accepted.`;
 }
 
 const unprotectedText = () =>
-  `Unprotected: ${hasSafeguards() ? "without an index" : "until the exchange is upgraded"}, other traders can move a computed mark freely.`;
+  `Unprotected: ${hasSafeguards() ? "without an index" : "until the exchange is upgraded"}, other traders can move a computed mark price freely.`;
 
 draw(["marks", "session"], () => {
   const { stale, unprotected } = state.marks;

@@ -12,7 +12,7 @@ const NAMED_AWAY = 12;
 const showPeers = keyedList(
   byId("later-peers"),
   (peer) => peer,
-  (href) => ({ node: element("a", { href }, `Go on at ${new URL(href).host}`), update() {} }),
+  (href) => ({ node: element("a", { href }, `Continue at ${new URL(href).host}`), update() {} }),
 );
 
 draw(["link", "session", "time"], () => {
@@ -37,12 +37,12 @@ draw(["shards", "assets", "asset", "link"], () => {
   const which = shards.length > 1 ? `shards ${shards.join(", ")}` : `shard ${shards[0]}`;
   setText(
     byId("away-title"),
-    `Away: ${tickers.slice(0, NAMED_AWAY).join(", ") || `the instruments of ${which}`}${more}.`,
+    `Unavailable: ${tickers.slice(0, NAMED_AWAY).join(", ") || `the instruments of ${which}`}${more}.`,
   );
   setText(
     byId("away-text"),
-    `The gateway gets no news from ${which}. Your orders there cannot be changed now. ` +
-      "Your rows from there may be old or missing. All other instruments trade on.",
+    `The gateway receives no updates from ${which}. Your orders there cannot be changed now. ` +
+      "Your data from there may be stale or missing. All other instruments keep trading.",
   );
 });
 

@@ -45,7 +45,7 @@ function createRow(asset) {
     setText(pin, pinned.has(asset.ticker) ? "★" : "☆");
     setText(last, asset.last ?? "–");
     const risks = ["stale", "unprotected"].filter((risk) => asset[risk]);
-    const status = words([...(isTrading ? [] : [phase]), ...risks].join(", "));
+    const status = words([...(isTrading ? [] : [words(phase)]), ...risks].join(", "));
     setText(detail, status || asset.name || words(phase));
     detail.className = isTrading ? (status ? "warn" : "muted") : toneOfPhase(phase);
     showChange(change, asset);

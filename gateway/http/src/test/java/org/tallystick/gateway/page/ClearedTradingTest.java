@@ -55,7 +55,7 @@ class ClearedTradingTest extends InBrowser {
     void shouldPreviewOpenAndCloseAPosition() {
         page.fill("qty=50 limit=10.05");
         // The margin is 10% of the value at the mark, and the 2.50 that the order would lose against it.
-        previews("Value 502.50 $ Fee as taker 1.26 $ Added margin 52.50 $ Available 100.00 $ Available after 47.50 $");
+        previews("Value 502.50 $ Taker fee 1.26 $ Added margin 52.50 $ Available 100.00 $ Available after 47.50 $");
         page.click("#send").click("#tab-fills").shows("#fills", "Buy 50 10.05 502.50 1.26 " + currency + " Taker");
         page.click("#tab-positions").shows("#positions", "+50 10.05").shows("#positions", "50.00 25.00 8.50 Close");
         page.shows("#lines", "Long 50").shows("#lines", "Liquidation ↓ 8.50");
@@ -74,7 +74,7 @@ class ClearedTradingTest extends InBrowser {
         page.fill("reduceOnly").shows("#preview-error", "no position that the order would reduce");
         page.expectFailedRequests()
                 .send("type=MARKET")
-                .shows("#refusal", "Refused")
+                .shows("#refusal", "Rejected")
                 .hasOrders(0);
     }
 
@@ -136,8 +136,8 @@ class ClearedTradingTest extends InBrowser {
 
         operate("confirmPrice", "{'price':9.2}");
         // 29.99 less 0.09 for each of 45 lots covers the 25.76 that the rest needs.
-        page.shows("#notice", "45 of your long 80 was closed at the mark of 9.20")
-                .shows("#notice", "You paid 4.05 " + currency + " to the insurance pool. That left you long 35")
+        page.shows("#notice", "45 of your long 80 was closed at the mark price of 9.20")
+                .shows("#notice", "You paid 4.05 " + currency + " to the insurance fund. That left you long 35")
                 .wasTold("your position was liquidated");
         page.counts(".position-line", 2).shows("#lines", "Long 35");
 
@@ -168,7 +168,7 @@ class ClearedTradingTest extends InBrowser {
         page.shows("#notice", "Orders cancelled for margin").hasOrders(0);
         operate("mark", "{'price':'9.20'}");
         // 29.99 less 0.46 for each of 80 lots leaves no margin for any rest.
-        page.shows("#notice", "Your long 80 was closed at the mark of 9.20")
+        page.shows("#notice", "Your long 80 was closed at the mark price of 9.20")
                 .shows("#notice", "You paid 29.99")
                 .counts(".position-line", 0);
         page.reload()
@@ -214,7 +214,7 @@ class ClearedTradingTest extends InBrowser {
         open("LIQUIDATION_BUDGET").type("#command-amount", "0" + Keys.ENTER).wasTold(ticker + " 0 Done");
         open("FINAL_PRICE")
                 .type("#command-price", "11" + Keys.ENTER)
-                .shows("#ask", "closed for ever")
+                .shows("#ask", "closed permanently")
                 .click("#ask-yes");
         page.shows("#phase", "Expired").shows("#marks", "Mark 11.00");
     }

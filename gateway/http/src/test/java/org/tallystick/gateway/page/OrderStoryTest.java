@@ -84,6 +84,10 @@ class OrderStoryTest extends InBrowser {
                 .shows(".cited", "4. Continuous trading")
                 .shows("#manual table", "HALTED");
         assertEquals(16, alice.box(".cited", "top"), 1);
+
+        // Earlier releases cite this section by its former heading.
+        alice.run("location.hash = '19-dark-orders'");
+        alice.shows(".cited", "19. Limit-if-touched orders");
     }
 
     @Test
@@ -105,7 +109,7 @@ class OrderStoryTest extends InBrowser {
     void shouldPageThroughEndedOrders() {
         alice.click("#tab-history").shows("#history", "None of your orders has ended");
         alice.expectFailedRequests().click("#more-title").send("limit=9.90 displayQty=1 algoID=0");
-        alice.shows("#refusal", "Refused").shows("#send", "Iceberg");
+        alice.shows("#refusal", "Rejected").shows("#send", "Iceberg");
         floor.command("/assets/" + ticker + "/admin/protection", "{'collar':2}");
         floor.refusedOrder("ALICE", ticker, Map.of("side", "buy", "type", "limit", "qty", "9", "limit", "11"));
         for (int quantity = 1; quantity <= 50; quantity++) {

@@ -23,7 +23,7 @@ class PlayerTest extends InBrowser {
             alice.open(gateway.address())
                     .shows("#link", "Recorded day")
                     .shows("#clock", "2026-03-02 09:00")
-                    .shows("#checks", "takes no orders");
+                    .shows("#checks", "accepts no orders");
             alice.type("#go-to-time", "10:30" + Keys.ENTER)
                     .shows("#clock", "10:30:00")
                     .shows("#last", closes.get(89));

@@ -51,22 +51,22 @@ class ShardsPageTest {
 
             page.expectFailedRequests();
             fixture.exchange(0).close();
-            page.shows("#away", "Away: ABC.")
-                    .shows("#balances", "USD 0, away 100.00")
+            page.shows("#away", "Unavailable: ABC.")
+                    .shows("#balances", "USD 0, unavailable 100.00")
                     .live()
                     .click("#tab-orders");
             page.send("qty=4 limit=19.90").hasOrders(3).shows("#bids", "19.90 4");
             page.select("ABC")
-                    .shows("#phase", "Away")
-                    .shows("#checks", "ABC is away")
+                    .shows("#phase", "Unavailable")
+                    .shows("#checks", "ABC is unavailable")
                     .counts("#send:disabled", 1);
             page.select("XYZ").counts("#send:enabled", 1).shows("#bids", "19.90 4");
             save(page);
             page.reload()
-                    .shows("#away", "Away: ABC.")
+                    .shows("#away", "Unavailable: ABC.")
                     .hasOrders(2)
                     .select("ABC")
-                    .shows("#phase", "Away")
+                    .shows("#phase", "Unavailable")
                     .live();
 
             fixture.restart(0, "node");

@@ -17,13 +17,13 @@ class TicketTest extends InBrowser {
         rests("timeInForce=GTD expireTime=2200-01-02T03:04", "GTD, 2200-01-02 03:04:00");
         rests("timeInForce=AT_THE_OPENING", "Awaiting auction At the opening");
         rests("timeInForce=AT_THE_CLOSE", "Awaiting auction At the close");
-        rests("type=STOP stopPrice=10.20", "Stop 10.20 10 0 Sleeping DAY");
+        rests("type=STOP stopPrice=10.20", "Stop 10.20 10 0 Untriggered DAY");
         rests("type=STOP_LIMIT limit=10.25", "Stop limit 10.25 10.20");
         rests("type=TRAILING_STOP trailOffset=150 trailUnit=BASIS_POINTS", "Trailing stop 10.15");
         rests(
                 "type=PEGGED pegType=BID pegOffset=-1 pegLimit=9.99",
                 "Pegged 9.94 10 0 Active DAY, follows bid, offset -1, limit 9.99");
-        rests("type=LIMIT limit=9.91 link=OCO otherStop=10.30", "Stop 10.30 10 0 Sleeping DAY, pair with");
+        rests("type=LIMIT limit=9.91 link=OCO otherStop=10.30", "Stop 10.30 10 0 Untriggered DAY, pair with");
         rests("link=BRACKET profit=10.40 loss=9.80 lossLimit=9.75", "Sell Stop limit 9.75 9.80 10 0 Held GTC");
         rests("link=BRACKET lossType=TRAILING_STOP lossDistance=7", "Held GTC, trails 7 ticks");
         alice.shows("#orders", "one reduces other");
@@ -51,7 +51,7 @@ class TicketTest extends InBrowser {
         alice.send("timeInForce=IOC minQty=150").shows("#messages", "Cancelled: less than its minimum could trade");
         alice.send("timeInForce=IOC")
                 .shows("#messages", "Bought 93")
-                .shows("#messages", "the rest could not trade at once");
+                .shows("#messages", "the remainder could not trade immediately");
         alice.expectFailedRequests()
                 .send("type=MARKET_TO_LIMIT timeInForce=IOC")
                 .shows("#messages", "Rejected")
@@ -60,12 +60,12 @@ class TicketTest extends InBrowser {
 
     @Test
     void shouldMoveAndTriggerDarkOrdersAndAlerts() {
-        rests("type=ALERT triggerPrice=10.04 note=look", "Alert 10.04 Sleeping at or above, look");
+        rests("type=ALERT triggerPrice=10.04 note=look", "Alert 10.04 Untriggered at or above, look");
         alice.dragLine(PointerInput.Kind.MOUSE, "10.04", "10.02")
                 .drop()
                 .shows("#orders", "Alert 10.02")
                 .hasOrders(1);
-        rests("type=DARK qty=6 priceOffset=2", "Dark above 10.06 10.04 6 0 Sleeping");
+        rests("type=DARK qty=6 priceOffset=2", "If touched above 10.06 10.04 6 0 Untriggered");
         alice.press(Keys.ESCAPE, "c", Keys.TAB, Keys.TAB, Keys.DOWN, Keys.ENTER).shows("#orders", "10.05 10.03 6");
         floor.trade(ticker, 1, "10.03");
         alice.hasOrders(0).wasTold("Triggered by a trade at 10.03. look").wasTold("Bought 6 at 10.05");
@@ -74,13 +74,13 @@ class TicketTest extends InBrowser {
     @Test
     void shouldWarnBeforeSending() {
         alice.run("faults.posts = 0");
-        alice.send("limit=10.003").shows("#checks", "off the tick of 0.01. Use 10.00 or 10.01");
+        alice.send("limit=10.003").shows("#checks", "not a multiple of the tick size 0.01. Use 10.00 or 10.01");
         alice.send("limit=10,5").shows("#checks", "\"10,5\" is not a number");
         alice.send("limit=10 qty=0").shows("#checks", "Quantity must be above zero");
         alice.send("qty=500 type=MARKET")
                 .shows("#ask", "The book shows only 100")
                 .click("#ask-no");
-        alice.send("type=STOP stopPrice=9.99").shows("#ask", "triggers at once").click("#ask-no");
+        alice.send("type=STOP stopPrice=9.99").shows("#ask", "triggers immediately").click("#ask-no");
         alice.send("type=LIMIT limit=1").shows("#ask", "90.00% away");
         assertEquals(0L, alice.run("return faults.posts"));
         alice.click("#ask-yes").shows(".grip", "Buy 500 ↓ 1.00");

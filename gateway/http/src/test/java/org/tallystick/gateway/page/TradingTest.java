@@ -35,7 +35,7 @@ class TradingTest extends InBrowser {
         alice.click("#log-out")
                 .shows("#login", "key file")
                 .chooseFile("#key-file", Files.writeString(folder.resolve("notes"), "hello"));
-        alice.shows("#login-error", "notes is no private Ed25519 key");
+        alice.shows("#login-error", "notes is not a private Ed25519 key");
         alice.chooseFile("#key-file", Files.writeString(folder.resolve("operator.key"), floor.operatorKey()));
         alice.shows("#user", "OPERATOR").live().shows("#operator", "Halt");
     }
@@ -64,7 +64,7 @@ class TradingTest extends InBrowser {
                 .drop();
         alice.dragLine(PointerInput.Kind.MOUSE, "9.98", "10.06")
                 .drop()
-                .shows("#ask", "would trade at once")
+                .shows("#ask", "would trade immediately")
                 .click("#ask-no");
         alice.shows(".grip", "9.98")
                 .drawn()
@@ -188,7 +188,7 @@ class TradingTest extends InBrowser {
         alice.expectFailedRequests()
                 .send("qty=40 limit=9.90")
                 .send("qty=20")
-                .shows("#refusal", "Open quantity, participant Allowed 50 Asked 60");
+                .shows("#refusal", "Open quantity, participant Allowed 50 Requested 60");
         alice.click("#tab-limits").shows("#limits", "Open quantity 50 buys 40, sells 0");
         try {
             alice.click("#kill")
