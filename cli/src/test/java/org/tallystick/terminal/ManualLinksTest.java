@@ -79,6 +79,20 @@ final class ManualLinksTest {
         assertEquals(List.of(), broken);
     }
 
+    /** A renamed heading keeps its former id as an explicit anchor. */
+    @Test
+    void shouldKeepEveryAnchorThatAReleaseCites() throws IOException {
+        List<String> broken = new ArrayList<>();
+        for (String link : Files.readAllLines(ROOT.resolve("cli/src/test/resources/released-anchors.txt"))) {
+            String[] parts = link.split("#");
+            Path page = ROOT.resolve(parts[0]);
+            if (isMissing(parts[1], page) && !prose(page).contains("\n\n<a id=\"" + parts[1] + "\"></a>\n\n#")) {
+                broken.add(link);
+            }
+        }
+        assertEquals(List.of(), broken);
+    }
+
     /** The files below a folder whose names match, without build output and hidden folders. */
     private static List<Path> files(Path folder, Pattern names) throws IOException {
         List<Path> found = new ArrayList<>();

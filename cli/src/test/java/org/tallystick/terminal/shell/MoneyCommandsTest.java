@@ -100,7 +100,7 @@ final class MoneyCommandsTest {
         assertRefused("money deposit EUR RITA 0.001", "BAD_VALUE", "0.01");
         assertRefused("money deposit EUR RITA 99999999999999999999", "BAD_VALUE", "92233720368547758.07");
         assertRefused("money withdraw EUR RITA 100.01", "INSUFFICIENT_FUNDS", "100.00");
-        seat.type("money deposit EUR RITA 92233720368547758").fails(FAILED, "leaves room for 9223");
+        seat.type("money deposit EUR RITA 92233720368547758").fails(FAILED, "allows 9223");
         seat.type("money deposit EUR RITA -1").fails(FAILED, "not above 0");
         seat.type("money deposit eur RITA 1").fails(FAILED, "Did you mean EUR?");
         seat.type("money transfer EUR RITA MAKER 1").fails(FAILED, "one participant");

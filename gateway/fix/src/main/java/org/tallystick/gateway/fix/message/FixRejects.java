@@ -1,5 +1,6 @@
 package org.tallystick.gateway.fix.message;
 
+import java.util.regex.Pattern;
 import org.tallystick.codecs.schema.WireSchema;
 import org.tallystick.codecs.types.ExecType;
 import org.tallystick.codecs.types.OrdStatus;
@@ -45,6 +46,10 @@ public final class FixRejects {
 
     private static final int OTHER = 99;
     private static final int MAX_TEXT_LENGTH = 300;
+
+    /** Released gateways send these names without a sentence, so clients may compare or parse the whole text. */
+    private static final Pattern BARE_NAMES = Pattern.compile(
+            "UNKNOWN_(CONNECTION|SESSION|PARTICIPANT|ACCOUNT|INSTRUMENT)|.*_(NOT_POSITIVE|MINIMUM|MAXIMUM)");
 
     private FixRejects() {}
 
@@ -112,7 +117,7 @@ public final class FixRejects {
     static String text(Enum<?> reason) {
         String meaning =
                 WireSchema.orderEntry().meaningOf(reason.getDeclaringClass().getSimpleName(), reason.name());
-        return meaning.isEmpty() ? reason.name() : reason.name() + ": " + meaning;
+        return meaning.isEmpty() || BARE_NAMES.matcher(reason.name()).matches() ? reason.name() : reason.name() + ": " + meaning;
     }
 
     /**
