@@ -64,7 +64,10 @@ final class GatewayArtifactTest {
                     .port(Integer.parseInt(arguments[1]))
                     .build();
             try (Gateway gateway = Gateway.launch(config);
-                    InputStream in = gateway.address().resolve("/assets/all").toURL().openStream()) {
+                    InputStream in = gateway.address()
+                            .resolve("/api/v1/assets/all")
+                            .toURL()
+                            .openStream()) {
                 in.transferTo(System.out);
             }
         }
