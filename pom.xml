@@ -107,6 +107,15 @@
     <test.forks>2</test.forks>
     <test.ports>${surefire.forkNumber}1000-${surefire.forkNumber}9999</test.ports>
 
+    <!-- What tests print goes to target/surefire-reports/CLASS-output.txt. See the profile chosen-tests. -->
+    <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
+
+    <!-- False in the modules that test-support depends on. Maven allows no cycle, so they compile its sources. -->
+    <test.support.sources.skip>true</test.support.sources.skip>
+
+    <!-- Set by the profile jdk-24. -->
+    <jdk.jvm/>
+
     <!-- Whether fuzz tests instrument the code: pointless where they only run their corpus; scripts/fuzz.sh says true. -->
     <fuzz.instrumented>false</fuzz.instrumented>
     <fuzz.jvm></fuzz.jvm>
@@ -362,6 +371,11 @@
       <artifactId>junit-jupiter</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>org.junit.platform</groupId>
+      <artifactId>junit-platform-launcher</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>
@@ -389,6 +403,27 @@
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>build-helper-maven-plugin</artifactId>
           <version>${build.helper.plugin.version}</version>
+          <executions>
+            <execution>
+              <id>test-support</id>
+              <goals>
+                <goal>add-test-source</goal>
+                <goal>add-test-resource</goal>
+              </goals>
+              <configuration>
+                <skipAddTestSource>${test.support.sources.skip}</skipAddTestSource>
+                <skipAddTestResource>${test.support.sources.skip}</skipAddTestResource>
+                <sources>
+                  <source>${tallystick.root}/test-support/src/main/java</source>
+                </sources>
+                <resources>
+                  <resource>
+                    <directory>${tallystick.root}/test-support/src/main/resources</directory>
+                  </resource>
+                </resources>
+              </configuration>
+            </execution>
+          </executions>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
@@ -398,6 +433,11 @@
             <release>${java.floor}</release>
             <proc>none</proc>
             <showWarnings>true</showWarnings>
+            <!-- The sources of test-support that need the node. -->
+            <testExcludes>
+              <testExclude>%regex[org.tallystick.testing.(?!Seeded|SkipReport|.*Test[.]).*]</testExclude>
+              <testExclude>**/TestPorts.java</testExclude>
+            </testExcludes>
             <compilerArgs>
               <arg>-Xlint:all</arg>
               <arg>-Werror</arg>
@@ -453,9 +493,9 @@
           <version>${surefire.plugin.version}</version>
           <configuration>
             <forkCount>${test.forks}</forkCount>
-            <!-- Jazzer brings its agent along when it runs. -->
+            <!-- Jazzer loads an agent, which makes the JVM warn about class-data sharing. -->
             <argLine>${jvm.opens} --add-opens java.base/sun.nio.ch=ALL-UNNAMED -XX:+EnableDynamicAgentLoading ${test.jvm}
-              -XX:+UseSerialGC -Dtallystick.ports=${test.ports} ${fuzz.jvm} ${quick.jvm}</argLine>
+              -XX:-PrintWarnings -XX:+UseSerialGC -Dtallystick.ports=${test.ports} ${jdk.jvm} ${fuzz.jvm} ${quick.jvm}</argLine>
             <trimStackTrace>false</trimStackTrace>
             <environmentVariables>
               <TALLYSTICK_WARM_UP>off</TALLYSTICK_WARM_UP>
@@ -463,6 +503,8 @@
             <systemPropertyVariables>
               <tallystick.root>${tallystick.root}</tallystick.root>
               <tallystick.data>${tallystick.data}</tallystick.data>
+              <!-- As in a node. With Aeron's default, each client's media driver first fills 40 MiB with zeros. -->
+              <aeron.counters.buffer.length>1m</aeron.counters.buffer.length>
               <jazzer.hooks>${fuzz.instrumented}</jazzer.hooks>
               <!-- Only cli has a logging backend, and SLF4J need not warn of that. -->
               <slf4j.internal.verbosity>ERROR</slf4j.internal.verbosity>
@@ -622,6 +664,28 @@
       </properties>
     </profile>
     <profile>
+      <!-- Tests that are named with -Dtest print to the console. -->
+      <id>chosen-tests</id>
+      <activation>
+        <property>
+          <name>test</name>
+        </property>
+      </activation>
+      <properties>
+        <maven.test.redirectTestOutputToFile>false</maven.test.redirectTestOutputToFile>
+      </properties>
+    </profile>
+    <profile>
+      <!-- These JDKs warn about libraries that load native code or use sun.misc.Unsafe. -->
+      <id>jdk-24</id>
+      <activation>
+        <jdk>[24,)</jdk>
+      </activation>
+      <properties>
+        <jdk.jvm>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</jdk.jvm>
+      </properties>
+    </profile>
+    <profile>
       <id>campaigns</id>
       <activation>
         <property>
@@ -648,16 +712,14 @@
                   <goal>run</goal>
                 </goals>
                 <configuration>
-                  <exportAntProperties>true</exportAntProperties>
                   <target>
                     <property name="lint.sources" location="${project.basedir}/src" relative="true" basedir="${tallystick.root}"/>
-                    <pathconvert property="lint.files" pathsep="," dirsep="/" setonempty="false">
+                    <pathconvert property="lint.files" pathsep="|" dirsep="/">
                       <fileset dir="${tallystick.root}" includes="${lint.sources}/*/java/**/*.java" excludesfile="${tallystick.root}/.ci/lint-exempt.txt"/>
                       <regexpmapper from="^.*/src/[a-z]+/java/(.*)" to="\1" handledirsep="true"/>
                     </pathconvert>
-                    <condition property="lint.nothing" value="false" else="true">
-                      <isset property="lint.files"/>
-                    </condition>
+                    <copy file="${tallystick.root}/.ci/pmd.xml" tofile="${project.build.directory}/lint-rules.xml" overwrite="true"/>
+                    <replace file="${project.build.directory}/lint-rules.xml" token="NEW_FILES" value="${lint.files}"/>
                   </target>
                 </configuration>
               </execution>
@@ -668,13 +730,9 @@
             <artifactId>maven-pmd-plugin</artifactId>
             <version>${pmd.plugin.version}</version>
             <configuration>
-              <skip>${lint.nothing}</skip>
-              <includes>
-                <include>${lint.files}</include>
-              </includes>
               <includeTests>true</includeTests>
               <rulesets>
-                <ruleset>${tallystick.root}/.ci/pmd.xml</ruleset>
+                <ruleset>${project.build.directory}/lint-rules.xml</ruleset>
               </rulesets>
               <targetJdk>${java.floor}</targetJdk>
               <skipPmdError>false</skipPmdError>

@@ -2,6 +2,10 @@
 <ruleset name="Tallystick" xmlns="http://pmd.sourceforge.net/ruleset/2.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://pmd.sourceforge.net/ruleset/2.0.0 https://pmd.sourceforge.io/ruleset_2_0_0.xsd">
   <description>PMD's quickstart rules, less those that contradict the style of this code.</description>
 
+  <!-- The profile lint fills in the files of each module that lint-exempt.txt does not name. -->
+  <exclude-pattern>.*</exclude-pattern>
+  <include-pattern>.*/java/(NEW_FILES)</include-pattern>
+
   <rule ref="rulesets/java/quickstart.xml">
     <!-- Threads hand over state without locks, and volatile is how they do it. -->
     <exclude name="AvoidUsingVolatile"/>

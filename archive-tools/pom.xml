@@ -13,6 +13,12 @@
   <name>tallystick-archive-tools</name>
   <description>Reading, replaying, verifying and exporting archived logs and event streams.</description>
 
+  <properties>
+    <!-- One process with all ports, so that recordings and servers are made once; see junit-platform.properties. -->
+    <test.forks>1</test.forks>
+    <test.ports>11000-29999</test.ports>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>org.tallystick</groupId>
@@ -59,22 +65,6 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
-
-  <build>
-    <plugins>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-surefire-plugin</artifactId>
-        <configuration>
-          <!-- One process with all ports, so that recordings and servers are made once; see junit-platform.properties. -->
-          <forkCount>1</forkCount>
-          <systemPropertyVariables>
-            <tallystick.ports>11000-29999</tallystick.ports>
-          </systemPropertyVariables>
-        </configuration>
-      </plugin>
-    </plugins>
-  </build>
 
   <profiles>
     <profile>

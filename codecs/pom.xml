@@ -19,6 +19,7 @@
     <sbe.version1.messages>Order(Accepted|Rejected|Replaced|Reduced|Cancelled|Expired|ChangeRejected|CancelReject)|Trade|ExecutionReport</sbe.version1.messages>
     <sbe.output>${project.build.directory}/generated-sources/sbe</sbe.output>
     <tallystick.parent>${project.basedir}/..</tallystick.parent>
+    <test.support.sources.skip>false</test.support.sources.skip>
   </properties>
 
   <dependencies>
@@ -93,6 +94,14 @@
                     <sysproperty key="sbe.validation.stop.on.error" value="true"/>
                     <sysproperty key="sbe.java.generate.interfaces" value="true"/>
                     <sysproperty key="sbe.generate.ir" value="false"/>
+                    <!-- The released name "operator" is a keyword of C++ and C#. Errors still fail the build. -->
+                    <redirector>
+                      <errorfilterchain>
+                        <linecontainsregexp negate="true">
+                          <regexp pattern="name is not valid for C(\+\+|#): operator"/>
+                        </linecontainsregexp>
+                      </errorfilterchain>
+                    </redirector>
                     <arg file="${sbe.schemas}/feed.xml"/>
                     <arg file="${sbe.schemas}/order-entry.xml"/>
                     <arg file="${sbe.schemas}/events.xml"/>

@@ -16,6 +16,7 @@
   <properties>
     <!-- What users program against: every public element is documented in full. -->
     <doclint>all/protected</doclint>
+    <test.support.sources.skip>false</test.support.sources.skip>
   </properties>
 
   <dependencies>

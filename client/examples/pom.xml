@@ -18,5 +18,10 @@
       <groupId>org.tallystick</groupId>
       <artifactId>tallystick-embedded</artifactId>
     </dependency>
+    <dependency>
+      <groupId>org.tallystick</groupId>
+      <artifactId>tallystick-test-support</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 </project>

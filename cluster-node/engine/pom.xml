@@ -14,8 +14,7 @@
   <description>The deterministic exchange, from command bytes to event-frame bytes.</description>
 
   <properties>
-    <!-- Its random flows run long enough to gain from the second compiler. -->
-    <test.jvm/>
+    <test.support.sources.skip>false</test.support.sources.skip>
   </properties>
 
   <dependencies>

@@ -13,6 +13,10 @@
   <name>tallystick-node</name>
   <description>The engine as a clustered service.</description>
 
+  <properties>
+    <test.support.sources.skip>false</test.support.sources.skip>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>org.tallystick</groupId>
@@ -31,30 +35,12 @@
 
   <build>
     <plugins>
-      <!-- test-support depends on this module, and Maven allows no cycle even in test scope. So its sources are compiled here. -->
-      <plugin>
-        <groupId>org.codehaus.mojo</groupId>
-        <artifactId>build-helper-maven-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>test-support</id>
-            <goals>
-              <goal>add-test-source</goal>
-            </goals>
-            <configuration>
-              <sources>
-                <source>../../test-support/src/main/java</source>
-              </sources>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-compiler-plugin</artifactId>
         <configuration>
           <testExcludes>
-            <!-- It needs Jackson. -->
+            <!-- This module compiles all of test-support but this class, which needs Jackson. -->
             <testExclude>org/tallystick/testing/WebClient.java</testExclude>
           </testExcludes>
         </configuration>

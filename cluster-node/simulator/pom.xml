@@ -25,5 +25,10 @@
       <artifactId>tallystick-node</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>org.tallystick</groupId>
+      <artifactId>tallystick-test-support</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 </project>

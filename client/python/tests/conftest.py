@@ -10,6 +10,7 @@ from pathlib import Path
 ROOT = Path(__file__).resolve().parents[3]
 TALLY = os.environ.setdefault("TALLY", str(ROOT / "scripts/tally"))
 PATIENCE = 120
+SEED = int(os.environ.get("TALLYSTICK_SEED", "1"))
 
 
 def tally(*arguments, stdin=None):
@@ -30,7 +31,7 @@ def free_port():
     """A port of the range that the build has given to this process."""
     first, last = map(int, os.environ.get("TALLYSTICK_PORTS", "11000-19999").split("-"))
     while True:
-        port = random.randint(first, last)
+        port = random.SystemRandom().randint(first, last)  # Unseeded, so that two builds choose different ports.
         with socket.socket() as probe:
             try:
                 probe.bind(("127.0.0.1", port))

@@ -14,7 +14,7 @@ from decimal import Decimal
 
 import httpx
 import pytest
-from conftest import PATIENCE, TALLY, free_port, tally, wait_until
+from conftest import PATIENCE, SEED, TALLY, free_port, tally, wait_until
 from tallystick import Backtest, Client, Refused
 
 pytestmark = pytest.mark.campaign
@@ -39,8 +39,8 @@ class Gateway:
 class Bot:
     """Trades at random on its own thread, and keeps what its answers and its stream have told it."""
 
-    def __init__(self, client, seed):
-        self.client, self.random = client, random.Random(seed)
+    def __init__(self, client, name):
+        self.client, self.random = client, random.Random(f"{SEED} {name}")
         self.stream = client.watch_fills()
         self.fills, self.orders = [], []
 
@@ -104,7 +104,7 @@ def test_bots_have_the_recorded_fills_after_kills_of_gateways_and_the_leader(tmp
         for name in ("ANN", "BEN"):
             token = tally("gateway", "token", "new", name, "--cluster", cluster)
             client = parts.enter_context(Client([each.url for each in gateways], token, patience=PATIENCE))
-            bots[name] = Bot(client, seed=name)
+            bots[name] = Bot(client, name)
         live = parts.enter_context(client.watch_book("ABC"))
 
         with ThreadPoolExecutor() as threads:
@@ -216,7 +216,7 @@ def test_a_client_trades_on_two_shards_and_its_stream_outlasts_a_kill(tmp_path):
 
 def backtest(flow, pause):
     """A strategy that reacts to the book and to its fills, so that any difference would grow."""
-    choice = random.Random(1)
+    choice = random.Random(SEED)
     with Backtest(flow, cash=10**6, maker_fee_ppm=-100, taker_fee_ppm=500, options=[f"--port={free_port()}"]) as test:
         me = test.client
         assets = me.assets()
@@ -247,7 +247,8 @@ def test_a_backtest_gives_the_same_result_at_any_speed(tmp_path, profile):
     tally("flow", "generate", "--profile", profile, "--count=20000", "--out", flow)
 
     fast = backtest(flow, lambda: None)
-    slow = backtest(flow, lambda: time.sleep(random.choice([0, 0, 0, 0.01, 0.15])))
+    pauses = random.Random(SEED)
+    slow = backtest(flow, lambda: time.sleep(pauses.choice([0, 0, 0, 0.01, 0.15])))
 
     assert len(fast[0]) > 50
     assert fast == slow

@@ -28,7 +28,7 @@ record MainSource(String module, String text) {
                 .toList();
     }
 
-    private static List<String> modulesFrom(Path folder) throws IOException {
+    static List<String> modulesFrom(Path folder) throws IOException {
         List<String> folders = new ArrayList<>(List.of(folder.toString()));
         Matcher module = MODULE.matcher(Files.readString(ROOT.resolve(folder).resolve("pom.xml")));
         while (module.find()) {

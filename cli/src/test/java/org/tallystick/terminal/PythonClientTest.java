@@ -14,6 +14,7 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.tallystick.testing.Seeded;
 import org.tallystick.testing.TestJvm;
 
 /** Runs the tests of {@code client/python} against the classes of this build. */
@@ -49,6 +50,7 @@ final class PythonClientTest {
         builder.command().add("--basetemp=" + folder.resolve("tests"));
         builder.environment().put("TALLY", launcher().toString());
         builder.environment().put("TALLYSTICK_PORTS", PORTS);
+        builder.environment().put("TALLYSTICK_SEED", Long.toString(Seeded.seed(1)));
         Process pytest = builder.start();
         try {
             assertTrue(pytest.waitFor(15, TimeUnit.MINUTES), "pytest has not ended");

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.tallystick.testing.Seeded;
 
 final class DecimalTextTest {
     @ParameterizedTest
@@ -162,7 +163,7 @@ final class DecimalTextTest {
 
     @Test
     void shouldRoundTripAsBigDecimalDoes() {
-        final long seed = System.nanoTime();
+        final long seed = Seeded.seed(1);
         final Random random = new Random(seed);
         for (int i = 0; i < 200_000; i++) {
             final int decimals = random.nextInt(DecimalText.MAX_DECIMALS + 1);
@@ -178,7 +179,7 @@ final class DecimalTextTest {
 
     @Test
     void shouldParseRandomDecimalsAsBigDecimalDoes() {
-        final long seed = System.nanoTime();
+        final long seed = Seeded.seed(1);
         final Random random = new Random(seed);
         for (int i = 0; i < 200_000; i++) {
             final BigDecimal number = new BigDecimal(new BigInteger(random.nextInt(80), random), random.nextInt(22));

@@ -13,6 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.tallystick.codecs.entry.MessageHeaderDecoder;
 import org.tallystick.codecs.types.RejectReason;
+import org.tallystick.testing.Seeded;
 
 /** What is accepted at once is exactly what the rules of the schema accept. */
 final class FrequentMessagesTest {
@@ -23,7 +24,7 @@ final class FrequentMessagesTest {
     };
     private static final int[] INTS = {Integer.MIN_VALUE, Integer.MIN_VALUE + 1, -1, 0, 1, 2, Integer.MAX_VALUE};
 
-    private final Random random = new Random(1);
+    private final Random random = new Random(Seeded.seed(1));
     private final CommandFields fields = new CommandFields();
 
     @ParameterizedTest

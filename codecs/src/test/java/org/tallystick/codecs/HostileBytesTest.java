@@ -12,6 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.tallystick.codecs.SampleMessages.Sample;
 import org.tallystick.codecs.types.RejectReason;
+import org.tallystick.testing.Seeded;
 
 /**
  * Whatever the bytes: no exception, and an answer that depends on nothing outside the message. Every message is given
@@ -117,7 +118,7 @@ final class HostileBytesTest {
 
     @Test
     void shouldBearRandomBytes() {
-        long seed = System.nanoTime();
+        long seed = Seeded.seed(1);
         Random random = new Random(seed);
         for (int i = 0; i < 50_000; i++) {
             byte[] bytes = new byte[random.nextInt(600)];
@@ -130,7 +131,7 @@ final class HostileBytesTest {
     /** A good header in front, so that the bytes are looked at. */
     @Test
     void shouldBearRandomBytesBehindAGoodHeader() {
-        long seed = System.nanoTime();
+        long seed = Seeded.seed(1);
         Random random = new Random(seed);
         List<Sample> samples = samples();
         for (int i = 0; i < 100_000; i++) {

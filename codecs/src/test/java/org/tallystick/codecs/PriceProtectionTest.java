@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 import org.tallystick.codecs.PriceProtection.Settings;
+import org.tallystick.testing.Seeded;
 
 final class PriceProtectionTest {
     private static final long PERCENT = MessageLimits.DECIMAL_ONE;
@@ -18,7 +19,7 @@ final class PriceProtectionTest {
     private static final long[] PERCENTS = {ABSENT, 1, 25_000, 999_999, MessageLimits.HUNDRED_PERCENT};
     private static final int[] MIN_TICKS = {ABSENT_INT, 1, 7, Integer.MAX_VALUE};
 
-    private final SplittableRandom random = new SplittableRandom(1);
+    private final SplittableRandom random = new SplittableRandom(Seeded.seed(1));
 
     @Test
     void shouldRoundTheWidthDownToTicksAndKeepOne() {

@@ -11,6 +11,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.tallystick.testing.Seeded;
 
 final class Xxh64Test {
     private static final long PRIME_32 = 2654435761L;
@@ -49,7 +50,7 @@ final class Xxh64Test {
     @Test
     void shouldAgreeWithAnotherImplementation() {
         XXHash64 other = XXHashFactory.safeInstance().hash64();
-        long randomSeed = System.nanoTime();
+        long randomSeed = Seeded.seed(1);
         Random random = new Random(randomSeed);
         byte[] bytes = new byte[4096];
         random.nextBytes(bytes);

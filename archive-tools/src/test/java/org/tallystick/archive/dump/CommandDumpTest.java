@@ -19,6 +19,7 @@ import org.tallystick.codecs.schema.WireMessage;
 import org.tallystick.codecs.schema.WireSchema;
 import org.tallystick.codecs.types.ClockMode;
 import org.tallystick.codecs.types.Side;
+import org.tallystick.testing.Seeded;
 
 final class CommandDumpTest {
     private static final int ENTRY_SCHEMA = 710;
@@ -138,7 +139,7 @@ final class CommandDumpTest {
     @ParameterizedTest
     @EnumSource(DumpFormat.class)
     void shouldBearHostileBytes(DumpFormat format) {
-        long seed = System.nanoTime();
+        long seed = Seeded.seed(1);
         Random random = new Random(seed);
         List<WireMessage> messages = WireSchema.orderEntry().messages();
         int rows = 20_000;

@@ -45,6 +45,7 @@ import org.tallystick.codecs.schema.Names;
 import org.tallystick.codecs.types.ClockMode;
 import org.tallystick.codecs.types.OrderField;
 import org.tallystick.codecs.types.TradingPhase;
+import org.tallystick.testing.Seeded;
 
 /** What holds for every store that is fed. */
 @Timeout(300)
@@ -127,7 +128,7 @@ abstract class StoreExportContract {
     @Test
     void shouldGoOnWhereItWasLeft() throws SQLException {
         createEmpty();
-        Random random = new Random(3);
+        Random random = new Random(Seeded.seed(3));
         int exports = 0;
         long reached = 0;
         while (reached < lastSeq) {
@@ -222,7 +223,7 @@ abstract class StoreExportContract {
      * lets another end what they began.
      */
     private void shouldSurviveKills(ExportOptions options) throws Exception {
-        long seed = System.nanoTime();
+        long seed = Seeded.seed(1);
         Random random = new Random(seed);
         long reached = 0;
         for (int i = 0; i < 2; i++) {

@@ -34,6 +34,7 @@ import org.tallystick.codecs.types.Side;
 import org.tallystick.codecs.types.TradingPhase;
 import org.tallystick.engine.ExchangeEngine;
 import org.tallystick.node.storage.StorageException;
+import org.tallystick.testing.Seeded;
 
 /** An index of a log: made, found again, extended, damaged, of another log. */
 @Tag("slow")
@@ -46,7 +47,7 @@ class CheckpointIndexTest {
     private Path folder;
     private Scenario node;
     private ScenarioClient client;
-    private final Random random = new Random(7);
+    private final Random random = new Random(Seeded.seed(7));
 
     @BeforeEach
     void market() {

@@ -35,6 +35,7 @@ import org.tallystick.flow.run.EngineRunner;
 import org.tallystick.flow.run.FlowRun;
 import org.tallystick.flow.run.SessionRunner;
 import org.tallystick.node.Durability;
+import org.tallystick.testing.Seeded;
 import org.tallystick.testing.ShanghaiDay;
 
 /** The book at a time is that of the engine alone after all rows of the flow up to that time. */
@@ -47,7 +48,7 @@ class BookAtFlowTest {
 
     private Path instruments;
     private final List<String> lines = new ArrayList<>();
-    private final Random random = new Random(3);
+    private final Random random = new Random(Seeded.seed(3));
 
     /** A flow in which several rows share a time. */
     private Path generate(int rows) throws IOException {

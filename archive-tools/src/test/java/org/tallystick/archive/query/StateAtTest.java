@@ -28,6 +28,7 @@ import org.tallystick.codecs.types.Side;
 import org.tallystick.codecs.types.TradingPhase;
 import org.tallystick.engine.ExchangeEngine;
 import org.tallystick.node.storage.StorageException;
+import org.tallystick.testing.Seeded;
 
 /** Any place of a log is reached exactly, whatever it is reached from. */
 class StateAtTest {
@@ -36,7 +37,7 @@ class StateAtTest {
     @TempDir
     private Path temp;
 
-    private final Random random = new Random(11);
+    private final Random random = new Random(Seeded.seed(11));
     private Scenario node;
     private ScenarioClient main;
 

@@ -14,6 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.archive.source.JobProgress;
 import org.tallystick.node.storage.Recording;
 import org.tallystick.node.storage.RecordingBytes;
+import org.tallystick.testing.Seeded;
 import org.tallystick.testing.StoredNode;
 import org.tallystick.testing.StoredRecording;
 
@@ -25,7 +26,7 @@ import org.tallystick.testing.StoredRecording;
 @Tag("slow")
 class RandomDamageTest {
     private static final int FLIPS = Integer.getInteger("tallystick.damage.flips", 12);
-    private static final long SEED = Long.getLong("tallystick.damage.seed", 20_230_207);
+    private static final long SEED = Seeded.seed("tallystick.damage.seed", 20_230_207);
 
     @TempDir
     Path folder;

@@ -27,6 +27,7 @@ import org.tallystick.codecs.schema.MessageLines;
 import org.tallystick.codecs.schema.WireSchema;
 import org.tallystick.codecs.types.ClockMode;
 import org.tallystick.testing.Golden;
+import org.tallystick.testing.Seeded;
 
 /** Records of version 4 pass, and no longer do when they are changed so that the sums still balance. */
 final class SolvencyCheckTest {
@@ -179,7 +180,7 @@ final class SolvencyCheckTest {
     @Test
     void shouldAcceptRandomMarketsFromTheStartAndFromASnapshot() {
         Set<String> seen = new HashSet<>();
-        for (int seed = 1; seed <= Integer.getInteger("tallystick.solvency.seeds", 10); seed++) {
+        for (long seed : Seeded.seeds(Integer.getInteger("tallystick.solvency.seeds", 10))) {
             Scenario day = new RandomMargins(seed).play(500);
             assertEquals("", found(day, 1, event -> {}), "seed " + seed);
             assertEquals("", found(day, day.lastEvent() / 2, event -> {}), "seed " + seed);

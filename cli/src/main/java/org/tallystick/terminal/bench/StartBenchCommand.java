@@ -13,7 +13,7 @@ import picocli.CommandLine.Option;
         description = {
             "Measures the CPU time of short commands, beside the start of a bare JVM.",
             "Each round runs --version, --help and an order through the launcher, in turns with 'java -version'.",
-            "The order goes to a cluster of one node."
+            "The order goes to a cluster of one node. Then it times the start of an embedded exchange."
         },
         footer = "  tally bench start --rounds 15")
 final class StartBenchCommand extends BenchmarkCommand {

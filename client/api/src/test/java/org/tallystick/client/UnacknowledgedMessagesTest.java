@@ -10,6 +10,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.tallystick.codecs.entry.MessageHeaderEncoder;
 import org.tallystick.codecs.entry.OrderCancelRequestEncoder;
+import org.tallystick.testing.Seeded;
 
 class UnacknowledgedMessagesTest {
     private static final int MAX_LENGTH = 64;
@@ -18,7 +19,7 @@ class UnacknowledgedMessagesTest {
     @Test
     @Tag("slow")
     void shouldKeepEveryMessageUntilItIsAcknowledged() {
-        long seed = Long.getLong("tallystick.seed", System.nanoTime());
+        long seed = Seeded.seed(1);
         Random random = new Random(seed);
         UnacknowledgedMessages messages = new UnacknowledgedMessages(16, 512);
         long refused = 0;

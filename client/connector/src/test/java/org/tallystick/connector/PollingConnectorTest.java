@@ -21,6 +21,7 @@ import org.tallystick.client.trading.Ending;
 import org.tallystick.codecs.types.ChangeKind;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.codecs.types.Side;
+import org.tallystick.testing.Seeded;
 
 final class PollingConnectorTest implements DialogListener {
     private static final OrderTicket BUY = OrderTicket.limit("ABC", Side.BUY, 10, 100);
@@ -83,7 +84,7 @@ final class PollingConnectorTest implements DialogListener {
     @Test
     void shouldTellEveryDialogAsItWasWhateverTheAnswers() {
         int orders = 150;
-        for (int seed = 1; seed <= Integer.getInteger("tallystick.seeds", 60); seed++) {
+        for (long seed : Seeded.seeds(Integer.getInteger("tallystick.seeds", 60))) {
             connect(seed, ConnectorConfig.defaults().timeout(Duration.ofMillis(300)));
             exchange.faults = 0.1 * (seed % 3 + 1);
             exchange.hasVersions = seed % 2 == 0;

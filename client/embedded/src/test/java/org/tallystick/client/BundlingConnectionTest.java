@@ -18,6 +18,7 @@ import org.tallystick.codecs.entry.ExecutionReportDecoder;
 import org.tallystick.codecs.types.OrdType;
 import org.tallystick.codecs.types.Side;
 import org.tallystick.codecs.types.TimeInForce;
+import org.tallystick.testing.Seeded;
 
 /** What leaves a connection when, and in which bundles, against the real engine. */
 @Timeout(60)
@@ -30,7 +31,7 @@ final class BundlingConnectionTest implements SessionListener {
     private long throwingId;
 
     private void connect(int rulesVersion) {
-        venue = new LossyVenue(new Random(1), 256 << 10, rulesVersion);
+        venue = new LossyVenue(new Random(Seeded.seed(1)), 256 << 10, rulesVersion);
         connection = venue.open("operator", new ConnectionListener() {});
         session = connection.openSession(SessionConfig.of("operator", "desk"), this);
         while (!session.isEstablished() || !venue.other.isEstablished()) {
@@ -221,7 +222,7 @@ final class BundlingConnectionTest implements SessionListener {
 
     @Test
     void shouldBundleWhatATraderSendsTogether() {
-        venue = new LossyVenue(new Random(1), 256 << 10, 3);
+        venue = new LossyVenue(new Random(Seeded.seed(1)), 256 << 10, 3);
         try (Trader trader = Trader.connect(venue, TraderConfig.of("operator", "desk"))) {
             venue.exchange.applyAndDropAnswers();
             Runnable bid = () -> trader.order("ABC").buy(1).limit(100).send();

@@ -33,6 +33,7 @@ import org.tallystick.codecs.types.Side;
 import org.tallystick.codecs.types.TimeInForce;
 import org.tallystick.codecs.types.TradingPhase;
 import org.tallystick.engine.FrameSink;
+import org.tallystick.testing.Seeded;
 
 /** Reading the event stream of several nodes, which come and go. */
 @Timeout(120)
@@ -158,7 +159,7 @@ class EventStreamNodesTest {
             nodes.awaitRecorded(0, nodes.position());
             long last = source.lastSeq();
             assertTrue(nodes.position() > 4L * EventStreamFormat.TERM_LENGTH, () -> "position " + nodes.position());
-            long seed = System.nanoTime();
+            long seed = Seeded.seed(1);
             Random random = new Random(seed);
             for (int i = 0; i < 24; i++) {
                 long wanted = switch (i) {
@@ -430,7 +431,7 @@ class EventStreamNodesTest {
         private Source(FrameSink frames) {
             this.frames = frames;
             exchange = new LossyExchange(
-                    (buffer, offset, length) -> this.frames.onFrame(buffer, offset, length), new Random(1));
+                    (buffer, offset, length) -> this.frames.onFrame(buffer, offset, length), new Random(Seeded.seed(1)));
             connection =
                     new ExchangeConnection(exchange::listen, TIMEOUT, NoOpIdleStrategy.INSTANCE, () -> nowNs, this);
             exchange.connect();

@@ -11,13 +11,14 @@ import org.junit.jupiter.api.Test;
 import org.tallystick.client.trading.CancelCounts;
 import org.tallystick.client.trading.Trader;
 import org.tallystick.client.trading.TraderConfig;
+import org.tallystick.testing.Seeded;
 
 /** A trader whose window and queue are full of orders can still cancel. */
 class FullWindowTest {
     private static final int WINDOW = 8;
     private static final int ORDERS = 50;
 
-    private final LossyVenue venue = new LossyVenue(new Random(1), 256 << 10, 3);
+    private final LossyVenue venue = new LossyVenue(new Random(Seeded.seed(1)), 256 << 10, 3);
     private final CheckedDialogs heard = new CheckedDialogs();
     private final long[] ids = new long[ORDERS];
     private Trader trader;

@@ -48,6 +48,7 @@ import org.tallystick.codecs.schema.Name;
 import org.tallystick.codecs.schema.WireSchema;
 import org.tallystick.codecs.types.ListKind;
 import org.tallystick.codecs.types.RejectReason;
+import org.tallystick.testing.Seeded;
 
 /** What the events say of money, against what the engine lists and reports. */
 class LedgerReplicaTest {
@@ -99,7 +100,7 @@ class LedgerReplicaTest {
 
     @Test
     void shouldEqualTheListsAndTheReportsThroughRandomTrading() {
-        for (int seed = 1; seed <= SEEDS; seed++) {
+        for (long seed : Seeded.seeds(SEEDS)) {
             trade(seed);
         }
         assertEquals(
@@ -123,7 +124,7 @@ class LedgerReplicaTest {
     }
 
     /** Of three seeds, one has version 4, one is upgraded to it, and one keeps version 3. */
-    private void trade(int seed) {
+    private void trade(long seed) {
         Random random = new Random(seed);
         try (ClearedVenue venue = new ClearedVenue(random, ClearedVenue.RING_BYTES, seed % 3 == 1 ? 4 : 3)) {
             Watcher watcher = new Watcher(venue.feed);
@@ -219,7 +220,7 @@ class LedgerReplicaTest {
 
     @Test
     void shouldFollowABudgetThatTheCommonPoolPaysUntilItsDayEnds() {
-        try (ClearedVenue venue = new ClearedVenue(new Random(1))) {
+        try (ClearedVenue venue = new ClearedVenue(new Random(Seeded.seed(1)))) {
             venue.feed.tap((seq, topic, templateId, buffer, offset, length) -> note(templateId, buffer, offset));
             openLong(venue);
             venue.treasury.insure(ClearedVenue.USD, new BigDecimal("100"), Treasury.NO_REFERENCE);
@@ -242,7 +243,7 @@ class LedgerReplicaTest {
 
     @Test
     void shouldRaiseALiquidationPriceByTheStressOfAnOrderInAnotherDerivative() {
-        try (ClearedVenue venue = new ClearedVenue(new Random(1))) {
+        try (ClearedVenue venue = new ClearedVenue(new Random(Seeded.seed(1)))) {
             openLong(venue);
             venue.treasury.deposit(ClearedVenue.USD, 1, new BigDecimal("20"), Treasury.NO_REFERENCE);
             venue.treasury.mark(ClearedVenue.symbol(ClearedVenue.PERPETUAL), BigDecimal.TEN);
@@ -279,7 +280,7 @@ class LedgerReplicaTest {
 
     @Test
     void shouldKeepNumbersBeyond63BitsExact() {
-        try (ClearedVenue venue = new ClearedVenue(new Random(1), ClearedVenue.RING_BYTES, 3)) {
+        try (ClearedVenue venue = new ClearedVenue(new Random(Seeded.seed(1)), ClearedVenue.RING_BYTES, 3)) {
             venue.treasury.mark(WIDE, BigDecimal.TEN);
             for (int accountId = 1; accountId <= 2; accountId++) {
                 venue.treasury.deposit(ClearedVenue.POINTS, accountId, new BigDecimal("1e16"), Treasury.NO_REFERENCE);
@@ -332,7 +333,7 @@ class LedgerReplicaTest {
 
     @Test
     void shouldReadAListOfSeveralPages() {
-        try (ClearedVenue venue = new ClearedVenue(new Random(1), 8_192, 4)) {
+        try (ClearedVenue venue = new ClearedVenue(new Random(Seeded.seed(1)), 8_192, 4)) {
             List<String> assets = List.of(ClearedVenue.USD, ClearedVenue.COIN, ClearedVenue.POINTS);
             for (int accountId = 1; accountId <= ClearedVenue.ACCOUNTS; accountId++) {
                 for (String asset : assets) {
@@ -352,7 +353,7 @@ class LedgerReplicaTest {
 
     @Test
     void shouldSayThatItIsIncompleteWhereItHasMissedTheDefinitions() {
-        try (ClearedVenue venue = new ClearedVenue(new Random(1))) {
+        try (ClearedVenue venue = new ClearedVenue(new Random(Seeded.seed(1)))) {
             LedgerReplica late = new LedgerReplica();
             venue.feed.tap(late);
 
@@ -365,7 +366,7 @@ class LedgerReplicaTest {
 
     @Test
     void shouldListNothingAndAskForAnUpgradeUnderOlderRules() {
-        LossyVenue venue = new LossyVenue(new Random(1), 65_536, 2);
+        LossyVenue venue = new LossyVenue(new Random(Seeded.seed(1)), 65_536, 2);
         try (BlockingClient<IllegalStateException> client = new BlockingClient<>(
                 venue.open("operator", new ConnectionListener() {}),
                 venue::idle,

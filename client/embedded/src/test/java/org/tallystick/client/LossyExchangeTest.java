@@ -30,6 +30,7 @@ import org.tallystick.codecs.types.Side;
 import org.tallystick.codecs.types.TerminationReason;
 import org.tallystick.codecs.types.TimeInForce;
 import org.tallystick.codecs.types.TradingPhase;
+import org.tallystick.testing.Seeded;
 
 /** Sessions over a bad network against the real engine: whatever is lost, each order is applied once, each report seen once. */
 class LossyExchangeTest {
@@ -39,7 +40,7 @@ class LossyExchangeTest {
 
     @Test
     void shouldApplyEachOrderOnceAndSeeEachReportOnce() {
-        long first = Long.getLong("tallystick.lossy.seed", 1);
+        long first = Seeded.seed("tallystick.lossy.seed", 1);
         int applied = 0;
         int givenUp = 0;
         int reattached = 0;

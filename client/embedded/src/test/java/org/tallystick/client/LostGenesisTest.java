@@ -15,13 +15,14 @@ import org.tallystick.codecs.entry.GenesisAckDecoder;
 import org.tallystick.codecs.entry.MessageRejectDecoder;
 import org.tallystick.codecs.types.ClockMode;
 import org.tallystick.codecs.types.RejectReason;
+import org.tallystick.testing.Seeded;
 
 /** A genesis that is sent once arrives, and gets one answer, whatever an election or a lost connection takes. */
 class LostGenesisTest implements ConnectionListener {
     private static final GenesisParameters GENESIS = GenesisParameters.of(1, ClockMode.LOG, "operator");
 
     private final List<String> answers = new ArrayList<>();
-    private final LossyExchange exchange = new LossyExchange((buffer, offset, length) -> {}, new Random(1));
+    private final LossyExchange exchange = new LossyExchange((buffer, offset, length) -> {}, new Random(Seeded.seed(1)));
     private long nowNs = 1_000_000;
     private final ExchangeConnection connection = new ExchangeConnection(
             exchange::listen, Duration.ofSeconds(10), NoOpIdleStrategy.INSTANCE, () -> nowNs, this);

@@ -34,6 +34,7 @@ import org.tallystick.codecs.types.PegType;
 import org.tallystick.codecs.types.SelfTradePrevention;
 import org.tallystick.codecs.types.TradingPhase;
 import org.tallystick.codecs.types.TrailUnit;
+import org.tallystick.testing.Seeded;
 
 /** What the builders write, as the engine understands it, and what the reports say of it. */
 class OrderBuildersTest implements SessionListener {
@@ -41,7 +42,7 @@ class OrderBuildersTest implements SessionListener {
     private static final int NAMED = 2;
     private static final long HOUR_NS = TimeUnit.HOURS.toNanos(1);
 
-    private final LossyExchange exchange = new LossyExchange((buffer, offset, length) -> {}, new Random(1));
+    private final LossyExchange exchange = new LossyExchange((buffer, offset, length) -> {}, new Random(Seeded.seed(1)));
     private final List<String> told = new ArrayList<>();
     private ExchangeConnection connection;
     private ExchangeSession session;

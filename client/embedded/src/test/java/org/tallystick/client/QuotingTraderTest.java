@@ -30,6 +30,7 @@ import org.tallystick.codecs.types.Scope;
 import org.tallystick.codecs.types.Side;
 import org.tallystick.codecs.types.Standing;
 import org.tallystick.codecs.types.TrailUnit;
+import org.tallystick.testing.Seeded;
 
 /** Quotes, mass cancels, refusals, busts and links of a trader, against the real engine. */
 @Timeout(60)
@@ -53,7 +54,7 @@ final class QuotingTraderTest {
 
     @BeforeEach
     void connect() {
-        venue = new LossyVenue(new Random(1), 256 << 10, 3);
+        venue = new LossyVenue(new Random(Seeded.seed(1)), 256 << 10, 3);
         restart();
     }
 
@@ -266,7 +267,7 @@ final class QuotingTraderTest {
 
     @Test
     void shouldRejectOnlyTheRequestsThatOlderRulesDoNotKnow() {
-        venue = new LossyVenue(new Random(1), 256 << 10, 2);
+        venue = new LossyVenue(new Random(Seeded.seed(1)), 256 << 10, 2);
         restart();
         assertEquals(2, trader.rules("ABC").version());
         assertEquals(

@@ -26,6 +26,7 @@ import org.tallystick.codecs.types.ExecType;
 import org.tallystick.codecs.types.OrdStatus;
 import org.tallystick.codecs.types.PegType;
 import org.tallystick.codecs.types.Side;
+import org.tallystick.testing.Seeded;
 
 /** A trader on a bad network, with listeners that call back and throw: its dialogs say what the event stream says. */
 class RandomDialogsTest {
@@ -34,7 +35,7 @@ class RandomDialogsTest {
 
     @Test
     void shouldKeepEveryDialogRight() {
-        long first = Long.getLong("tallystick.lossy.seed", 1);
+        long first = Seeded.seed("tallystick.lossy.seed", 1);
         Map<String, Integer> calls = new TreeMap<>();
         for (long seed = first; seed < first + SEEDS; seed++) {
             try {

@@ -39,6 +39,7 @@ import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.codecs.types.Scope;
 import org.tallystick.codecs.types.TraderStatus;
 import org.tallystick.codecs.types.TradingPhase;
+import org.tallystick.testing.Seeded;
 
 /** Requests against the real engine, over a network and with clocks that the test controls. */
 class RequestClientTest {
@@ -147,7 +148,7 @@ class RequestClientTest {
 
     @Test
     void shouldApplyEachRequestOnceThroughLossesAndFailovers() {
-        for (int seed = 1; seed <= 40; seed++) {
+        for (long seed : Seeded.seeds(40)) {
             open(seed, LARGE_RING, 2, CONFIG);
             venue.exchange.loss(0.1);
             List<CompletableFuture<RequestOutcome>> orders = new ArrayList<>();

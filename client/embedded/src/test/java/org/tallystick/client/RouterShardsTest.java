@@ -30,6 +30,7 @@ import org.tallystick.codecs.types.Side;
 import org.tallystick.embedded.EmbeddedConfig;
 import org.tallystick.embedded.EmbeddedExchange;
 import org.tallystick.node.Durability;
+import org.tallystick.testing.Seeded;
 
 /** A router over shards that are embedded exchanges. */
 @Timeout(120)
@@ -125,7 +126,7 @@ class RouterShardsTest {
 
     @Test
     void shouldTradeOnWhileAShardHasNeverAnswered() {
-        LossyVenue far = new LossyVenue(new Random(1), 4096, 2);
+        LossyVenue far = new LossyVenue(new Random(Seeded.seed(1)), 4096, 2);
         try (var near = EmbeddedExchange.launch(CONFIG);
                 Router router = new Router(new TraderListener() {})) {
             define(new Shard(1, near), "ABC");

@@ -32,6 +32,7 @@ import org.tallystick.codecs.types.TradingPhase;
 import org.tallystick.embedded.EmbeddedConfig;
 import org.tallystick.embedded.EmbeddedExchange;
 import org.tallystick.node.Durability;
+import org.tallystick.testing.Seeded;
 
 /** Traders on embedded exchanges: several venues, and sessions that are refused or taken away. */
 @Timeout(120)
@@ -43,7 +44,7 @@ class RouterTest {
     void shouldTradeAndWatchAtSeveralVenuesWhileOneIsDown() {
         List<String> trades = new ArrayList<>();
         CheckedDialogs heard = new CheckedDialogs();
-        LossyVenue far = new LossyVenue(new Random(1), 4096, 2);
+        LossyVenue far = new LossyVenue(new Random(Seeded.seed(1)), 4096, 2);
         try (var first = EmbeddedExchange.launch(CONFIG.threading(EmbeddedConfig.Threading.CALLER));
                 var second = EmbeddedExchange.launch(CONFIG);
                 Router router = new Router(heard)) {

@@ -23,6 +23,7 @@ import org.tallystick.codecs.entry.ShardTransferReportDecoder;
 import org.tallystick.codecs.types.ListKind;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.testing.Golden;
+import org.tallystick.testing.Seeded;
 
 /** The rules of {@code docs/clearing.md} for transfers between shards. The golden files have the events of all shards. */
 class ShardTransfersTest {
@@ -249,7 +250,7 @@ class ShardTransfersTest {
     /** The audit's readings are of different moments here. Each transfer to account 4 comes back. */
     @Test
     void shouldAddUpWhileTwoRelaysMoveRandomTransfers() {
-        long seed = Long.getLong("tallystick.random.seed", 1);
+        long seed = Seeded.seed("tallystick.random.seed", 1);
         Random random = new Random(seed);
         long[][] expected = {{1_000, 0, 1_000, 0}, {1_000, 0, 1_000, 0}, {1_000, 0, 1_000, 0}};
         try (ShardRelay first = shards.relay();

@@ -29,13 +29,14 @@ import org.tallystick.client.trading.TraderConfig;
 import org.tallystick.client.trading.TradingException;
 import org.tallystick.codecs.types.InstrumentKind;
 import org.tallystick.codecs.types.RejectReason;
+import org.tallystick.testing.Seeded;
 
 /** The trader against the real engine, without a transport. */
 @Timeout(60)
 class TraderTest {
     private static final TraderConfig DESK = TraderConfig.of("operator", "desk");
 
-    private final LossyVenue venue = new LossyVenue(new Random(1), 256 << 10, 2);
+    private final LossyVenue venue = new LossyVenue(new Random(Seeded.seed(1)), 256 << 10, 2);
     private final CheckedDialogs heard = new CheckedDialogs();
     private Trader trader;
 
@@ -279,7 +280,7 @@ class TraderTest {
 
     @Test
     void shouldSayWhyItCannotConnect() {
-        LossyVenue old = new LossyVenue(new Random(1), 4096, 1);
+        LossyVenue old = new LossyVenue(new Random(Seeded.seed(1)), 4096, 1);
         assertTrue(assertThrows(TradingException.class, () -> Trader.connect(old, DESK))
                 .getMessage()
                 .contains("tally cluster upgrade"));

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.client.EventStreamReader;
 import org.tallystick.codecs.types.Side;
 import org.tallystick.node.Durability;
+import org.tallystick.testing.Seeded;
 
 /** The example of docs/client.md: killed anywhere, restarted, and every trade is in the file once. */
 @Timeout(60)
@@ -31,7 +32,7 @@ class TradeFileTest {
     @Test
     void shouldKeepEachTradeOnceHoweverOftenItIsKilled() throws IOException {
         Path path = folder.resolve("trades.csv");
-        long seed = System.nanoTime();
+        long seed = Seeded.seed(1);
         Random random = new Random(seed);
         int trades = 0;
         for (int life = 0; life < 4; life++) {

@@ -36,6 +36,7 @@ import org.tallystick.node.Durability;
 import org.tallystick.node.Threading;
 import org.tallystick.node.local.LocalCluster;
 import org.tallystick.node.local.LocalClusterConfig;
+import org.tallystick.testing.Seeded;
 
 /** The examples on three node processes, whose leader is killed again and again. */
 @Tag("process")
@@ -58,6 +59,7 @@ class ExamplesTest {
                         .threading(Threading.QUIET)
                         .durability(Durability.MEMORY)
                         .setting("heartbeatTimeout", "1s")
+                        .jvmFlag("-XX:TieredStopAtLevel=1")
                         .build());
                 RemoteExchange exchange = RemoteExchange.at(cluster).open()) {
             cluster.awaitReady(LocalCluster.TIMEOUT);
@@ -120,7 +122,7 @@ class ExamplesTest {
 
     /** Keeps orders under way, so that each kill meets some. */
     private void take(RemoteExchange exchange) {
-        Random random = new Random(1);
+        Random random = new Random(Seeded.seed(1));
         TraderListener counter = new TraderListener() {
             @Override
             public void onFill(Dialog order, long price, long quantity) {

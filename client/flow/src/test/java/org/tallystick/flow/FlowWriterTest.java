@@ -17,6 +17,7 @@ import org.tallystick.codecs.types.OrdType;
 import org.tallystick.codecs.types.Side;
 import org.tallystick.codecs.types.TimeInForce;
 import org.tallystick.codecs.types.TradingPhase;
+import org.tallystick.testing.Seeded;
 
 final class FlowWriterTest {
     private static final Instruments INSTRUMENTS =
@@ -63,7 +64,7 @@ final class FlowWriterTest {
 
     @Test
     void shouldGiveBackToTheReaderWhatWasWritten() throws IOException {
-        final long seed = System.nanoTime();
+        final long seed = Seeded.seed(1);
         final NameTable accounts = NameTable.ofAccounts();
         accounts.add(new byte[] {'a'}, 0, 1);
         accounts.add(new byte[] {'b', 'c'}, 0, 2);
@@ -93,7 +94,7 @@ final class FlowWriterTest {
     @Test
     void shouldRefuseWhatTheFileHasNoColumnFor() throws IOException {
         try (FlowWriter writer = FlowWriter.create(folder.resolve("flow.csv"), INSTRUMENTS)) {
-            final FlowRow row = randomRow(new Random(1), 1);
+            final FlowRow row = randomRow(new Random(Seeded.seed(1)), 1);
             row.action = FlowAction.NEW;
             row.account = FlowRow.ANONYMOUS;
             row.flags = 0;

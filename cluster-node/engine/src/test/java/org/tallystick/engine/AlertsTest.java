@@ -19,6 +19,7 @@ import org.tallystick.codecs.types.Side;
 import org.tallystick.codecs.types.TimeInForce;
 import org.tallystick.codecs.types.TradingPhase;
 import org.tallystick.engine.session.Participant;
+import org.tallystick.testing.Seeded;
 
 /** Alerts, as section 20 of the matching rules has them. */
 class AlertsTest {
@@ -136,7 +137,7 @@ class AlertsTest {
 
     @Test
     void shouldTriggerWhatAPlainSearchFinds() {
-        Random random = new Random(1);
+        Random random = new Random(Seeded.seed(1));
         Map<Long, LongPredicate> waiting = new TreeMap<>();
         List<String> expected = new ArrayList<>();
         long last = 100;

@@ -24,12 +24,13 @@ import org.tallystick.codecs.types.Side;
 import org.tallystick.codecs.types.TimeInForce;
 import org.tallystick.engine.session.Participant;
 import org.tallystick.engine.undertest.BundlingTwins;
+import org.tallystick.testing.Seeded;
 
 /** Rows are applied as their messages would be, whatever is wrong with them, and whenever their reports are read. */
 final class AppliedRowsTest {
     private final EngineFixture log = new EngineFixture(ClockMode.LOG);
     private final BundlingTwins twins = new BundlingTwins();
-    private final Random random = new Random(47);
+    private final Random random = new Random(Seeded.seed(47));
     private long nextId = 1;
 
     private void open(int rulesVersion) {

@@ -17,6 +17,7 @@ import org.tallystick.codecs.types.ClockMode;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.codecs.types.Side;
 import org.tallystick.codecs.types.TimeInForce;
+import org.tallystick.testing.Seeded;
 
 /** A bundle is applied as its messages would be alone. */
 final class BundledCommandsTest {
@@ -93,7 +94,7 @@ final class BundledCommandsTest {
         }
         EngineOutput alone = EngineOutput.after(log.log);
         EngineOutput together = EngineOutput.after(log.log);
-        long seed = 28;
+        long seed = Seeded.seed(28);
         Random random = new Random(seed);
         for (int round = 1; round <= 200; round++) {
             int first = log.messages.size();

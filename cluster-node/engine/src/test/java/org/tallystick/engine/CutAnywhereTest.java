@@ -16,6 +16,7 @@ import org.tallystick.codecs.types.ClockMode;
 import org.tallystick.codecs.types.Side;
 import org.tallystick.codecs.types.TimeInForce;
 import org.tallystick.codecs.types.TradingPhase;
+import org.tallystick.testing.Seeded;
 
 /** Cut a log anywhere: prefix, snapshot, restore and suffix give the same bytes as the whole. */
 class CutAnywhereTest {
@@ -25,7 +26,7 @@ class CutAnywhereTest {
             names = {"LOG", "FLOW"})
     @Tag("slow")
     void shouldGiveTheSameBytesWhereverTheLogIsCut(ClockMode clockMode) {
-        long seed = 20230207;
+        long seed = Seeded.seed(20230207);
         List<EngineFixture.Input> log = randomLog(clockMode, seed, 600);
         EngineOutput whole = EngineOutput.after(log);
         byte[] wholeFrames = whole.frameBytes();

@@ -25,6 +25,7 @@ import org.tallystick.codecs.types.TimeInForce;
 import org.tallystick.codecs.types.TradingPhase;
 import org.tallystick.engine.session.Participant;
 import org.tallystick.engine.session.Session;
+import org.tallystick.testing.Seeded;
 
 /**
  * Whatever bytes a client sends, the engine answers and goes on, and reads nothing outside of them. Two engines are given
@@ -41,7 +42,7 @@ class HostileCommandsTest {
     private static final int COMPARED_EVERY = 20_000;
     private static final int[] FLIPS = {1, 2, 4, 8, 16, 32, 64, 128, 255};
 
-    private final long seed = Long.getLong("tallystick.seed", System.nanoTime());
+    private final long seed = Seeded.seed(1);
     private final SplittableRandom random = new SplittableRandom(seed);
     private final CommandValidator validator = new CommandValidator();
     private final UnsafeBuffer surroundings = new UnsafeBuffer(new byte[2 * MARGIN + 2048]);
@@ -56,7 +57,6 @@ class HostileCommandsTest {
 
     @BeforeEach
     void printSeed() {
-        System.out.println("HostileCommandsTest seed " + seed);
     }
 
     private void open(ClockMode clockMode) {

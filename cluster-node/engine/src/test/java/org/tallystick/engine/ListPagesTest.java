@@ -21,6 +21,7 @@ import org.tallystick.codecs.types.Side;
 import org.tallystick.codecs.types.TimeInForce;
 import org.tallystick.engine.session.Participant;
 import org.tallystick.engine.session.RingBudget;
+import org.tallystick.testing.Seeded;
 
 /** Lists through the smallest ring that a session can have. */
 class ListPagesTest {
@@ -114,7 +115,7 @@ class ListPagesTest {
 
     @Test
     void shouldListEveryOrderOnceWhileOthersComeAndGo() {
-        Random random = new Random(1);
+        Random random = new Random(Seeded.seed(1));
         List<Integer> staying = new ArrayList<>();
         for (int id = 1; id <= 400; id++) {
             log.as(random.nextBoolean() ? second : log.operator);

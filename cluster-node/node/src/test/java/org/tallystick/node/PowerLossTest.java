@@ -30,6 +30,7 @@ import org.tallystick.node.storage.Recording;
 import org.tallystick.node.storage.StorageConfig;
 import org.tallystick.node.storage.StorageException;
 import org.tallystick.testing.Polling;
+import org.tallystick.testing.Seeded;
 import org.tallystick.testing.StoredNode;
 import org.tallystick.testing.StoredRecording;
 import org.tallystick.testing.TestFiles;
@@ -82,7 +83,7 @@ class PowerLossTest {
     @EnumSource
     void shouldRegenerateTheSameBytes(Loss loss) {
         for (int round = 0; round < Integer.getInteger("tallystick.holes.rounds", 1); round++) {
-            int seed = round * 7 + loss.ordinal();
+            long seed = Seeded.seed(0) + round * 7 + loss.ordinal();
             SplittableRandom random = new SplittableRandom(seed);
             StoredNode copy = original.copyTo(folder.resolve("seed-" + seed));
             // Otherwise the catalog is ahead of the data.

@@ -17,9 +17,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.tallystick.node.consensus.GuardRule;
 import org.tallystick.simulator.Simulator.Finding;
+import org.tallystick.testing.Seeded;
 
 class ElectionsTest {
-    private static final long FIRST_SEED = Long.getLong("tallystick.elections.seed", 1);
+    private static final long FIRST_SEED = Seeded.seed("tallystick.elections.seed", 1);
     private static final long SEEDS = Long.getLong("tallystick.elections.seeds", 500);
 
     /** Enough to reach every state and fault. */

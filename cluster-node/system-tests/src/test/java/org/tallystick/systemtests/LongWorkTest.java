@@ -85,6 +85,7 @@ class LongWorkTest implements ConnectionListener, SessionListener {
 
     /** Each stop buys the one ask whose price elects the next. */
     @Test
+    @Tag("campaign")
     @EnabledIfSystemProperty(
             named = "tallystick.system.long",
             matches = "true",
@@ -138,6 +139,7 @@ class LongWorkTest implements ConnectionListener, SessionListener {
 
     /** Half of the orders are for the day, the others expire at the time of the close. */
     @Test
+    @Tag("campaign")
     @EnabledIfSystemProperty(
             named = "tallystick.system.long",
             matches = "true",

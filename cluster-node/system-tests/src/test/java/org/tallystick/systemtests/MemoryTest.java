@@ -77,6 +77,7 @@ class MemoryTest implements ConnectionListener, SessionListener {
 
     @ParameterizedTest(name = "costly orders: {0}")
     @ValueSource(booleans = {false, true})
+    @Tag("campaign")
     @EnabledIfSystemProperty(
             named = "tallystick.system.long",
             matches = "true",

@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.tallystick.testing.Seeded;
 
 /** Nodes that are processes are killed and held while a client trades: it is answered for each order once. */
 @Timeout(300)
@@ -89,7 +90,7 @@ class ProcessesTest {
     @Test
     @Tag("campaign")
     void shouldLoseNothingWhenNodesAreHeldAgainAndAgain() {
-        long seed = Long.getLong("tallystick.seed", System.nanoTime());
+        long seed = Seeded.seed(1);
         System.out.println("nodes held " + HOLDS + " times, -Dtallystick.seed=" + seed);
         Random random = new Random(seed);
         int sent = 0;

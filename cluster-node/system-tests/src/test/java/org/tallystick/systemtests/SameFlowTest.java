@@ -12,13 +12,14 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.tallystick.flow.generate.FlowProfile;
 import org.tallystick.flow.run.RunSummary;
 import org.tallystick.node.storage.RecordsComparison;
+import org.tallystick.testing.Seeded;
 
 /** However many nodes there are, a flow has the trades that the engine alone makes of it. */
 @Timeout(300)
 @Tag("slow")
 class SameFlowTest {
     private static final int ROWS = 4_000;
-    private static final long SEED = 11;
+    private static final long SEED = Seeded.seed(11);
 
     @RegisterExtension
     final TestClusters clusters = new TestClusters();

@@ -91,6 +91,7 @@ class TortureTest {
     }
 
     @Test
+    @Tag("campaign")
     @EnabledIfSystemProperty(
             named = "tallystick.system.long",
             matches = "true",

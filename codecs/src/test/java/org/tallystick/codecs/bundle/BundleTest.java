@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.tallystick.codecs.MessageLimits;
+import org.tallystick.testing.Seeded;
 
 /** Packing and unpacking, against the format in {@code docs/protocol.md}. */
 final class BundleTest {
@@ -90,7 +91,7 @@ final class BundleTest {
 
     @Test
     void shouldReadWhatWasWritten() {
-        for (int seed = 0; seed < 2_000; seed++) {
+        for (long seed : Seeded.seeds(2_000)) {
             List<byte[]> added = fill(new Random(seed));
             assertTrue(read(written()), "seed " + seed);
             assertEquals(added.size(), reader.count(), "seed " + seed);
@@ -113,7 +114,7 @@ final class BundleTest {
         assertFalse(add(new byte[7]));
         assertFalse(add(new byte[MAX_LENGTH + 1]));
         byte[] noise = new byte[MAX_LENGTH];
-        new Random(1).nextBytes(noise);
+        new Random(Seeded.seed(1)).nextBytes(noise);
         assertFalse(add(noise), "packed, it is too long");
         while (add(new byte[8])) {
             assertTrue(writer.count() <= MessageLimits.MAX_BUNDLE_COUNT);
@@ -160,7 +161,7 @@ final class BundleTest {
     @Test
     void shouldReadAnyBytesAlikeWhateverItHasReadBefore() {
         int taken = 0;
-        for (int seed = 0; seed < 5_000; seed++) {
+        for (long seed : Seeded.seeds(5_000)) {
             Random random = new Random(seed);
             fill(random);
             byte[] bytes = damage(written(), random);

@@ -10,6 +10,7 @@ import java.time.format.DateTimeFormatter;
 import java.util.Random;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
+import org.tallystick.testing.Seeded;
 
 final class ByteTextTest {
     private static final DateTimeFormatter NINE_DECIMALS =
@@ -19,7 +20,7 @@ final class ByteTextTest {
 
     @Test
     void shouldWriteNumbersAsJavaDoes() {
-        long seed = System.nanoTime();
+        long seed = Seeded.seed(1);
         Random random = new Random(seed);
         long[] edges = {0, 9, 10, 99, 100, 101, 999_999_999_999_999_999L, Long.MAX_VALUE, Long.MIN_VALUE, -1, -10};
         for (int i = 0; i < 10_000; i++) {
@@ -39,7 +40,7 @@ final class ByteTextTest {
 
     @Test
     void shouldWriteTimesOfAllYearsThereAre() {
-        long seed = System.nanoTime();
+        long seed = Seeded.seed(1);
         Random random = new Random(seed);
         long[] edges = {0, -1, 999_999_999, Long.MAX_VALUE, Long.MIN_VALUE, 951_782_400_000_000_000L};
         for (int i = 0; i < 10_000; i++) {

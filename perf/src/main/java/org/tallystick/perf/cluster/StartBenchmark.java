@@ -5,7 +5,10 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
 import java.util.stream.Stream;
+import org.tallystick.embedded.EmbeddedConfig;
+import org.tallystick.embedded.EmbeddedExchange;
 import org.tallystick.node.Durability;
 import org.tallystick.node.Threading;
 import org.tallystick.node.local.LocalCluster;
@@ -13,7 +16,10 @@ import org.tallystick.node.local.LocalClusterConfig;
 import org.tallystick.perf.rig.BenchNotes;
 import org.tallystick.perf.rig.Benchmark;
 
-/** The CPU time of short commands, with their launcher, in turns with a JVM that only prints its version. */
+/**
+ * The CPU time of short commands, with their launcher, in turns with a JVM that only prints its version. Then the
+ * elapsed time until an embedded exchange is ready.
+ */
 public record StartBenchmark(Path launcher, int rounds) implements Benchmark {
     private static final List<String> COMMANDS = List.of("order buy 1 ABC at 10", "--version", "--help");
     private static final Path JDK = Path.of(System.getProperty("java.home"));
@@ -46,6 +52,15 @@ public record StartBenchmark(Path launcher, int rounds) implements Benchmark {
                         notes.figure(name, "ms").add(ownMs);
                         notes.figure(name + " to a bare JVM", "ratio").add(ownMs / bareMs);
                     }
+                }
+            }
+        }
+        for (int round = 0; round < rounds; round++) {
+            for (Durability durability : Durability.values()) {
+                try (EmbeddedExchange exchange =
+                        EmbeddedExchange.launch(EmbeddedConfig.defaults().durability(durability))) {
+                    notes.figure("embedded start, elapsed, " + durability.name().toLowerCase(Locale.ROOT), "ms")
+                            .add(exchange.startTime().toMillis());
                 }
             }
         }

@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.tallystick.testing.Seeded;
 
 /** Confidence intervals, and the verdicts that follow from them. */
 final class IntervalTest {
@@ -28,7 +29,7 @@ final class IntervalTest {
     @ParameterizedTest
     @ValueSource(ints = {2, 3, 5, 9, 11, 12, 30})
     void shouldHoldTheTrueRatioInNineteenOfTwentyRuns(int rounds) {
-        Random random = new Random(rounds);
+        Random random = new Random(Seeded.seed(rounds));
         int held = 0;
         for (int i = 0; i < TRIALS; i++) {
             Interval interval = Interval.of(Stream.generate(() -> 1.5 * Math.exp(0.3 * random.nextGaussian()))

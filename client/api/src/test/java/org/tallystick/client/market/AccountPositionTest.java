@@ -10,6 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.tallystick.codecs.events.InstrumentDefinedDecoder;
 import org.tallystick.codecs.events.InstrumentDefinedEncoder;
 import org.tallystick.codecs.types.InstrumentKind;
+import org.tallystick.testing.Seeded;
 
 final class AccountPositionTest {
     private static AccountPosition position(int priceDecimals) {
@@ -58,7 +59,7 @@ final class AccountPositionTest {
     @Test
     void shouldAgreeWithDecimalArithmeticAtEverySize() {
         MathContext precise = new MathContext(100);
-        for (int seed = 0; seed < 400; seed++) {
+        for (long seed : Seeded.seeds(400)) {
             Random random = new Random(seed);
             AccountPosition position = position(0);
             BigDecimal held = BigDecimal.ZERO;

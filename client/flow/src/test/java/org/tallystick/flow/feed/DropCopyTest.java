@@ -19,6 +19,7 @@ import org.tallystick.codecs.entry.OrderCancelRejectDecoder;
 import org.tallystick.codecs.entry.OrderMassCancelReportDecoder;
 import org.tallystick.codecs.entry.ReportHeaderDecoder;
 import org.tallystick.engine.ExchangeEngine;
+import org.tallystick.testing.Seeded;
 
 final class DropCopyTest {
     private record Copy(int participantId, long reportSeq, int sessionId, String fields) {}
@@ -81,7 +82,7 @@ final class DropCopyTest {
 
     @Test
     void shouldSayFieldForFieldWhatTheSessionsWereTold() {
-        for (int seed = 1; seed <= Integer.getInteger("tallystick.seeds", 3); seed++) {
+        for (long seed : Seeded.seeds(Integer.getInteger("tallystick.seeds", 3))) {
             TwoFirms firms = new TwoFirms(4000, seed);
             Copies copies = new Copies();
             MarketFeed feed = new MarketFeed();

@@ -44,6 +44,7 @@ import org.tallystick.codecs.types.Side;
 import org.tallystick.codecs.types.TradingPhase;
 import org.tallystick.engine.FrameSink;
 import org.tallystick.flow.run.EngineSession;
+import org.tallystick.testing.Seeded;
 
 final class MarketFeedTest {
     private record Shown(Side side, long price, long quantity, long idOrCount) {}
@@ -130,7 +131,7 @@ final class MarketFeedTest {
 
     @Test
     void shouldLetASubscriberRebuildItsBookOverRestarts() {
-        for (int seed = 1; seed <= Integer.getInteger("tallystick.seeds", 2); seed++) {
+        for (long seed : Seeded.seeds(Integer.getInteger("tallystick.seeds", 2))) {
             TwoFirms firms = new TwoFirms(3000, seed);
             Follower follower = new Follower();
             MarketFeed resumed = new MarketFeed();

@@ -39,6 +39,7 @@ import org.tallystick.codecs.types.TradingPhase;
 import org.tallystick.codecs.types.TrailUnit;
 import org.tallystick.flow.FlowAction;
 import org.tallystick.flow.FlowRow;
+import org.tallystick.testing.Seeded;
 
 /** A feed follows a random flow with bands, auctions, a schedule, limits, quotes, links and busts. */
 final class ProtectedFeedTest {
@@ -198,7 +199,7 @@ final class ProtectedFeedTest {
     @Test
     void shouldHaveTheEnginesMarketAndBandsOverRestarts() {
         Set<Object> met = new HashSet<>();
-        for (int seed = 1; seed <= Integer.getInteger("tallystick.seeds", 3); seed++) {
+        for (long seed : Seeded.seeds(Integer.getInteger("tallystick.seeds", 3))) {
             Controls controls = new Controls(seed);
             TwoFirms firms = new TwoFirms(ROWS, seed, controls);
             Tape tape = new Tape();

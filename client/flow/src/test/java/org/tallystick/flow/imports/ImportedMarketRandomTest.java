@@ -11,13 +11,14 @@ import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.tallystick.codecs.types.Side;
 import org.tallystick.codecs.types.TradingPhase;
 import org.tallystick.flow.InstrumentsFile;
 import org.tallystick.flow.run.EngineRunner;
 import org.tallystick.flow.run.FlowRun;
 import org.tallystick.flow.run.RunSummary;
+import org.tallystick.testing.Seeded;
 
 /** Any recording, with executions in and out of turn: the engine ends with the recorded book, order by order. */
 final class ImportedMarketRandomTest {
@@ -33,8 +34,12 @@ final class ImportedMarketRandomTest {
     private ImportedMarket market;
     private long lastId;
 
+    static long[] seeds() {
+        return Seeded.seeds(8);
+    }
+
     @ParameterizedTest(name = "seed {0}")
-    @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
+    @MethodSource("seeds")
     void shouldEndWithTheRecordedBook(final long seed) throws IOException {
         random = new Random(seed);
         final Path flow = folder.resolve("flow.csv");

@@ -15,10 +15,12 @@ import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.tallystick.flow.imports.FlowImport.Verification;
 import org.tallystick.flow.run.EngineRunner;
 import org.tallystick.flow.run.FlowRun;
+import org.tallystick.testing.Seeded;
 
 /** Market by order is mapped event by event. Each row here is second, action, side, price, size, order and flags. */
 final class MboEventsTest {
@@ -360,8 +362,12 @@ final class MboEventsTest {
     }
 
     /** Records that no venue would write: the flow must still run without a reject or a trade of its own. */
+    static long[] seeds() {
+        return Seeded.seeds(3);
+    }
+
     @ParameterizedTest(name = "seed {0}")
-    @ValueSource(longs = {1, 2, 3})
+    @MethodSource("seeds")
     void shouldInventNoTradeWhateverTheRecordsAre(long seed) throws IOException {
         Random random = new Random(seed);
         StringBuilder rows = new StringBuilder();

@@ -35,6 +35,7 @@ import org.tallystick.flow.InstrumentsFile;
 import org.tallystick.flow.NameTable;
 import org.tallystick.flow.generate.FlowGenerator;
 import org.tallystick.flow.generate.FlowProfile;
+import org.tallystick.testing.Seeded;
 
 /** Generated flows with every order type, in the engine and in the market that is rebuilt from its events. */
 final class AllTypesFlowTest {
@@ -49,7 +50,7 @@ final class AllTypesFlowTest {
 
     @Test
     void shouldHaveTheHashOfTheEngineInTheReplicaAfterEveryRow() {
-        for (int seed = 1; seed <= SEEDS; seed++) {
+        for (long seed : Seeded.seeds(SEEDS)) {
             FlowGenerator generator = new FlowGenerator(FlowProfile.ALL_TYPES, 1200, seed);
             FlowMarket market = new FlowMarket(
                     generator.instruments(), generator.accounts(), (seq, topic, id, buffer, offset, length) -> {});

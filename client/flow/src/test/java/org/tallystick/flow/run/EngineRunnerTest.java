@@ -18,6 +18,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.flow.FlowFormatException;
 import org.tallystick.flow.generate.FlowProfile;
+import org.tallystick.testing.Seeded;
 
 /** The files of a run. That the market rebuilt from the events has the exchange's hash is checked by every run. */
 final class EngineRunnerTest {
@@ -202,7 +203,7 @@ final class EngineRunnerTest {
     @ParameterizedTest
     @EnumSource(FlowProfile.class)
     void shouldRebuildTheMarketOfEveryProfileFromTheEvents(FlowProfile profile) throws IOException {
-        for (long seed = 1; seed <= 3; seed++) {
+        for (long seed : Seeded.seeds(3)) {
             RunSummary summary = fixture.generate(profile, 6000, seed).runEngine(5);
             assertEquals(6000, summary.rows());
             assertTrue(summary.openOrders() > 0 || profile == FlowProfile.AUCTION_DAY, profile + " seed " + seed);

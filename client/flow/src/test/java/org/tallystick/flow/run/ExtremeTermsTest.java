@@ -22,6 +22,7 @@ import org.tallystick.codecs.types.TradingPhase;
 import org.tallystick.codecs.types.TrailUnit;
 import org.tallystick.engine.EgressSink;
 import org.tallystick.engine.ExchangeEngine;
+import org.tallystick.testing.Seeded;
 
 /** Terms at the ends of 64 bits, with tiny bounds: nothing is thrown, the replica agrees, and every state can be restored. */
 final class ExtremeTermsTest {
@@ -36,7 +37,7 @@ final class ExtremeTermsTest {
 
     @Test
     void shouldTakeOrRefuseEveryOrder() {
-        for (int seed = 1; seed <= SEEDS; seed++) {
+        for (long seed : Seeded.seeds(SEEDS)) {
             random = new Random(seed);
             assertDoesNotThrow(this::trade, "seed " + seed);
         }

@@ -12,6 +12,7 @@ import java.util.Random;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.tallystick.codecs.types.RejectReason;
+import org.tallystick.testing.Seeded;
 
 /** Random reports of nodes that part, are repaired, are late or silent, held against a model that counts anew each time. */
 class RandomReportsTest implements BlockEvents {
@@ -22,7 +23,7 @@ class RandomReportsTest implements BlockEvents {
 
     @Test
     void shouldFindWhatTheModelFinds() {
-        for (int seed = 1; seed <= SEEDS; seed++) {
+        for (long seed : Seeded.seeds(SEEDS)) {
             Random random = new Random(seed);
             int members = 1 + random.nextInt(7);
             Blocks blocks = new Blocks(this);

@@ -3,7 +3,7 @@ package org.tallystick.engine.book;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import org.junit.jupiter.api.Test;
-import org.tallystick.engine.market.Seeded;
+import org.tallystick.testing.Seeded;
 
 /** A divisor says what the remainder and the division say. */
 class DivisorTest {

@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
-import org.tallystick.engine.market.Seeded;
+import org.tallystick.testing.Seeded;
 
 /** A level is a queue with a sum that no quantity overflows. */
 class LevelsTest {

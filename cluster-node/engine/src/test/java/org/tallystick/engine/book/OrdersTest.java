@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.tallystick.codecs.types.OrdType;
 import org.tallystick.codecs.types.Side;
 import org.tallystick.codecs.types.TimeInForce;
-import org.tallystick.engine.market.Seeded;
+import org.tallystick.testing.Seeded;
 
 /** A record gives back what was put in, and a handle is never given twice at a time. */
 class OrdersTest {

@@ -11,7 +11,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.LongSupplier;
 import org.junit.jupiter.api.Test;
-import org.tallystick.engine.market.Seeded;
+import org.tallystick.testing.Seeded;
 
 /** The trie answers like a {@link TreeMap}, whatever the keys. */
 class PriceTrieTest {

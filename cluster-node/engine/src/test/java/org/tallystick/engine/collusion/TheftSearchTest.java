@@ -17,6 +17,7 @@ import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.codecs.types.RestateReason;
 import org.tallystick.codecs.types.TradingPhase;
 import org.tallystick.codecs.types.TransferKind;
+import org.tallystick.testing.Seeded;
 
 /**
  * {@code -Dtallystick.collusion.plays=N} sets the length of the search under version 4, and
@@ -25,7 +26,7 @@ import org.tallystick.codecs.types.TransferKind;
 @Tag("slow")
 class TheftSearchTest {
     private static final int PLAYS = Integer.getInteger("tallystick.collusion.plays", 400);
-    private static final long SEED = Long.getLong("tallystick.collusion.seed", 1);
+    private static final long SEED = Seeded.seed("tallystick.collusion.seed", 1);
     private static final int MOST_PLAYS_FOR_A_LEAK = 20_000;
     private static final int LONG_SEARCH = 10_000;
     private static final String DEEP_LEAKS = "MARGIN_.*|REPLACE_.*|LIQUIDATION_.*|HOUSE_OVERSPENDS";

@@ -8,7 +8,7 @@ import java.util.Random;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.tallystick.engine.book.Orders;
-import org.tallystick.engine.market.Seeded;
+import org.tallystick.testing.Seeded;
 
 /** Orders are found by id and by owner, whether they are in the ring or have outlived it, listed already or not. */
 class OrderIdsTest {

@@ -15,7 +15,7 @@ import org.tallystick.codecs.types.Side;
 import org.tallystick.codecs.types.TimeInForce;
 import org.tallystick.engine.book.HandleTable;
 import org.tallystick.engine.book.Orders;
-import org.tallystick.engine.market.Seeded;
+import org.tallystick.testing.Seeded;
 
 /** Orders are found by order id, and within their account by every name they ever had, until they end. */
 class OrderNamesTest {

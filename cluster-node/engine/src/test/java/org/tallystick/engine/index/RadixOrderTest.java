@@ -9,6 +9,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.tallystick.testing.Seeded;
 
 class RadixOrderTest {
     @Test
@@ -21,7 +22,7 @@ class RadixOrderTest {
     @ValueSource(ints = {1, 11, 12, 33, 44, 63})
     void shouldOrderAsComparingDoes(int bits) {
         long high = bits == 63 ? 0 : 5L << Math.min(bits, 59);
-        long[] numbers = new Random(bits)
+        long[] numbers = new Random(Seeded.seed(bits))
                 .longs(5_000)
                 .map(number -> high + (number >>> Long.SIZE - bits))
                 .toArray();

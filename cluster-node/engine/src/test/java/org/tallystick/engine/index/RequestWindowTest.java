@@ -12,6 +12,7 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.engine.request.KeyedRequest;
+import org.tallystick.testing.Seeded;
 
 /** The window against a plain list, with bounds so small that each is reached often. */
 class RequestWindowTest {
@@ -19,7 +20,7 @@ class RequestWindowTest {
 
     @Test
     void shouldKeepWhatAPlainListKeeps() {
-        Random random = new Random(1);
+        Random random = new Random(Seeded.seed(1));
         RequestWindow window = new RequestWindow(8, 16, 40, 7);
         List<Kept> expected = new ArrayList<>();
         KeyedRequest request = new KeyedRequest();

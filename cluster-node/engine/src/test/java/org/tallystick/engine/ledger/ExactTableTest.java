@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.tallystick.codecs.clearing.ExactNumber;
 import org.tallystick.codecs.types.LedgerAccount;
+import org.tallystick.testing.Seeded;
 
 /** Cells against big integers, on both sides of the border of 63 bits. */
 class ExactTableTest {
@@ -59,7 +60,7 @@ class ExactTableTest {
         int[] sums = {Balances.INITIALS, Balances.ORDER_LOSSES, Balances.UNSETTLED_LOSSES};
         BigInteger[] parts = new BigInteger[rows.length * columns.length];
         Arrays.fill(parts, BigInteger.ZERO);
-        Random random = new Random(1);
+        Random random = new Random(Seeded.seed(1));
         for (int i = 0; i < 20_000; i++) {
             int part = random.nextInt(parts.length);
             parts[part] = EDGES.get(random.nextInt(EDGES.size())).abs();

@@ -17,6 +17,7 @@ import org.tallystick.codecs.MessageLimits;
 import org.tallystick.codecs.Rules;
 import org.tallystick.engine.book.SideTable;
 import org.tallystick.engine.risk.Shares;
+import org.tallystick.testing.Seeded;
 
 /** With a capacity of 100 ranges, traders have a reserve of 10 and a quota of 4. */
 class PaymentReferencesTest {
@@ -137,7 +138,7 @@ class PaymentReferencesTest {
 
     @Test
     void shouldAgreeWithAPlainSet() {
-        Random random = new Random(1);
+        Random random = new Random(Seeded.seed(1));
         List<Map<Long, Long>> booked =
                 Stream.<Map<Long, Long>>generate(HashMap::new).limit(6).toList();
         int evictions = 0;

@@ -20,6 +20,7 @@ import org.tallystick.engine.book.Orders;
 import org.tallystick.engine.request.InstrumentDefinition;
 import org.tallystick.engine.request.NewOrder;
 import org.tallystick.engine.request.OrderChange;
+import org.tallystick.testing.Seeded;
 
 /** In the steady state a request costs no byte of memory. */
 class AllocationTest {
@@ -32,7 +33,7 @@ class AllocationTest {
     private final Exchange exchange = new Exchange(new Orders(), 3, new MarketEvents() {});
     private final NewOrder order = new NewOrder();
     private final OrderChange change = new OrderChange();
-    private final Random random = new Random(1);
+    private final Random random = new Random(Seeded.seed(1));
     private long nextName = 1;
 
     @BeforeEach

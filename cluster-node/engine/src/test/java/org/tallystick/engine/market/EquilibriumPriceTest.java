@@ -12,6 +12,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.tallystick.codecs.types.TradingPhase;
+import org.tallystick.testing.Seeded;
 
 /** Random books: price, volume, surplus and allocation of an auction against the rule written out plainly. */
 class EquilibriumPriceTest {

@@ -17,6 +17,7 @@ import org.tallystick.codecs.types.TimeInForce;
 import org.tallystick.engine.book.Orders;
 import org.tallystick.engine.request.MassCancel;
 import org.tallystick.engine.request.NewOrder;
+import org.tallystick.testing.Seeded;
 
 /** A market that is restored from the state of another goes on like it. */
 class ExchangeStateTest {

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.tallystick.codecs.types.TradingPhase;
+import org.tallystick.testing.Seeded;
 
 /** Matching rules, section 1: the greatest quantities, the widest prices, the longest queues. */
 class ExtremesTest {

@@ -14,6 +14,7 @@ import org.tallystick.engine.request.InstrumentDefinition;
 import org.tallystick.engine.request.MassCancel;
 import org.tallystick.engine.request.NewOrder;
 import org.tallystick.engine.request.OrderChange;
+import org.tallystick.testing.Seeded;
 
 /** A random request to a market, which does not know what the market holds, so that any part of a sequence is one. */
 record MarketCommand(

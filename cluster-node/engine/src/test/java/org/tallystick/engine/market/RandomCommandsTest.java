@@ -19,6 +19,7 @@ import org.tallystick.codecs.types.ClockMode;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.codecs.types.TradingPhase;
 import org.tallystick.engine.book.Orders;
+import org.tallystick.testing.Seeded;
 
 /** Random commands of every kind: the market stays consistent, conserves quantities, and repeats itself. */
 class RandomCommandsTest {
@@ -70,7 +71,7 @@ class RandomCommandsTest {
     @Test
     void shouldReachEveryKindOfEventAndRefusal() {
         Set<String> seen = new HashSet<>();
-        for (int seed = 1; seed <= 60; seed++) {
+        for (long seed : Seeded.seeds(60)) {
             Bounds bounds = new Bounds(ClockMode.LOG, seed % 2 == 0 ? 30 : PLENTY, 2, 2);
             List<MarketCommand> commands = MarketCommand.sequence(new Random(seed), LENGTH, seed % 4 < 2);
             for (String line : run(bounds, 1, commands)) {

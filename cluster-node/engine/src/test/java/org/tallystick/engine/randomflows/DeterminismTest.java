@@ -27,32 +27,33 @@ import org.tallystick.engine.seededbugs.PlantedDifference;
 @Tag("process")
 class DeterminismTest {
     private static final int MAX_SECONDS = 60;
+    private static final List<String> HASHES = FixedLog.hashes();
 
     @Test
     void shouldGiveTheSameHashesInterpreted() throws Exception {
-        assertEquals(FixedLog.hashes(), run(Path.of(System.getProperty("java.home")), "-Xint"));
+        assertEquals(HASHES, run(Path.of(System.getProperty("java.home")), "-Xint"));
     }
 
     @Test
     void shouldGiveTheSameHashesWithAnotherCollectorAndHeap() throws Exception {
         Path home = Path.of(System.getProperty("java.home"));
-        assertEquals(FixedLog.hashes(), run(home, "-XX:+UseSerialGC", "-Xmx256m"));
-        assertEquals(FixedLog.hashes(), run(home, "-XX:+UseParallelGC", "-Xmx1g", "-XX:-UseCompressedOops"));
+        assertEquals(HASHES, run(home, "-XX:+UseSerialGC", "-Xmx256m"));
+        assertEquals(HASHES, run(home, "-XX:+UseParallelGC", "-Xmx1g", "-XX:-UseCompressedOops"));
     }
 
     @Test
     void shouldGiveTheSameHashesOnAnotherJdk() throws Exception {
         String home = System.getProperty("tallystick.other.jdk", System.getenv("TALLYSTICK_OTHER_JDK"));
         assumeTrue(home != null && !home.isEmpty(), "no other JDK is named");
-        assertEquals(FixedLog.hashes(), run(Path.of(home)));
+        assertEquals(HASHES, run(Path.of(home)));
     }
 
     @Test
     void shouldGiveOtherHashesWithAPlantedDifference(@TempDir Path folder) throws Exception {
         assertTrue(PlantedDifference.writeTo(folder) > 0);
         List<String> planted = runBehind(folder);
-        assertEquals(FixedLog.hashes().size(), planted.size());
-        assertNotEquals(FixedLog.hashes(), planted);
+        assertEquals(HASHES.size(), planted.size());
+        assertNotEquals(HASHES, planted);
     }
 
     /** With a folder in front of the class path. */
@@ -60,7 +61,7 @@ class DeterminismTest {
         return run(
                 Path.of(System.getProperty("java.home")),
                 folder + System.getProperty("path.separator") + classPath(),
-                List.of());
+                List.of("-XX:TieredStopAtLevel=1"));
     }
 
     private static List<String> run(Path javaHome, String... options) throws IOException, InterruptedException {

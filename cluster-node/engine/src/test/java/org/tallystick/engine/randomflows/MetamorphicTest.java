@@ -19,6 +19,7 @@ import org.tallystick.engine.reference.MarketTerms;
 import org.tallystick.engine.reference.Request;
 import org.tallystick.engine.reference.StatedTerm;
 import org.tallystick.engine.undertest.ExchangeUnderTest;
+import org.tallystick.testing.Seeded;
 
 /** What must happen follows from what happened in another market, without any other word about the rules. */
 class MetamorphicTest {
@@ -38,7 +39,7 @@ class MetamorphicTest {
 
     /** Fails with the shortest part of a flow that shows it. */
     private static void forEachFlow(UnaryOperator<Flow> prepare, Consumer<Flow> trial) {
-        for (int seed = 1; seed <= FLOWS; seed++) {
+        for (long seed : Seeded.seeds(FLOWS)) {
             Flow flow = prepare.apply(FlowMaker.make(seed, REQUESTS, false));
             if (fails(flow, trial)) {
                 Flow least = Shrinker.shrink(flow, part -> fails(part, trial));
@@ -130,7 +131,7 @@ class MetamorphicTest {
     @Test
     @Tag("slow")
     void shouldHappenInEachInstrumentAsIfItWereAlone() {
-        for (int seed = 1; seed <= FLOWS; seed++) {
+        for (long seed : Seeded.seeds(FLOWS)) {
             Dice dice = new Dice(seed);
             List<Flow> alone = new ArrayList<>();
             for (int id = 1; id <= 3; id++) {

@@ -10,6 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.tallystick.engine.reference.RareCase;
 import org.tallystick.engine.undertest.EngineUnderTest;
 import org.tallystick.engine.undertest.ExchangeUnderTest;
+import org.tallystick.testing.Seeded;
 
 /**
  * Random flows through the engine and through the reference: every event is the same. {@code
@@ -19,7 +20,7 @@ import org.tallystick.engine.undertest.ExchangeUnderTest;
 class RandomFlowsTest {
     private static final int FLOWS = Integer.getInteger("tallystick.random.flows", 800);
     private static final boolean ALL_WITH_MONEY = Boolean.getBoolean("tallystick.random.money");
-    private static final long FIRST_SEED = Long.getLong("tallystick.random.seed", 1);
+    private static final long FIRST_SEED = Seeded.seed("tallystick.random.seed", 1);
     private static final int REQUESTS = 500;
     /** Flows with money or controls go through the whole engine. Of the others, one in so many does. */
     private static final int WHOLE_ENGINE = 5;

@@ -24,6 +24,7 @@ import org.tallystick.engine.reference.MarketView;
 import org.tallystick.engine.reference.Request;
 import org.tallystick.engine.reference.StatedTerms;
 import org.tallystick.engine.undertest.ExchangeUnderTest;
+import org.tallystick.testing.Seeded;
 
 /** A difference is shown by a case that a reader can follow, in a file that can be run. */
 class ShrinkerTest {
@@ -86,7 +87,7 @@ class ShrinkerTest {
 
     /** The shrinker stops at a local minimum. In this flow each one has four requests, and a flow file can say them. */
     private static Flow randomBidsAndOneSale() {
-        Random random = new Random(1);
+        Random random = new Random(Seeded.seed(1));
         List<Request> requests = new ArrayList<>(List.of(new Request.ChangePhase(1, TradingPhase.CONTINUOUS)));
         for (int id = 1; id <= 200; id++) {
             requests.add(order(1, id, Side.BUY, 1 + random.nextInt(9), 1 + random.nextInt(9)));

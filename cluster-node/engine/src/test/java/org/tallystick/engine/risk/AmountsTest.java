@@ -7,6 +7,7 @@ import java.math.BigInteger;
 import java.math.RoundingMode;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
+import org.tallystick.testing.Seeded;
 
 /** The amounts of limits against big numbers. */
 class AmountsTest {
@@ -19,7 +20,7 @@ class AmountsTest {
 
     @Test
     void shouldRoundUpAndSaturateWithAnyDecimals() {
-        SplittableRandom random = new SplittableRandom(26);
+        SplittableRandom random = new SplittableRandom(Seeded.seed(26));
         for (int i = 0; i < 50_000; i++) {
             int priceDecimals = random.nextInt(19);
             int qtyDecimals = random.nextInt(19);

@@ -7,6 +7,7 @@ import java.util.Random;
 import java.util.stream.Stream;
 import org.tallystick.codecs.types.CancelOnDisconnect;
 import org.tallystick.codecs.types.ClockMode;
+import org.tallystick.testing.Seeded;
 
 /** Random lives of a few sessions under cancel-on-disconnect, held against a model that looks at all of them each time. */
 public final class RandomWindows {
@@ -44,14 +45,14 @@ public final class RandomWindows {
     private long patienceNs;
     private long seenNs = timeNs;
 
-    private RandomWindows(int seed) {
+    private RandomWindows(long seed) {
         random = new Random(seed);
         flow = seed % 3 == 0;
     }
 
     /** What was expected and not seen in the first of so many lives that went wrong, or null where none did. */
     public static String look(int seeds) {
-        for (int seed = 1; seed <= seeds; seed++) {
+        for (long seed : Seeded.seeds(seeds)) {
             String difference;
             try {
                 difference = new RandomWindows(seed).live();

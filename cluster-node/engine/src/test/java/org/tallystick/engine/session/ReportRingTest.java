@@ -10,6 +10,7 @@ import java.util.ArrayDeque;
 import java.util.Random;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
+import org.tallystick.testing.Seeded;
 
 /** The last reports of a session, within its room and everybody's. */
 class ReportRingTest {
@@ -75,8 +76,7 @@ class ReportRingTest {
 
     @Test
     void shouldHoldWhatASimpleQueueHolds() {
-        long seed = Long.getLong("tallystick.seed", System.nanoTime());
-        System.out.println("ReportRingTest seed " + seed);
+        long seed = Seeded.seed(1);
         Random random = new Random(seed);
         for (int round = 0; round < 60; round++) {
             int limit = 4096 + random.nextInt(30_000);

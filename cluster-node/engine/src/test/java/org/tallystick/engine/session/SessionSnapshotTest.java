@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.tallystick.codecs.types.CancelOnDisconnect;
 import org.tallystick.engine.SnapshotSink;
 import org.tallystick.engine.snapshot.SnapshotException;
+import org.tallystick.testing.Seeded;
 
 /** A node that was restored from a snapshot goes on exactly as one that never stopped; a damaged snapshot is refused. */
 class SessionSnapshotTest {
@@ -31,8 +32,7 @@ class SessionSnapshotTest {
     @Tag("slow")
     void shouldGoOnTheSameWhereverItIsCut() {
         // Not every seed draws all the outcomes that are required below.
-        long seed = Long.getLong("tallystick.seed", 1);
-        System.out.println("SessionSnapshotTest seed " + seed);
+        long seed = Seeded.seed(1);
         Random random = new Random(seed);
         List<Input> inputs = new ArrayList<>();
         List<List<String>> expected = new ArrayList<>();
@@ -202,8 +202,7 @@ class SessionSnapshotTest {
 
     @Test
     void shouldRefuseADamagedSnapshotByItsOwnException() {
-        long seed = Long.getLong("tallystick.seed", System.nanoTime());
-        System.out.println("SessionSnapshotTest seed " + seed);
+        long seed = Seeded.seed(1);
         Random random = new Random(seed);
         List<byte[]> messages = busy(random).snapshot();
         int refused = 0;

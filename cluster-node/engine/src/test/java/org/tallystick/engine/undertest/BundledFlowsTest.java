@@ -18,6 +18,7 @@ import org.tallystick.codecs.entry.OrderReduceRequestEncoder;
 import org.tallystick.engine.randomflows.Flow;
 import org.tallystick.engine.randomflows.FlowMaker;
 import org.tallystick.engine.reference.Request;
+import org.tallystick.testing.Seeded;
 
 /** Random flows give the same events and reports however their commands are bundled. */
 final class BundledFlowsTest {
@@ -36,8 +37,8 @@ final class BundledFlowsTest {
     @ValueSource(booleans = {true, false})
     void shouldGiveTheSameEventsAndReports(boolean joins) {
         int joinedFrames = 0;
-        for (int seed = 1; seed <= FLOWS; seed++) {
-            Flow flow = switch (seed % 3) {
+        for (long seed : Seeded.seeds(FLOWS)) {
+            Flow flow = switch ((int) (seed % 3)) {
                 case 0 -> FlowMaker.makeWithCover(seed, REQUESTS);
                 case 1 -> FlowMaker.makeControlled(seed, REQUESTS).underNewestRules();
                 default -> FlowMaker.make(seed, REQUESTS, true).underNewestRules();

@@ -26,6 +26,7 @@ import org.tallystick.codecs.schema.FieldKind;
 import org.tallystick.codecs.schema.WireField;
 import org.tallystick.codecs.schema.WireMessage;
 import org.tallystick.codecs.schema.WireSchema;
+import org.tallystick.testing.Seeded;
 
 /** What the leader concludes about a client, and what it then sends. */
 final class OlderMessagesTest {
@@ -91,7 +92,7 @@ final class OlderMessagesTest {
 
     @Test
     void shouldStayWithinTheBytesOfAMalformedMessage() {
-        Random random = new Random(1);
+        Random random = new Random(Seeded.seed(1));
         for (int i = 0; i < 20_000; i++) {
             byte[] bytes = new byte[random.nextInt(200)];
             for (int at = 0; at < bytes.length; at += 2) {

@@ -18,6 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.tallystick.codecs.Rules;
 import org.tallystick.codecs.types.ClockMode;
+import org.tallystick.testing.Seeded;
 
 /** Shares and delays in a simulated cluster, in which a commit takes a fixed time, and the engine 5 µs for an order. */
 class FairQueuingTest {
@@ -33,7 +34,7 @@ class FairQueuingTest {
     private final ClientMessage appended = new ClientMessage();
     private final List<Client> clients = new ArrayList<>();
     private final Deque<Entry> log = new ArrayDeque<>();
-    private final Random random = new Random(1);
+    private final Random random = new Random(Seeded.seed(1));
     private long commitNs = 1_000_000;
     private long jitterNs;
     private long nowNs;

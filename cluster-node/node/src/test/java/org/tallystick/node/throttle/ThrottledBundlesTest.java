@@ -15,6 +15,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 import org.tallystick.codecs.bundle.BundleWriter;
 import org.tallystick.codecs.types.ClockMode;
+import org.tallystick.testing.Seeded;
 
 /** A bundle gains its sender nothing over the others. The figures are those of {@link ThrottleTest}. */
 final class ThrottledBundlesTest {
@@ -103,7 +104,7 @@ final class ThrottledBundlesTest {
 
     @Test
     void shouldLoseAndRepeatNothingWhileTheLogIsFull() {
-        Random random = new Random(1);
+        Random random = new Random(Seeded.seed(1));
         int[] taken = {0};
         leader.run(300, () -> {
             leader.isLogFull = random.nextBoolean();

@@ -15,6 +15,7 @@ import org.tallystick.codecs.Rules;
 import org.tallystick.codecs.bundle.internal.BundledRows;
 import org.tallystick.codecs.entry.KillRequestDecoder;
 import org.tallystick.codecs.types.ClockMode;
+import org.tallystick.testing.Seeded;
 
 /** Rows enter the log as they came, and evade no rate. The figures are those of {@link ThrottleTest}. */
 class ThrottledRowsTest {
@@ -41,7 +42,7 @@ class ThrottledRowsTest {
     void shouldSplitRowsIntoRowsAtALimitAndLoseNoneWhileTheLogIsFull() {
         leader.limit(FLOODER, 100);
         repeat(100, () -> leader.rows(FLOODER, ORDERS));
-        Random random = new Random(1);
+        Random random = new Random(Seeded.seed(1));
 
         leader.run(3_000, () -> {
             leader.isLogFull = random.nextBoolean();

@@ -34,6 +34,7 @@ import org.tallystick.codecs.feed.ReaderRequestEncoder;
 import org.tallystick.codecs.feed.ReaderRequestKind;
 import org.tallystick.codecs.types.ExecType;
 import org.tallystick.testing.Damage;
+import org.tallystick.testing.Seeded;
 
 /** A history of many small segments. Report N is of event 10 N. Order K is entered by report 2 K - 1, and ended 101 later. */
 class HistoryTest {
@@ -145,7 +146,7 @@ class HistoryTest {
 
     @Test
     void shouldNeverMisreadAFileThatIsCutOffOrHasAWrongByte() throws IOException {
-        long seed = Long.getLong("seed", 1);
+        long seed = Seeded.seed(1);
         Random random = new Random(seed);
         append(open(0), 1, 200);
         Map<Path, byte[]> files = new TreeMap<>();
@@ -188,7 +189,7 @@ class HistoryTest {
         Path file = folder.resolve("start");
         NumberFile.write(file, 1, -1_234_567);
         byte[] bytes = Files.readAllBytes(file);
-        Random random = new Random(1);
+        Random random = new Random(Seeded.seed(1));
         for (int round = 0; round < 500; round++) {
             Files.write(file, Damage.of(bytes, random));
             assertThrows(DamageException.class, () -> NumberFile.read(file));

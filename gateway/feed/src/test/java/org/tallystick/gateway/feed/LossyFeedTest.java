@@ -27,6 +27,7 @@ import org.tallystick.node.Threading;
 import org.tallystick.node.local.LocalCluster;
 import org.tallystick.node.local.LocalClusterConfig;
 import org.tallystick.testing.Polling;
+import org.tallystick.testing.Seeded;
 import org.tallystick.testing.TestJvm;
 
 /** Three nodes and two feed processes, of which a reader loses a tenth of all datagrams. */
@@ -108,7 +109,7 @@ class LossyFeedTest {
             startFeed(cluster, 1);
             PublicFeedConfig lines = exchange.publicFeedConfig();
             ReaderState whole = new ReaderState();
-            try (Venue venue = new Venue(exchange, 1);
+            try (Venue venue = new Venue(exchange, Seeded.seed(1));
                     MarketFeed events = whole.feed().connect(exchange.eventStreamConfig());
                     MarketFeed reader = new MarketFeed()
                             .connect(

@@ -79,6 +79,7 @@ import org.tallystick.embedded.EmbeddedExchange;
 import org.tallystick.node.Durability;
 import org.tallystick.testing.Damage;
 import org.tallystick.testing.Polling;
+import org.tallystick.testing.Seeded;
 
 /** A feed process beside an exchange, and readers with all kinds of keys. */
 @Tag("slow")
@@ -512,7 +513,7 @@ class OwnViewTest {
         venue.trade(100);
         assertHasAllReports();
         server.close();
-        Random random = new Random(Long.getLong("seed", 1));
+        Random random = new Random(Seeded.seed(1));
         byte[] state = Files.readAllBytes(folder.resolve("state"));
         for (int round = 0; round < 500; round++) {
             assertThrows(IllegalArgumentException.class, () -> ReaderState.restore(Damage.of(state, random)));

@@ -9,7 +9,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.tallystick.client.FrameReader;
 import org.tallystick.client.GenesisParameters;
 import org.tallystick.client.market.ReaderState;
@@ -20,6 +20,7 @@ import org.tallystick.codecs.types.ClockMode;
 import org.tallystick.codecs.types.InstrumentKind;
 import org.tallystick.codecs.types.TradingPhase;
 import org.tallystick.flow.run.EngineSession;
+import org.tallystick.testing.Seeded;
 
 /** Two flows that differ only in what participants hide give the same public feed. */
 class PublicBytesTest {
@@ -31,8 +32,12 @@ class PublicBytesTest {
 
     private record Run(List<String> packets, long runningHash, long trades) {}
 
+    static long[] seeds() {
+        return Seeded.seeds(5);
+    }
+
     @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3, 4, 5})
+    @MethodSource("seeds")
     void shouldNotDependOnOwnersSleepingStopsReservesOrAlerts(long seed) {
         Run one = run(seed, 1);
         Run other = run(seed, 2);

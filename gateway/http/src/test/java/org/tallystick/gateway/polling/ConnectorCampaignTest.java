@@ -36,12 +36,13 @@ import org.tallystick.connector.PollingConnector;
 import org.tallystick.gateway.Gateway;
 import org.tallystick.gateway.GatewayFixture;
 import org.tallystick.node.local.TestPorts;
+import org.tallystick.testing.Seeded;
 
 /** Two connectors trade with each other through unruly proxies, while their gateways restart. The events judge them. */
 @Tag("slow")
 final class ConnectorCampaignTest {
     private static final int ORDERS = Integer.getInteger("tallystick.orders", 2000);
-    private static final long SEED = Long.getLong("tallystick.seed", 1);
+    private static final long SEED = Seeded.seed(1);
     private static final int RESTARTS = Math.min(8, 1 + ORDERS / 2000);
     private static final Duration PATIENCE = Duration.ofSeconds(90);
 

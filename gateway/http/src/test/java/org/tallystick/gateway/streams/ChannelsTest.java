@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.tallystick.codecs.types.TradingPhase;
 import org.tallystick.gateway.socket.SocketLimits;
+import org.tallystick.testing.Seeded;
 
 class ChannelsTest {
     static final String[] ALL = {
@@ -39,7 +40,7 @@ class ChannelsTest {
     @Test
     @Tag("slow")
     void shouldShowTheBooksOfTheEngineToAReaderWhoChangesGateways() throws Exception {
-        for (int seed = 1; seed <= Integer.getInteger("tallystick.streams.days", 1); seed++) {
+        for (long seed : Seeded.seeds(Integer.getInteger("tallystick.streams.days", 1))) {
             EngineDay day = new EngineDay(4_000, seed);
             try (StreamServer one = new StreamServer(day);
                     StreamServer other = new StreamServer(day)) {

@@ -47,6 +47,7 @@ import org.tallystick.gateway.market.SavedMarket;
 import org.tallystick.gateway.market.Sparse;
 import org.tallystick.gateway.socket.SocketLimits;
 import org.tallystick.testing.Damage;
+import org.tallystick.testing.Seeded;
 
 /** A market and a store that begin with a state, beside ones that have read every event. */
 final class MarketFromStateTest {
@@ -182,7 +183,7 @@ final class MarketFromStateTest {
         try (StreamServer server = new StreamServer(busyDay(), WINDOW, SocketLimits.DEFAULT)) {
             saved.save(server.market);
             byte[] bytes = Files.readAllBytes(file);
-            Random random = new Random(Long.getLong("seed", 1));
+            Random random = new Random(Seeded.seed(1));
             for (int round = 1; round <= 200; round++) {
                 Files.write(file, Damage.of(bytes, random));
                 assertNull(saved.load(WINDOW));

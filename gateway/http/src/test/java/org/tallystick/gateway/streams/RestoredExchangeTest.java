@@ -144,7 +144,7 @@ class RestoredExchangeTest {
     private WebClient startGateway() {
         gateway = Gateway.launch(GatewayConfig.of(exchange, GatewayFixture.OPERATOR, folder.resolve("gateway"))
                 .port(TestPorts.free())
-                .timeout(Duration.ofSeconds(30))
+                .timeout(Duration.ofSeconds(10))
                 .log(log::add)
                 .build());
         return new WebClient(gateway.address()).bearing(token);

@@ -18,6 +18,7 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.tallystick.testing.Seeded;
 
 /** Books that a client builds from market data, against the orders that the exchange lists to their owner. */
 @Tag("slow")
@@ -66,7 +67,7 @@ class FixMarketDataTest extends FixDialogs {
         firm.send("V", REQUEST + "262=top|264=3|265=1").expect("35=W");
         firm.send("V", REQUEST + "262=full|264=2|265=0").expect("35=W");
         long traded = 0;
-        Random random = new Random(1);
+        Random random = new Random(Seeded.seed(1));
         for (int i = 0; i < 400; i++) {
             int side = 1 + random.nextInt(2);
             String terms = "|54=" + side + "|38=" + (1 + random.nextInt(9)) + "|40=2|44="

@@ -37,6 +37,7 @@ import org.tallystick.gateway.fix.FixConfig;
 import org.tallystick.gateway.fix.FixFixture;
 import org.tallystick.gateway.fix.FixGateway;
 import org.tallystick.gateway.fix.RawFixClient;
+import org.tallystick.testing.Seeded;
 
 /** Bad clients, with and without TLS. Those that wait for a timeout begin first, so all other cases run beside them. */
 @Tag("process")
@@ -232,7 +233,7 @@ class BadInputTest {
     /** The client checks each answer against the stock dictionary. A failure of the gateway would be a warning. */
     @Test
     void messagesWithRandomFieldsGetValidAnswers() throws IOException {
-        long seed = Long.getLong("tallystick.seed", 1);
+        long seed = Seeded.seed(1);
         Random random = new Random(seed);
         try (RawFixClient client = venue.client("BOB.random").logOn(plain)) {
             for (int i = 0; i < Integer.getInteger("tallystick.messages", 100); i++) {
