@@ -13,7 +13,7 @@ import org.tallystick.client.EventStreamReader;
 import org.tallystick.client.EventText;
 import org.tallystick.codecs.events.MessageHeaderDecoder;
 import org.tallystick.codecs.events.OrderAcceptedDecoder;
-import org.tallystick.flow.run.ClusterAccess;
+import org.tallystick.embedded.RemoteExchange;
 import org.tallystick.testing.Polling;
 
 /** The event stream of a cluster, as a consumer reads it. */
@@ -27,9 +27,9 @@ final class RecordedEvents implements EventHandler {
     private RecordedEvents() {}
 
     /** Reads up to an event. */
-    static RecordedEvents read(ClusterAccess access, long untilSeq) {
+    static RecordedEvents read(RemoteExchange exchange, long untilSeq) {
         RecordedEvents events = new RecordedEvents();
-        try (EventStreamReader reader = access.events(events)) {
+        try (EventStreamReader reader = exchange.events(events)) {
             assertTrue(
                     reader.pollUntil(untilSeq, Polling.TIMEOUT),
                     () -> "event " + untilSeq + " is read, so far until " + (reader.nextSeq() - 1) + ", "

@@ -18,6 +18,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.agrona.CloseHelper;
+import org.tallystick.embedded.RemoteExchange;
 import org.tallystick.flow.run.ClusterAccess;
 import org.tallystick.node.ClientDriver;
 import org.tallystick.node.Member;
@@ -247,8 +248,9 @@ final class TestCluster implements AutoCloseable {
 
     /** Reads the event stream up to an event. */
     RecordedEvents events(long untilSeq) {
-        try (ClusterAccess access = access()) {
-            return RecordedEvents.read(access, untilSeq);
+        try (RemoteExchange exchange =
+                RemoteExchange.at(members()).timeout(Polling.TIMEOUT).open()) {
+            return RecordedEvents.read(exchange, untilSeq);
         }
     }
 
