@@ -46,3 +46,9 @@ done < <(grep -roE --include='*.md' '\]\([^)# ]+' . | grep -vE '\]\([a-z]+:')
 echo "check-archive: version $version; all $links relative links of the manual resolve"
 
 bin/tally demo --count 4000 --durability memory
+
+# A program with only lib/* logs warnings to standard error, and nothing else.
+echo 'class Log { public static void main(String[] a) {
+    var log = org.slf4j.LoggerFactory.getLogger("user"); log.debug("hidden"); log.warn("shown"); } }' >"$unpacked/Log.java"
+[[ -z $("$java" -cp "$unpacked/lib/*" "$unpacked/Log.java" 2>"$unpacked/log") ]]
+[[ $(grep ' user: ' "$unpacked/log") == *'Z WARN user: shown' && $(<"$unpacked/log") != *hidden* ]]
