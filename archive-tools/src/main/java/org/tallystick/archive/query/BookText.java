@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.tallystick.archive.internal.TextTable;
 import org.tallystick.archive.source.Text;
 
 /** Prints the state of a market for people. */
@@ -43,9 +44,9 @@ public record BookText(BookAt at, PrintWriter out) {
     }
 
     private void instruments() {
-        TextRows rows = new TextRows("<instrument", "<phase", "last", "bid", "ask", "orders");
+        TextTable rows = new TextTable("instrument", "phase", "last", "bid", "ask", "orders");
         for (BookAt.Book book : at.instruments()) {
-            rows.add(
+            rows.row(
                     book.symbol(),
                     book.phase().name(),
                     Objects.requireNonNullElse(book.lastPrice(), NONE),
@@ -54,7 +55,7 @@ public record BookText(BookAt at, PrintWriter out) {
                     Text.count(book.orders()));
         }
         out.println();
-        rows.print(out, "");
+        rows.print(out, "", "instrument", "phase");
     }
 
     private static String best(List<BookAt.Level> side) {
@@ -67,11 +68,11 @@ public record BookText(BookAt at, PrintWriter out) {
         int levels = Math.max(book.bids().size(), book.asks().size());
         out.println();
         Text.print(out, "%s: best %d levels of each side%n", book.symbol(), levels);
-        TextRows rows = new TextRows("orders", "quantity", "bid", "<|", "<ask", "quantity", "orders");
+        TextTable rows = new TextTable("orders", "quantity", "bid", "|", "ask", "quantity", "orders");
         for (int i = 0; i < levels; i++) {
             BookAt.Level bid = i < book.bids().size() ? book.bids().get(i) : null;
             BookAt.Level ask = i < book.asks().size() ? book.asks().get(i) : null;
-            rows.add(
+            rows.row(
                     bid == null ? "" : Text.count(bid.orders()),
                     bid == null ? "" : bid.quantity(),
                     bid == null ? "" : bid.price(),
@@ -80,7 +81,7 @@ public record BookText(BookAt at, PrintWriter out) {
                     ask == null ? "" : ask.quantity(),
                     ask == null ? "" : Text.count(ask.orders()));
         }
-        rows.print(out, INDENT);
+        rows.print(out, INDENT, "|", "ask");
         if (book.ordersOutside() > 0) {
             Text.print(out, "%sorders outside the book: %,d%n", INDENT, book.ordersOutside());
         }
@@ -97,11 +98,10 @@ public record BookText(BookAt at, PrintWriter out) {
     }
 
     private void sessions() {
-        TextRows rows =
-                new TextRows("<session", "<attached", "next client", "next report", "<cancel on disconnect", "<window");
+        TextTable rows = new TextTable("session", "attached", "next client", "next report", "cancel on disconnect", "window");
         for (BookAt.Attachment session : at.sessions()) {
             long windowMs = TimeUnit.NANOSECONDS.toMillis(session.cancelWindowNs());
-            rows.add(
+            rows.row(
                     session.session(),
                     session.connectionId() == null ? "no" : "connection " + session.connectionId(),
                     Text.count(session.nextClientSeq()),
@@ -111,7 +111,7 @@ public record BookText(BookAt at, PrintWriter out) {
                             + (session.isCancelWindowRunning() ? ", running" : ""));
         }
         out.println();
-        rows.print(out, "");
+        rows.print(out, "", "session", "attached", "cancel on disconnect", "window");
     }
 
     private void openOrders() {

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.Locale;
+import org.tallystick.archive.internal.TextTable;
 import org.tallystick.archive.source.Text;
 import org.tallystick.codecs.events.MessageHeaderDecoder;
 import org.tallystick.codecs.events.OrderRejectedDecoder;
@@ -61,24 +62,23 @@ public record OrderLives(List<OrderLife> orders, List<Rejected> rejected, String
         if (!rejected.isEmpty()) {
             out.print(orders.isEmpty() ? "" : System.lineSeparator());
             out.println("refused new orders of this client order id");
-            TextRows rows = new TextRows("<engine time", "event", "log position", "<what", "<cause");
-            rejected.forEach(each -> rows.add(
+            TextTable rows = new TextTable("engine time", "event", "log position", "what", "cause");
+            rejected.forEach(each -> rows.row(
                     each.at.engineTime(),
                     Text.count(each.at.seq()),
                     Text.count(each.at.logPosition()),
                     each.what,
                     each.cause));
-            rows.print(out, "  ");
+            rows.print(out, "  ", "engine time", "what", "cause");
         }
         out.flush();
     }
 
     private static void print(OrderLife order, PrintWriter out) {
-        TextRows rows =
-                new TextRows("<engine time", "event", "log position", "price", "open", "filled", "<what", "<cause");
+        TextTable rows = new TextTable("engine time", "event", "log position", "price", "open", "filled", "what", "cause");
         String noPrice = order.ordType() == OrdType.PEGGED ? "-" : "market";
         for (OrderLife.Step step : order.events()) {
-            rows.add(
+            rows.row(
                     step.at().engineTime(),
                     Text.count(step.at().seq()),
                     Text.count(step.at().logPosition()),
@@ -88,7 +88,7 @@ public record OrderLives(List<OrderLife> orders, List<Rejected> rejected, String
                     step.what(),
                     step.cause());
         }
-        rows.print(out, "  ");
+        rows.print(out, "  ", "engine time", "what", "cause");
         String average = order.averagePrice() == null ? "" : " at " + order.averagePrice() + " on average";
         String reason = order.cancelReason() == null ? "" : " (" + order.cancelReason() + ")";
         Text.print(

@@ -2,6 +2,7 @@ package org.tallystick.terminal.cluster;
 
 import java.nio.file.Path;
 import org.tallystick.archive.backup.Backup;
+import org.tallystick.archive.internal.TextTable;
 import org.tallystick.archive.purge.KeptPart;
 import org.tallystick.archive.purge.PurgeJob;
 import org.tallystick.archive.purge.PurgePlan;
@@ -11,7 +12,6 @@ import org.tallystick.terminal.console.ExitCodes;
 import org.tallystick.terminal.console.Figures;
 import org.tallystick.terminal.console.Progress;
 import org.tallystick.terminal.console.TallyCommand;
-import org.tallystick.terminal.console.TextTable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;

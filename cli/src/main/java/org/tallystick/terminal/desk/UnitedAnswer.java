@@ -11,8 +11,8 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.tallystick.admin.ShardException;
 import org.tallystick.admin.ShardResults;
+import org.tallystick.archive.internal.TextTable;
 import org.tallystick.codecs.types.RejectReason;
-import org.tallystick.terminal.console.TextTable;
 
 /** Collects what a command prints for each shard, and makes one answer of it. */
 final class UnitedAnswer {

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
+import org.tallystick.archive.internal.TextTable;
 import org.tallystick.client.clearing.Position;
 import org.tallystick.client.market.AccountPosition;
 import org.tallystick.client.market.DropCopyListener;
@@ -31,7 +32,6 @@ import org.tallystick.flow.paper.PaperStatement.CloseOut;
 import org.tallystick.flow.paper.PaperStatement.Deleveraging;
 import org.tallystick.flow.paper.PaperStatement.Funds;
 import org.tallystick.flow.paper.PaperStatements;
-import org.tallystick.terminal.console.TextTable;
 
 /** What {@code tally paper} prints: how to join, and the fills and positions of everybody but the flow. */
 final class PaperScreen implements DropCopyListener, MarketListener {

@@ -2,10 +2,10 @@ package org.tallystick.terminal.money;
 
 import java.util.ArrayList;
 import java.util.List;
+import org.tallystick.archive.internal.TextTable;
 import org.tallystick.client.clearing.Balance;
 import org.tallystick.client.clearing.LedgerView;
 import org.tallystick.client.trading.NameDirectory;
-import org.tallystick.terminal.console.TextTable;
 import org.tallystick.terminal.desk.AboutAccounts;
 import org.tallystick.terminal.desk.JsonFields;
 import org.tallystick.terminal.desk.ShardScope;

@@ -2,12 +2,12 @@ package org.tallystick.terminal.reference;
 
 import java.util.Collections;
 import java.util.List;
+import org.tallystick.archive.internal.TextTable;
 import org.tallystick.client.clearing.ClearedInstrument;
 import org.tallystick.client.protection.Limit;
 import org.tallystick.codecs.DecimalText;
 import org.tallystick.codecs.clearing.ClearingTerms;
 import org.tallystick.codecs.types.ClearingKind;
-import org.tallystick.terminal.console.TextTable;
 import org.tallystick.terminal.desk.Amounts;
 import org.tallystick.terminal.desk.JsonFields;
 import org.tallystick.terminal.desk.Wording;

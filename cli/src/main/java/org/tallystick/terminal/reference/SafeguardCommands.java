@@ -1,7 +1,7 @@
 package org.tallystick.terminal.reference;
 
+import org.tallystick.archive.internal.TextTable;
 import org.tallystick.client.clearing.ClearedInstrument;
-import org.tallystick.terminal.console.TextTable;
 import org.tallystick.terminal.desk.DeskCommand;
 import org.tallystick.terminal.desk.JsonFields;
 import org.tallystick.terminal.desk.ShardScope;

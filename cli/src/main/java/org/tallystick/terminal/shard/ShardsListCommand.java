@@ -1,13 +1,13 @@
 package org.tallystick.terminal.shard;
 
 import java.util.stream.Collectors;
+import org.tallystick.archive.internal.TextTable;
 import org.tallystick.embedded.RemoteShards;
 import org.tallystick.embedded.ShardFile;
 import org.tallystick.node.Member;
 import org.tallystick.terminal.console.ConnectionOptions;
 import org.tallystick.terminal.console.ExitCodes;
 import org.tallystick.terminal.console.TallyCommand;
-import org.tallystick.terminal.console.TextTable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 

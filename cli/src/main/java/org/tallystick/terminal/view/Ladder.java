@@ -11,11 +11,11 @@ import java.util.stream.Stream;
 import org.jline.utils.AttributedString;
 import org.jline.utils.AttributedStringBuilder;
 import org.jline.utils.AttributedStyle;
+import org.tallystick.archive.internal.TextTable;
 import org.tallystick.client.protection.NextPhase;
 import org.tallystick.client.trading.Tradable;
 import org.tallystick.codecs.schema.OrderNumber;
 import org.tallystick.codecs.types.AggressorSide;
-import org.tallystick.terminal.console.TextTable;
 import org.tallystick.terminal.desk.Wording;
 
 /** Draws a book: asks above the spread and bids below it, with the trades beside them or, without room there, below. */

@@ -1,5 +1,6 @@
-package org.tallystick.terminal.console;
+package org.tallystick.archive.internal;
 
+import java.io.PrintWriter;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -67,6 +68,13 @@ public final class TextTable {
 
     public boolean isEmpty() {
         return rows.size() == 1;
+    }
+
+    /** Prints the {@linkplain #lines(String...) lines}, or nothing if it has only headings. */
+    public void print(PrintWriter out, String indent, String... left) {
+        if (!isEmpty()) {
+            lines(left).forEach(line -> out.println(indent + line));
+        }
     }
 
     /** The lines, where the columns with these headings begin at the left. */

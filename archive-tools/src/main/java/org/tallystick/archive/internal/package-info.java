@@ -1,0 +1,2 @@
+/** What the archive tools share with the command line. It is not part of the API. */
+package org.tallystick.archive.internal;
