@@ -196,7 +196,7 @@ final class TwoShardsTest {
 
         assertEquals(List.of("participant", "participant", "account", "asset", "key", "block"), mend());
 
-        Path old = dir.resolve("old.key");
+        Path old = dir.resolve("viewer.key");
         Typed.alone("keys new " + old + " --participant CY").done();
         seat.type("keys register " + old + " --roles view,trade --shard 0").done();
         seat.type("keys register " + old, "keys register " + old, "shards check")
