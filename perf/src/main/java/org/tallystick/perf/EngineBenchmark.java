@@ -7,7 +7,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import org.tallystick.codecs.MessageLimits;
 import org.tallystick.flow.InstrumentSpec;
 import org.tallystick.flow.generate.FlowGenerator;
 import org.tallystick.flow.generate.FlowProfile;
@@ -45,28 +44,6 @@ public record EngineBenchmark(
     private static final int RESTING_IN_EACH = 1_000;
     /** The other steps of a series show how times grow, and are not judged. */
     private static final int ROUNDS_OF_SERIES = 3;
-
-    /** With no limit, collar, band or schedule set. */
-    public EngineBenchmark(
-            List<FlowProfile> profiles,
-            List<Long> resting,
-            List<Long> instruments,
-            int operations,
-            int rounds,
-            long seed) {
-        this(
-                profiles,
-                resting,
-                instruments,
-                operations,
-                rounds,
-                seed,
-                false,
-                0,
-                ACCOUNTS,
-                MessageLimits.MAX_BUNDLE_COUNT,
-                false);
-    }
 
     @Override
     public void run(Path folder, BenchNotes notes, Listener listener) {

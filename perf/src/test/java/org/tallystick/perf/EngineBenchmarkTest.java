@@ -12,6 +12,7 @@ import java.util.function.Function;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.tallystick.codecs.MessageLimits;
 import org.tallystick.flow.generate.FlowGenerator;
 import org.tallystick.flow.generate.FlowProfile;
 import org.tallystick.perf.report.BenchReport;
@@ -64,7 +65,7 @@ final class EngineBenchmarkTest {
     void shouldJudgeTheMarketOfAProfileAndDrawTheCostOfDepth() throws Exception {
         BenchNotes notes = BenchNotes.begin("engine", dir);
 
-        new EngineBenchmark(List.of(FlowProfile.EQUITY), List.of(100L, 3_000L), List.of(1L, 5L), 2_000, 1, 3)
+        new EngineBenchmark(List.of(FlowProfile.EQUITY), List.of(100L, 3_000L), List.of(1L, 5L), 2_000, 1, 3, false, 0, EngineBenchmark.ACCOUNTS, MessageLimits.MAX_BUNDLE_COUNT, false)
                 .run(null, notes, (stage, unit, done, total) -> {});
 
         BenchRun run = notes.finish();

@@ -25,6 +25,7 @@ import java.util.zip.DeflaterOutputStream;
 import java.util.zip.InflaterInputStream;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.tallystick.codecs.internal.AtomicFile;
+import org.tallystick.codecs.internal.Daemons;
 import org.tallystick.engine.ExchangeEngine;
 import org.tallystick.engine.SnapshotSink;
 import org.tallystick.engine.snapshot.SnapshotException;
@@ -93,11 +94,7 @@ final class StateFile {
         private static final int PIPE_BYTES = 8 << 20;
 
         private final byte[] bytes = new byte[SnapshotSink.MAX_MESSAGE_LENGTH];
-        private final ExecutorService thread = Executors.newSingleThreadExecutor(task -> {
-            Thread writer = new Thread(task, "state-writer");
-            writer.setDaemon(true);
-            return writer;
-        });
+        private final ExecutorService thread = Executors.newSingleThreadExecutor(Daemons.named("state-writer"));
 
         /** Takes an engine's state, after which the engine may continue; gives the place with the sizes of its file. */
         Future<Checkpoint> write(ExchangeEngine engine, Checkpoint place, Path folder) {

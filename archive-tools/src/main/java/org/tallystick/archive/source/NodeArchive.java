@@ -22,6 +22,7 @@ import org.agrona.concurrent.SleepingMillisIdleStrategy;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.tallystick.client.access.AccessRefusedException;
 import org.tallystick.client.transport.ClientCredentials;
+import org.tallystick.codecs.internal.Daemons;
 import org.tallystick.codecs.snapshot.SnapshotFooterDecoder;
 import org.tallystick.node.ClientDriver;
 import org.tallystick.node.Threading;
@@ -121,9 +122,7 @@ public final class NodeArchive implements NodeSource {
                     e);
         }
         refresh();
-        Thread reader = new Thread(this::keepSession, "archive-session");
-        reader.setDaemon(true);
-        reader.start();
+        Daemons.named("archive-session").newThread(this::keepSession).start();
     }
 
     /** Looks again which recordings and snapshots there are; a {@link NodeLostException} if the archive does not answer. */

@@ -14,6 +14,7 @@ import java.util.concurrent.TimeoutException;
 import org.tallystick.archive.backup.Backup;
 import org.tallystick.archive.seal.Checkpoints;
 import org.tallystick.archive.source.JobProgress;
+import org.tallystick.codecs.internal.Daemons;
 import org.tallystick.node.storage.StorageException;
 
 /**
@@ -62,7 +63,7 @@ public final class RecordVerification {
         }
         long beganNs = System.nanoTime();
         int threads = Math.min(MAX_THREADS, Runtime.getRuntime().availableProcessors());
-        ExecutorService executor = Executors.newFixedThreadPool(threads, RecordVerification::thread);
+        ExecutorService executor = Executors.newFixedThreadPool(threads, Daemons.named("verification"));
         try {
             List<NodeExamination> nodes = folders.stream()
                     .map(folder -> new NodeExamination(open(folder), work))
@@ -120,12 +121,6 @@ public final class RecordVerification {
                     + "). Copy the folder with a tool that goes on behind such errors, and verify the copy");
         }
         return cause instanceof RuntimeException failure ? failure : new IllegalStateException(cause);
-    }
-
-    private static Thread thread(Runnable task) {
-        Thread thread = new Thread(task, "verification");
-        thread.setDaemon(true);
-        return thread;
     }
 
     private VerifyReport report(List<NodeExamination> nodes, List<CheckRun> across, long tookNs) {

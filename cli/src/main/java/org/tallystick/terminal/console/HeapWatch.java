@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.locks.LockSupport;
+import org.tallystick.codecs.internal.Daemons;
 import org.tallystick.node.memory.CollectorWatch;
 
 /**
@@ -45,9 +46,7 @@ public final class HeapWatch {
         }
         Exit exit = new Exit(EXIT_CODES.get(command));
         Thread.setDefaultUncaughtExceptionHandler(exit);
-        Thread watching = new Thread(() -> watch(exit), "tally-heap");
-        watching.setDaemon(true);
-        watching.start();
+        Daemons.named("tally-heap").newThread(() -> watch(exit)).start();
     }
 
     private static void watch(Exit exit) {

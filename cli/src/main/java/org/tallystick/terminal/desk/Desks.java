@@ -16,6 +16,7 @@ import org.tallystick.client.access.AccessRefusedException;
 import org.tallystick.codecs.entry.AlertReportDecoder;
 import org.tallystick.codecs.entry.ExecutionReportDecoder;
 import org.tallystick.codecs.entry.TradeBustReportDecoder;
+import org.tallystick.codecs.internal.Daemons;
 import org.tallystick.terminal.console.ConnectionOptions;
 
 /** The connections of one command, or of a whole shell: one for each cluster, key and participant. One thread at a time. */
@@ -142,11 +143,7 @@ public final class Desks implements AutoCloseable {
 
     /** Makes a call that waits without looking at Ctrl-C. What it opens too late is closed. */
     <T> T interruptibly(Supplier<T> call) {
-        CompletableFuture<T> result = CompletableFuture.supplyAsync(call, task -> {
-            Thread thread = new Thread(task, "tally-connect");
-            thread.setDaemon(true);
-            thread.start();
-        });
+        CompletableFuture<T> result = CompletableFuture.supplyAsync(call, task -> Daemons.named("tally-connect").newThread(task).start());
         try {
             while (!result.isDone()) {
                 checkInterrupt();

@@ -12,6 +12,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import org.agrona.CloseHelper;
 import org.tallystick.client.access.SessionLease;
+import org.tallystick.codecs.internal.Daemons;
 import org.tallystick.embedded.RemoteExchange;
 import org.tallystick.embedded.RemoteShards;
 import org.tallystick.embedded.ShardFile;
@@ -113,11 +114,7 @@ final class ShardDesks implements AutoCloseable {
         Worker(Desks all, ShardFile.Entry entry) {
             this.entry = entry;
             desks = new Desks(all, this::isBusy);
-            thread = Executors.newSingleThreadExecutor(task -> {
-                Thread own = new Thread(task, "tally-shard-" + entry.number());
-                own.setDaemon(true);
-                return own;
-            });
+            thread = Executors.newSingleThreadExecutor(Daemons.named("tally-shard-" + entry.number()));
         }
 
         boolean isBusy() {

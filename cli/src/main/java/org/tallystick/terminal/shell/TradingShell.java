@@ -20,6 +20,7 @@ import org.jline.reader.Parser;
 import org.jline.reader.SyntaxError;
 import org.jline.reader.impl.DefaultParser;
 import org.jline.terminal.Terminal;
+import org.tallystick.codecs.internal.Daemons;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.terminal.console.CommandTree;
 import org.tallystick.terminal.console.ConnectionOptions;
@@ -113,9 +114,7 @@ final class TradingShell implements AutoCloseable {
         this.terminal = terminal;
         this.out = PlainWriter.ofOutput(out);
         this.err = PlainWriter.ofErrors(err);
-        Thread keeper = new Thread(this::keepAlive, "tally-shell");
-        keeper.setDaemon(true);
-        keeper.start();
+        Daemons.named("tally-shell").newThread(this::keepAlive).start();
     }
 
     private void keepAlive() {

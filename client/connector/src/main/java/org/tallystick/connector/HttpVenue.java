@@ -25,6 +25,7 @@ import org.tallystick.client.protection.Refusal;
 import org.tallystick.client.trading.Dialog;
 import org.tallystick.client.trading.Ending;
 import org.tallystick.codecs.DecimalText;
+import org.tallystick.codecs.internal.Daemons;
 import org.tallystick.codecs.types.CancelReason;
 import org.tallystick.codecs.types.RejectReason;
 
@@ -44,11 +45,7 @@ public final class HttpVenue implements PolledExchange, AutoCloseable {
     /** The assets that are on a shard. Only the symbol names them, since two shards may use the same number. */
     private final Set<String> onShards = ConcurrentHashMap.newKeySet();
 
-    private final ExecutorService threads = Executors.newCachedThreadPool(job -> {
-        Thread thread = new Thread(job, "connector-http");
-        thread.setDaemon(true);
-        return thread;
-    });
+    private final ExecutorService threads = Executors.newCachedThreadPool(Daemons.named("connector-http"));
     private final String account;
 
     private HttpVenue(GatewayCalls calls, String account) {

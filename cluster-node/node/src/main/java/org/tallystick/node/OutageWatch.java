@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import org.tallystick.codecs.internal.Daemons;
 import org.tallystick.node.local.NodeStatus;
 import org.tallystick.node.status.RemoteCluster;
 
@@ -13,11 +14,7 @@ final class OutageWatch implements AutoCloseable {
     /** An election that needs no further member is usually over by the next look. */
     private static final Duration INTERVAL = Duration.ofSeconds(1);
 
-    private final ScheduledExecutorService looks = Executors.newSingleThreadScheduledExecutor(task -> {
-        Thread thread = new Thread(task, "outage-watch");
-        thread.setDaemon(true);
-        return thread;
-    });
+    private final ScheduledExecutorService looks = Executors.newSingleThreadScheduledExecutor(Daemons.named("outage-watch"));
 
     private boolean wasLeaderless;
     private volatile boolean isOutage;

@@ -1,8 +1,5 @@
 package org.tallystick.codecs.schema;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -12,6 +9,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.StringJoiner;
+import org.tallystick.codecs.internal.Resources;
 import org.tallystick.codecs.types.OrderField;
 import org.tallystick.codecs.types.Topic;
 
@@ -59,7 +57,7 @@ record LinePattern(Scale.Source scale, List<Part> parts, List<Part> others, List
     private static final Map<String, Topic> TOPICS = new HashMap<>();
 
     static {
-        for (String line : read().lines().toList()) {
+        for (String line : Resources.text(LinePattern.class, FILE).lines().toList()) {
             if (line.startsWith(VALUE)) {
                 int name = line.lastIndexOf(' ');
                 VALUES.put(line.substring(VALUE.length(), name), line.substring(name + 1));
@@ -94,14 +92,6 @@ record LinePattern(Scale.Source scale, List<Part> parts, List<Part> others, List
     static List<Part> field(WireMessage message, String name) {
         Parser parser = new Parser(message, '{' + name + '}');
         return parser.sequence(parser.line.length());
-    }
-
-    private static String read() {
-        try (InputStream in = LinePattern.class.getResourceAsStream(FILE)) {
-            return new String(in.readAllBytes(), StandardCharsets.US_ASCII);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 
     private static byte[] ascii(String text) {

@@ -1,9 +1,5 @@
 package org.tallystick.codecs.schema;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
@@ -14,6 +10,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.tallystick.codecs.Rules;
+import org.tallystick.codecs.internal.Resources;
 
 /** The table {@code explanations.txt}: a sentence and rules for each event and reason. */
 public final class Reasons {
@@ -58,7 +55,7 @@ public final class Reasons {
     private static final Map<String, Reason> REASONS = new HashMap<>();
 
     static {
-        for (String line : read().lines().toList()) {
+        for (String line : Resources.text(Reasons.class, "/sbe/explanations.txt").lines().toList()) {
             if (line.startsWith(RULE)) {
                 String[] words = line.substring(RULE.length()).split(" ", 3);
                 RULES.put(words[0], new Rule(words[1], words[2]));
@@ -72,14 +69,6 @@ public final class Reasons {
     }
 
     private Reasons() {}
-
-    private static String read() {
-        try (InputStream in = Reasons.class.getResourceAsStream("/sbe/explanations.txt")) {
-            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-    }
 
     /** Why an event happens, by the name of its message and the reason that it states, or null. */
     public static Reason of(String event, String reason) {

@@ -48,10 +48,6 @@ public record FeedBenchmark(ClusterTerms terms, Duration warmUp, Duration steady
     private static final Duration GRACE = Duration.ofSeconds(30);
     private static final List<String> FEED_FLAGS = List.of("-Xmx512m", "-XX:+UseSerialGC");
 
-    public FeedBenchmark(ClusterTerms terms, Duration warmUp, Duration steady, String mainClass) {
-        this(terms, warmUp, steady, mainClass, null);
-    }
-
     @Override
     public void run(Path folder, BenchNotes notes, Listener listener) throws IOException {
         if (baseline == null) {

@@ -31,13 +31,6 @@ public final class Units {
         };
     }
 
-    /** A median, and the range of the readings behind it: {@code 353 µs (288 µs … 452 µs)}. */
-    static String median(Spread spread, String unit) {
-        String median = value(spread.median(), unit);
-        String range = range(spread, unit);
-        return range.isEmpty() ? median : median + " (" + range + ")";
-    }
-
     /** Least and greatest; empty for a single reading, and where they read the same. */
     static String range(Spread spread, String unit) {
         String least = value(spread.min(), unit);

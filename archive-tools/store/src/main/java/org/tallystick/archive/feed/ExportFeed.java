@@ -19,6 +19,7 @@ import org.tallystick.client.EventHandler;
 import org.tallystick.client.EventStreamConfig.Checkpoint;
 import org.tallystick.client.market.MarketFeed;
 import org.tallystick.codecs.events.FrameHeaderDecoder;
+import org.tallystick.codecs.internal.Daemons;
 import org.tallystick.codecs.schema.Names;
 
 /**
@@ -37,11 +38,7 @@ public final class ExportFeed implements EventHandler, AutoCloseable {
     private final ExportCheckpoint from;
     private final int batchEvents;
     private final boolean hasBooks;
-    private final ExecutorService thread = Executors.newSingleThreadExecutor(task -> {
-        Thread writer = new Thread(task, "export-writer");
-        writer.setDaemon(true);
-        return writer;
-    });
+    private final ExecutorService thread = Executors.newSingleThreadExecutor(Daemons.named("export-writer"));
     private Future<?> written = CompletableFuture.completedFuture(null);
     private RowBatch batch;
     private RowBatch other;

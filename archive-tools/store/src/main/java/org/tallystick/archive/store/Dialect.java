@@ -1,9 +1,5 @@
 package org.tallystick.archive.store;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Matcher;
@@ -11,6 +7,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.tallystick.archive.table.Column;
+import org.tallystick.codecs.internal.Resources;
 import org.tallystick.codecs.schema.FieldKind;
 
 /** How the SQL of the databases differs. */
@@ -71,7 +68,7 @@ public enum Dialect {
     List<String> views() {
         String own = name().toLowerCase(Locale.ROOT);
         String all = Stream.of(own, "trading", "money")
-                .map(part -> resource("views-" + part + ".sql"))
+                .map(part -> Resources.text(Dialect.class, "views-" + part + ".sql").strip())
                 .collect(Collectors.joining("\n\n"))
                 .replaceAll("\n" + own + ":", "\n")
                 .replaceAll("\n(duckdb|postgres):.*", "");
@@ -104,13 +101,5 @@ public enum Dialect {
 
     private String either(String duckdb, String postgres) {
         return this == DUCKDB ? duckdb : postgres;
-    }
-
-    private static String resource(String name) {
-        try (InputStream in = Dialect.class.getResourceAsStream(name)) {
-            return new String(in.readAllBytes(), StandardCharsets.UTF_8).strip();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 }

@@ -2,6 +2,7 @@ package org.tallystick.client.transport;
 
 import java.net.InetSocketAddress;
 import java.util.concurrent.CompletableFuture;
+import org.tallystick.codecs.internal.Daemons;
 
 /** Looks a host up on a thread of its own: a name server can take seconds, and a poll never waits. */
 final class HostLookup {
@@ -13,10 +14,6 @@ final class HostLookup {
         if (hostAndPort.matches("([0-9.]+|.*:.*|localhost):\\d+")) {
             return CompletableFuture.completedFuture(FeedAddress.resolve(hostAndPort));
         }
-        return CompletableFuture.supplyAsync(() -> FeedAddress.resolve(hostAndPort), task -> {
-            Thread thread = new Thread(task, "host-lookup");
-            thread.setDaemon(true);
-            thread.start();
-        });
+        return CompletableFuture.supplyAsync(() -> FeedAddress.resolve(hostAndPort), task -> Daemons.named("host-lookup").newThread(task).start());
     }
 }

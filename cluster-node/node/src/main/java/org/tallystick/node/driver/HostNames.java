@@ -17,6 +17,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.regex.Pattern;
+import org.tallystick.codecs.internal.Daemons;
 
 /**
  * Finds the addresses of hosts on other threads, waiting only a moment: a name server that does not answer would hold
@@ -45,7 +46,7 @@ public final class HostNames implements NameResolverAgent {
             THREAD_IDLE_S,
             TimeUnit.SECONDS,
             new ArrayBlockingQueue<>(MAX_HOSTS),
-            HostNames::newThread);
+            Daemons.named("host-names"));
 
     private volatile Own own = new Own("", null);
 
@@ -182,11 +183,5 @@ public final class HostNames implements NameResolverAgent {
         } catch (UnknownHostException | IllegalArgumentException e) {
             return List.of();
         }
-    }
-
-    private static Thread newThread(Runnable task) {
-        Thread thread = new Thread(task, "host-names");
-        thread.setDaemon(true);
-        return thread;
     }
 }

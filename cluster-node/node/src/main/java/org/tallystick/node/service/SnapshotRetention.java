@@ -18,6 +18,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import org.agrona.CloseHelper;
+import org.tallystick.codecs.internal.Daemons;
 import org.tallystick.node.NodeStorage;
 import org.tallystick.node.storage.LogEntries;
 
@@ -35,11 +36,7 @@ final class SnapshotRetention implements AutoCloseable {
     private static final long HOLD_STEP_MS = 50;
     private static final int HOLD_STEPS = 40;
 
-    private final ExecutorService disk = Executors.newSingleThreadExecutor(task -> {
-        Thread thread = new Thread(task, "snapshot-retention");
-        thread.setDaemon(true);
-        return thread;
-    });
+    private final ExecutorService disk = Executors.newSingleThreadExecutor(Daemons.named("snapshot-retention"));
     private final Queue<LogEntries.Snapshot> removable = new ConcurrentLinkedQueue<>();
     private final NodeStorage storage;
     private final LogEntries entries;

@@ -9,6 +9,7 @@ import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
+import org.tallystick.codecs.internal.Daemons;
 import org.tallystick.codecs.keys.SigningKey;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.node.Member;
@@ -128,9 +129,7 @@ public final class RemoteCluster {
     }
 
     private void begin(Runnable question) {
-        Thread thread = new Thread(question, "status-question");
-        thread.setDaemon(true);
-        thread.start();
+        Daemons.named("status-question").newThread(question).start();
     }
 
     private Reply ask(Member member, String verb) {

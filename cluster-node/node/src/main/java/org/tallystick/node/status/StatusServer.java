@@ -20,6 +20,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import org.agrona.CloseHelper;
+import org.tallystick.codecs.internal.Daemons;
 import org.tallystick.codecs.keys.Handshake;
 import org.tallystick.node.Member;
 
@@ -77,9 +78,7 @@ public final class StatusServer implements AutoCloseable {
                 .bind(address, MAX_CONNECTIONS)
                 .configureBlocking(false)
                 .register(selector, SelectionKey.OP_ACCEPT);
-        Thread thread = new Thread(this::run, "status-" + status.config().memberId());
-        thread.setDaemon(true);
-        thread.start();
+        Daemons.named("status-" + status.config().memberId()).newThread(this::run).start();
     }
 
     /** The port is free when this returns. */

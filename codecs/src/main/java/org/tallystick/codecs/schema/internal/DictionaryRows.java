@@ -1,9 +1,5 @@
 package org.tallystick.codecs.schema.internal;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -11,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.tallystick.codecs.internal.Resources;
 
 /** The text of the data dictionary. It is read without the schemas, which take much longer. */
 public final class DictionaryRows {
@@ -45,7 +42,7 @@ public final class DictionaryRows {
     private static List<Map<String, String>> readRows() {
         List<Map<String, String>> rows = new ArrayList<>();
         String[] headings = {};
-        for (String line : readText().lines().toList()) {
+        for (String line : Resources.text(DictionaryRows.class, FILE).lines().toList()) {
             if (line.isBlank() || line.startsWith("#")) {
                 continue;
             }
@@ -70,13 +67,5 @@ public final class DictionaryRows {
             }
         }
         return row;
-    }
-
-    private static String readText() {
-        try (InputStream in = DictionaryRows.class.getResourceAsStream(FILE)) {
-            return new String(in.readAllBytes(), StandardCharsets.US_ASCII);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 }
