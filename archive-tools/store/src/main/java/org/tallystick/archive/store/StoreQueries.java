@@ -71,8 +71,8 @@ public final class StoreQueries {
 
     /** Whether a query failed because of the file, and not because it took too much time or memory. */
     public static boolean isDamage(ExportException failure) {
-        return Stream.of("IO Error", "FATAL Error", "INTERNAL Error", "Serialization Error", "Catalog Error")
-                .anyMatch(failure.getMessage()::contains);
+        return Stream.of("IO", "Data Corruption", "FATAL", "INTERNAL", "Serialization", "Catalog")
+                .anyMatch(kind -> failure.getMessage().contains(kind + " Error"));
     }
 
     public List<EventRow> trades(int instrumentId, RowRange range) {

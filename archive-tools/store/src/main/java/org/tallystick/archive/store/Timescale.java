@@ -50,10 +50,10 @@ public enum Timescale {
                 : timeNs - (timeNs % lengthNs + shiftNs()) % lengthNs;
     }
 
-    /** {@link #startNs} in DuckDB's SQL. */
+    /** {@link #startNs} in DuckDB's SQL. Its {@code epoch_ns} fails when it is compared with the least long. */
     String startOf(String timeNs) {
         return this == MONTHLY
-                ? "epoch_ns(date_trunc('month', make_timestamp(" + timeNs + " // 1000)))"
+                ? "(1000 * epoch_us(date_trunc('month', make_timestamp(" + timeNs + " // 1000))))"
                 : "(" + timeNs + " - (" + timeNs + " % " + lengthNs + " + " + shiftNs() + ") % " + lengthNs + ")";
     }
 
