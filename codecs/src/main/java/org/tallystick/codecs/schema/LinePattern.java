@@ -9,7 +9,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.StringJoiner;
-import org.tallystick.codecs.internal.Resources;
+import org.tallystick.codecs.schema.internal.Resources;
 import org.tallystick.codecs.types.OrderField;
 import org.tallystick.codecs.types.Topic;
 

@@ -10,7 +10,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.tallystick.codecs.Rules;
-import org.tallystick.codecs.internal.Resources;
+import org.tallystick.codecs.schema.internal.Resources;
 
 /** The table {@code explanations.txt}: a sentence and rules for each event and reason. */
 public final class Reasons {

@@ -7,8 +7,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.tallystick.archive.table.Column;
-import org.tallystick.codecs.internal.Resources;
 import org.tallystick.codecs.schema.FieldKind;
+import org.tallystick.codecs.schema.internal.Resources;
 
 /** How the SQL of the databases differs. */
 public enum Dialect {

@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.tallystick.codecs.internal.Resources;
 
 /** The text of the data dictionary. It is read without the schemas, which take much longer. */
 public final class DictionaryRows {

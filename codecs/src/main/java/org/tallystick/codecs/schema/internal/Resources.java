@@ -1,4 +1,4 @@
-package org.tallystick.codecs.internal;
+package org.tallystick.codecs.schema.internal;
 
 import java.io.IOException;
 import java.io.InputStream;
