@@ -1,5 +1,7 @@
 package org.tallystick.gateway.fix;
 
+import org.tallystick.client.access.TokenTable;
+import java.time.Instant;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.math.BigDecimal;
@@ -163,7 +165,11 @@ public final class FixFixture implements AutoCloseable {
     /** A new token; without roles, one to trade. */
     public String token(String participant, KeyRole... roles) {
         List<KeyRole> granted = roles.length == 0 ? List.of(KeyRole.TRADE) : List.of(roles);
-        return tokens.create(participant, granted.stream().map(KeyRole::toString).toList(), "");
+        // The log accepts tokens with any role, but create() only those of the HTTP gateway.
+String token = TokenStore.make(participant, List.of("trade"), "").token();
+List<String> names = granted.stream().map(KeyRole::toString).toList();
+tokens.add(new TokenStore.Grant(TokenStore.idOf(token), participant, names, "", Instant.EPOCH.toString(), TokenTable.hashOf(token)), false);
+return token;
     }
 
     public void revoke(String token) throws IOException {
