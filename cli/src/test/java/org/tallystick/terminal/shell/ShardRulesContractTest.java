@@ -171,6 +171,9 @@ final class ShardRulesContractTest {
         assertUniqueIds();
         for (int shard = 0; shard < 2; shard++) {
             assertEquals(DUPLICATE, exchange.posted("/admin/currency?shard=" + shard, "{'symbol':'G0','decimals':2}"));
+for (String expected : List.of(DONE, DUPLICATE)) {
+assertEquals(expected, exchange.posted("/admin/currency?shard=" + shard, "{'symbol':'GC','decimals':2}"));
+}
         }
     }
 

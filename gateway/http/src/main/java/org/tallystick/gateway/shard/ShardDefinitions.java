@@ -118,7 +118,7 @@ final class ShardDefinitions {
                     : conflict(e, SYMBOL));
         }
         boolean isNew = directory.all.stream().noneMatch(slot -> rules.has(slot.number(), wanted));
-        return copy(call, first, id, rules.has(first.number(), wanted)).thenCompose(reply -> {
+        return copy(call, first, id, named == null && rules.has(first.number(), wanted)).thenCompose(reply -> {
             if (isNew && id != triedId && !reply.isGood() && "DUPLICATE_ID".equals(reply.error().code())) {
                 return directory.catchUp(call.executor()).thenCompose(now -> define(call, named, now, id));
             }
