@@ -125,6 +125,38 @@
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-clean-plugin</artifactId>
+        <configuration>
+          <filesets>
+            <fileset>
+              <directory>${former.target}</directory>
+            </fileset>
+          </filesets>
+        </configuration>
+        <executions>
+          <execution>
+            <!-- Before copy-libraries, which would warn about each jar that it replaces. -->
+            <id>remove-own-libraries</id>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>clean</goal>
+            </goals>
+            <configuration>
+              <excludeDefaultDirectories>true</excludeDefaultDirectories>
+              <filesets>
+                <fileset>
+                  <directory>${project.build.directory}/lib</directory>
+                  <includes>
+                    <include>tallystick-*.jar</include>
+                  </includes>
+                </fileset>
+              </filesets>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>
           <execution>
@@ -203,7 +235,7 @@
                   <fileset dir="${tallystick.root}" includes="target/tallystick-*.tar.gz" excludes="target/tallystick-${project.version}.tar.gz"/>
                 </delete>
                 <!-- Copies, not links: earlier manuals pack and copy this folder. -->
-                <sync todir="${former.target}/lib" granularity="0">
+                <sync todir="${former.target}/lib">
                   <fileset dir="${project.build.directory}/lib"/>
                 </sync>
                 <copy file="${project.build.directory}/tally.jar" todir="${former.target}" overwrite="true"/>
@@ -211,17 +243,6 @@
             </configuration>
           </execution>
         </executions>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-clean-plugin</artifactId>
-        <configuration>
-          <filesets>
-            <fileset>
-              <directory>${former.target}</directory>
-            </fileset>
-          </filesets>
-        </configuration>
       </plugin>
     </plugins>
   </build>
