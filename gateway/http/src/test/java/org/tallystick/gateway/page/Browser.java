@@ -39,8 +39,6 @@ import org.openqa.selenium.logging.LogEntry;
 final class Browser implements AutoCloseable {
     private static final Duration PATIENCE = Duration.ofSeconds(Long.getLong("tallystick.page.patience", 60));
 
-    private static final long SHARED_MEMORY_BYTES = 2L << 30;
-
     /** It warns that the typed DevTools classes are missing, which these tests do not use. */
     private static final Logger DEV_TOOLS = Logger.getLogger("org.openqa.selenium.devtools");
 
@@ -60,21 +58,13 @@ final class Browser implements AutoCloseable {
                         "--disable-background-networking",
                         "--disable-component-update",
                         "--disable-sync",
-                        // Each page would else start new processes, and so would parts of the window that nobody sees.
-                        "--disable-features=BackForwardCache,ProactivelySwapBrowsingInstance,RenderDocument,"
-                                + "SpareRendererForSitePerProcess,PreloadTopChromeWebUI,WebUIOmniboxPopup,"
-                                + "WebUIOmniboxAimPopup,InitialWebUI,WebUIReloadButton",
-                        "--disable-site-isolation-trials",
-                        "--kiosk",
+                        "--disable-dev-shm-usage",
                         "--disable-lcd-text",
                         "--no-proxy-server",
                         "--remote-debugging-pipe",
                         "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1");
         if ("root".equals(System.getProperty("user.name"))) {
             options.addArguments("--no-sandbox");
-        }
-        if (new File("/dev/shm").getUsableSpace() < SHARED_MEMORY_BYTES) {
-            options.addArguments("--disable-dev-shm-usage");
         }
         options.setCapability("goog:loggingPrefs", Map.of("browser", "ALL"));
         driver = new ChromeDriver(
