@@ -21,7 +21,7 @@ public final class EngineTime {
             throw new IllegalArgumentException("'" + text + "' is outside the years 1678 to 2261", e);
         } catch (DateTimeException e) {
             throw new IllegalArgumentException(
-                    "'" + text + "' has no zone, or is no time: expected ISO-8601, like 2023-02-07T02:30:00Z or"
+                    "'" + text + "' has no zone, or is not a time: expected ISO-8601, like 2023-02-07T02:30:00Z or"
                             + " 2023-02-07T10:30:00+08:00",
                     e);
         }

@@ -86,7 +86,7 @@ public final class TaggedTerms {
         }
         if (!isThere) {
             if (count == tags.length) {
-                throw new IllegalArgumentException("an order has at most " + tags.length + " tagged terms");
+                throw new IllegalArgumentException("an order has at most " + tags.length + " tagged attributes");
             }
             move(index, 1);
         }

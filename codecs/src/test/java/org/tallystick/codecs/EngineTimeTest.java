@@ -37,7 +37,7 @@ class EngineTimeTest {
             })
     void shouldRefuseWhatIsNoTimeWithAZone(String text) {
         assertEquals(
-                "'" + text + "' has no zone, or is no time: expected ISO-8601, like 2023-02-07T02:30:00Z or"
+                "'" + text + "' has no zone, or is not a time: expected ISO-8601, like 2023-02-07T02:30:00Z or"
                         + " 2023-02-07T10:30:00+08:00",
                 refusal(text));
     }

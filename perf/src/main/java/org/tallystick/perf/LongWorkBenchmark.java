@@ -119,7 +119,7 @@ public record LongWorkBenchmark(int stops, int orders, int rounds) implements Be
             } while ((engine.orders().liveCount() > 0 || !restored.hasGenesis()) && steps <= live);
             boolean isSame = engine.orders().liveCount() == 0 && restored.stateHash() == engine.stateHash();
             if (!isSame) {
-                doubts.add(name + ": orders are left, or the restored engine has another end");
+                doubts.add(name + ": orders are left, or the restored engine has a different final state");
             }
             notes.figure("longest step, " + name, "ms").add(longestNs / 1e6);
             notes.row(

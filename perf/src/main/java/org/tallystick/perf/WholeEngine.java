@@ -70,7 +70,7 @@ final class WholeEngine implements BenchedBook {
         engine = session.engine();
         applyUpTo(tape.definitions);
         if (Stream.of(RejectReason.values()).anyMatch(reason -> engine.counts().rejects(reason) > 0)) {
-            throw new IllegalStateException("the engine refused a definition");
+            throw new IllegalStateException("the engine rejected a definition");
         }
     }
 
@@ -311,7 +311,7 @@ final class WholeEngine implements BenchedBook {
 
         @Override
         protected long refusal() {
-            throw new IllegalStateException("there is always room");
+            throw new IllegalStateException("there is always space");
         }
 
         @Override

@@ -37,7 +37,7 @@ public final class Polling {
     /** The same, with something to be done meanwhile, which may pause. */
     public static void await(Supplier<String> what, BooleanSupplier condition, Runnable meanwhile) {
         if (!within(TIMEOUT, condition, meanwhile)) {
-            fail("waited in vain for " + TIMEOUT.toSeconds() + " s: " + what.get());
+            fail("timed out after " + TIMEOUT.toSeconds() + " s: " + what.get());
         }
     }
 

@@ -69,14 +69,14 @@ public final class Backup implements NodeSource {
         if (!isOne(path)) {
             throw new StorageException(path
                     + (Files.isDirectory(path)
-                            ? " is no backup: it has no manifests"
-                            : " is no folder: expected that of a backup"));
+                            ? " is not a backup: it has no manifests"
+                            : " is not a directory: expected a backup"));
         }
         BackupFolder folder = new BackupFolder(path);
         long run = folder.newestRun();
         if (run == 0) {
             throw new StorageException(folder.manifestFile(1)
-                    + " is missing: no run of the backup has finished, or its manifests were not copied");
+                    + " is missing: no increment of the backup has finished, or its manifests were not copied");
         }
         if (takesLastComplete) {
             return new Backup(folder, new BackupCheck(folder, progress).lastComplete(run));
@@ -84,8 +84,8 @@ public final class Backup implements NodeSource {
         folder.checkComplete(run);
         if (!folder.dataFiles(run + 1).isEmpty() && folder.newestRun() == run) {
             progress.onNotice(
-                    folder.manifestFile(run + 1) + " is missing, though that run has data: it has not finished, or its"
-                            + " manifest was not copied. The backup ends with run " + run + ", at event "
+                    folder.manifestFile(run + 1) + " is missing, though that increment has data: it has not finished, or its"
+                            + " manifest was not copied. The backup ends with increment " + run + ", at event "
                             + folder.manifest(run).eventSeq());
         }
         return new Backup(folder, run);

@@ -51,11 +51,11 @@ final class BackupCheck {
                 run(run);
             } catch (StorageException e) {
                 if (run == 1) {
-                    throw new StorageException(cause(e) + ". No run of the backup is complete", e);
+                    throw new StorageException(cause(e) + ". No increment of the backup is complete", e);
                 }
                 Manifest last = folder.manifest(run - 1);
                 progress.onNotice(Text.of(
-                        "%s. The last complete run is %d of %d: it ends with event %,d, at %s",
+                        "%s. The last complete increment is %d of %d: it ends with event %,d, at %s",
                         cause(e),
                         last.run(),
                         newest,
@@ -134,7 +134,7 @@ final class BackupCheck {
             if (!chain.point(frames.end()).equals(manifest.eventsEnd())) {
                 throw BackupFolder.damaged(
                         folder.manifestFile(manifest.run()),
-                        "states another last event or running hash than its events have");
+                        "states a last event or running hash that its events do not have");
             }
         }
     }
@@ -154,7 +154,7 @@ final class BackupCheck {
         if (part.from() != expected) {
             throw BackupFolder.damaged(
                     folder.manifestFile(manifest.run()),
-                    "goes on at position " + part.from() + ", expected " + expected);
+                    "continues at position " + part.from() + ", expected " + expected);
         }
     }
 
@@ -164,7 +164,7 @@ final class BackupCheck {
             StoredSnapshot.read(id -> parts.get((int) id), new LogEntries.Snapshot(snapshot.logPosition(), 0, 1));
         } catch (StorageException e) {
             throw BackupFolder.damaged(
-                    folder.manifestFile(run), "names a snapshot that is not whole: " + e.getMessage(), e);
+                    folder.manifestFile(run), "names a snapshot that is incomplete: " + e.getMessage(), e);
         }
     }
 

@@ -30,7 +30,7 @@ final class BackupFolder {
     static final String LOCK = "lock";
 
     static final String ADVICE =
-            ". Fetch the file again from another copy of the backup. To read only the runs before it, add --last-complete";
+            ". Fetch the file again from another copy of the backup. To read only the increments before it, add --last-complete";
 
     private static final int MANIFESTS_KEPT = 1024;
     private static final int RUN_DIGITS = 9;
@@ -93,7 +93,7 @@ final class BackupFolder {
             if (file.manifest().run() != run) {
                 throw damaged(
                         manifestFile(run),
-                        "is the manifest of run " + file.manifest().run());
+                        "is the manifest of increment " + file.manifest().run());
             }
             kept.put(run, file);
             if (kept.size() > MANIFESTS_KEPT) {

@@ -156,7 +156,7 @@ public final class BackupJob {
         } catch (IOException e) {
             throw new IOException(
                     "cannot write the backup: " + e.getMessage()
-                            + ". Its finished runs are safe, and the next goes on behind them",
+                            + ". Its finished increments are safe, and the next one continues after them",
                     e);
         }
     }

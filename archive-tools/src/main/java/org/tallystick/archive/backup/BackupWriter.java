@@ -177,7 +177,7 @@ public final class BackupWriter implements AutoCloseable {
                 }
                 if (length >= MAX_RUN_LENGTH) {
                     throw new StorageException(Text.of(
-                            "the log of %s has no whole entry behind position %,d, though %,d bytes of events follow",
+                            "the log of %s has no whole entry after position %,d, though %,d bytes of events follow",
                             node.name(), last.log().end(), length));
                 }
             } finally {
@@ -246,17 +246,17 @@ public final class BackupWriter implements AutoCloseable {
     private void prepare() throws IOException {
         Path path = folder.path;
         if (Files.exists(path) && !Files.isDirectory(path)) {
-            throw new StorageException(path + " is no folder");
+            throw new StorageException(path + " is not a directory");
         }
         List<Path> foreign = BackupFolder.list(
                 path, Backup.isOne(path) ? "(?!(" + OWN_NAMES + ")$).*" : "(?!(lost\\+found|drafts)$).*");
         if (!foreign.isEmpty()) {
-            throw new StorageException(path + " is no backup and is not empty: it holds "
+            throw new StorageException(path + " is not a backup and is not empty: it holds "
                     + foreign.get(0).getFileName() + ". Name an empty or a new folder");
         }
         if (!folder.dataFiles(2).isEmpty()) {
             throw BackupFolder.damaged(
-                    folder.manifestFile(1), "is missing, though the folder has the data of later runs");
+                    folder.manifestFile(1), "is missing, though the folder has the data of later increments");
         }
         disk.makeFolder(path);
         if (path.getFileSystem().supportedFileAttributeViews().contains("posix")) {

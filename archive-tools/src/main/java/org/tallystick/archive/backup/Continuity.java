@@ -85,8 +85,8 @@ final class Continuity {
             while (expected.next() && found.next()) {
                 if (found.position() != expected.position() || !found.hasSameData(expected)) {
                     throw new StorageException(Text.of(
-                            "%s has another history of cluster %d than %s, which ends with event %,d:"
-                                    + " the cluster was restored to an earlier point, or made anew. %s",
+                            "%s has a history of cluster %d that diverged from %s, which ends with event %,d:"
+                                    + " the cluster was restored to an earlier point, or recreated. %s",
                             node.name(), last.clusterId(), backup.name(), last.eventSeq(), NEW_FOLDER));
                 }
             }

@@ -44,14 +44,14 @@ record ManifestFile(String sha256, Manifest manifest) {
             if (!firstLine.equals(FIRST_LINE.formatted(sha256))) {
                 throw BackupFolder.damaged(
                         file,
-                        "was cut off or changed: its " + bytes.length
+                        "was truncated or changed: its " + bytes.length
                                 + " bytes do not have the SHA-256 that its first line states");
             }
             return new ManifestFile(sha256, parse(file, JSON.readTree(bytes).path("manifest")));
         } catch (NoSuchFileException e) {
             throw BackupFolder.damaged(file, "is missing", e);
         } catch (JacksonException e) {
-            throw BackupFolder.damaged(file, "is no manifest: " + e.getOriginalMessage(), e);
+            throw BackupFolder.damaged(file, "is not a manifest: " + e.getOriginalMessage(), e);
         } catch (IOException e) {
             throw BackupFolder.damaged(file, "cannot be read: " + e, e);
         }
@@ -66,7 +66,7 @@ record ManifestFile(String sha256, Manifest manifest) {
         Manifest manifest = JSON.treeToValue(tree, Manifest.class);
         for (Manifest.DataFile data : manifest.files()) {
             if (!DATA_FILE.matcher(data.name()).matches() || data.length() <= 0 || data.length() > Integer.MAX_VALUE) {
-                throw BackupFolder.damaged(file, "is no manifest: it names a data file that no backup has");
+                throw BackupFolder.damaged(file, "is not a manifest: it names a data file that no backup has");
             }
         }
         return manifest;

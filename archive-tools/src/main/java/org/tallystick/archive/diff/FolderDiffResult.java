@@ -32,10 +32,10 @@ public record FolderDiffResult(String first, String second, List<Part> parts, Li
         private void addTo(List<String> lines) {
             lines.add(Text.of("%s: %,d %s the same, up to position %,d", name, same, unit, sameEnd));
             if (moreOfFirst + moreOfSecond > 0) {
-                lines.add(Text.of("  behind it the first has %,d %s, the second %,d", moreOfFirst, unit, moreOfSecond));
+                lines.add(Text.of("  after it the first has %,d %s, the second %,d", moreOfFirst, unit, moreOfSecond));
             }
             if (difference != null) {
-                lines.add("  first difference " + (isUncommitted ? "(behind what is committed) " : "") + difference);
+                lines.add("  first difference " + (isUncommitted ? "(after what is committed) " : "") + difference);
             }
             if (damageOfFirst != null) {
                 lines.add("  the first is ended by damage: " + damageOfFirst);

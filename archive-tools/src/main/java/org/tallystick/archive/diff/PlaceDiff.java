@@ -97,7 +97,7 @@ public record PlaceDiff(int maxOrders, List<String> lines) {
             }
         }
         if (replay.damage() != null) {
-            throw new StorageException("the log cannot be read on: " + replay.damage());
+            throw new StorageException("the log cannot be read further: " + replay.damage());
         }
         return new PlaceState(replay.engine(), replay.logPosition());
     }

@@ -27,9 +27,9 @@ public record RunDiffResult(
     /** How two runs can differ in the events of the same command. */
     public enum Change {
         OTHER_TRADES("traded differently"),
-        REJECTED("refused in the second only"),
-        NOT_REJECTED("refused in the first only"),
-        OTHER_REASON("refused for another reason"),
+        REJECTED("rejected in the second only"),
+        NOT_REJECTED("rejected in the first only"),
+        OTHER_REASON("rejected for another reason"),
         OTHER_EVENTS("other events"),
         FIRST_ONLY("events in the first only"),
         SECOND_ONLY("events in the second only");
@@ -88,11 +88,11 @@ public record RunDiffResult(
         otherEvents.forEach((name, counts) ->
                 lines.add(format("  without a command of a session: %s %,d, %,d", name, counts[0], counts[1])));
         if (givenUp > 0) {
-            lines.add(format("  %,d of them may have a counterpart further away than was looked", givenUp));
+            lines.add(format("  %,d of them may have a counterpart further away than the search went", givenUp));
         }
         if (different() > 0) {
             lines.add(format(
-                    "orders filled to another quantity: %,d%s", ordersFilled, areAllOrdersCounted ? "" : " or more"));
+                    "orders filled to a different quantity: %,d%s", ordersFilled, areAllOrdersCounted ? "" : " or more"));
         }
         for (Volume volume : volumes) {
             lines.add(format(

@@ -142,7 +142,7 @@ public final class EventTail {
             // The folder is being replaced.
             return false;
         }
-        throw new StorageException(node.name() + " has another history than the one that was read up to event "
+        throw new StorageException(node.name() + " has a history that diverged from the one that was read up to event "
                 + (passed.nextSeq() - 1) + ", as after a restore from a backup" + BEGIN_AGAIN);
     }
 

@@ -39,7 +39,7 @@ record FileOrigin(long beginNs, long nextSeq, long runningHash) {
             reader.seekSeq(origin.nextSeq);
             if (reader.nextSeq() != origin.nextSeq || reader.runningHash() != origin.runningHash) {
                 throw new ExportException(file + " has events up to " + (origin.nextSeq - 1) + " that " + node.name()
-                        + " does not have: the node is behind, or has another history, as after a restore from a"
+                        + " does not have: the node is behind, or has a diverged history, as after a restore from a"
                         + " backup. No file was changed. Export into another folder, or remove the old files");
             }
         }

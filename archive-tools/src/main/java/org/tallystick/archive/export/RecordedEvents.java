@@ -46,7 +46,7 @@ public record RecordedEvents(NodeSource node) {
         if (to.lastSeq() + 1 < reader.firstSeq()) {
             throw new ExportException("the export needs the events from " + (to.lastSeq() + 1) + " on, and "
                     + node.name() + " has purged those before " + reader.firstSeq()
-                    + ". Export a backup with --dir first, then go on here");
+                    + ". Export a backup with --dir first, then continue here");
         }
         if (to.lastSeq() == 0) {
             return;
@@ -57,7 +57,7 @@ public record RecordedEvents(NodeSource node) {
             throw new ExportException(
                     "the event stream of " + node.name() + " ends with event " + lastSeq
                             + ", the store was fed up to event " + to.lastSeq()
-                            + ": name a node that has recorded more. If the cluster was restored from a backup, it has another history now: keep this store, and export into another one");
+                            + ": name a node that has recorded more. If the cluster was restored from a backup, its history has diverged: keep this store, and export into another one");
         }
         reader.seekSeq(to.place().nextSeq());
         to.checkHistory(reader.place());

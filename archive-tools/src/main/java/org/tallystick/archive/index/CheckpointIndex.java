@@ -75,7 +75,7 @@ public final class CheckpointIndex {
         try {
             found = IndexCatalog.read(folder);
         } catch (StorageException e) {
-            index.note(e.getMessage() + ": the index is built again");
+            index.note(e.getMessage() + ": the index is rebuilt");
         }
         if (found == null) {
             index.checkEmpty();
@@ -87,7 +87,7 @@ public final class CheckpointIndex {
             if (isNamed) {
                 throw new StorageException(other + ". Name another folder with --index, or remove this one");
             }
-            index.note(other + ": it is built again");
+            index.note(other + ": it is rebuilt");
         }
         return index;
     }
@@ -136,8 +136,8 @@ public final class CheckpointIndex {
         }
         try (DirectoryStream<Path> files = Files.newDirectoryStream(folder, file -> !IndexBuilder.isOwn(file))) {
             for (Path file : files) {
-                throw new StorageException(folder + " is no index: it holds " + file.getFileName()
-                        + ". Name an empty folder, or one that is not there");
+                throw new StorageException(folder + " is not an index: it holds " + file.getFileName()
+                        + ". Name an empty folder, or a new one");
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);

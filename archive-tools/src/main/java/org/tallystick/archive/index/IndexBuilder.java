@@ -68,7 +68,7 @@ final class IndexBuilder implements FrameHandler {
             }
         } catch (IOException e) {
             throw new StorageException("cannot write the index " + index.folder + ": " + e
-                    + ". Name another folder with --index, or do without: --no-index");
+                    + ". Name another folder with --index, or use none: --no-index");
         }
     }
 
@@ -157,7 +157,7 @@ final class IndexBuilder implements FrameHandler {
         LogIdentity identity = LogIdentity.of(node, place);
         if (identity == LogIdentity.DIFFERENT) {
             throw new StorageException(
-                    "the log of " + node.name() + " gives other events than were recorded, at or before"
+                    "the log of " + node.name() + " gives different events than were recorded, at or before"
                             + " event position " + lastFrameBegin + " (event " + place.eventSeq() + ", log position "
                             + place.logPosition() + "). No index is made of it: tally log verify says what is wrong");
         }

@@ -38,12 +38,12 @@ record IndexCatalog(long clusterId, long builtTo, long builtEntries, List<Checkp
     private static IndexCatalog decode(Path file, ByteBuffer in) {
         int end = in.capacity() - Long.BYTES;
         if (end < HEADER_BYTES || in.getLong() != MAGIC) {
-            throw new StorageException(file + " is damaged: it does not begin as a list of states");
+            throw new StorageException(file + " is damaged: it does not begin as a list of snapshots");
         }
         int format = in.getInt();
         int snapshotVersion = in.getInt();
         if (format != FORMAT || snapshotVersion > SnapshotHeaderDecoder.SCHEMA_VERSION) {
-            throw new StorageException(file + " is of another release: format " + format + " with states of version "
+            throw new StorageException(file + " is of another release: format " + format + " with snapshots of version "
                     + snapshotVersion + ", expected " + FORMAT + " and " + SnapshotHeaderDecoder.SCHEMA_VERSION);
         }
         if (in.getLong(end) != Xxh64.hash(new UnsafeBuffer(in), 0, end, 0)) {

@@ -47,7 +47,7 @@ final class StateFile {
             }
             read(file, engine);
         } catch (NoSuchFileException e) {
-            throw damaged(file, "it is not there");
+            throw damaged(file, "it does not exist");
         } catch (IOException | SnapshotException e) {
             throw damaged(file, e.getMessage() == null ? "it ends too early" : e.getMessage());
         }
@@ -86,7 +86,7 @@ final class StateFile {
     }
 
     private static StorageException damaged(Path file, String what) {
-        return new StorageException("the saved state " + file + " is damaged: " + what);
+        return new StorageException("the saved snapshot " + file + " is damaged: " + what);
     }
 
     /** Compresses and writes states on another thread, while the engine continues with the log. */
@@ -123,7 +123,7 @@ final class StateFile {
                 return written.get();
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
-                throw new StorageException("interrupted while a state was written");
+                throw new StorageException("interrupted while a snapshot was written");
             } catch (ExecutionException e) {
                 throw new StorageException(
                         "cannot write the index: " + e.getCause().getMessage());

@@ -42,7 +42,7 @@ final class EventSurvey implements EventHandler {
             end = reader.position();
             progress.accept(isEverything ? end - seen : 0);
             if (reader.damage() != null) {
-                problems.add("the event stream is damaged behind " + end + ": " + reader.damage());
+                problems.add("the event stream is damaged after " + end + ": " + reader.damage());
             }
             if (hasEvents) {
                 long events = reader.nextSeq() - 1;

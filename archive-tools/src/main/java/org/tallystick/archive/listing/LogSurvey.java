@@ -88,7 +88,7 @@ final class LogSurvey {
             progress.accept(reader.end() - seen);
             end = reader.end();
             if (reader.damage() != null) {
-                problems.add("the log is damaged behind " + end + ": " + reader.damage());
+                problems.add("the log is damaged after " + end + ": " + reader.damage());
             }
         }
         return count;

@@ -205,7 +205,7 @@ public final class NodeLister {
         }
         if (mark.eventPosition() > events.end) {
             problems.add("the event stream ends at " + events.end + ", the high-water mark says " + mark.eventPosition()
-                    + ": the node makes the rest again when it starts");
+                    + ": the node regenerates the rest when it starts");
         }
     }
 }

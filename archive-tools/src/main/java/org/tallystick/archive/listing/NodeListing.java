@@ -59,6 +59,6 @@ public record NodeListing(
         }
         return isChecked
                 ? "good: everything was read"
-                : "good, as far as ends and marks tell; --check reads everything";
+                : "good, as far as ends and high-water marks show; --check reads everything";
     }
 }

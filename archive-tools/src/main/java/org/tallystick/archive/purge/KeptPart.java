@@ -33,7 +33,7 @@ public record KeptPart(String text, long bytes, Duration age) {
         }
         // A small m alone could mean minutes or megabytes.
         throw new IllegalArgumentException(
-                "'" + text + "' is no size such as 500M, 200G or 2T, and no age such as 12h or 30d");
+                "'" + text + "' is not a size such as 500M, 200G or 2T, and no age such as 12h or 30d");
     }
 
     /** Where the part of a record begins that this keeps. An age counts from the last event, by the time of the log. */

@@ -70,8 +70,8 @@ public record PurgeJob(RemoteExchange exchange, Path seal, KeptPart keep) {
         OptionalLong oldest = ReaderState.oldestSeq(exchange.eventStreamConfig());
         readers.add(new PurgePlan.Reader(
                 oldest.isPresent()
-                        ? "the oldest state of a feed process"
-                        : "new readers, because no feed process offers them a state",
+                        ? "the oldest snapshot of a feed process"
+                        : "new readers, because no feed process offers them a snapshot",
                 oldest.orElse(0)));
         if (seal != null) {
             readers.add(new PurgePlan.Reader(

@@ -61,7 +61,7 @@ public record OrderLives(List<OrderLife> orders, List<Rejected> rejected, String
         }
         if (!rejected.isEmpty()) {
             out.print(orders.isEmpty() ? "" : System.lineSeparator());
-            out.println("refused new orders of this client order id");
+            out.println("rejected new orders of this client order id");
             TextTable rows = new TextTable("engine time", "event", "log position", "what", "cause");
             rejected.forEach(each -> rows.row(
                     each.at.engineTime(),

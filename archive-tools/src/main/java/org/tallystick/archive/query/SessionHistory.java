@@ -93,7 +93,7 @@ public final class SessionHistory {
         if (!isJson) {
             Text.print(out, "session %s, number %d%n", sessionName, sessionId);
             out.println(
-                    "  -> from the client, <- reply, <= report, == event; an engine gives replies and reports again");
+                    "  -> from the client, <- reply, <= report, == event; an engine regenerates replies and reports");
         }
         long[] last = {-1};
         long[] lines = {0};

@@ -58,7 +58,7 @@ public record StateAt(Past past, LogReplay replay, String start, List<String> no
                 return new StateAt(
                         past, replay, start("the index's state", nearest.logPosition()), notes, replay.logPosition());
             } catch (StorageException e) {
-                notes.add(e.getMessage() + ". An older one is used; tally log index --check makes it again");
+                notes.add(e.getMessage() + ". An older one is used; tally log index --check rebuilds it");
                 index.forget(nearest);
                 nearest = index.last(place::isReachedFrom);
             }
@@ -77,7 +77,7 @@ public record StateAt(Past past, LogReplay replay, String start, List<String> no
                 }
                 replay.close();
             } catch (StorageException e) {
-                notes.add(e.getMessage() + ". An older state is used; tally log verify says what is wrong");
+                notes.add(e.getMessage() + ". An older snapshot is used; tally log verify says what is wrong");
             }
         }
         LogReplay replay = LogReplay.fromBeginning(node, past.committed(), frames);
@@ -121,7 +121,7 @@ public record StateAt(Past past, LogReplay replay, String start, List<String> no
 
     void checkUndamaged() {
         if (replay.damage() != null) {
-            throw new StorageException("the log of " + past.node().name() + " cannot be read on: " + replay.damage()
+            throw new StorageException("the log of " + past.node().name() + " cannot be read further: " + replay.damage()
                     + ". tally log verify says what is wrong");
         }
     }

@@ -47,7 +47,7 @@ record OrderLedger(Connection connection, Differences differences) {
                     + " WHERE following <> trade_id + 1 ORDER BY trade_id LIMIT " + TRADE_GAPS_NAMED)) {
                 while (row.next()) {
                     differences.add(
-                            "trade ids not in a row",
+                            "trade ids not consecutive",
                             "trade " + row.getLong(1),
                             "the next is " + row.getLong(2) + ", expected " + (row.getLong(1) + 1));
                 }

@@ -133,7 +133,7 @@ public final class StoreCheck {
                 differences.add(
                         "rows outside",
                         row.getString(1),
-                        row.getLong(2) + " rows of events before the first or behind the checkpoint");
+                        row.getLong(2) + " rows of events before the first or after the checkpoint");
             }
         }
     }

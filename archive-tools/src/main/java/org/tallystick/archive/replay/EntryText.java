@@ -38,7 +38,7 @@ public final class EntryText {
             case MESSAGE -> message(entry, names);
             case TIMER -> "the timer fired";
             case NEW_TERM -> "member " + entry.leaderId() + " became the leader, of term " + entry.termId();
-            case ACTION -> "the cluster was told to " + entry.action();
+            case ACTION -> "the cluster was asked to " + entry.action();
         };
     }
 
@@ -47,7 +47,7 @@ public final class EntryText {
         CommandValidator sender = command.sender();
         String connection = "connection " + entry.connectionId();
         if (!command.isMessage()) {
-            return connection + ": " + entry.bytes().capacity() + " bytes that are no message (" + command.refused()
+            return connection + ": " + entry.bytes().capacity() + " bytes that are not a message (" + command.refused()
                     + ")";
         }
         boolean isRefused = command.refused() != RejectReason.NONE;

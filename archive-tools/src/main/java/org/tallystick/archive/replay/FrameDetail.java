@@ -96,7 +96,7 @@ public final class FrameDetail {
             hasOur = ours.next();
         }
         return hasTheir == hasOur
-                ? "bytes behind the last event of the frame"
+                ? "bytes after the last event of the frame"
                 : event() + ", which only " + (hasTheir ? sides.first : sides.second) + " has there";
     }
 

@@ -22,9 +22,9 @@ public record ReplayDifference(
     private static final int MOST_LINES = 20;
 
     public enum Kind {
-        OTHER_EVENTS("the same command gives other events than were recorded"),
-        OTHER_HEADER("the frame has the same events and another header"),
-        OTHER_POSITION("the frame stands at another position than it belongs"),
+        OTHER_EVENTS("the same command gives different events than were recorded"),
+        OTHER_HEADER("the frame has the same events but a different header"),
+        OTHER_POSITION("the frame is at the wrong position"),
         NOT_RECORDED("the log gives events that were not recorded"),
         NOT_IN_LOG("events were recorded that the log does not give");
 

@@ -75,7 +75,7 @@ public record ReplayResult(
                     record.end, record.missingBytes, record.damage == null ? "" : ": " + record.damage));
         }
         if (logDamage != null) {
-            doubts.add("the log cannot be read on: " + logDamage);
+            doubts.add("the log cannot be read further: " + logDamage);
         } else if (end.logPosition < end.committed
                 && end.committed <= end.wanted
                 && (record == null || record.difference == null)) {

@@ -104,7 +104,7 @@ final class NodeCopy implements AutoCloseable {
             if (need > disk.getUsableSpace()) {
                 throw new StorageException(String.format(
                         Locale.ROOT,
-                        "the disk of %s has %,d MiB free, and %,d MiB are needed. Make room, or copy less",
+                        "the disk of %s has %,d MiB free, and %,d MiB are needed. Free some space, or copy less",
                         copy.folder.path(),
                         disk.getUsableSpace() >> 20,
                         need >> 20));

@@ -122,7 +122,7 @@ final class Majority implements AutoCloseable {
         }
         if (present == voices.length) {
             throw new IllegalStateException("no majority of the nodes has the same event " + nextSeq
-                    + ", so it is not sealed. 'tally log verify' over all their folders tells which is wrong");
+                    + ", so it is not sealed. 'tally log verify' over all their folders shows which is wrong");
         }
         return null;
     }

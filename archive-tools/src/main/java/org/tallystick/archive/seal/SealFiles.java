@@ -82,7 +82,7 @@ final class SealFiles implements AutoCloseable {
     void retire(int generation) throws IOException {
         Path target = folder.resolve(GENERATION + generation);
         if (Files.exists(target)) {
-            throw new IllegalStateException(target + " is in the way of the present generation: move it elsewhere");
+            throw new IllegalStateException(target + " is in the way of the current generation: move it elsewhere");
         }
         Files.createDirectories(folder.resolve(GENERATION + generation + UNFINISHED));
         DataFolder.force(folder);
@@ -111,7 +111,7 @@ final class SealFiles implements AutoCloseable {
         FileChannel file = FileChannel.open(folder.resolve(name), CREATE, WRITE);
         if (file.size() < length) {
             file.close();
-            throw new IllegalStateException(folder.resolve(name) + " is cut off. Put back a copy of the whole folder");
+            throw new IllegalStateException(folder.resolve(name) + " is truncated. Put back a copy of the whole folder");
         }
         return file.truncate(length).position(length);
     }

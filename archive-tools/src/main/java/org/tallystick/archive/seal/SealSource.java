@@ -152,7 +152,7 @@ public abstract class SealSource {
             // Where a purge ended just there, only the next frame can show whether the history is the same.
             boolean isComparable = !isShort && firstSeq < place.nextSeq();
             if (isComparable && (reader.nextSeq() != place.nextSeq() || reader.runningHash() != place.runningHash())) {
-                throw new ContradictingNodesException(name + " has other events than the sealed ones");
+                throw new ContradictingNodesException(name + " has events that differ from the sealed ones");
             }
         }
 

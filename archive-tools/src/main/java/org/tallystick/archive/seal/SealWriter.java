@@ -122,7 +122,7 @@ public final class SealWriter implements AutoCloseable {
         SealFolder folder = files.has(SealFolder.STATE) ? SealFolder.open(files.folder) : null;
         if (published != null && (folder == null || folder.state().size() < published.size())) {
             throw new IllegalStateException(files.folder.resolve(SealFolder.STATE) + " is missing, or older than the"
-                    + " checkpoint. Put back a copy of the whole folder, or begin anew with --generation "
+                    + " checkpoint. Put back a copy of the whole folder, or start over with --generation "
                     + (generation + 1));
         }
         if (folder == null) {
@@ -238,7 +238,7 @@ public final class SealWriter implements AutoCloseable {
     private IllegalStateException cannotWrite(IOException cause) {
         return new IllegalStateException(
                 "cannot write to " + files.folder + ": " + cause.getMessage()
-                        + ". The last checkpoint stands, and the command can be repeated",
+                        + ". The last checkpoint remains valid, and the command can be repeated",
                 cause);
     }
 

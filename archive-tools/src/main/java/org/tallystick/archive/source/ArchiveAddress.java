@@ -53,7 +53,7 @@ public record ArchiveAddress(String host, int port, ClientKey key) {
             String own = socket.getLocalAddress().getHostAddress();
             return "aeron:udp?endpoint=" + (own.indexOf(':') >= 0 ? '[' + own + ']' : own) + ":0";
         } catch (IOException | UncheckedIOException e) {
-            throw new NodeLostException("no way leads to " + this + ": " + e.getMessage(), e);
+            throw new NodeLostException("no route to " + this + ": " + e.getMessage(), e);
         }
     }
 

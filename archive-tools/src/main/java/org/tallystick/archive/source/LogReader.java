@@ -110,7 +110,7 @@ public final class LogReader implements AutoCloseable {
         }
         end = messages.end();
         if (length < BODY || header.wrap(message, 0).schemaId() != MessageHeaderDecoder.SCHEMA_ID) {
-            return damaged("an entry of " + length + " bytes that is none of the consensus module");
+            return damaged("an entry of " + length + " bytes that is not from the consensus module");
         }
         if (BODY + header.blockLength() > length) {
             return damaged("an entry of template " + header.templateId() + " with " + length + " bytes");

@@ -118,7 +118,7 @@ public final class NodeArchive implements NodeSource {
             }
             throw new NodeLostException(
                     "no archive answers at " + address + " within " + TimeUnit.NANOSECONDS.toSeconds(TIMEOUT_NS)
-                            + " s. Name the port of a running node's archive, which is its base port and four",
+                            + " s. Name the port of a running node's archive, which is its base port plus four",
                     e);
         }
         refresh();

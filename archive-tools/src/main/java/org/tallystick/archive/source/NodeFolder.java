@@ -27,7 +27,7 @@ public record NodeFolder(
     /** Opens a folder; a {@link StorageException} says why it is not that of a node. */
     public static NodeFolder open(Path path) {
         if (!Files.isDirectory(path)) {
-            throw new StorageException(path + " is no folder: expected that of a node's data");
+            throw new StorageException(path + " is not a directory: expected a node's data");
         }
         if (!Files.isDirectory(archive(path)) || !Files.isDirectory(cluster(path))) {
             throw new StorageException(path + " is not the folder of a node's data: it has no "

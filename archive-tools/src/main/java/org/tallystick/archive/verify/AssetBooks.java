@@ -129,7 +129,7 @@ final class AssetBooks {
         return switch (ledger) {
             case CASH -> "the cash of " + names.ownedAccount(owner);
             case HOLD -> "the hold of " + names.ownedAccount(owner);
-            case POOL -> "the pool of " + names.symbol(owner);
+            case POOL -> "the insurance fund of " + names.symbol(owner);
             default -> ledger.name();
         };
     }

@@ -133,12 +133,12 @@ final class BooksCheck {
         if (MessageVersions.events().ofValues(event.buffer(), event.offset(), event.length())
                 == MessageVersions.UNKNOWN) {
             throw new Imbalance(
-                    "it has a value that cannot be: one that no enumeration has", "values that an engine gives");
+                    "it has an invalid value: one that no enumeration has", "values that an engine gives");
         }
         try {
             books.onEvent(message, event);
         } catch (IllegalArgumentException | ArithmeticException | IndexOutOfBoundsException e) {
-            throw new Imbalance("it has a value that cannot be: " + e.getMessage(), "values that an engine gives", e);
+            throw new Imbalance("it has an invalid value: " + e.getMessage(), "values that an engine gives", e);
         }
         transfers += event.templateId() == TransferBookedDecoder.TEMPLATE_ID ? 1 : 0;
         runs += event.templateId() == RunSettledDecoder.TEMPLATE_ID ? 1 : 0;

@@ -115,7 +115,7 @@ final class DerivativeBooks {
                 wide(event.buffer(), event.offset() + PositionChangedDecoder.settledValueEncodingOffset()));
         if (!stated.equals(position)) {
             throw new Imbalance(
-                    "the position is said to be " + text(stated), text(position) + ", by its changes and runs");
+                    "the position is said to be " + text(stated), text(position) + ", by its changes and settlement cycles");
         }
     }
 
@@ -185,21 +185,21 @@ final class DerivativeBooks {
     private void compare(String sum, BigInteger stated, BigInteger counted) {
         if (!stated.equals(counted)) {
             throw new Imbalance(
-                    "the run states " + asset.amount(stated) + " as " + sum,
+                    "the settlement cycle states " + asset.amount(stated) + " as " + sum,
                     asset.amount(counted) + ", by its positions and transfers");
         }
     }
 
     private Run running() {
         if (run == null) {
-            throw new Imbalance(names.symbol(id) + " is settled outside a run", "a mark before it");
+            throw new Imbalance(names.symbol(id) + " is settled outside a settlement cycle", "a mark before it");
         }
         return run;
     }
 
     private void checkNoRun() {
         if (run != null) {
-            throw new Imbalance("a run of " + names.symbol(id) + " has not ended", "its sums");
+            throw new Imbalance("a settlement cycle of " + names.symbol(id) + " has not ended", "its sums");
         }
     }
 

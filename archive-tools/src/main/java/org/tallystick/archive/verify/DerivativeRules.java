@@ -171,14 +171,14 @@ final class DerivativeRules {
         Exposure house = exposures.house;
         if (house.lots.signum() != 0) {
             throw Imbalance.ofRule(
-                    "the house keeps a position of " + valuation.quantity(house.lots) + " in " + valuation.symbol,
+                    "the liquidation account keeps a position of " + valuation.quantity(house.lots) + " in " + valuation.symbol,
                     "none");
         }
         if (house.settledValue.compareTo(exposures.pool()) > 0) {
             AssetBooks asset = exposures.cover.asset;
             throw Imbalance.ofRule(
-                    "the pool of " + valuation.symbol + " has " + asset.amount(exposures.pool()),
-                    "at least the house's unsettled loss of " + asset.amount(house.settledValue));
+                    "the insurance fund of " + valuation.symbol + " has " + asset.amount(exposures.pool()),
+                    "at least the liquidation account's unsettled loss of " + asset.amount(house.settledValue));
         }
     }
 

@@ -72,7 +72,7 @@ final class EventsCheck {
         diverged.forEach((member, block) -> run.find(
                 Problem.MEMBER_DIVERGED,
                 Place.in(Parts.EVENTS, null),
-                "member " + member + " stated another hash than the majority from block " + block + " on",
+                "member " + member + " reported a different hash than the majority from block " + block + " on",
                 "the same hashes from all, or that it agrees again"));
         run.detail("%,d events, %,d blocks", events, blocks);
         books.finish();
@@ -196,8 +196,8 @@ final class EventsCheck {
         if (left != 0 || count == 0 || count != frame.header().count()) {
             find(
                     Problem.EVENT_FRAME_BROKEN,
-                    count + " events, and " + left + " bytes behind them",
-                    frame.header().count() + " events, and nothing behind them");
+                    count + " events, and " + left + " bytes after them",
+                    frame.header().count() + " events, and nothing after them");
         }
     }
 

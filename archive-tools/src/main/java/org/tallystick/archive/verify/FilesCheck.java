@@ -52,7 +52,7 @@ final class FilesCheck {
             }
         });
         run.detail(
-                "%,d files of %,d runs, each against its SHA-256",
+                "%,d files of %,d increments, each against its SHA-256",
                 files, node.backup.manifest().run());
     }
 

@@ -75,7 +75,7 @@ final class FolderCheck {
         }
         boolean hasRecorded = node.mark() != null && node.mark().eventPosition() > 0;
         return node.events() == null && hasRecorded
-                ? "there is no recording of the event stream, of which the high-water mark speaks"
+                ? "there is no recording of the event stream, which the high-water mark refers to"
                 : "";
     }
 

@@ -246,8 +246,8 @@ final class FrameScan {
     }
 
     private String found(long to) {
-        String wrong = bytes.length(at) == 0 ? "nothing is written at its begin" : bytes.wrong(at);
-        return to - at + " bytes that are no frame: "
+        String wrong = bytes.length(at) == 0 ? "nothing is written at its start" : bytes.wrong(at);
+        return to - at + " bytes that are not a frame: "
                 + (wrong.isEmpty() ? "header, data and checksum do not match" : wrong);
     }
 
@@ -270,7 +270,7 @@ final class FrameScan {
             wrong.add("its reserved value is " + reserved);
         }
         if (bytes.firstByte(at + length, behind(at)) < behind(at)) {
-            wrong.add("its length is " + length + ", and data stand behind that");
+            wrong.add("its length is " + length + ", and data follows that");
         }
         if (wrong.length() > 0) {
             onDamage(Problem.HEADER_CHANGED, behind(at), wrong.toString(), "zeros in these places");
@@ -304,10 +304,10 @@ final class FrameScan {
     /** No frame follows. */
     private void onEnd() {
         if (limit != Long.MAX_VALUE) {
-            onDamage(Problem.TAIL_LOST, limit, "no frame behind " + at, "frames up to " + limit);
+            onDamage(Problem.TAIL_LOST, limit, "no frame after " + at, "frames up to " + limit);
             skipTo(limit);
         } else if (at >= node.noted(recording) && bytes.firstByte(at, filesEnd) < filesEnd) {
-            onDamage(Problem.TAIL_TORN, filesEnd, "something that is no frame", "zeros behind the last frame");
+            onDamage(Problem.TAIL_TORN, filesEnd, "something that is not a frame", "zeros after the last frame");
         }
     }
 
@@ -329,10 +329,10 @@ final class FrameScan {
             run.find(
                     Problem.STOP_POSITION_WRONG,
                     place(limit, behind),
-                    "the catalog notes the end at " + limit + ", whole frames go on up to " + behind,
-                    "an end behind the last frame");
+                    "the catalog notes the end at " + limit + ", whole frames continue up to " + behind,
+                    "an end after the last frame");
         } else {
-            run.find(Problem.REMAINS_BEHIND_END, place(limit, filesEnd), "data behind the end", "zeros");
+            run.find(Problem.REMAINS_BEHIND_END, place(limit, filesEnd), "data after the end", "zeros");
         }
     }
 }

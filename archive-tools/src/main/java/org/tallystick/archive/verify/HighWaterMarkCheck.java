@@ -45,7 +45,7 @@ final class HighWaterMarkCheck {
         if (of.log != null && of.log.scan.hasRead(mark.logPosition())) {
             checkLog(mark);
         }
-        run.detail("log and events reach it, and are there what it says");
+        run.detail("log and events reach it, and match it there");
         return run;
     }
 
@@ -73,7 +73,7 @@ final class HighWaterMarkCheck {
             run.find(
                     Problem.TAIL_UNCOMMITTED,
                     Place.of(Parts.LOG, node.log(), node.committed(), logEnd),
-                    logEnd - node.committed() + " bytes of log behind " + node.committed(),
+                    logEnd - node.committed() + " bytes of log after " + node.committed(),
                     "");
         }
         if (of.events != null && eventEnd < least) {

@@ -96,7 +96,7 @@ final class LogCheck {
             run.find(
                     Problem.HEADER_CHANGED,
                     Place.of(Parts.LOG, recording, begins ? begin : frame.position(), frame.end()),
-                    begins ? "a message without an end" : "a part of a message without a begin",
+                    begins ? "a message without an end" : "a part of a message without a start",
                     "flags of a whole message");
         }
         if (begins) {
@@ -179,7 +179,7 @@ final class LogCheck {
         long id = term.leadershipTermId();
         if (term.termBaseLogPosition() != begin || term.logPosition() != end || id <= lastTerm) {
             unreadable(
-                    "it begins term " + id + " behind term " + lastTerm + ", from " + term.termBaseLogPosition()
+                    "it begins term " + id + " after term " + lastTerm + ", from " + term.termBaseLogPosition()
                             + " to " + term.logPosition(),
                     "a later term, and its own place, " + begin + " to " + end);
         }

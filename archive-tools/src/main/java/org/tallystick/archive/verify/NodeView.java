@@ -106,7 +106,7 @@ final class NodeView implements NodeSource {
     /** @throws StorageException where it is not a node's folder */
     static NodeView open(Path path) {
         if (!Files.isDirectory(path)) {
-            throw new StorageException(path + " is no folder: expected that of a node's data");
+            throw new StorageException(path + " is not a directory: expected a node's data");
         }
         if (!Files.isDirectory(NodeFolder.archive(path)) && !Files.isDirectory(NodeFolder.cluster(path))) {
             throw new StorageException(path + " is not the folder of a node's data: it has no archive folder. Name a"

@@ -91,7 +91,7 @@ final class NodesComparison {
                 Problem.FOLDER_FOREIGN,
                 Place.in("", node.view.path),
                 node.view.name() + " is of cluster " + node.clusterId()
-                        + (isOtherRun ? ", with another genesis than " + model.view.name() : "")
+                        + (isOtherRun ? ", with a different genesis than " + model.view.name() : "")
                         + "; it was not compared",
                 "cluster " + model.clusterId() + ", as " + model.view.name());
     }

@@ -48,17 +48,17 @@ public enum Problem {
     FRAMES_FOREIGN(DAMAGE, "frames of another recording", Advice.FILES),
     FRAMES_MISPLACED(DAMAGE, "frames of another place", Advice.FILES),
     TAIL_LOST(DAMAGE, "the end of a recording is lost", Advice.RESEED),
-    TAIL_TORN(WARNING, "a torn tail", "nothing: a write was cut off, and the node's next start removes it"),
-    REMAINS_BEHIND_END(WARNING, "remains behind the end", "nothing: the node's next start removes them"),
+    TAIL_TORN(WARNING, "a torn tail", "nothing: a write was interrupted, and the node's next start removes it"),
+    REMAINS_BEHIND_END(WARNING, "remains after the end", "nothing: the node's next start removes them"),
     SEGMENT_MISSING(DAMAGE, "a file of a recording is missing", Advice.RESEED),
     SEGMENT_LENGTH(DAMAGE, "a file of a recording has the wrong length", Advice.RESEED),
     SEGMENTS_SWAPPED(
             DAMAGE,
             "files of the archive are swapped",
-            "stop the node, give the files each other's name, and verify again"),
+            "stop the node, swap the files' names, and verify again"),
     BACKUP_FILE_WRONG(
             DAMAGE,
-            "a file of a backup is missing, cut off or changed",
+            "a file of a backup is missing, truncated or changed",
             "fetch the file again from another copy of the backup"),
     ENTRY_UNREADABLE(DAMAGE, "an entry of the log cannot be read", Advice.RESEED),
     LOG_EDITED(DAMAGE, "an entry of the log is edited", Advice.RESEED),
@@ -66,19 +66,19 @@ public enum Problem {
     EVENT_EDITED(DAMAGE, "events are edited", Advice.RESEED),
     EVENT_FRAME_BROKEN(DAMAGE, "a frame of the event stream is malformed", Advice.RESEED),
     BLOCK_HASH_WRONG(DAMAGE, "the hash of a block is wrong", Advice.RESEED),
-    BOOKS_UNBALANCED(DAMAGE, "the books do not balance", Advice.ENGINE_AT_FAULT),
+    BOOKS_UNBALANCED(DAMAGE, "the ledger does not balance", Advice.ENGINE_AT_FAULT),
     CLEARING_RULE_BROKEN(DAMAGE, "an event breaks a rule of clearing", Advice.ENGINE_AT_FAULT),
-    BLOCK_REPORT_DIFFERS(DIFFERENCE, "a member reported another hash of a block", Advice.VERIFY_ALL),
+    BLOCK_REPORT_DIFFERS(DIFFERENCE, "a member reported a different hash of a block", Advice.VERIFY_ALL),
     MEMBER_DIVERGED(
             WARNING,
             "the record says that a member differed",
             "check that this member was reseeded since: its events from that block on are not those of the others"),
-    REPLAY_DIFFERS(DIFFERENCE, "the log gives other events than were recorded", Advice.VERIFY_ALL),
+    REPLAY_DIFFERS(DIFFERENCE, "the log gives different events than were recorded", Advice.VERIFY_ALL),
     REPLAY_FAILED(DAMAGE, "the log cannot be applied", Advice.VERIFY_ALL),
     EVENTS_SHORT(
             DAMAGE,
             "the event stream is shorter than noted",
-            "nothing, if the log is right: the node's next start makes the missing events again, or fetches them from"
+            "nothing, if the log is right: the node's next start regenerates the missing events, or fetches them from"
                     + " its peers. Find out what the disk lost"),
     LOG_SHORT(DAMAGE, "the log is shorter than noted", Advice.RESEED),
     SNAPSHOT_STALE(DAMAGE, "a snapshot is of another place", Advice.SNAPSHOT),
@@ -104,7 +104,7 @@ public enum Problem {
     SEALED_EVENTS_MISSING(
             DIFFERENCE,
             "sealed events are missing",
-            "if this is a backup or a node that is behind, name a current node as well. Else the record was cut off or restored after it was signed"),
+            "if this is a backup or a node that is behind, name a current node as well. Otherwise the record was truncated or restored after it was signed"),
     TAIL_UNCOMMITTED(
             NOTE,
             "log that is not known to be committed",

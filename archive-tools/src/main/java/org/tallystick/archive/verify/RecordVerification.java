@@ -118,7 +118,7 @@ public final class RecordVerification {
     private static RuntimeException failed(Throwable cause) {
         if (cause instanceof InternalError) {
             return new StorageException("a file could not be read, the disk gave an error (" + cause.getMessage()
-                    + "). Copy the folder with a tool that goes on behind such errors, and verify the copy");
+                    + "). Copy the folder with a tool that continues after such errors, and verify the copy");
         }
         return cause instanceof RuntimeException failure ? failure : new IllegalStateException(cause);
     }

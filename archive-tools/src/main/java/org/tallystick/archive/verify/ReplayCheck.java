@@ -106,7 +106,7 @@ final class ReplayCheck {
         if (log == null || limit <= log.startPosition()) {
             return "there is no log that can be read and is known to be committed";
         }
-        return "the log begins at " + log.startPosition() + ", and no snapshot that can be read is at or behind that";
+        return "the log begins at " + log.startPosition() + ", and no snapshot that can be read is at or after that";
     }
 
     private void tellRest(long unread, long unrecorded) {
@@ -123,7 +123,7 @@ final class ReplayCheck {
             run.find(
                     Problem.EVENTS_BEHIND,
                     Place.in(Parts.EVENTS, null),
-                    "the log gives " + unrecorded + " more frames behind the recorded end at " + of.events.scan.end,
+                    "the log gives " + unrecorded + " more frames after the recorded end at " + of.events.scan.end,
                     "");
         }
     }

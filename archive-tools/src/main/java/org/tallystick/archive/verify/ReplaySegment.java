@@ -107,7 +107,7 @@ final class ReplaySegment {
         if (isSkipped) {
             return "the running node has removed the snapshot of that place";
         }
-        return events.hasParted() ? "before that it gives other events than were recorded" : "it cannot be read there";
+        return events.hasParted() ? "before that it gives different events than were recorded" : "it cannot be read there";
     }
 
     private void replay(LogReplay replay, Work work) {
@@ -169,8 +169,8 @@ final class ReplaySegment {
         blamed.find(
                 Problem.REPLAY_DIFFERS,
                 Place.causedAt(end, Parts.LOG, node.log(), begin, end),
-                "at log position " + end + " the log gives another state than the snapshot: " + contradiction,
-                "the state of the snapshot, with which the events behind it agree");
+                "at log position " + end + " the log gives a different state than the snapshot: " + contradiction,
+                "the state of the snapshot, with which the events after it agree");
         return blamed.findings();
     }
 
@@ -221,7 +221,7 @@ final class ReplaySegment {
                     Place.causedAt(parting.logPosition(), Parts.EVENTS, node.events(), parting.position(), end),
                     parting.how(),
                     "the events that the log gives at log position " + parting.logPosition()
-                            + (parting.isSingle() ? "; those behind agree again" : "; those behind differ, too"));
+                            + (parting.isSingle() ? "; those after agree again" : "; those after differ, too"));
         }
     }
 }

@@ -52,7 +52,7 @@ public record ReportText(VerifyReport report, List<String> lines) {
         }
         List<List<String>> rows = new ArrayList<>();
         rows.add(List.of(
-                "trial balance", "cash", "holds", "fees", "common pool", "pools", "settlement", "outside", "sum"));
+                "trial balance", "cash", "holds", "fees", "common fund", "funds", "settlement", "outside", "sum"));
         assets.entrySet().stream().limit(MAX_ASSETS).forEach(asset -> {
             List<String> row = new ArrayList<>(List.of(asset.getKey()));
             asset.getValue().values().forEach(sum -> row.add(sum.toPlainString()));

@@ -122,7 +122,7 @@ final class RunRules {
         if (!due.equals(valueOf(amount))) {
             throw Imbalance.ofRule(
                     cover.owner(accountId) + " pays " + cover.asset.amount(amount),
-                    cover.asset.amount(due) + ", what it owes as far as its spare money goes");
+                    cover.asset.amount(due) + ", what it owes as far as its spare cash goes");
         }
     }
 
@@ -223,7 +223,7 @@ final class RunRules {
                     due == null
                             ? "an opposite position"
                             : "that " + cover.owner(due.exposure.accountId)
-                                    + " is next, with the least spare money per lot");
+                                    + " is next, with the least spare cash per lot");
         }
         BigInteger rest = exposures.house.lots;
         BigInteger lots = due.exposure.isReducedBy(rest) || rest.signum() == 0 ? rest.negate() : due.exposure.lots;
@@ -231,7 +231,7 @@ final class RunRules {
         exposures.expectTicks("the mark", event.number("markPrice"), valuation.mark);
         exposures.expectLots("the position", event.exact(POSITION), due.exposure.lots);
         exposures.expectLots("the deleveraged quantity", event.exact("closed"), lots);
-        exposures.expectAmount("the spare money", event.exact("spare"), due.spare);
+        exposures.expectAmount("the spare cash", event.exact("spare"), due.spare);
         unwinding.deleveraged = unwinding.deleveraged.subtract(lots);
         expectMoveToHouse(due.exposure, lots, unwinding.price);
     }
@@ -240,7 +240,7 @@ final class RunRules {
     void onTopUp() {
         unwinding();
         exposures.expectAmount(
-                "the pool after the common pool's payment", exposures.pool(), exposures.house.unsettledLoss());
+                "the insurance fund after the common fund's payment", exposures.pool(), exposures.house.unsettledLoss());
     }
 
     void onLiquidationEnded(EventFields event) {
@@ -248,11 +248,11 @@ final class RunRules {
                 exposures.house.unsettledLoss().subtract(unwinding().charges).max(ZERO);
         if (spent.compareTo(unwinding.allowance) > 0) {
             throw Imbalance.ofRule(
-                    "the house loses " + cover.asset.amount(spent) + " beyond the charges",
-                    "at most the " + cover.asset.amount(unwinding.allowance) + " that budget and pools allow");
+                    "the liquidation account loses " + cover.asset.amount(spent) + " beyond the charges",
+                    "at most the " + cover.asset.amount(unwinding.allowance) + " that budget and insurance funds allow");
         }
         exposures.expectTicks("the deleveraging price", event.number(PRICE), unwinding.price);
-        exposures.expectLots("the position of the house", event.exact(POSITION), unwinding.lots);
+        exposures.expectLots("the position of the liquidation account", event.exact(POSITION), unwinding.lots);
         exposures.expectLots("the deleveraged quantity", event.exact("deleveraged"), unwinding.deleveraged);
         exposures.expectAmount("the sum of the charges", event.exact("charges"), unwinding.charges);
         exposures.expectAmount("the budget spent", event.exact("spent"), spent);
@@ -264,7 +264,7 @@ final class RunRules {
     private Unwinding unwinding() {
         checkLiquidated();
         if (unwinding == null) {
-            throw Imbalance.ofRule("the house acts in " + valuation.symbol, "a run that gave it a position");
+            throw Imbalance.ofRule("the liquidation account acts in " + valuation.symbol, "a settlement cycle that gave it a position");
         }
         return unwinding;
     }
@@ -285,7 +285,7 @@ final class RunRules {
             throw Imbalance.ofRule(
                     cover.owner(missed.exposure.accountId) + " is not liquidated in " + valuation.symbol
                             + ", with collateral of " + cover.asset.amount(missed.collateral),
-                    "that the house takes " + valuation.quantity(missed.lots));
+                    "that the liquidation account takes " + valuation.quantity(missed.lots));
         }
     }
 

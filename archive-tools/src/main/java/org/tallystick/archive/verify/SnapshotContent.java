@@ -80,7 +80,7 @@ final class SnapshotContent {
             read(snapshot.consensusRecordingId());
             read(snapshot.serviceRecordingId());
             if (!logPositions.equals(Set.of(snapshot.logPosition()))) {
-                wrong = "it says of itself that it was taken at " + logPositions;
+                wrong = "it states that it was taken at " + logPositions;
                 return Problem.SNAPSHOT_STALE;
             }
             if (!containerSessions.equals(consensusSessions) || !containerSessions.containsAll(engineConnections)) {
@@ -198,7 +198,7 @@ final class SnapshotContent {
     /** What differs first from the snapshot that an engine would write now; null where nothing does. For any thread. */
     synchronized String differenceTo(ExchangeEngine engine, long eventPosition) {
         if (eventPosition != eventStream().position()) {
-            return "its event stream stands at " + eventStream().position() + ", not at " + eventPosition;
+            return "its event stream is at " + eventStream().position() + ", not at " + eventPosition;
         }
         String[] difference = new String[1];
         try (RecordedMessages recorded = messages()) {

@@ -152,7 +152,7 @@ final class BackupTest {
                         .next());
         Notices notices = new Notices();
         assertEquals(1, Backup.open(to(), true, notices).manifest().run());
-        assertTrue(notices.all.get(0).contains("The last complete run is 1"), notices.all::toString);
+        assertTrue(notices.all.get(0).contains("The last complete increment is 1"), notices.all::toString);
     }
 
     @Test
@@ -169,10 +169,10 @@ final class BackupTest {
         }
 
         assertRefused("is of cluster 5", () -> add(other, new Disk(), SHORT_RUN));
-        assertRefused("has another history", () -> add(forked, new Disk(), SHORT_RUN));
+        assertRefused("has a diverged history", () -> add(forked, new Disk(), SHORT_RUN));
         assertEquals(
                 BackupWriter.Outcome.BEHIND, add(early, new Disk(), SHORT_RUN).outcome());
-        assertRefused("is no backup and is not empty", () -> BackupWriter.open(other));
+        assertRefused("is not a backup and is not empty", () -> BackupWriter.open(other));
         try (BackupWriter writer = BackupWriter.open(to())) {
             assertRefused("is writing to " + writer.backup().name(), () -> BackupWriter.open(to()));
         }

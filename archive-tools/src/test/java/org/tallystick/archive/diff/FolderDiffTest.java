@@ -136,7 +136,7 @@ class FolderDiffTest {
         assertEquals(at, events.sameEnd());
         assertEquals(0, events.moreOfSecond());
         assertTrue(events.moreOfFirst() > 100, events::toString);
-        assertTrue(String.join("\n", result.lines()).contains("  behind it the first has "));
+        assertTrue(String.join("\n", result.lines()).contains("  after it the first has "));
     }
 
     @Test

@@ -101,7 +101,7 @@ class RunDiffTest {
                 result.different(),
                 result.changes().get(RunDiffResult.Change.FIRST_ONLY)
                         + result.changes().get(RunDiffResult.Change.SECOND_ONLY));
-        assertTrue(String.join("\n", result.lines()).contains(" may have a counterpart further away than was looked"));
+        assertTrue(String.join("\n", result.lines()).contains(" may have a counterpart further away than the search went"));
     }
 
     @Test

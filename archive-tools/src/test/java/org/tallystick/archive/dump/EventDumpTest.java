@@ -163,7 +163,7 @@ final class EventDumpTest {
         assertSays("expected orders, trades, books", () -> filter.topic("order"));
         assertSays("no event, message or entry 'Trades'", () -> filter.type("Trades"));
         assertSays("no reject reason 'NONE'", () -> filter.rejectReason("NONE"));
-        assertSays("'x' is no order id", () -> filter.order("x"));
+        assertSays("'x' is not an order id", () -> filter.order("x"));
         assertSays("numbered from 1", () -> filter.fromSeq(0));
         assertSays("1 or more", () -> filter.limit(0));
     }

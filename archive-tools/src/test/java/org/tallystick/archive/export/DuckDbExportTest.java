@@ -111,7 +111,7 @@ final class DuckDbExportTest extends StoreExportContract {
 
         ExportException failure = assertThrows(ExportException.class, () -> export(address(), ExportOptions.ALL));
 
-        assertTrue(failure.getMessage().contains("is not what an export made"), failure::getMessage);
+        assertTrue(failure.getMessage().contains("was not created by an export"), failure::getMessage);
     }
 
     @Test
@@ -204,7 +204,7 @@ final class DuckDbExportTest extends StoreExportContract {
 
         ExportException failure = assertThrows(ExportException.class, () -> export(address(), ExportOptions.ALL));
 
-        assertTrue(failure.getMessage().contains("is not whole"), failure::getMessage);
+        assertTrue(failure.getMessage().contains("is incomplete"), failure::getMessage);
     }
 
     @Test

@@ -294,7 +294,7 @@ abstract class StoreExportContract {
 
         ExportException failure = assertThrows(ExportException.class, () -> export(other, address, ExportOptions.ALL));
 
-        assertTrue(failure.getMessage().startsWith("the store was fed from another history"), failure::getMessage);
+        assertTrue(failure.getMessage().startsWith("the store was fed from a diverged history"), failure::getMessage);
     }
 
     @Test
@@ -319,7 +319,7 @@ abstract class StoreExportContract {
 
         ExportException failure = assertThrows(ExportException.class, () -> export(address, ExportOptions.ALL));
 
-        assertTrue(failure.getMessage().contains("is not whole"), failure::getMessage);
+        assertTrue(failure.getMessage().contains("is incomplete"), failure::getMessage);
     }
 
     @Test

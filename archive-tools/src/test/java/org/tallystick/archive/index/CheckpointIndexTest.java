@@ -295,7 +295,7 @@ class CheckpointIndexTest {
         Files.write(file(second), new byte[] {1, 2, 3});
         assertTrue(refusal(index, second).contains("it has 3 bytes, which do not match its checksum"));
         Files.delete(file(second));
-        assertTrue(refusal(index, second).contains("it is not there"));
+        assertTrue(refusal(index, second).contains("it does not exist"));
         Files.copy(file(third), file(second));
         assertTrue(refusal(index, second).contains("is damaged: it"));
     }
@@ -424,7 +424,7 @@ class CheckpointIndexTest {
 
         String refusal = assertThrows(StorageException.class, this::open).getMessage();
 
-        assertTrue(refusal.contains("is no index: it holds thesis.txt"), refusal);
+        assertTrue(refusal.contains("is not an index: it holds thesis.txt"), refusal);
     }
 
     @Test
@@ -437,7 +437,7 @@ class CheckpointIndexTest {
                 () -> CheckpointIndex.open(new CrossedRecords(other, node), folder, node.committed(), false, EVERY_100)
                         .build(JobProgress.NONE));
 
-        assertTrue(refusal.getMessage().contains("gives other events than were recorded"), refusal.getMessage());
+        assertTrue(refusal.getMessage().contains("gives different events than were recorded"), refusal.getMessage());
         assertTrue(refusal.getMessage().contains("tally log verify"), refusal.getMessage());
     }
 }

@@ -69,7 +69,7 @@ final class NodeListerTest {
 
         assertEquals(List.of(), listing.problems());
         assertTrue(listing.isGood());
-        assertEquals("good, as far as ends and marks tell; --check reads everything", listing.health());
+        assertEquals("good, as far as ends and high-water marks show; --check reads everything", listing.health());
         assertFalse(listing.isLive());
         assertEquals(711, listing.clusterId());
         assertEquals(0, listing.memberId());
@@ -109,7 +109,7 @@ final class NodeListerTest {
         StoredRecording.flip(node.events(), early + 40, 0);
 
         String health = list(true).health();
-        assertTrue(health.startsWith("the event stream is damaged behind " + early + ": "), health);
+        assertTrue(health.startsWith("the event stream is damaged after " + early + ": "), health);
     }
 
     @Test
@@ -198,6 +198,6 @@ final class NodeListerTest {
                 }
             }
         }
-        throw new AssertionError("no frame behind " + position);
+        throw new AssertionError("no frame after " + position);
     }
 }

@@ -262,7 +262,7 @@ final class StoreCheckTest {
 
         assertTrue(report.differences()
                 .contains(new CheckReport.Difference(
-                        "orders", "1 rows of events before the first or behind the checkpoint")));
+                        "orders", "1 rows of events before the first or after the checkpoint")));
         assertNames(report, ExportTable.ORDERS, "the row is missing in the store");
     }
 
@@ -272,7 +272,7 @@ final class StoreCheckTest {
 
         ExportException failure = assertThrows(ExportException.class, this::check);
 
-        assertTrue(failure.getMessage().startsWith("the store was fed from another history"), failure::getMessage);
+        assertTrue(failure.getMessage().startsWith("the store was fed from a diverged history"), failure::getMessage);
     }
 
     @Test
@@ -284,7 +284,7 @@ final class StoreCheckTest {
 
         String address = TestPostgres.newAddress();
         ExportException noSchema = assertThrows(ExportException.class, () -> check(address));
-        assertTrue(noSchema.getMessage().contains("is not what an export made"), noSchema::getMessage);
+        assertTrue(noSchema.getMessage().contains("was not created by an export"), noSchema::getMessage);
     }
 
     @Test

@@ -310,7 +310,7 @@ class ReplayRunTest {
         assertTrue(difference.detail().contains(": OrderAccepted.order.leavesQty (byte "), difference.detail());
         assertTrue(difference.detail().endsWith("recorded 10, the log gives 11"), difference.detail());
         String account = String.join("\n", difference.lines());
-        assertTrue(account.contains("the same command gives other events than were recorded"), account);
+        assertTrue(account.contains("the same command gives different events than were recorded"), account);
     }
 
     /** A message of the log that is no order any more: its events were recorded, and the log does not give them. */

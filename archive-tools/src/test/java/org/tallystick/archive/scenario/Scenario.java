@@ -232,7 +232,7 @@ public final class Scenario implements NodeSource {
     /** A message of a client. */
     public Scenario message(long connection, DirectBuffer buffer, int offset, int length) {
         if (rows != null) {
-            assertTrue(rows.add(buffer, offset, length), "the command is no row");
+            assertTrue(rows.add(buffer, offset, length), "the command is not a row");
             return this;
         }
         if (bundle != null) {

@@ -173,7 +173,7 @@ class AcrossNodesTest {
                         .run());
 
         assertEquals(Problem.FOLDER_FOREIGN, found.problem());
-        assertTrue(found.found().contains("another genesis"), found.found());
+        assertTrue(found.found().contains("a different genesis"), found.found());
     }
 
     @Test
@@ -222,7 +222,7 @@ class AcrossNodesTest {
         assertEquals(1, warnings.size());
         assertEquals(Problem.MEMBER_DIVERGED, warnings.get(0).problem());
         assertTrue(
-                warnings.get(0).found().startsWith("member 2 stated another hash"),
+                warnings.get(0).found().startsWith("member 2 reported a different hash"),
                 warnings.get(0).found());
     }
 

@@ -140,7 +140,7 @@ final class BooksCheckTest {
             }
         });
 
-        assertTrue(found.startsWith("event " + seq + ", MarkSet: it has a value that cannot be"), found);
+        assertTrue(found.startsWith("event " + seq + ", MarkSet: it has an invalid value"), found);
     }
 
     @Test

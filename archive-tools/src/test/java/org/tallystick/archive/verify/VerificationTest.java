@@ -208,7 +208,7 @@ class VerificationTest {
     void shouldRefuseWhatIsNoFolderOfANode() {
         assertTrue(assertThrows(StorageException.class, () -> verify(false, new StoredNode(folder.resolve("none"))))
                 .getMessage()
-                .contains("is no folder"));
+                .contains("is not a directory"));
         assertTrue(assertThrows(StorageException.class, () -> verify(false, new StoredNode(folder)))
                 .getMessage()
                 .contains("is not the folder of a node's data"));

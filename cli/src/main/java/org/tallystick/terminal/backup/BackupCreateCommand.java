@@ -36,12 +36,12 @@ import picocli.CommandLine.Option;
         name = "create",
         description = {
             "Copies the committed log, the events and the snapshots of a running or stopped cluster into a folder.",
-            "Run again, it adds only what is new. It reads back what it wrote, and may be killed at any time.",
+            "A later call adds only what is new. It reads back what it wrote, and may be killed at any time.",
             "The folder holds the tokens of clients: keep it private. docs/backup.md says how to carry it elsewhere."
         },
         exitCodeList = {
             "0:the backup holds what the node had",
-            "1:no node could be read, or the folder was refused or cannot be written"
+            "1:no node could be read, or the folder was rejected or cannot be written"
         },
         footer = {
             "  tally backup create --cluster target/c3 --to target/backup",
@@ -61,7 +61,7 @@ final class BackupCreateCommand extends TallyCommand {
     @Option(
             names = "--cluster",
             paramLabel = "DIR",
-            description = "Folder of a cluster of this machine; default: TALLY_CLUSTER.")
+            description = "Folder of a cluster on this machine; default: TALLY_CLUSTER.")
     private Path cluster;
 
     @Option(names = "--dir", paramLabel = "NODE_DIR", description = "Or the folder of a node; may be repeated.")
@@ -90,7 +90,7 @@ final class BackupCreateCommand extends TallyCommand {
 
     @Option(
             names = "--follow",
-            description = "Go on until stopped: at another node when one is lost, and waiting when all are.")
+            description = "Run until stopped. Switch nodes when one is lost, and wait when all are.")
     private boolean follows;
 
     @Option(
@@ -149,7 +149,7 @@ final class BackupCreateCommand extends TallyCommand {
         progress.close();
         Manifest run = backup.manifest();
         say(
-                "run %d: up to event %,d and %s from %s; read %,d bytes, wrote and verified %,d%s",
+                "increment %d: up to event %,d and %s from %s; read %,d bytes, wrote and verified %,d%s",
                 run.run(),
                 run.eventSeq(),
                 BackupText.time(run.recordTime()),
@@ -190,7 +190,7 @@ final class BackupCreateCommand extends TallyCommand {
         Path local = ways == 0 ? ConnectionOptions.folderOfVariable() : cluster;
         check(
                 ways == 1 || ways == 0 && local != null,
-                "Name the source in one way: --cluster DIR, --dir NODE_DIR, --members, --shard-file or --connect");
+                "Give exactly one source: --cluster DIR, --dir NODE_DIR, --members, --shard-file or --connect");
         Integer number = choice.number(null);
         if (members != null) {
             return new ShardFile.Entry(
@@ -218,7 +218,7 @@ final class BackupCreateCommand extends TallyCommand {
                     !to.toAbsolutePath()
                             .normalize()
                             .startsWith(folder.toAbsolutePath().normalize()),
-                    "--to " + to + " lies in the folder of a node: name one elsewhere, best on another disk");
+                    "--to " + to + " lies in the folder of a node: name one elsewhere, preferably on another disk");
         }
         List<ArchiveAddress> addresses = named == null || local != null
                 ? archives

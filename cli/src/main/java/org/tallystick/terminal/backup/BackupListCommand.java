@@ -21,8 +21,8 @@ import picocli.CommandLine.Option;
 /** {@code tally backup list}: what a backup holds, and how old it is. */
 @Command(
         name = "list",
-        description = "Shows what a backup holds, with its last runs and snapshots. Reads manifests only.",
-        exitCodeList = {"0:done", "1:the backup is older than --max-age, or its newest run is incomplete"},
+        description = "Shows what a backup holds, with its last increments (runs) and snapshots. Reads manifests only.",
+        exitCodeList = {"0:done", "1:the backup is older than --max-age, or its newest increment is incomplete"},
         footer = {
             "  tally backup list --from target/backup",
             "  tally backup list --from target/backup --max-age 2h --prometheus"
@@ -37,7 +37,7 @@ final class BackupListCommand extends TallyCommand {
             names = "--last",
             paramLabel = "N",
             defaultValue = "10",
-            description = "Show so many runs and snapshots; default: ${DEFAULT-VALUE}.")
+            description = "Show this many increments and snapshots; default: ${DEFAULT-VALUE}.")
     private int last;
 
     @Option(

@@ -18,7 +18,7 @@ final class BackupOptions extends SharedOptions {
     @Option(
             names = "--last-complete",
             description =
-                    "Take the runs before the first with a missing or damaged file, instead of refusing the backup."
+                    "Use the increments before the first one with a missing or damaged file, instead of rejecting the backup."
                             + " Reads all files to find it.")
     private boolean takesLastComplete;
 

@@ -12,10 +12,10 @@ import picocli.CommandLine.Mixin;
         name = "verify",
         description = {
             "Checks every file of a backup against its SHA-256, and all frames, log entries, events and snapshots.",
-            "Names the first file that is missing, cut off, changed or of another backup.",
+            "Names the first file that is missing, truncated, changed or of another backup.",
             "'tally log verify --dir FOLDER' also replays the log."
         },
-        exitCodeList = {"0:the backup is whole", "1:a file is wrong, or the folder is no backup"},
+        exitCodeList = {"0:the backup is intact", "1:a file is wrong, or the folder is not a backup"},
         footer = "  tally backup verify --from target/backup")
 final class BackupVerifyCommand extends TallyCommand {
     @Mixin
@@ -27,7 +27,7 @@ final class BackupVerifyCommand extends TallyCommand {
         try (Progress progress = progress("verifying", "bytes")) {
             backup = options.verified(progress);
         }
-        say("%s is whole. It holds %s.", backup.name(), BackupText.holds(backup.manifest()));
+        say("%s is intact. It holds %s.", backup.name(), BackupText.holds(backup.manifest()));
         return ExitCodes.DONE;
     }
 }

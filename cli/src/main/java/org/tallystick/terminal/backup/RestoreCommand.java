@@ -43,12 +43,12 @@ import picocli.CommandLine.Option;
         description = {
             "Fills the empty folders of all nodes from a backup.",
             "For the loss of all nodes; for the loss of one, see 'tally cluster reseed'. It verifies the backup",
-            "first, says what is lost, and overwrites no data. If it is cut off, repeat it."
+            "first, says what is lost, and overwrites no data. If it is interrupted, repeat it."
         },
         exitCodeList = {
             "0:restored",
             "1:the backup is damaged, a folder holds data, or the disk is too small",
-            "2:wrong usage"
+            "2:usage error"
         },
         footer = {
             "  tally backup restore --from target/backup --cluster target/c3",
@@ -62,7 +62,7 @@ final class RestoreCommand extends TallyCommand {
     @Option(
             names = "--cluster",
             paramLabel = "DIR",
-            description = "Folder of a cluster of this machine, made if missing; default: TALLY_CLUSTER.")
+            description = "Folder of a cluster on this machine, created if missing; default: TALLY_CLUSTER.")
     private Path cluster;
 
     @Option(names = "--nodes", paramLabel = "N", description = "For a new cluster: 1, 3 or 5; default: 3.")
@@ -113,13 +113,13 @@ final class RestoreCommand extends TallyCommand {
 
     @Override
     public Integer call() throws IOException {
-        check(cluster == null || nodeFile == null, "--cluster and --node: name one of them");
+        check(cluster == null || nodeFile == null, "--cluster and --node: give only one of them");
         cluster = cluster == null && nodeFile == null ? new ConnectionOptions().folder() : cluster;
         check(cluster != null || nodeFile != null, "Restore where? Give --cluster DIR or --node CONFIG");
         check(
                 cluster != null || nodes == null && durability == null && threading == null,
-                "--nodes, --durability and --threading go with --cluster");
-        check(toEvent == null || toTimeNs == null, "--to-event and --to-time: name one of them");
+                "--nodes, --durability and --threading need --cluster");
+        check(toEvent == null || toTimeNs == null, "--to-event and --to-time: give only one of them");
         check(toEvent == null || toEvent > 0, "--to-event " + toEvent + ": expected 1 or more");
         NodeConfig node = nodeFile == null
                 ? null
@@ -250,7 +250,7 @@ final class RestoreCommand extends TallyCommand {
                 cluster);
         if (span.logTo() < backup.committed()) {
             say(
-                    "%s has events that the cluster has no more. Keep it, and make further backups into a new folder",
+                    "%s has events that the cluster no longer has. Keep it, and make further backups into a new folder",
                     backup.name());
         }
     }

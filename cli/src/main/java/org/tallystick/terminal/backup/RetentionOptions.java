@@ -28,7 +28,7 @@ final class RetentionOptions extends SharedOptions implements AutoCloseable {
             names = "--retention",
             paramLabel = "SIZE|AGE",
             description =
-                    "Purge the nodes as 'tally cluster purge --keep' does, so that they keep about so much, such as"
+                    "Purge the nodes as 'tally cluster purge --keep' does, so that they keep about this much, such as"
                             + " 200G or 30d. Needs a key with admin, too. Default: purge nothing.")
     private KeptPart retention;
 

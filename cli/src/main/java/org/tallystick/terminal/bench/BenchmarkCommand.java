@@ -32,7 +32,7 @@ import picocli.CommandLine.Option;
 @Command(
         exitCodeList = {
             "0:done, and every round counts",
-            "1:a round failed, something was not as promised, or the benchmark failed"
+            "1:a round failed, a guarantee was broken, or the benchmark failed"
         },
         footerHeading = "%nExamples:%n")
 abstract class BenchmarkCommand extends TallyCommand {
@@ -146,7 +146,7 @@ abstract class BenchmarkCommand extends TallyCommand {
 
     final void checkRising(String option, List<Long> values) {
         for (int i = 0; i < values.size(); i++) {
-            check(values.get(i) > (i == 0 ? 0 : values.get(i - 1)), option + " must rise, from 1 or more");
+            check(values.get(i) > (i == 0 ? 0 : values.get(i - 1)), option + " must be ascending, starting at 1 or more");
         }
     }
 

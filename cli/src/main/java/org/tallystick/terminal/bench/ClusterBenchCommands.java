@@ -36,7 +36,7 @@ final class ClusterBenchCommands {
             name = "failover",
             description = {
                 "Measures how long orders wait when the leader is killed.",
-                "Sends orders at a steady rate to a cluster of its own, kills the leader (kill -9) and takes the time",
+                "Sends orders at a steady rate to a cluster of its own, kills the leader (kill -9) and measures the time",
                 "until orders are acknowledged again. Then it starts the killed node, waits until it takes part, and",
                 "kills the next leader. Every order must be acknowledged once and in order, and all nodes must record",
                 "the same."
@@ -58,7 +58,7 @@ final class ClusterBenchCommands {
                 "Measures what a client that does not read costs another one.",
                 "Two clients have a media driver and a connection each, and every order of the first fills an order",
                 "of the second. The first is measured while the second reads, and while it does not. After each round",
-                "the second must get all its reports in order, or hear which ones are lost."
+                "the second must get all its reports in order, or be notified of the lost ones."
             },
             footer = "  tally bench slow-client --nodes 3 --out target/slow-client")
     static final class SlowClient extends BenchmarkCommand {
@@ -85,7 +85,7 @@ final class ClusterBenchCommands {
             name = "flood",
             description = {
                 "Measures what a participant that floods the exchange costs another one.",
-                "A quiet trader sends --rate orders a second. Its round trips are measured in turns: alone, while",
+                "A quiet trader sends --rate orders per second. Its round trips are measured in turns: alone, while",
                 "another participant floods nodes with default settings, and while that one floods under a limit",
                 "MESSAGE_RATE. Also shows how much log the flood adds, and how long the flooder's mass cancel waits."
             },
@@ -97,7 +97,7 @@ final class ClusterBenchCommands {
         @Option(
                 names = "--flood-rate",
                 paramLabel = "N",
-                description = "Orders a second that the flooder tries to send; default: ${DEFAULT-VALUE}.")
+                description = "Orders per second that the flooder tries to send; default: ${DEFAULT-VALUE}.")
         private long floodRate = 100_000;
 
         @Option(
@@ -137,7 +137,7 @@ final class ClusterBenchCommands {
                 "Measures a gateway with many WebSocket readers, of which one is stuck.",
                 "Starts a cluster and a gateway, and sends the same orders by POST and by the binary client, in turns,",
                 "timed from when they were due. All readers but the stuck one must get every update in sequence, and",
-                "the gateway must live within its heap."
+                "the gateway must stay within its heap."
             },
             footer = "  tally bench gateway --readers 1000 --rate 2000 --out target/gateway")
     static final class GatewayLoad extends BenchmarkCommand {
@@ -176,7 +176,7 @@ final class ClusterBenchCommands {
             name = "recovery",
             description = {
                 "Measures how long a node takes to start.",
-                "Starts a single node again and again and takes the time from the launch of its process until it",
+                "Starts a single node repeatedly and measures the time from the launch of its process until it",
                 "takes part: with an empty log, with more and more commands in its log, and from snapshots of more",
                 "and more resting orders, which must all be there afterwards. --rate has no effect."
             },
@@ -261,8 +261,8 @@ final class ClusterBenchCommands {
                 names = "--nodes",
                 paramLabel = "N",
                 split = ",",
-                description = "Nodes: 1, 3 or 5, each a process, or 'embedded' for one in this process, as far as the"
-                        + " command takes them; default: ${DEFAULT-VALUE}.")
+                description = "Nodes: 1, 3 or 5, each a process, or 'embedded' for one in this process, where the"
+                        + " command supports it; default: ${DEFAULT-VALUE}.")
         private List<Topology> nodes;
 
         @Option(
@@ -272,7 +272,7 @@ final class ClusterBenchCommands {
                 description = "What an acknowledged command survives, disk or memory; default: ${DEFAULT-VALUE}.")
         private List<Durability> durability = List.of(Durability.MEMORY);
 
-        @Option(names = "--rate", paramLabel = "N", description = "Messages a second; default: ${DEFAULT-VALUE}.")
+        @Option(names = "--rate", paramLabel = "N", description = "Messages per second; default: ${DEFAULT-VALUE}.")
         private long rate;
 
         @Option(
@@ -303,8 +303,8 @@ final class ClusterBenchCommands {
 
         /** The terms, checked: one durability level, and one of the topologies that the command takes. */
         ClusterTerms terms(Topology... allowed) {
-            check(nodes.size() == 1, "--nodes must be one but was " + nodes.size() + " of them");
-            check(durability.size() == 1, "--durability must be one but was " + durability.size() + " of them");
+            check(nodes.size() == 1, "--nodes takes one value, but got " + nodes.size() + " of them");
+            check(durability.size() == 1, "--durability takes one value, but got " + durability.size() + " of them");
             return all(allowed).get(0);
         }
 

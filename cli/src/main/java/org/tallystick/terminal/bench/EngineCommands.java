@@ -92,7 +92,7 @@ final class EngineCommands {
                 arity = "0..1",
                 fallbackValue = "1024",
                 description =
-                        "Also compares market and whole engine with and without cleared spot, and the cleared engine with exchange-core's whole pipeline. The orders are of so many accounts, a power of two; default: 1024.")
+                        "Also compares market and whole engine with and without cleared spot, and the cleared engine with exchange-core's whole pipeline. The orders are of this many accounts, a power of two; default: 1024.")
         private Integer clearedAccounts;
 
         @Option(
@@ -192,7 +192,7 @@ final class EngineCommands {
             description = {
                 "Measures the longest step of a stop cascade, a close, a mass cancel and a kill.",
                 "The engine does such work in steps from its timer. Half-way, a second engine starts from a snapshot",
-                "and must come to the same end."
+                "and must reach the same final state."
             },
             footer = "  tally bench steps --stops 100000 --orders 1000000")
     static final class Steps extends BenchmarkCommand {

@@ -57,8 +57,8 @@ final class RigCommands {
     @Command(
             name = "throughput",
             description = {
-                "Measures the greatest number of messages a second.",
-                "Keeps a window of messages in flight, as large as it still helps, and counts the answers. An echo",
+                "Measures the maximum number of messages per second.",
+                "Keeps a window of messages in flight, as large as improves the rate, and counts the answers. An echo",
                 "service on the same cluster takes turns with the exchange, and so does an echo that takes bundles,",
                 "without and with a recorded stream as long as the exchange's events.",
                 "With --durability memory,disk a second exchange takes part, which forces everything to the disk.",

@@ -15,8 +15,8 @@ import picocli.CommandLine.Option;
 @Command(
         name = "runs",
         description = {
-            "Measures the runs of a derivative with many positions.",
-            "Times a mark, a mark that closes out half of the positions, and a final price with haircuts. With --nodes",
+            "Measures the settlement cycles of a derivative with many positions.",
+            "Times a mark, a mark that liquidates half of the positions, and a final price with haircuts. With --nodes",
             "it uses a cluster of its own, and also takes a snapshot. There, an election is a failure."
         },
         footer = {"  tally bench runs --positions 10000,100000", "  tally bench runs --nodes 3"})

@@ -14,10 +14,10 @@ import picocli.CommandLine.Option;
 @Command(
         name = "shards",
         description = {
-            "Measures the processor time for an order with one shard and with two.",
+            "Measures the CPU time for an order with one shard and with two.",
             "Starts both exchanges, and gives them the same orders in turns, at full load through a Router. It counts",
             "the time of all nodes and of the client. They sleep when they have nothing to do, and what a shard",
-            "takes without orders is shown apart."
+            "takes without orders is shown separately."
         },
         footer = "  tally bench shards --out target/shards")
 final class ShardsBenchCommand extends BenchmarkCommand {
@@ -35,7 +35,7 @@ final class ShardsBenchCommand extends BenchmarkCommand {
     @Option(
             names = "--in-flight",
             paramLabel = "N",
-            description = "Orders that are under way, on all shards together; default: ${DEFAULT-VALUE}.")
+            description = "Orders that are in flight, on all shards together; default: ${DEFAULT-VALUE}.")
     private int inFlight = MOST_IN_FLIGHT;
 
     @Option(names = "--rounds", paramLabel = "N", description = "The median is reported; default: ${DEFAULT-VALUE}.")

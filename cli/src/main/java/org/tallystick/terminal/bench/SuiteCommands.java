@@ -94,9 +94,9 @@ final class SuiteCommands {
             description = {
                 "Runs all benchmarks, in about an hour on two cores.",
                 "Each runs in a JVM of its own. A report (index.html, report.md) is written beside the results, with",
-                "a verdict on each target. A suite that was interrupted goes on with the first benchmark that is not",
+                "a verdict on each target. A suite that was interrupted continues with the first benchmark that is not",
                 "complete. A benchmark that fails is reported as FAIL, with its output in the folder logs, and the",
-                "others go on. Progress goes to standard error."
+                "others continue. Progress goes to standard error."
             },
             footer = {
                 "  tally bench full --out target/bench --against ../tallystick-before",
@@ -110,7 +110,7 @@ final class SuiteCommands {
                 paramLabel = "DIR",
                 required = true,
                 description =
-                        "Folder of the suite; made if missing. Benchmarks that are complete in it are not repeated.")
+                        "Folder of the suite; created if missing. Benchmarks that are complete in it are not repeated.")
         private Path out;
 
         @Option(names = "--again", description = "Repeat those, too.")
@@ -196,14 +196,14 @@ final class SuiteCommands {
         @Option(
                 names = "--out",
                 paramLabel = "DIR",
-                description = "Folder for the report, made if missing; default: report in the folder of the runs.")
+                description = "Folder for the report, created if missing; default: report in the folder of the runs.")
         private Path out;
 
         @Option(
                 names = "--markdown",
                 paramLabel = "FILE",
-                description = "Also write to this page: what stands between '<!-- generated: SECTION -->' and"
-                        + " '<!-- end of generated -->' is replaced, all else stays; a missing page is made.")
+                description = "Also write to this page: the text between '<!-- generated: SECTION -->' and"
+                        + " '<!-- end of generated -->' is replaced, the rest is kept; a missing page is created.")
         private Path markdown;
 
         @Override
@@ -246,7 +246,7 @@ final class SuiteCommands {
         @Option(names = "--json", paramLabel = "FILE", description = "Also write the figures to this file.")
         private Path json;
 
-        @Option(names = "--fail-on-worse", description = "End with 1 where a figure is worse, beyond the noise.")
+        @Option(names = "--fail-on-worse", description = "Exit with 1 if a figure is worse, beyond the noise.")
         private boolean isFailing;
 
         @Override

@@ -42,7 +42,7 @@ final class ClusterCommands {
         @Option(
                 names = "--timeout",
                 paramLabel = "SECONDS",
-                description = "Time in which it must be done; default: ${DEFAULT-VALUE}.")
+                description = "Timeout; default: ${DEFAULT-VALUE}.")
         private int timeout = 60;
 
         final Duration limit() {
@@ -80,8 +80,8 @@ final class ClusterCommands {
             },
             exitCodeList = {
                 "0:every node takes part",
-                "1:one does not; what its log says is shown",
-                "2:wrong usage; nothing was started"
+                "1:one does not; the end of its log is shown",
+                "2:usage error; nothing was started"
             },
             footer = {
                 "  tally cluster start --nodes 3 --dir target/c3",
@@ -95,7 +95,7 @@ final class ClusterCommands {
         @Option(
                 names = "--shards",
                 paramLabel = "N",
-                description = "Run so many clusters as shards, each with --nodes. A later start may add more.")
+                description = "Run this many clusters as shards, each with --nodes. A later start may add more.")
         private Integer shardCount;
 
         @Option(
@@ -110,7 +110,7 @@ final class ClusterCommands {
                 description = "How each node uses the cores, local, quiet or dedicated; default: local.")
         private Threading threading;
 
-        @Option(names = "--heap", paramLabel = "BYTES", description = "Greatest heap of a node; default: 4g.")
+        @Option(names = "--heap", paramLabel = "BYTES", description = "Maximum heap of a node; default: 4g.")
         private String heap;
 
         @Option(
@@ -123,14 +123,14 @@ final class ClusterCommands {
                 names = "--set",
                 paramLabel = "KEY=VALUE",
                 mapFallbackValue = "",
-                description = "A setting of the nodes, kept for later starts; without a value it is taken back."
+                description = "A setting of the nodes, kept for later starts; without a value it is reset."
                         + " 'tally node settings' lists them.")
         private Map<String, String> settings = new LinkedHashMap<>();
 
         @Option(
                 names = "--require-keys",
                 description =
-                        "Refuse clients that give only a name; kept for later starts. Short for --set requireKeys=true.")
+                        "Reject clients that give only a name; kept for later starts. Short for --set requireKeys=true.")
         private boolean requiresKeys;
 
         @Option(names = "--no-feed", description = "Run without a feed process, and stop one that runs.")
@@ -139,14 +139,14 @@ final class ClusterCommands {
         @Option(
                 names = "--feed-heap",
                 paramLabel = "BYTES",
-                description = "Greatest heap of the feed process, from its next start on; default: "
+                description = "Maximum heap of the feed process, from its next start on; default: "
                         + LocalFeed.DEFAULT_HEAP + ".")
         private String feedHeap;
 
         @Option(
                 names = "--feed-keep",
                 paramLabel = "AGE",
-                description = "How long the feed process keeps past reports, such as 30d; default: for ever.")
+                description = "How long the feed process keeps past reports, such as 30d; default: forever.")
         private String feedKeep;
 
         /** The nodes that this command has started, by their cluster's folder. */
@@ -197,7 +197,7 @@ final class ClusterCommands {
             boolean isStrict = cluster.areKeysRequired();
             say("%s%s", AccessConfig.describe(isStrict), isStrict ? "" : "; see --require-keys");
             if (requiresKeys || settings.containsKey(NodeSettings.Key.REQUIRE_KEYS.text)) {
-                say(running, "ran before: a change holds only after 'tally cluster restart'");
+                say(running, "ran before: a change applies only after 'tally cluster restart'");
             }
             awaitFeed(cluster.feed());
             return ExitCodes.DONE;
@@ -230,7 +230,7 @@ final class ClusterCommands {
                 "The feed process stops with the last node. The data stays. Shared memory that killed nodes have left",
                 "behind is removed."
             },
-            exitCodeList = {"0:none of them runs", "1:a node still runs, or the snapshot was not taken"},
+            exitCodeList = {"0:none of them is running", "1:a node is still running, or the snapshot was not taken"},
             footer = {"  tally cluster stop --dir target/c3", "  tally cluster stop --snapshot --dir target/c3"})
     static final class Stop extends WaitingJob {
         @Option(names = "--node", paramLabel = "N", description = "A node; can be repeated. Default: all.")
@@ -271,7 +271,7 @@ final class ClusterCommands {
                 "Restart one node after the other, the leader last, to keep the market open. For new settings run",
                 "'tally cluster start --set KEY=VALUE' first: a node reads its settings when it starts."
             },
-            exitCodeList = {"0:they take part", "1:one does not; what its log says is shown"},
+            exitCodeList = {"0:they take part", "1:one does not; the end of its log is shown"},
             footer = "  tally cluster restart --node 1 --dir target/c3")
     static final class Restart extends WaitingJob {
         @Option(names = "--node", paramLabel = "N", description = "A node; can be repeated. Default: all.")
@@ -300,7 +300,7 @@ final class ClusterCommands {
     @Command(
             name = "kill",
             description = {
-                "Kills nodes with SIGKILL (kill -9), to try a failure.",
+                "Kills nodes with SIGKILL (kill -9), to test a failure.",
                 "'start' and 'restart' bring them back."
             },
             exitCodeList = {"0:killed", "1:there is no leader, or none of the nodes ran"},
@@ -335,7 +335,7 @@ final class ClusterCommands {
                     .filter(ids::contains)
                     .toList();
             if (running.isEmpty()) {
-                throw new IllegalStateException(dir() + ": none of these nodes runs");
+                throw new IllegalStateException(dir() + ": none of these nodes is running");
             }
             cluster.kill(running);
             say(running, which.isLeader ? "led, and was killed" : "killed");
@@ -351,7 +351,7 @@ final class ClusterCommands {
                 "Asks the leader for it and waits until all of them have it. With --members, the key must be an",
                 "operator's with the role admin."
             },
-            exitCodeList = {"0:taken", "1:there is no leader, a node did not take it, or the key was refused"},
+            exitCodeList = {"0:taken", "1:there is no leader, a node did not take it, or the key was rejected"},
             footer = {
                 "  tally cluster snapshot --dir target/c3",
                 "  tally cluster snapshot --members a:9000,b:9000,c:9000 --key admin.key"

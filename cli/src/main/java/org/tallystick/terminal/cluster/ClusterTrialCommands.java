@@ -83,7 +83,7 @@ final class ClusterTrialCommands {
 
         static String verdict(List<String> doubts) {
             return doubts.isEmpty()
-                    ? "nothing lost, nothing twice, all nodes say the same"
+                    ? "nothing lost, nothing twice, all nodes agree"
                     : "NOT as promised, " + doubts.size() + " doubts";
         }
     }
@@ -97,13 +97,13 @@ final class ClusterTrialCommands {
                 "records of all nodes with each other; a reader that is attached throughout must have seen every event",
                 "once. The last line is the verdict.",
                 "",
-                "With --faults, other things than the leader are broken, too: one after the other, each put right",
-                "again. A line tells what came of each. What cannot be broken on this machine is skipped, and the line",
+                "With --faults, it injects other faults too, one at a time, and repairs each before the",
+                "next. A line reports each result. A fault that this machine cannot inject is skipped, and the line",
                 "says why."
             },
             exitCodeList = {
                 "0:nothing was lost, and nothing happened twice",
-                "1:there is a doubt, or no fault could be made"
+                "1:a check failed, or no fault could be injected"
             },
             footer = {
                 "  tally cluster torture --flow day.csv.gz --kills 3 --out target/torture",
@@ -135,14 +135,14 @@ final class ClusterTrialCommands {
                 names = "--faults",
                 paramLabel = "LIST",
                 description =
-                        "What to break, with commas between: kill, stop, partition, one-way, loss, delay, dns, disk-full;"
+                        "Faults to inject, separated by commas: kill, stop, partition, one-way, loss, delay, dns, disk-full;"
                                 + " or all. Not with --kills or --all.")
         private String faults;
 
         @Option(
                 names = "--rate",
                 paramLabel = "N",
-                description = "Rows a second; default: as fast as it goes, with --faults 300.")
+                description = "Rows per second; default: as fast as possible, with --faults 300.")
         private Long rate;
 
         @Option(
@@ -160,7 +160,7 @@ final class ClusterTrialCommands {
             checkTerms(rate);
             check(flow != null || faults != null, "Missing required option: '--flow=FLOW'");
             boolean hasKills = spec().commandLine().getParseResult().hasMatchedOption("--kills") || isAll;
-            check(faults == null || !hasKills, "--faults goes without --kills and --all: kill is one of the faults");
+            check(faults == null || !hasKills, "--faults cannot be used with --kills or --all: kill is one of the faults");
             ClusterTorture.Terms terms = new ClusterTorture.Terms(
                     faults == null ? Set.of() : checked("--faults: ", () -> FaultKind.parse(faults)),
                     kills,
@@ -214,7 +214,7 @@ final class ClusterTrialCommands {
                 outcome.doubts().forEach(this::doubt);
             } catch (IOException | LocalClusterException e) {
                 progress.close();
-                doubt("the run came to no end: " + e.getMessage());
+                doubt("the run did not finish: " + e.getMessage());
             }
         }
 
@@ -252,11 +252,11 @@ final class ClusterTrialCommands {
             name = "soak",
             // One text, so that it is wrapped to the width of the terminal.
             description =
-                    "Trades through a cluster of its own at a steady rate while the leader is killed (kill -9) again and"
-                            + " again; then is silent for a while, starts all nodes anew, and trades again. Compares memory, threads,"
+                    "Trades through a cluster of its own at a steady rate while the leader is killed (kill -9)"
+                            + " repeatedly; then idles for a while, restarts all nodes, and trades again. Compares memory, threads,"
                             + " open files and snapshots at the beginning and at the end, and counts whether anything was lost or"
                             + " happened twice. Ctrl-C ends it early, with the table so far. The last line is the verdict.",
-            exitCodeList = {"0:nothing grew, and nothing was lost", "1:there is a doubt"},
+            exitCodeList = {"0:nothing grew, and nothing was lost", "1:a check failed"},
             footer = "  tally cluster soak --for 8h --rate 500 --out target/soak")
     static final class Soak extends Trial implements ClusterSoak.Listener {
         private static final Map<Trend.Verdict, String> VERDICTS = Map.of(
@@ -272,7 +272,7 @@ final class ClusterTrialCommands {
                 description = "How long it trades, for example 30s, 5m or 8h.")
         private Duration length;
 
-        @Option(names = "--rate", paramLabel = "N", description = "Messages a second; default: ${DEFAULT-VALUE}.")
+        @Option(names = "--rate", paramLabel = "N", description = "Messages per second; default: ${DEFAULT-VALUE}.")
         private long rate = 500;
 
         @Option(
@@ -287,7 +287,7 @@ final class ClusterTrialCommands {
                 names = "--quiet-for",
                 paramLabel = "TIME",
                 defaultValue = "10m",
-                description = "How long it is silent after trading; default: ${DEFAULT-VALUE}.")
+                description = "How long it idles after trading; default: ${DEFAULT-VALUE}.")
         private Duration quiet;
 
         @Option(
@@ -381,7 +381,7 @@ final class ClusterTrialCommands {
             }
             if (outcome.firstAnswer() != null) {
                 say(
-                        "all nodes started anew after the quiet time: the first order was answered %,d ms after they took part",
+                        "all nodes restarted after the idle period: the first order was answered %,d ms after they took part",
                         outcome.firstAnswer().toMillis());
             }
             printTrends(outcome.trends());

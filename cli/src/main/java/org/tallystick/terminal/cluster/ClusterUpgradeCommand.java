@@ -37,17 +37,17 @@ import picocli.CommandLine.Option;
 @Command(
         name = "upgrade",
         description = {
-            "Lets a running exchange take the newest version of the rules.",
+            "Upgrades a running exchange to the newest version of the rules.",
             "First restart every node with this build, one after the other. The market stays open and keeps its",
-            "orders. There is no way back: older builds cannot read what follows. See 'Upgrading' in",
+            "orders. This cannot be undone: older builds cannot read what follows. See 'Upgrading' in",
             "docs/operations.md.",
             "From version 3, every derivative is settled at its mark. That can cancel orders, and liquidate or",
             "deleverage open positions, so give fresh marks and run funding first."
         },
         exitCodeList = {
             "0:the exchange has these rules, now or already",
-            "1:it refused them, or did not answer",
-            "2:wrong usage"
+            "1:it rejected them, or did not answer",
+            "2:usage error"
         },
         footer = {
             "  tally cluster upgrade --dir target/c3",
@@ -59,7 +59,7 @@ final class ClusterUpgradeCommand extends TallyCommand implements ConnectionList
 
     private static final String OPEN_POSITIONS = """
             Open positions in derivatives were settled at their marks. Accounts without
-            cover lost orders or were liquidated, and any position of the house was traded
+            cover lost orders or were liquidated, and any position of the liquidation account was traded
             or deleveraged. A derivative stays unprotected until it has an index. See:
               tally watch --topic money --once%s
               tally instrument list""";
@@ -67,7 +67,7 @@ final class ClusterUpgradeCommand extends TallyCommand implements ConnectionList
     @Option(
             names = "--dir",
             paramLabel = "DIR",
-            description = "Folder of a cluster of this machine, whose development key is the default key;"
+            description = "Folder of a cluster on this machine, whose development key is the default key;"
                     + " default: TALLY_CLUSTER.")
     private Path dir;
 
@@ -253,12 +253,12 @@ final class ClusterUpgradeCommand extends TallyCommand implements ConnectionList
             case MEMBERS_NOT_READY ->
                 "not every member has stated that it knows version " + VERSION
                         + " of the rules. All must run this build and take part, and the exchange needs free connections"
-                        + (silent.isEmpty() ? "" : ". Nodes " + silent + " tell no status: down, or an older build?");
+                        + (silent.isEmpty() ? "" : ". Nodes " + silent + " report no status: down, or an older build?");
             case UNKNOWN_TEMPLATE -> "the leader runs an older build; restart every node with this one";
-            case NOT_AUTHORIZED -> "'" + operator + "' is no operator; name one with --operator";
+            case NOT_AUTHORIZED -> "'" + operator + "' is not an operator; name one with --operator";
             case NO_GENESIS -> "the exchange is empty, and will get its rules with its genesis";
             case UNKNOWN_CONNECTION -> "the exchange has no free connection";
-            default -> "the exchange refused";
+            default -> "the exchange rejected";
         };
         return "not upgraded: " + why + " (" + answer + ")";
     }

@@ -37,13 +37,13 @@ final class ClusterViewCommands {
     @Command(
             name = "status",
             description = {
-                "Shows the state of each node, one a line.",
+                "Shows the state of each node, one per line.",
                 "Reads the nodes' shared memory and changes nothing there. Positions are bytes of the log and of the",
                 "event stream; lag is how far the commit position of a node is behind that of the leader. A last line",
                 "shows the feed process, which does not change the exit code. With --members it asks each node by",
                 "TCP at its first port, with a key of the role view or an operator's with admin. It needs no leader."
             },
-            exitCodeList = {"0:every node takes part", "1:a node does not, or the key was refused"},
+            exitCodeList = {"0:every node takes part", "1:a node does not, or the key was rejected"},
             footer = {
                 "  tally cluster status --dir target/c3",
                 "  tally cluster status --json --dir target/c3",
@@ -60,7 +60,7 @@ final class ClusterViewCommands {
                 paramLabel = "SECONDS",
                 arity = "0..1",
                 fallbackValue = "1",
-                description = "Show it anew every so many seconds, until Ctrl-C; default: 1.")
+                description = "Refresh it at this interval in seconds, until Ctrl-C; default: 1.")
         private Double watch;
 
         @Mixin
@@ -175,7 +175,7 @@ final class ClusterViewCommands {
 
         @Option(
                 names = {"-f", "--follow"},
-                description = "Go on with what is said from now on, until Ctrl-C.")
+                description = "Follow the logs until Ctrl-C.")
         private boolean isFollowing;
 
         @Override
@@ -235,7 +235,7 @@ final class ClusterViewCommands {
                 "cluster runs, it compares the part that all nodes have. Changes nothing. With --members it reads",
                 "the archives of the running nodes, with a key of the role view."
             },
-            exitCodeList = {"0:the nodes have the same", "1:they differ, a record is damaged, or a node does not answer"
+            exitCodeList = {"0:the nodes agree", "1:they differ, a record is damaged, or a node does not answer"
             },
             footer = {
                 "  tally cluster verify --dir target/c3",
@@ -262,7 +262,7 @@ final class ClusterViewCommands {
             try (MemberArchives archives = MemberArchives.of(cluster().members(), members.key())) {
                 if (archives.answering().isEmpty()) {
                     throw new IllegalStateException("no archive of " + cluster().members()
-                            + " answers: does the cluster run, and does it reach this machine?");
+                            + " answers: is the cluster running, and can it reach this machine?");
                 }
                 return tell(archives.compareEvents(), archives.silent());
             }
@@ -293,7 +293,7 @@ final class ClusterViewCommands {
             result.nodes().stream()
                     .filter(node -> node.events() < most)
                     .forEach(node -> say(
-                            "%s has %,d events less than others, and is compared as far as it goes",
+                            "%s has %,d fewer events than others, and is compared as far as it goes",
                             node.folder().getFileName(), most - node.events()));
         }
 

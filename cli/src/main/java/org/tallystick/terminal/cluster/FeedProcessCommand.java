@@ -39,16 +39,16 @@ import picocli.CommandLine.Option;
         abbreviateSynopsis = true,
         description = {
             "Serves market data and own reports until Ctrl-C or SIGTERM.",
-            "It publishes the public feed, gives new readers a state to start from, and gives each participant its own",
+            "It publishes the public feed, gives new readers a snapshot to start from, and gives each participant its own",
             "orders, fills and money. It reads the event stream, so its key needs the role view; with --cluster the",
             "default is the nodes' key. 'tally cluster start' runs one by itself. See docs/feed.md.",
             "It listens on TCP and UDP, and keeps its snapshots and history in --data. With --cluster, the defaults are the",
             "first port of node 0 plus nine, and 'feed' in the cluster's directory."
         },
         exitCodeList = {
-            "0:it belonged to a cluster that has gone",
-            "1:its port or folder is taken, its key is refused, or it cannot go on",
-            "2:wrong usage",
+            "0:it belonged to a cluster that no longer exists",
+            "1:its port or folder is taken, its key is rejected, or it cannot continue",
+            "2:usage error",
             "3:its heap is too small",
             "130:stopped by Ctrl-C; 143 after SIGTERM"
         },
@@ -79,13 +79,13 @@ public final class FeedProcessCommand extends TallyCommand {
     @Option(
             names = "--keep",
             paramLabel = "DURATION",
-            description = "How long it keeps past reports, such as 30d; default: for ever.")
+            description = "How long it keeps past reports, such as 30d; default: forever.")
     private Duration keep;
 
     @Option(
             names = "--all-history",
             description =
-                    "Fill a new folder from the first event. Otherwise it starts from another feed process's state, if one"
+                    "Fill a new folder from the first event. Otherwise it starts from another feed process's snapshot, if one"
                             + " answers, and lacks the reports before that.")
     private boolean wantsAllHistory;
 
@@ -184,7 +184,7 @@ public final class FeedProcessCommand extends TallyCommand {
             }
         } catch (CompletionException e) {
             throw new IllegalStateException(
-                    "the feed cannot go on: " + Failures.messageOf(e.getCause() instanceof Exception cause ? cause : e),
+                    "the feed cannot continue: " + Failures.messageOf(e.getCause() instanceof Exception cause ? cause : e),
                     e);
         }
     }

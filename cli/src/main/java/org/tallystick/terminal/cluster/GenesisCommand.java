@@ -54,7 +54,7 @@ import picocli.CommandLine.Spec;
         exitCodeList = {
             "0:the exchange has these limits, now or already",
             "1:it has other limits, lacks memory, or is unavailable",
-            "2:wrong usage"
+            "2:usage error"
         },
         footer = {
             "  tally cluster start --dir target/c3 --heap 6g",

@@ -46,7 +46,7 @@ final class LocalShardOption extends SharedOptions {
                         ? file.entries()
                         : List.of(checked("--shard: ", () -> file.entry(number()))))
                 .stream().filter(entry -> entry.cluster() != null).toList();
-        check(!local.isEmpty(), file.path() + " names only members, and no cluster of this machine");
+        check(!local.isEmpty(), file.path() + " names only members, and no cluster on this machine");
         return local;
     }
 

@@ -33,7 +33,7 @@ final class MembersOptions extends SharedOptions {
 
     /** The clusters that the command line names; {@code dir} is its {@code --dir}, or null. */
     List<ShardFile.Entry> clusters(Path dir, LocalShardOption shard) {
-        check(dir == null || members == null, "--dir and --members: name the cluster in one way");
+        check(dir == null || members == null, "--dir and --members: give only one of them");
         check(
                 shardFile == null || dir == null && members == null,
                 "--shard-file names the clusters: leave out --dir and --members");

@@ -31,10 +31,10 @@ public final class NodeCommand extends CommandGroup {
                 "With whenEmpty=reseed, a node that has lost its data copies it from another member."
             },
             exitCodeList = {
-                "0:it was told to stop",
-                "2:wrong usage, or the settings are wrong; nothing was touched",
+                "0:it shut down gracefully",
+                "2:usage error, or the settings are wrong; nothing was touched",
                 "3:it must not start; the last line says why",
-                "4:something failed that must not",
+                "4:a fatal error occurred",
                 "5:its state differs from that of the majority"
             },
             footer = "  tally node run node.properties")
@@ -53,11 +53,11 @@ public final class NodeCommand extends CommandGroup {
     @Command(
             name = "reseed",
             description = {
-                "Gives a stopped node its data anew, from the other members or a backup.",
+                "Replaces a stopped node's data with a copy from the other members or a backup.",
                 "As 'tally cluster reseed', for a node on its own machine. It reads the other members over the",
                 "network, with the nodeKey of the settings."
             },
-            exitCodeList = {"0:the node can be started", "1:the node runs, or nobody could fill it", "2:wrong usage"},
+            exitCodeList = {"0:the node can be started", "1:the node is running, or there is no source for its data", "2:usage error"},
             footer = {"  tally node reseed node.properties", "  tally node reseed node.properties --from /mnt/backup"})
     static final class ReseedNode extends TallyCommand {
         @Parameters(paramLabel = "CONFIG", description = "File of the node's settings.")
@@ -79,8 +79,8 @@ public final class NodeCommand extends CommandGroup {
             name = "settings",
             description = {
                 "Lists the settings of a node.",
-                "A setting is read from the node's file; the environment goes before that (snapshotInterval is",
-                "TALLYSTICK_SNAPSHOT_INTERVAL), and -J-Dtallystick.snapshotInterval=5m before both. Keys that begin",
+                "A setting is read from the node's file; the environment overrides that (snapshotInterval is",
+                "TALLYSTICK_SNAPSHOT_INTERVAL), and -J-Dtallystick.snapshotInterval=5m overrides both. Keys that begin",
                 "with 'aeron.' go to Aeron as they are."
             })
     static final class Settings extends TallyCommand {

@@ -22,14 +22,14 @@ import picocli.CommandLine.Option;
         description = {
             "Removes old log and events from all nodes, while they trade.",
             "It removes whole files, and only what the backup holds and what lies before two snapshots of every",
-            "member. Events also stay from the oldest state of a feed process on. A member that is down blocks",
+            "member. Events also stay from the oldest snapshot of a feed process on. A member that is down blocks",
             "it. Needs an operator's key with the roles admin and view. 'tally backup create --follow",
-            "--retention' purges again and again."
+            "--retention' purges repeatedly."
         },
         exitCodeList = {
             "0:purged, or there was nothing to purge",
-            "1:a member is down or refuses, or the backup is damaged or not of this cluster",
-            "2:wrong usage"
+            "1:a member is down or rejectes, or the backup is damaged or not of this cluster",
+            "2:usage error"
         },
         footer = {
             "  tally cluster purge --dir target/c3 --backup target/backup --dry-run",
@@ -42,7 +42,7 @@ final class PurgeCommand extends TallyCommand {
     @Option(
             names = "--keep",
             paramLabel = "SIZE|AGE",
-            description = "Keep at least so much on each node, such as 200G or 30d; default: only what is needed.")
+            description = "Keep at least this much on each node, such as 200G or 30d; default: only what is needed.")
     private KeptPart keep = KeptPart.NOTHING;
 
     @Option(
@@ -51,7 +51,7 @@ final class PurgeCommand extends TallyCommand {
             description = "Folder of a seal: events that it has not signed stay; default: that of a local cluster.")
     private Path seal;
 
-    @Option(names = "--dry-run", description = "Check everything, and say what would go. Remove nothing.")
+    @Option(names = "--dry-run", description = "Check everything, and show what would be removed. Remove nothing.")
     private boolean isDryRun;
 
     @Mixin

@@ -26,14 +26,14 @@ import picocli.CommandLine.Option;
 @Command(
         name = "reseed",
         description = {
-            "Gives a stopped node its data anew, from the other nodes or a backup.",
+            "Replaces a stopped node's data with a copy from the other nodes or a backup.",
             "For a node whose data is damaged or missing. Its vote stays; the old data moves to a dated folder",
             "in its own, and 'start' starts the node. Without a copy, the node replays the whole log from its",
             "leader. Reseed a node only while the others have everything that was acknowledged: see 'Reseeding a",
             "node' in docs/failures.md. With --members, run it where the node's --folder is, with a key of the",
             "role view. 'tally node reseed' takes all that from the node's settings."
         },
-        exitCodeList = {"0:the folder is ready to be filled", "1:the node runs, or nobody could fill it"},
+        exitCodeList = {"0:the folder is ready to be filled", "1:the node is running, or there is no source for its data"},
         footerHeading = "%nExample:%n",
         footer = {
             "  tally cluster reseed --node 2 --dir target/c3",
@@ -87,7 +87,7 @@ final class ReseedCommand extends ClusterCommands.ClusterJob {
         List<NodeStatus> seen = members.open(cluster()).look().nodes();
         check(seen.size() == all.size(), "--members: the cluster has " + seen.size() + " members; name them all");
         if (seen.get(node).state() != NodeStatus.State.UNREACHABLE) {
-            throw new IllegalStateException("node " + node + " runs: stop it first");
+            throw new IllegalStateException("node " + node + " is running: stop it first");
         }
         NodeConfig config = checked(
                 "--members: ",
@@ -101,14 +101,14 @@ final class ReseedCommand extends ClusterCommands.ClusterJob {
     private void reseedByFolder(LocalCluster cluster) throws IOException {
         int id = nodes(cluster, List.of(node)).get(0);
         if (cluster.status().nodes().get(id).isRunning()) {
-            throw new IllegalStateException("node " + id + " runs: stop it first");
+            throw new IllegalStateException("node " + id + " is running: stop it first");
         }
         boolean hasSource =
                 cluster.nodes().stream().anyMatch(other -> other.id() != id && Reseed.mayBeSource(other.folder()));
         if (!hasSource) {
             throw new IllegalStateException(
                     "node " + id + " is not emptied: every other node was emptied itself, or has"
-                            + " no data; nobody could fill it again");
+                            + " no data; there is no source for its data");
         }
         try (Progress progress = progress("reseeding", "bytes")) {
             options.reseed(

@@ -41,7 +41,7 @@ final class ReseedOptions extends SharedOptions {
             // Only the lock tells for sure: in another container, a process id means another process.
             DataFolder.take(node.folder()).close();
         } catch (IllegalStateException e) {
-            throw new IllegalStateException("node " + node.memberId() + " runs: stop it first", e);
+            throw new IllegalStateException("node " + node.memberId() + " is running: stop it first", e);
         }
         try (MemberArchives peers = MemberArchives.ofPeers(node);
                 Progress progress = progress("reseeding", "bytes")) {
@@ -52,7 +52,7 @@ final class ReseedOptions extends SharedOptions {
             }
             if (peers.answering().stream().allMatch(peer -> peer.log() == null)) {
                 throw new IllegalStateException("node " + node.memberId() + " is not emptied: no other member "
-                        + (peers.answering().isEmpty() ? "answers" : "has a log") + ", so nobody could fill it again");
+                        + (peers.answering().isEmpty() ? "answers" : "has a log") + ", so there is no source for its data");
             }
             reseed(node, peers.answering(), progress, say);
         }
@@ -61,7 +61,7 @@ final class ReseedOptions extends SharedOptions {
     /** Reseeds a node whose readable peers these are, and says what it did. */
     void reseed(NodeConfig node, List<? extends NodeSource> peers, Progress progress, Consumer<String> say)
             throws IOException {
-        check(from == null || !isFromPeer, "--from and --from-peer: name one of them");
+        check(from == null || !isFromPeer, "--from and --from-peer: give only one of them");
         check(
                 from == null
                         || !from.toAbsolutePath()

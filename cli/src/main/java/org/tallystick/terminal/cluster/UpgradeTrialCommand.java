@@ -21,7 +21,7 @@ import picocli.CommandLine.Option;
             "which the client got no report. Then it compares the acknowledged orders with the recorded ones, and",
             "the records of all nodes with each other. The last line is the verdict."
         },
-        exitCodeList = {"0:nothing was lost, and all nodes say the same", "1:there is a doubt", "2:wrong usage"},
+        exitCodeList = {"0:nothing was lost, and all nodes agree", "1:a check failed", "2:usage error"},
         footer = "  tally cluster upgrade-trial --old ../tallystick-old --out target/upgrade")
 final class UpgradeTrialCommand extends ClusterTrialCommands.Trial {
     @Option(
@@ -31,7 +31,7 @@ final class UpgradeTrialCommand extends ClusterTrialCommands.Trial {
             description = "The old build: an unpacked archive, or a checkout that is built.")
     private Path old;
 
-    @Option(names = "--rate", paramLabel = "N", description = "Messages a second; default: ${DEFAULT-VALUE}.")
+    @Option(names = "--rate", paramLabel = "N", description = "Messages per second; default: ${DEFAULT-VALUE}.")
     private long rate = 1_000;
 
     @Option(

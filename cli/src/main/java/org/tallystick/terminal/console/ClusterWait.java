@@ -57,7 +57,7 @@ public final class ClusterWait {
             while (connection.isOpen() && !connection.isConnected() && connection.refusal() == null) {
                 idle.idle(connection.poll());
                 if (System.nanoTime() - beganNs >= SILENT_NS) {
-                    tell("no leader answers: does the cluster run, and does it reach this machine?");
+                    tell("no leader answers: is the cluster running, and can it reach this machine?");
                 }
             }
         }

@@ -35,7 +35,7 @@ public final class ConnectionOptions extends SharedOptions {
     @Option(
             names = {"--cluster", "--dir"},
             paramLabel = "DIR",
-            description = "Folder of a cluster of this machine; default: TALLY_CLUSTER.")
+            description = "Folder of a cluster on this machine; default: TALLY_CLUSTER.")
     private Path folder;
 
     @Option(
@@ -141,7 +141,7 @@ public final class ConnectionOptions extends SharedOptions {
 
     private void checkOptions() {
         challenge = null;
-        check(folder == null || members == null, "--cluster and --members: name the cluster in one way");
+        check(folder == null || members == null, "--cluster and --members: give only one of them");
         check(
                 shardFile == null || folder == null && members == null,
                 "--shard-file names the clusters: leave out --cluster and --members");
@@ -315,7 +315,7 @@ public final class ConnectionOptions extends SharedOptions {
             answer = client.sendGenesis(genesis);
         }
         if (answer != RejectReason.NONE && answer != RejectReason.GENESIS_EXISTS) {
-            throw new IllegalStateException("the exchange refused its genesis: " + answer);
+            throw new IllegalStateException("the exchange rejected its genesis: " + answer);
         }
         return answer == RejectReason.NONE;
     }

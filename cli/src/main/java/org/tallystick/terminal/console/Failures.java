@@ -15,7 +15,7 @@ public final class Failures {
             return messageOf(unchecked.getCause());
         }
         if (failure instanceof FileAlreadyExistsException) {
-            return failure.getMessage() + ": is there already, and no directory";
+            return failure.getMessage() + ": already exists, and is not a directory";
         }
         if (failure instanceof NoSuchFileException) {
             return failure.getMessage() + ": no such file or directory";

@@ -27,7 +27,7 @@ public final class HelpLayout {
         }
         if (!usage.exitCodeList().isEmpty()) {
             Map<String, String> exitCodes = new LinkedHashMap<>(usage.exitCodeList());
-            exitCodes.putIfAbsent("2", "wrong usage");
+            exitCodes.putIfAbsent("2", "usage error");
             usage.exitCodeList(exitCodes).exitCodeListHeading("%nExit codes:%n");
         }
         if (usage.footer().length > 0 && usage.footerHeading().isEmpty()) {

@@ -60,7 +60,7 @@ public final class MetricsPages extends SharedOptions implements AutoCloseable {
         if (!isOpenNetwork && !socket.getAddress().isLoopbackAddress()) {
             throw new IllegalArgumentException(
                     address
-                            + " is no loopback address: whoever reaches it can read it. On a private network, add --open-network");
+                            + " is not a loopback address: anyone who can reach it can read it. On a private network, add --open-network");
         }
         return socket;
     }

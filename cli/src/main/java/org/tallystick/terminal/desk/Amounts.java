@@ -18,7 +18,7 @@ public final class Amounts {
     public static String number(String what, String text) {
         if (DecimalText.parse(text, 0) == DecimalText.NOT_A_NUMBER) {
             throw new IllegalArgumentException(
-                    "'" + text + "' is no " + what + ": expected a number like 100 or 10.05");
+                    "'" + text + "' is not a valid " + what + ": expected a number like 100 or 10.05");
         }
         return text;
     }
@@ -32,7 +32,7 @@ public final class Amounts {
     public static long whole(String what, String text, ValueRange range) {
         long value = DecimalText.parse(text, 0);
         if (!DecimalText.isNumber(value) || value < range.min() || value > range.max()) {
-            throw new IllegalArgumentException("'" + text + "' is no " + what + ": expected a whole number"
+            throw new IllegalArgumentException("'" + text + "' is not a valid " + what + ": expected a whole number"
                     + (range.isBounded() ? " from " + range.min() + " to " + range.max() : ""));
         }
         return value;
@@ -64,7 +64,7 @@ public final class Amounts {
                         RejectReason.BAD_VALUE,
                         lead
                                 + (isTooLarge
-                                        ? " is too large. The greatest is "
+                                        ? " is too large. The maximum is "
                                         : " has too many decimals. The smallest unit is ")
                                 + asset.text(bound) + ".")
                 .bounded("amount", bound.toPlainString());

@@ -26,8 +26,8 @@ import picocli.CommandLine.ParameterException;
         abbreviateSynopsis = true,
         exitCodeList = {
             "0:done",
-            "1:refused, not found, or the cluster is not there",
-            "2:wrong usage",
+            "1:rejected, not found, or the cluster is unavailable",
+            "2:usage error",
             "3:a request was sent and not answered: its outcome is unknown",
             "130:ended by Ctrl-C"
         })
@@ -374,7 +374,7 @@ public abstract class DeskCommand extends TallyCommand {
     protected final void checkName(String what, String name) {
         check(
                 name.matches("[!-~]{1," + MessageLimits.MAX_NAME_LENGTH + "}"),
-                "'" + name + "' is no " + what + ": expected 1 to " + MessageLimits.MAX_NAME_LENGTH
-                        + " printable ASCII characters without blanks");
+                "'" + name + "' is not a valid " + what + ": expected 1 to " + MessageLimits.MAX_NAME_LENGTH
+                        + " printable ASCII characters without spaces");
     }
 }

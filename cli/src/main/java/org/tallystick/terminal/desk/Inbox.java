@@ -143,8 +143,8 @@ public final class Inbox implements SessionListener, ConnectionListener {
     public void onRefused(RejectReason reason) {
         refusal = reason;
         end = reason == RejectReason.BAD_SEQUENCE
-                ? "the exchange has another history than before, as after a restore from a backup. Run the command again"
-                : "the exchange refused the session: " + reason;
+                ? "the exchange's history has diverged, as after a restore from a backup. Run the command again"
+                : "the exchange rejected the session: " + reason;
     }
 
     @Override

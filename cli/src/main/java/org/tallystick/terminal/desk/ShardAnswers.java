@@ -75,7 +75,7 @@ public record ShardAnswers<T>(SortedMap<Integer, T> values, SortedMap<Integer, C
 
     /** Why a shard gave no answer. */
     public static String line(int shard, CommandFailure failure) {
-        return "shard " + shard + (failure.isUnavailable() ? " is away: " : ": ") + failure.getMessage();
+        return "shard " + shard + (failure.isUnavailable() ? " is unavailable: " : ": ") + failure.getMessage();
     }
 
     static ShardResults<Void> results(Map<Integer, CommandFailure> failures) {

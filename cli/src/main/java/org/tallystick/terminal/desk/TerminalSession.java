@@ -142,11 +142,11 @@ public final class TerminalSession implements AutoCloseable {
         if (reason == RejectReason.BOUND_REACHED) {
             return new CommandFailure(
                     reason,
-                    "The exchange refuses a session of " + name + ": " + reason
-                            + ". An operator finds those that take the room with 'tally participant sessions'.");
+                    "The exchange rejectes a session of " + name + ": " + reason
+                            + ". An operator finds those that use up the capacity with 'tally participant sessions'.");
         }
         if (reason != RejectReason.UNKNOWN_PARTICIPANT) {
-            return new CommandFailure(reason, "The exchange refuses a session of " + name + ": " + reason + ".");
+            return new CommandFailure(reason, "The exchange rejectes a session of " + name + ": " + reason + ".");
         }
         return CommandFailure.unknown(reason, "participant", name, participantNames());
     }
@@ -171,7 +171,7 @@ public final class TerminalSession implements AutoCloseable {
         if (oldLists == null) {
             RequestOutcome answer = ask(session.listing()::requestPage);
             if (answer.reason() != RejectReason.UNSUPPORTED_RULES) {
-                new ReasonFacts().check(answer, "CommandRejected", "The exchange gives no list.");
+                new ReasonFacts().check(answer, "CommandRejected", "The exchange did not return the list.");
                 learn(answer.first(ListEndDecoder::new));
                 return;
             }
@@ -215,7 +215,7 @@ public final class TerminalSession implements AutoCloseable {
         try {
             ListReader.resultOf(list);
         } catch (ListReader.PageException e) {
-            bounds.check(e.outcome(), "CommandRejected", "The exchange gives no list.");
+            bounds.check(e.outcome(), "CommandRejected", "The exchange did not return the list.");
             throw e;
         }
     }

@@ -181,7 +181,7 @@ final class UnitedAnswer {
                 isList
                         ? "The list is not complete."
                         : "NOT done on " + ShardResults.named(told.keySet())
-                                + ". It is done on the others; repeat it when the cause is gone.",
+                                + ". It is done on the others; repeat it when the cause is fixed.",
                 told);
     }
 

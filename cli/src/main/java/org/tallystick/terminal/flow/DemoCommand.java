@@ -56,7 +56,7 @@ public final class DemoCommand extends TallyCommand {
     @Option(
             names = "--rate",
             paramLabel = "N",
-            description = "Commands a second while round trips are measured; default: ${DEFAULT-VALUE}.")
+            description = "Commands per second while round trips are measured; default: ${DEFAULT-VALUE}.")
     private long rate = 5000;
 
     @Option(
@@ -69,7 +69,7 @@ public final class DemoCommand extends TallyCommand {
             names = "--out",
             paramLabel = "DIR",
             defaultValue = "target/demo",
-            description = "Folder of the files, made if missing; default: ${DEFAULT-VALUE}.")
+            description = "Folder of the files, created if missing; default: ${DEFAULT-VALUE}.")
     private Path out;
 
     @Option(names = "--json", paramLabel = "FILE", description = "Also write the figures to this file.")
@@ -94,7 +94,7 @@ public final class DemoCommand extends TallyCommand {
             for (String option : List.of("--count", "--rate", "--durability", "--out", "--json")) {
                 check(
                         !spec().commandLine().getParseResult().hasMatchedOption(option),
-                        option + " does not go with --web");
+                        option + " cannot be combined with --web");
             }
             check(port == null || port >= 0 && port <= 65_535, "--port " + port + ": expected 0 to 65535");
             WebDemo demo = new WebDemo(port, seed, this::sayAll, this::warn);
@@ -111,7 +111,7 @@ public final class DemoCommand extends TallyCommand {
         for (Durability level :
                 durability == null ? List.of(Durability.MEMORY, Durability.DISK) : List.of(durability)) {
             String name = level.name().toLowerCase(Locale.ROOT);
-            RunSummary fast = embedded(run.into("fast-" + name), level, 0, name + ", as fast as it goes");
+            RunSummary fast = embedded(run.into("fast-" + name), level, 0, name + ", as fast as possible");
             RunSummary paced = embedded(run.into(name), level, rate, name + ", " + rate + " a second");
             measured.add(new Measured(name, fast, paced));
         }

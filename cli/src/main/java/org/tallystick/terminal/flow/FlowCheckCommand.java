@@ -21,8 +21,8 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "check",
         description = {
-            "Says what a file is, how it is read, and what is wrong in it.",
-            "Knows flows, instruments files, and the recorded market data that tally flow import reads. Shows the",
+            "Reports what a file is, how it is read, and what is wrong with it.",
+            "Accepts flows, instruments files, and the recorded market data that tally flow import reads. Shows the",
             "first rows as they are understood, and the first problems with their places. A flow is run through the",
             "engine. A row that no market could accept is a problem. One that the market's state rejects, such as a",
             "late cancel, is a warning."
@@ -80,7 +80,7 @@ public final class FlowCheckCommand extends TallyCommand {
         if (finding.problemCount() > 0 || isStrict && finding.warningCount() > 0) {
             return ExitCodes.FAILED;
         }
-        say("nothing is wrong in it%s", finding.warningCount() == 0 ? "" : ", but --strict would fail on the warnings");
+        say("nothing is wrong with it%s", finding.warningCount() == 0 ? "" : ", but --strict would fail on the warnings");
         return ExitCodes.DONE;
     }
 

@@ -67,7 +67,7 @@ public final class FlowGenerateCommand extends TallyCommand {
             names = "--out",
             paramLabel = "FILE",
             required = true,
-            description = "The flow, X.csv or, gzipped, X.csv.gz. Replaced where it exists.")
+            description = "The flow, X.csv or, gzipped, X.csv.gz. Overwritten if it exists.")
     private Path out;
 
     @Option(names = "--json", paramLabel = "FILE", description = "Also write the figures to this file.")

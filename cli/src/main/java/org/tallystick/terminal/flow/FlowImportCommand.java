@@ -81,7 +81,7 @@ public final class FlowImportCommand extends TallyCommand {
             names = "--out",
             paramLabel = "FILE",
             required = true,
-            description = "The flow, X.csv or, gzipped, X.csv.gz. Replaced where it exists.")
+            description = "The flow, X.csv or, gzipped, X.csv.gz. Overwritten if it exists.")
     private Path out;
 
     @Option(
@@ -150,14 +150,14 @@ public final class FlowImportCommand extends TallyCommand {
 
     @Option(
             names = "--verify",
-            description = "Run the flow through the engine and say how many of the recorded executions came out again;"
+            description = "Run the flow through the engine and say how many of the recorded executions were reproduced;"
                     + " fails below 100 %%.")
     private boolean verify;
 
     @Option(
             names = "--verify-at-least",
             paramLabel = "PCT",
-            description = "Like --verify, but fails below this share, in per cent.")
+            description = "Like --verify, but fails below this share, in percent.")
     private BigDecimal least;
 
     @Option(names = "--json", paramLabel = "FILE", description = "Also write the figures to this file.")
@@ -255,7 +255,7 @@ public final class FlowImportCommand extends TallyCommand {
                     "  %-4s %,15d  %s",
                     line.type(), line.count(), line.outcome() == Outcome.MAPPED ? outcome : "skipped: " + outcome);
         }
-        note(counts.executionsAtOtherPrices, "executions at another price than the order's, which the flow has");
+        note(counts.executionsAtOtherPrices, "executions at a price other than the order's, which the flow has");
         note(counts.executionsOutsideTrading, "executions outside continuous trading, taken off their orders");
         note(counts.executionsOutOfTurn, "executions out of turn, taken off their orders: other orders were first");
         note(counts.executionsOfReserves, "executions of more than the order displayed, which was raised first");
@@ -264,7 +264,7 @@ public final class FlowImportCommand extends TallyCommand {
         note(counts.ordersOnlyInAuctions, "of these by orders that were never in the book, entered for the auction");
         note(counts.staleOrders, "orders cancelled because they must be gone, though their end is not recorded");
         note(counts.ordersWithNewIds, "orders with an id of the importer's own");
-        note(counts.timesMovedForward, "rows whose time ran backwards, at the time of the row in front");
+        note(counts.timesMovedForward, "rows whose time ran backwards, at the time of the previous row");
         counts.remarks.forEach(remark -> say("%s", remark));
         if (summary.verification() != null) {
             report(summary.verification());
@@ -286,7 +286,7 @@ public final class FlowImportCommand extends TallyCommand {
                 verification.different(),
                 verification.missing());
         note(verification.otherTrades(), "trades that were not recorded, which count against the result");
-        note(verification.rejectedRows(), "rows that the engine refused");
+        note(verification.rejectedRows(), "rows that the engine rejected");
         if (verification.firstDifference() != null) {
             say("first difference: %s", verification.firstDifference());
         }

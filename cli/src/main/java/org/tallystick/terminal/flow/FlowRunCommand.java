@@ -70,7 +70,7 @@ public final class FlowRunCommand extends TallyCommand {
         cluster
     }
 
-    @Parameters(paramLabel = "FLOW", description = "The flow; tally flow check tells how it is read.")
+    @Parameters(paramLabel = "FLOW", description = "The flow; tally flow check shows how it is read.")
     private Path flow;
 
     @Mixin
@@ -89,7 +89,7 @@ public final class FlowRunCommand extends TallyCommand {
             description = "Where it runs, one of ${COMPLETION-CANDIDATES}; default: ${DEFAULT-VALUE}.")
     private Mode mode;
 
-    @Option(names = "--out", paramLabel = "DIR", required = true, description = "Folder of the files; made if missing.")
+    @Option(names = "--out", paramLabel = "DIR", required = true, description = "Folder of the files; created if missing.")
     private Path out;
 
     @Option(names = "--depth", paramLabel = "N", description = "Levels of depth.csv; default: ${DEFAULT-VALUE}, none.")
@@ -104,7 +104,7 @@ public final class FlowRunCommand extends TallyCommand {
     @Option(
             names = "--rate",
             paramLabel = "N",
-            description = "Modes embedded and cluster: rows a second; default: as fast as it goes.")
+            description = "Modes embedded and cluster: rows per second; default: as fast as possible.")
     private Long rate;
 
     @Option(
@@ -113,7 +113,7 @@ public final class FlowRunCommand extends TallyCommand {
             description = "Mode embedded: folder of the exchange's data, which is kept; default: a temporary one.")
     private Path dir;
 
-    @Option(names = "--cluster", paramLabel = "DIR", description = "Mode cluster: folder of the cluster, which runs.")
+    @Option(names = "--cluster", paramLabel = "DIR", description = "Mode cluster: folder of the running cluster.")
     private Path cluster;
 
     @Option(names = "--shard", paramLabel = "N", description = "Mode cluster: one shard of a folder with shards.")
@@ -225,7 +225,7 @@ public final class FlowRunCommand extends TallyCommand {
                     : checked(
                             "--shard: ",
                             () -> ShardFile.read(cluster).entry(shard).cluster());
-            check(folder != null, "--shard " + shard + ": that is no cluster of this machine");
+            check(folder != null, "--shard " + shard + ": that is not a cluster on this machine");
             LocalCluster running = LocalCluster.open(folder);
             running.awaitLeader(Duration.ofSeconds(30));
             ClientKey key = ConnectionOptions.keyOf(keyFile);
@@ -272,13 +272,13 @@ public final class FlowRunCommand extends TallyCommand {
                 hasAssets || summary.rejected() > 0 ? "refusals.csv, " : "");
         Path page = out.resolve(ClearingReport.FILE);
         if (Files.exists(page)) {
-            say("marks, close-outs, pools and who paid: %s", page);
+            say("marks, liquidations, insurance funds and who paid: %s", page);
         }
     }
 
     private void report(String symbol, Liquidations sums) {
         say(
-                "%s: %s lots liquidated, %s traded by the house, %s deleveraged; haircuts %s %s, budget spent %s %s",
+                "%s: %s lots liquidated, %s traded by the liquidation account, %s deleveraged; haircuts %s %s, budget spent %s %s",
                 symbol,
                 sums.liquidatedLots(),
                 sums.tradedLots(),
@@ -313,7 +313,7 @@ public final class FlowRunCommand extends TallyCommand {
         String percentiles = Figures.percentiles(log.roundTripsNs(), 50, 99, 99.9);
         if (!percentiles.isEmpty()) {
             String pace = log.ratePerSecond() == 0
-                    ? "at full speed, waiting in line included"
+                    ? "at full speed, including queueing"
                     : String.format(Locale.ROOT, "at %,d rows a second", log.ratePerSecond());
             say("round trips %s, durability %s: %s", pace, log.durability(), percentiles);
         }

@@ -96,7 +96,7 @@ public final class PaperCommand extends TallyCommand {
     @Option(
             names = "--step",
             description =
-                    "Play one row for each Enter, as many as the line says, or with 'until TIME' those before that time; 'quit' or the end of input ends.")
+                    "Play one row for each Enter, as many as the line gives, or with 'until TIME' those before that time; 'quit' or the end of input ends.")
     private boolean isStepwise;
 
     @Option(
@@ -121,7 +121,7 @@ public final class PaperCommand extends TallyCommand {
     @Option(names = "--port", paramLabel = "N", description = "Port of the page; default: any free one.")
     private int port;
 
-    @Option(names = "--json", description = "One JSON object a line.")
+    @Option(names = "--json", description = "One JSON object per line.")
     private boolean json;
 
     private final BlockingQueue<String> input = new ArrayBlockingQueue<>(1);
@@ -136,7 +136,7 @@ public final class PaperCommand extends TallyCommand {
         accounts.forEach(name -> checked("--account ", () -> FlowPlayer.checkName(name)));
         check(
                 dir == null || !Files.exists(dir) || Arrays.equals(dir.toFile().list(), new String[0]),
-                "--dir " + dir + " is no empty folder: a paper market starts afresh, so name a new one");
+                "--dir " + dir + " is not an empty directory: a paper market starts over, so name a new one");
         if (!Files.exists(file)) {
             throw new NoSuchFileException(file.toString());
         }

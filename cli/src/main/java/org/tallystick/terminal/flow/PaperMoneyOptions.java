@@ -43,7 +43,7 @@ final class PaperMoneyOptions {
             names = "--maintenance-ppm",
             paramLabel = "N",
             description =
-                    "With --cash: the margin below which a position is closed out; default: half the initial one.")
+                    "With --cash: the margin below which a position is liquidated; default: half the initial one.")
     private Integer maintenancePpm;
 
     boolean hasCash() {

@@ -73,7 +73,7 @@ final class PaperScreen implements DropCopyListener, MarketListener {
             lines.add("For Python    export TALLY_URL=" + page + " TALLY_TOKEN=" + tokens.get(account));
         }
         lines.add(
-                (isStepwise ? "Enter plays a row, a number so many rows. " : "") + "Ctrl-C ends and shows the profit.");
+                (isStepwise ? "Enter plays a row, a number plays that many rows. " : "") + "Ctrl-C ends and shows the profit.");
         show(event, lines);
     }
 
@@ -118,7 +118,7 @@ final class PaperScreen implements DropCopyListener, MarketListener {
     }
 
     private String line(CloseOut closeOut, int accountId) {
-        return EngineTime.text(closeOut.timeNs()) + "  " + feed.names().accountName(accountId) + " was closed out of "
+        return EngineTime.text(closeOut.timeNs()) + "  " + feed.names().accountName(accountId) + " was liquidated by "
                 + closeOut.quantity().toPlainString() + " " + closeOut.symbol() + " at "
                 + closeOut.price().toPlainString() + ", and forfeited "
                 + closeOut.forfeited().toPlainString() + " " + closeOut.asset();

@@ -49,7 +49,7 @@ final class KeyFileCommands {
     @Command(
             name = "new",
             description = {
-                "Makes a key pair in a file that only you can read.",
+                "Creates a key pair in a file that only you can read.",
                 "It never overwrites a file. Give the public key that it prints to an admin of the exchange."
             },
             exitCodeList = {"0:made", "1:the file exists, or cannot be written"},

@@ -89,12 +89,12 @@ final class KeyRegistryCommands {
                 case KEY_REQUIRED -> "this needs a key with the role admin; give it with --key";
                 case MISSING_ROLE -> "your key needs the role admin, and every role that it gives";
                 case NOT_AUTHORIZED -> "only an operator's admin key may do this for another participant";
-                case KEY_REVOKED -> "it was revoked, for ever; 'tally keys new' makes another";
+                case KEY_REVOKED -> "it was revoked, forever; 'tally keys new' makes another";
                 case DUPLICATE_ID -> "it is registered with another participant, client or roles; make a new key";
                 case TOO_MANY_KEYS -> "this client has two live keys; revoke one, or name another --client";
                 case LAST_ADMIN_KEY -> "no admin would be left; first register another admin key for an operator";
                 case UNSUPPORTED_RULES -> "keys need version 2 of the rules: 'tally cluster upgrade'";
-                default -> "the exchange refused";
+                default -> "the exchange rejected";
             };
             throw new CommandFailure(answer.reason(), otherwise + ": " + why + " (" + answer.reason() + ")");
         }
@@ -132,7 +132,7 @@ final class KeyRegistryCommands {
             name = "register",
             description = {
                 "Registers a public key for a participant.",
-                "From then on the participant's name alone is refused. A client may have two live keys: register the",
+                "From then on the participant's name alone is rejected. A client may have two live keys: register the",
                 "new one, move the client over, revoke the old one. Needs the role admin."
             },
             footer = "  tally keys register bot.pub --participant ALICE --client bot --dir target/c3")
@@ -161,7 +161,7 @@ final class KeyRegistryCommands {
                 description =
                         "Of ${COMPLETION-CANDIDATES}; default: trade, or the roles that the key already has."
                                 + " With trade or read a key sees the"
-                                + " market and its participant's own things. The role view is for auditors: it opens "
+                                + " market and its participant's own data. The role view is for auditors: it opens "
                                 + VIEW_OPENS + ".")
         private Set<KeyRole> roles;
 
@@ -191,7 +191,7 @@ final class KeyRegistryCommands {
             checkName("participant", owner);
             checkName("client", Objects.requireNonNullElse(client, MAIN));
             if (roles != null) {
-                check(!roles.isEmpty(), "--roles: name one at least");
+                check(!roles.isEmpty(), "--roles: name at least one");
                 return register(publicKey, owner, MAIN, roles);
             }
             KeyTable.Entry known = Optional.ofNullable(keys(desk()).find(publicKey.hex()))
@@ -225,7 +225,7 @@ final class KeyRegistryCommands {
     @Command(
             name = "revoke",
             description = {
-                "Revokes a key for ever, and cuts its connections.",
+                "Revokes a key forever, and closes its connections.",
                 "Its orders stay, unless their sessions cancel on disconnect. Needs the role admin."
             },
             footer = "  tally keys revoke 3fa9c01b7e55d204 --cluster target/c3")

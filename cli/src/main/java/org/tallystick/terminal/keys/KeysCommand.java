@@ -14,7 +14,7 @@ import picocli.CommandLine.Command;
             KeyRegistryCommands.ListKeys.class
         },
         description = {
-            "Makes, registers and revokes the keys of clients.",
+            "Creates, registers and revokes the keys of clients.",
             "Each client has an Ed25519 key pair; the exchange learns only the public half. See docs/keys.md."
         },
         footerHeading = "%nExample:%n",

@@ -25,15 +25,15 @@ import picocli.CommandLine.Option;
 @Command(
         name = "diff",
         description = {
-            "Compares two nodes, two runs, two places of a log, or two builds of the engine.",
-            "Two nodes of a cluster: logs, event streams, snapshots and marks, byte for byte.",
+            "Compares two nodes, two runs, two points in a log, or two builds of the engine.",
+            "Two nodes of a cluster: logs, event streams, snapshots and high-water marks, byte for byte.",
             "Two nodes and --by-cause: two runs of the same commands, matched by session and message",
             "number. Shows which commands had different results, and for whom.",
-            "One node and two --at: what changed between two places of its log.",
+            "One node and two --at: what changed between two points in its log.",
             "One node and --engine-classpath: another build of the engine runs the log in a separate",
             "process; its events are compared with the recorded ones."
         },
-        exitCodeList = {"0:no difference", "1:a difference, or the job failed; between two places: only if it failed"},
+        exitCodeList = {"0:no difference", "1:a difference, or the job failed; between two points: only if it failed"},
         footer = {
             "  tally log diff --dir c3/node-0 --dir c3/node-1",
             "  tally log diff --dir node-0 --at 2023-02-07T02:00:00Z --at 2023-02-07T02:05:00Z",
@@ -48,8 +48,8 @@ final class LogDiffCommand extends TallyCommand {
             names = "--at",
             paramLabel = "PLACE",
             description =
-                    "A place of the log, twice: a position, or an engine time in ISO-8601 with a zone, which means"
-                            + " behind the last transaction up to it.")
+                    "A point in the log, twice: a position, or an engine time in ISO-8601 with a zone, which means"
+                            + " after the last transaction up to it.")
     private List<String> places = new ArrayList<>();
 
     @Option(names = "--by-cause", description = "Match two runs by the commands that caused their events.")
@@ -60,7 +60,7 @@ final class LogDiffCommand extends TallyCommand {
             paramLabel = "PATH",
             description =
                     "Classes of another build, to go in front of this one's: jars, folders of classes, or folders of"
-                            + " jars; several with the system's separator between.")
+                            + " jars; separate several with the system's path separator.")
     private String engineClassPath;
 
     @Option(
@@ -72,9 +72,9 @@ final class LogDiffCommand extends TallyCommand {
     @Override
     public Integer call() throws IOException {
         check(limit >= 0, "--limit must be 0 or more but was " + limit);
-        check(places.isEmpty() || places.size() == 2, "--at names two places: say it twice");
+        check(places.isEmpty() || places.size() == 2, "--at needs two points: give it twice");
         int forms = (places.isEmpty() ? 0 : 1) + (isByCause ? 1 : 0) + (engineClassPath == null ? 0 : 1);
-        check(forms <= 1, "--at, --by-cause and --engine-classpath exclude each other");
+        check(forms <= 1, "--at, --by-cause and --engine-classpath are mutually exclusive");
         try (Progress progress = Progress.on(err(), "comparing", "bytes", 0)) {
             if (!places.isEmpty()) {
                 return places(progress);
@@ -91,10 +91,10 @@ final class LogDiffCommand extends TallyCommand {
                     "Name two nodes: --dir NODE_DIR --dir NODE_DIR, or one with --at or --engine-classpath");
             if (isByCause) {
                 RunDiffResult runs = RunDiff.compare(nodes.get(0), nodes.get(1), limit, progress);
-                return print(runs.lines(), runs.isSame(), "both runs made the same of the same commands");
+                return print(runs.lines(), runs.isSame(), "both runs gave the same results for the same commands");
             }
             FolderDiffResult folders = FolderDiff.compare(nodes.get(0), nodes.get(1), progress);
-            return print(folders.lines(), folders.isSame(), "what both have is the same");
+            return print(folders.lines(), folders.isSame(), "their common part is the same");
         } finally {
             nodes.forEach(NodeSource::close);
         }
@@ -105,7 +105,7 @@ final class LogDiffCommand extends TallyCommand {
             PlaceDiff.Result result =
                     PlaceDiff.compare(node, place(node, places.get(0)), place(node, places.get(1)), limit, progress);
             sayAll(result.lines());
-            say(result.isSame() ? "the market is the same" : "the market is another");
+            say(result.isSame() ? "the market is the same" : "the market differs");
             return ExitCodes.DONE;
         }
     }
@@ -115,14 +115,14 @@ final class LogDiffCommand extends TallyCommand {
             check(node.path() != null, "--engine-classpath needs a node's folder: --dir NODE_DIR");
             EngineDiff.Result result = EngineDiff.compare(node, engineClassPath, limit, progress);
             List<String> lines = new ArrayList<>(result.diff().lines());
-            lines.add(0, "engine: " + result.engine() + ", behind the classes of " + engineClassPath);
+            lines.add(0, "engine: " + result.engine() + ", after the classes of " + engineClassPath);
             if (result.behind() > 0) {
                 lines.add(String.format(
                         Locale.ROOT,
-                        "behind the end of the record the other engine gives events to %,d causes, not compared",
+                        "after the end of the record the other engine gives events to %,d causes, not compared",
                         result.behind()));
             }
-            return print(lines, result.diff().isSame(), "the other engine would have made the same");
+            return print(lines, result.diff().isSame(), "the other engine gives the same events");
         }
     }
 

@@ -37,10 +37,10 @@ import picocli.CommandLine.Option;
         name = "export",
         subcommands = {LogExportCommand.Check.class},
         description = {
-            "Writes a node's events as tables: orders, trades, refusals, sessions and more, one row an event.",
+            "Writes a node's events as tables: orders, trades, rejections, sessions and more, one row per event.",
             "A DuckDB file or PostgreSQL schema gets every event exactly once: a later export continues where the last",
             "one ended, also after kill -9. A folder gets CSV, JSON lines or Parquet files.",
-            "Shards get a schema or a folder each, and views unite the schemas.",
+            "Shards get a schema or a folder each, and views merge the schemas.",
             "docs/sql-store.md describes tables, views and example queries."
         },
         exitCodeList = {"0:done", "1:the export failed, or the recording is damaged"},
@@ -133,7 +133,7 @@ public final class LogExportCommand extends TallyCommand {
     private int export(Progress progress) {
         boolean isStore = RowStore.isStore(to);
         if (isStore) {
-            check(format == null, "--format is for files; a store is a store");
+            check(format == null, "--format applies to files, not to a store");
             check(from == null, "--from is for files: a store holds everything from the first event on");
             check(
                     sources.shardFile() != null
@@ -141,7 +141,7 @@ public final class LogExportCommand extends TallyCommand {
                     "--follow and --connect HOST:PORT go together");
         } else {
             check(format != null, "--to names a folder: say what the files are, --format csv, jsonl or parquet");
-            check(!isFollowing, "--follow is for a store: files are written when all is there");
+            check(!isFollowing, "--follow is for a store: files are written when the export is complete");
         }
         ShardJobs shards = new ShardJobs(sources, this::warn);
         if (shards.numbers().isEmpty()) {

@@ -35,7 +35,7 @@ final class LogLsCommand extends TallyCommand {
     @Option(names = "--check", description = "Read everything, and count the log's entries.")
     private boolean isEverything;
 
-    @Option(names = "--json", description = "Print one JSON object a line for each node.")
+    @Option(names = "--json", description = "Print one JSON object per line for each node.")
     private boolean isJson;
 
     @Override
@@ -118,7 +118,7 @@ final class LogLsCommand extends TallyCommand {
     private void tables(NodeListing listing) {
         TextTable recordings = new TextTable("recording", "holds", "begin", "end", "files", "bytes of files", "ended");
         for (NodeListing.RecordingLine line : listing.recordings()) {
-            String ended = line.isStopped() ? "in order" : "open";
+            String ended = line.isStopped() ? "gracefully" : "open";
             recordings.row(
                     line.id(),
                     line.what(),

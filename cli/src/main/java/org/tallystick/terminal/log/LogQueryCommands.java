@@ -99,8 +99,8 @@ final class LogQueryCommands {
                 names = "--session",
                 paramLabel = "NAME",
                 description =
-                        "List the open orders that a session entered: PARTICIPANT/SESSION, or SESSION where only one is"
-                                + " called so.")
+                        "List the open orders that a session entered: PARTICIPANT/SESSION, or SESSION where the name is"
+                                + " unique.")
         private String session;
 
         @Option(
@@ -108,7 +108,7 @@ final class LogQueryCommands {
                 paramLabel = "NAME",
                 description =
                         "List the open orders, balances and positions of an account: PARTICIPANT/ACCOUNT, or ACCOUNT"
-                                + " where only one is called so; PARTICIPANT for an anonymous one.")
+                                + " where the name is unique; PARTICIPANT for an anonymous one.")
         private String account;
 
         @Option(
@@ -208,8 +208,8 @@ final class LogQueryCommands {
                 names = "--close-out",
                 paramLabel = "ACCOUNT",
                 description =
-                        "In place of SEQ, the last close-out of an account: PARTICIPANT/ACCOUNT, or ACCOUNT where only one"
-                                + " is called so; PARTICIPANT for an anonymous one.")
+                        "In place of SEQ, the last liquidation of an account: PARTICIPANT/ACCOUNT, or ACCOUNT where the name"
+                                + " is unique; PARTICIPANT for an anonymous one.")
         private String closedOut;
 
         @Option(
@@ -250,7 +250,7 @@ final class LogQueryCommands {
             }
             int last = found.size() - 1;
             if (last > 0) {
-                warn("the account was " + (closedOut == null ? "deleveraged " : "closed out ") + found.size()
+                warn("the account was " + (closedOut == null ? "deleveraged " : "liquidated ") + found.size()
                         + " times; the events before the last: " + found.subList(Math.max(0, last - MOST_NAMED), last));
             }
             return found.get(last);
@@ -270,7 +270,7 @@ final class LogQueryCommands {
             name = "order",
             description = {
                 "Shows everything that happened to an order: every event with its time, position and cause, the open",
-                "and filled quantity after it, and refused requests. Name the order by the exchange's id or the",
+                "and filled quantity after it, and rejected requests. Name the order by the exchange's id or the",
                 "client's. A client's id may have named several orders, one after the other."
             },
             exitCodeList = {"0:done", "1:there is no such order, or the record cannot be read"},
@@ -300,7 +300,7 @@ final class LogQueryCommands {
                 names = "--account",
                 paramLabel = "NAME",
                 description =
-                        "Account that gave the client order id: PARTICIPANT/ACCOUNT, or ACCOUNT where only one is called so;"
+                        "Account that gave the client order id: PARTICIPANT/ACCOUNT, or ACCOUNT where the name is unique;"
                                 + " PARTICIPANT for an anonymous one. Needed where several accounts used that id.")
         private String account;
 
@@ -319,7 +319,7 @@ final class LogQueryCommands {
                             == 1,
                     "Name an order: ID, or --cl-ord-id N, or --cl-ord-text TEXT");
             check(!"".equals(clOrdText), "--cl-ord-text is empty: expected 1 to 36 characters");
-            check(account == null || orderId == null, "--account goes with --cl-ord-id or --cl-ord-text");
+            check(account == null || orderId == null, "--account needs --cl-ord-id or --cl-ord-text");
             try (NodeSource node = sources.one()) {
                 OrderLives found = search(node);
                 print(found, json, OrderLives::print, out());
@@ -362,7 +362,7 @@ final class LogQueryCommands {
         @Parameters(
                 index = "0",
                 paramLabel = "NAME",
-                description = "The session: PARTICIPANT/SESSION, or SESSION where only one is called so.")
+                description = "The session: PARTICIPANT/SESSION, or SESSION where the name is unique.")
         private String name;
 
         @Mixin
@@ -393,7 +393,7 @@ final class LogQueryCommands {
             @Option(
                     names = "--from-position",
                     paramLabel = "N",
-                    description = "Begin with the first entry of the log behind this position.")
+                    description = "Begin with the first entry of the log after this position.")
             private Long position;
         }
 
@@ -443,8 +443,8 @@ final class LogQueryCommands {
             name = "index",
             description = {
                 "Builds the checkpoint index of a node's log, or extends it to the last committed entry. The index",
-                "holds states of the engine, from which book-at, order, session and explain start. These commands also",
-                "build it when they need it. It takes at most a quarter of the log's size, plus one state. You can",
+                "holds snapshots of the engine, from which book-at, order, session and explain start. These commands also",
+                "build it when they need it. It takes at most a quarter of the log's size, plus one snapshot. You can",
                 "interrupt the command, and the next one continues. You can delete the index at any time."
             },
             exitCodeList = {
@@ -462,10 +462,10 @@ final class LogQueryCommands {
         @Mixin
         private IndexOptions indexOptions;
 
-        @Option(names = "--rebuild", description = "Discard all states and rebuild them.")
+        @Option(names = "--rebuild", description = "Discard all snapshots and rebuild them.")
         private boolean isToRebuild;
 
-        @Option(names = "--check", description = "Read all states first, and rebuild damaged ones.")
+        @Option(names = "--check", description = "Read all snapshots first, and rebuild damaged ones.")
         private boolean isToCheck;
 
         @Override
@@ -477,7 +477,7 @@ final class LogQueryCommands {
                     index.clear();
                 }
                 boolean isSound;
-                try (Progress job = progress("starting", "bytes").estimating("making the index " + index.folder)) {
+                try (Progress job = progress("starting", "bytes").estimating("building the index " + index.folder)) {
                     isSound = !isToCheck || isSound(index, job);
                     int before = index.notes.size();
                     if (!index.build(job)) {
@@ -486,7 +486,7 @@ final class LogQueryCommands {
                     index.notes.subList(before, index.notes.size()).forEach(this::warn);
                 }
                 say(
-                        "%s: %,d states, %,d bytes, of %,d entries up to log position %,d",
+                        "%s: %,d snapshots, %,d bytes, of %,d entries up to log position %,d",
                         index.folder,
                         index.checkpoints().size(),
                         index.storedBytes(),
@@ -501,7 +501,7 @@ final class LogQueryCommands {
             if (damaged != null) {
                 warn(String.format(
                         Locale.ROOT,
-                        "the state at log position %,d is damaged: it and those behind it are made anew",
+                        "the snapshot at log position %,d is damaged: it and the later ones are rebuilt",
                         damaged.logPosition()));
             }
             return damaged == null;
@@ -524,7 +524,7 @@ final class LogQueryCommands {
 
             @Option(
                     names = "--no-index",
-                    description = "Do without an index: start from the node's own snapshots, or the log's beginning.")
+                    description = "Use no index: start from the node's own snapshots, or the log's beginning.")
             private boolean isNotWanted;
         }
 
@@ -542,7 +542,7 @@ final class LogQueryCommands {
         static Progress job(Past past, PrintWriter err) {
             CheckpointIndex index = past.index();
             return Progress.on(err, "starting", "bytes", 0)
-                    .estimating(index == null ? null : "making the index " + index.folder + ", once for this log");
+                    .estimating(index == null ? null : "building the index " + index.folder + ", once for this log");
         }
     }
 }

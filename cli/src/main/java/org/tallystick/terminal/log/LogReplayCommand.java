@@ -59,12 +59,12 @@ final class LogReplayCommand extends TallyCommand {
     @Option(
             names = "--to-position",
             paramLabel = "POSITION",
-            description = "End at this position of the log; entries that end behind it are not applied.")
+            description = "End at this position of the log; entries that end after it are not applied.")
     private Long toPosition;
 
     @Option(
             names = "--uncommitted",
-            description = "Go on behind what is known to be committed. A later leader may have taken that back.")
+            description = "Continue past what is known to be committed. A later leader may have discarded that part.")
     private boolean isUncommitted;
 
     @Option(names = "--no-compare", description = "Do not compare with the recorded events.")
@@ -77,13 +77,13 @@ final class LogReplayCommand extends TallyCommand {
                     + " name.")
     private Path out;
 
-    @Option(names = "--events", description = "With --out: also write events.txt, a line an event.")
+    @Option(names = "--events", description = "With --out: also write events.txt, one line per event.")
     private boolean hasEvents;
 
     @Option(
             names = "--speed",
             paramLabel = "SPEED",
-            description = "Play into an exchange: 1x as it came, 10x ten times as fast, max as fast as it goes.")
+            description = "Play into an exchange: 1x at the original pace, 10x ten times as fast, max as fast as possible.")
     private Speed speed;
 
     @Option(
@@ -119,7 +119,7 @@ final class LogReplayCommand extends TallyCommand {
     private int play(ReplayPlan plan) throws IOException {
         check(
                 fromSnapshot == null && out == null && !isNotCompared,
-                "--speed begins with the beginning and writes no files: leave out --from-snapshot, --out, --no-compare");
+                "--speed starts at the beginning and writes no files: leave out --from-snapshot, --out, --no-compare");
         PlayResult result;
         try (NodeSource node = sources.one();
                 Progress progress = Progress.on(err(), "playing", "bytes", 0)) {

@@ -92,7 +92,7 @@ final class LogRowCommands {
         @Option(
                 names = "--reject-reason",
                 paramLabel = "REASON",
-                description = "Only refusals for this reason, such as PRICE_OFF_TICK; any for all.")
+                description = "Only rejections for this reason, such as PRICE_OFF_TICK; any for all.")
         private List<String> reasons = new ArrayList<>();
 
         @Option(names = "--limit", paramLabel = "N", description = "At most N rows.")
@@ -221,7 +221,7 @@ final class LogRowCommands {
                 double seconds = (System.nanoTime() - beginNs) / 1e9;
                 say("%s: %,d %s, %,d bytes, %.1f s", out, result.rows(), what, output.bytes(), seconds);
             }
-            return end(result, "the record is damaged, what stands before that was written: ");
+            return end(result, "the record is damaged, what comes before that was written: ");
         }
 
         private DumpResult dump(NodeSource node, DumpFilter filter, RowOutput output) {
@@ -249,7 +249,7 @@ final class LogRowCommands {
             name = "tail",
             description = {
                 "Shows the last events of orders and trades. With -f, a filter, --from-seq, --out",
-                "or another format than text, it looks at events of every topic.",
+                "or a format other than text, it looks at events of every topic.",
                 "-f follows the stream until Ctrl-C. A folder may belong to a node that stops and",
                 "starts again. With several --connect, it switches nodes when one is lost,",
                 "without a gap or a duplicate."
@@ -329,7 +329,7 @@ final class LogRowCommands {
             public void onNode(String archive, long position) {
                 if (isLost) {
                     isLost = false;
-                    warn("goes on with " + archive);
+                    warn("continues with " + archive);
                 }
             }
 

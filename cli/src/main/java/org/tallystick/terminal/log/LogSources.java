@@ -27,7 +27,7 @@ import picocli.CommandLine.Option;
 
 /** Where a command of {@code tally log} reads; a {@link Mixin} of all of them. */
 public final class LogSources extends SharedOptions {
-    static final String LAST_COMPLETE = "Of a backup with a missing or damaged file: read the runs before that.";
+    static final String LAST_COMPLETE = "Of a backup with a missing or damaged file: read the increments before that.";
 
     @Option(
             names = "--dir",

@@ -22,7 +22,7 @@ import picocli.CommandLine.Option;
         description = {
             "Checks a node's record, and several nodes against each other: every frame and its checksum, log",
             "entries, event chain, snapshots and high-water mark. An engine also runs the log and must give the",
-            "recorded events, byte for byte. It balances the books from the events, and prints a trial balance.",
+            "recorded events, byte for byte. It balances the ledger from the events, and prints a trial balance.",
             "Names each damage, its place and what to do. A running node is checked up to the last entry",
             "committed when the check began. docs/audit.md lists what it can find."
         },

@@ -43,7 +43,7 @@ record ReplayText(PrintWriter text) {
         ReplayResult.Tail tail = result.tail();
         if (tail.entries() > 0) {
             line(
-                    "  behind log position %,d: %,d entr%s, %,d bytes, not known to be committed, %s",
+                    "  after log position %,d: %,d entr%s, %,d bytes, not known to be committed, %s",
                     end.committed(),
                     tail.entries(),
                     tail.entries() == 1 ? "y" : "ies",

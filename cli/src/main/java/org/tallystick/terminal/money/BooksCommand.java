@@ -31,7 +31,7 @@ import picocli.CommandLine.Command;
 @Command(
         name = "books",
         description = {
-            "Shows where the money of each asset is, and the positions of the house.",
+            "Shows where the money of each asset is, and the positions of the liquidation account.",
             "It is for operators, auditors and consumers. While the market trades, the rows need not be of one moment."
         },
         footer = "  tally money books")
@@ -50,17 +50,17 @@ final class BooksCommand extends DeskCommand {
         if (READERS.stream().noneMatch(directory().self()::has)) {
             throw new CommandFailure(
                     RejectReason.NOT_AUTHORIZED,
-                    "Only operators, auditors and consumers see the books. " + desk().participant()
+                    "Only operators, auditors and consumers see the ledger. " + desk().participant()
                             + " sees its own money with 'tally account balances'.");
         }
         LedgerView ledger = desk().ledger(LedgerListing::ofAll);
-        TextTable assetTable = new TextTable("asset", "accounts", "on hold", "fees", "common pool", "pools", "total");
+        TextTable assetTable = new TextTable("asset", "accounts", "on hold", "fees", "common fund", "funds", "total");
         Map<Asset, List<Balance>> byAsset = ledger.balances().stream().collect(Collectors.groupingBy(Balance::asset));
         List<JsonFields> assets = ledger.assets().stream()
                 .map(asset -> addAsset(assetTable, asset, byAsset.getOrDefault(asset, List.of())))
                 .toList();
         TextTable derivativeTable = new TextTable(
-                "derivative", "asset", "mark", "pool", "house position", "house unsettled", SafeguardsView.STATUS);
+                "derivative", "asset", "mark", "fund", "liquidation position", "unsettled", SafeguardsView.STATUS);
         List<JsonFields> derivatives = ledger.instruments().stream()
                 .filter(each -> each.isDerivative() && !each.isExpired())
                 .map(each -> addDerivative(derivativeTable, each, ledger.position(Contract.HOUSE, each.id())))

@@ -33,7 +33,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "feed",
         description = {
-            "Sends index prices or marks from a file or a pipe, as the lines arrive.",
+            "Sends index or mark prices from a file or a pipe, as the lines arrive.",
             "A line is SYMBOL,PRICE, or a price alone with --symbol. A line that is bad, ambiguous or held by the price guard"
                     + " is reported and skipped, and makes the exit code 1. A key needs the role money."
         },
@@ -114,7 +114,7 @@ final class FeedCommand extends DeskCommand {
             feed(lines);
         } catch (CommandFailure e) {
             if (lastLine > 0) {
-                warn("the feed ends; the last line that it finished is " + lastLine);
+                warn("the price feed ends; the last line that it finished is " + lastLine);
             }
             return end(e);
         }
@@ -130,7 +130,7 @@ final class FeedCommand extends DeskCommand {
         return end(
                 badLines + refusedFundings == 0
                         ? null
-                        : new CommandFailure(RejectReason.BAD_VALUE, "Not everything was taken: see the lines above."));
+                        : new CommandFailure(RejectReason.BAD_VALUE, "Not all lines were accepted: see the lines above."));
     }
 
     private void feed(PriceLines lines) throws IOException {

@@ -21,7 +21,7 @@ import picocli.CommandLine.Parameters;
 /** {@code tally money}. The data dictionary adds the commands that need no class. */
 @Command(
         name = "money",
-        description = "Defines assets, moves money, gives marks, and shows the exchange's books.",
+        description = "Defines assets, moves money, sets mark prices, and shows the exchange's ledger.",
         subcommands = {
             MoneyCommand.AddAsset.class,
             MoneyCommand.ListAssets.class,
@@ -58,7 +58,7 @@ public final class MoneyCommand extends CommandGroup {
         @Parameters(index = "0", paramLabel = "NAME", description = "Its symbol, which no instrument may have.")
         private String symbol;
 
-        @Parameters(index = "1", paramLabel = "DECIMALS", description = "Those of its smallest unit, 0 to 18.")
+        @Parameters(index = "1", paramLabel = "DECIMALS", description = "Decimals of its smallest unit, 0 to 18.")
         private int decimals;
 
         @Option(names = "--id", paramLabel = "N", description = "Its number; default: the highest free one.")
@@ -87,7 +87,7 @@ public final class MoneyCommand extends CommandGroup {
             if (shardRules() == null) {
                 request.send(desk(), "The asset " + symbol + " was not added.");
             } else if (!addOnShard().isNew() && !isJson()) {
-                return print("the asset " + symbol + " is there already");
+                return print("the asset " + symbol + " already exists");
             }
             Asset asset = directory().asset(symbol);
             return isJson()
@@ -126,8 +126,8 @@ public final class MoneyCommand extends CommandGroup {
     @Command(
             name = "mark",
             description = {
-                "Sets the mark of a derivative, and starts a run.",
-                "The run settles all positions, and closes out those without enough money. A key needs the role money."
+                "Sets the mark price of a derivative, and starts a settlement cycle.",
+                "The cycle settles all positions, and liquidates those without enough money. A key needs the role money."
             },
             footer = {"  tally money mark BTC-PERP 64000.50", "  tally money mark BTC-PERP"})
     static final class Mark extends DeskCommand {
@@ -151,7 +151,7 @@ public final class MoneyCommand extends CommandGroup {
 
         @Override
         protected int run() {
-            check(price == null || priceOption == null, "The price is said twice");
+            check(price == null || priceOption == null, "The price is given twice");
             OperatorRequest request = new OperatorRequest("MarkRequest")
                     .set("instrumentId", symbol)
                     .set("price", price == null ? priceOption : price);
@@ -163,7 +163,7 @@ public final class MoneyCommand extends CommandGroup {
                             .put("symbol", symbol)
                             .put("mark", now.mark())
                             .put("pool", now.pool()))
-                    : print(symbol + ": mark " + now.mark().toPlainString() + ", pool "
+                    : print(symbol + ": mark " + now.mark().toPlainString() + ", insurance fund "
                             + now.quote().text(now.pool()));
         }
     }

@@ -36,7 +36,7 @@ final class PriceNumbers {
         if (read(NumberForm.POINT, written) != null) {
             return "'" + written + "' is ambiguous" + hint + ", or give --decimal-point.";
         }
-        return "'" + written + "' is no price" + (hint.isEmpty() ? ": expected a number like 1234.50" : hint) + ".";
+        return "'" + written + "' is not a price" + (hint.isEmpty() ? ": expected a number like 1234.50" : hint) + ".";
     }
 
     /** A feed with both marks has several sources, so one line says nothing about the next. */

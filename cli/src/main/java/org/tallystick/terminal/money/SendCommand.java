@@ -27,7 +27,7 @@ import picocli.CommandLine.Parameters;
         description = {
             "Sends available money to another shard, and waits until it has arrived.",
             "It goes from the shard that --shard names to an account of the same participant. A key needs the role trade or",
-            "money. With an operator's key of the role money, no relay need run. Exit code 3: the money is still under way."
+            "money. With an operator's key of the role money, no relay is needed. Exit code 3: the money is still in flight."
         },
         footer = {
             "  tally money send USD ALICE 250 --shard 0 --to-shard 1",
@@ -181,7 +181,7 @@ final class SendCommand extends DeskCommand {
             return isJson()
                     ? print(fields)
                     : print(money
-                            + (status == ShardTransferStatus.ARRIVED ? " arrived on" : " is under way to")
+                            + (status == ShardTransferStatus.ARRIVED ? " arrived on" : " is in flight to")
                             + route);
         }
         return fail(
@@ -190,7 +190,7 @@ final class SendCommand extends DeskCommand {
                         ? new CommandFailure(
                                 status.name(),
                                 CommandFailure.OUTCOME_UNKNOWN,
-                                money + " is still under way to" + route
+                                money + " is still in flight to" + route
                                         + ". Do not send it again: it arrives when that shard and 'tally shards relay' run.")
                         : new CommandFailure(
                                 status.name(),
@@ -205,7 +205,7 @@ final class SendCommand extends DeskCommand {
             case OTHER_ASSET -> "has another asset under this id" + check;
             case UNKNOWN_ACCOUNT -> "does not have this account" + check;
             case OTHER_ACCOUNT -> "has another account under this id" + check;
-            default -> "has reached a bound of its ledger.";
+            default -> "has reached a capacity limit of its ledger.";
         };
     }
 }

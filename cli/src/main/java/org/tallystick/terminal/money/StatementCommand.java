@@ -158,7 +158,7 @@ public final class StatementCommand extends AboutAccounts {
 
     @Override
     protected int run() {
-        check(!isCsv || !isJson(), "--csv and --json do not go together");
+        check(!isCsv || !isJson(), "--csv and --json cannot be combined");
         check(
                 last == null || last > 0 && last <= MOST_ROWS,
                 "--last " + last + ": expected 1 to " + MOST_ROWS + "; --csv writes all rows");

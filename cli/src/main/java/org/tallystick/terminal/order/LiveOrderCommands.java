@@ -135,7 +135,7 @@ final class LiveOrderCommands {
             return new CommandFailure(
                     RejectReason.UNKNOWN_ORDER,
                     desk().participant() + " has no live order " + name + ".\n" + hint
-                            + "If it has ended, 'tally order status " + name + "' tells how.");
+                            + "If it has ended, 'tally order status " + name + "' shows how.");
         }
 
         final RequestOutcome change(ReportFormatter order, ReasonFacts facts, LongSupplier request) {
@@ -189,7 +189,7 @@ final class LiveOrderCommands {
 
     @Command(
             name = "reduce",
-            description = "Takes a quantity off an order, which keeps its place.",
+            description = "Takes a quantity off an order, which keeps its queue priority.",
             footer = "  tally order reduce 17 by 20")
     static final class Reduce extends AboutOrder {
         @Parameters(
@@ -226,7 +226,7 @@ final class LiveOrderCommands {
             name = "replace",
             description = {
                 "Changes the price, quantity or text id of an order.",
-                "With another price or a greater quantity it loses its place, and may trade."
+                "With another price or a greater quantity it loses its queue priority, and may trade."
             },
             footer = {
                 "  tally order replace 17 at 10.06",
@@ -249,7 +249,7 @@ final class LiveOrderCommands {
         @Option(
                 names = {"--qty", "--quantity"},
                 paramLabel = "QUANTITY",
-                description = "The new quantity, with what is filled.")
+                description = "The new total quantity, including what is filled.")
         private String total;
 
         @Option(names = "--open", paramLabel = "QUANTITY", description = "Or the new open quantity.")
@@ -258,7 +258,7 @@ final class LiveOrderCommands {
         @Option(
                 names = {"--stop", "--when"},
                 paramLabel = "PRICE",
-                description = "The new stop price, or trigger of a dark order.")
+                description = "The new stop price, or trigger of a limit-if-touched order.")
         private String stop;
 
         @Option(names = "--id", paramLabel = "TEXT", description = "The new text id.")
@@ -288,17 +288,17 @@ final class LiveOrderCommands {
                 String word = words.get(i).equals("@") ? "at" : words.get(i).toLowerCase(Locale.ROOT);
                 check(
                         WORDS.contains(word),
-                        "'" + word + "' is no change. " + Wording.didYouMean(word, WORDS)
+                        "'" + word + "' is not a change. " + Wording.didYouMean(word, WORDS)
                                 + "Say it as in 'replace 17 qty 150 at 10.06'");
                 check(i + 1 < words.size(), "'" + word + "' needs a value");
                 OptionSpec option = spec().findOption("--" + word);
-                check(option.getValue() == null, "'" + word + "' is said twice");
+                check(option.getValue() == null, "'" + word + "' is given twice");
                 option.setValue(words.get(i + 1));
             }
             check(
                     Stream.of(price, total, open, stop, text).anyMatch(Objects::nonNull),
                     "Say what changes, as in 'replace " + name + " at 10.06'");
-            check(total == null || open == null, "'qty' and 'open' do not go together");
+            check(total == null || open == null, "'qty' and 'open' cannot be combined");
         }
 
         private LongSupplier request(ReportFormatter order) {
@@ -368,7 +368,7 @@ final class LiveOrderCommands {
     @Command(
             name = "status",
             description = {
-                "Tells how an order stands, or how it ended.",
+                "Shows an order's working state, or how it ended.",
                 "An ended order is looked up with its fills. Of several that had an id, the last one counts."
             },
             footer = {"  tally order status 17", "  tally order status hedge-7 --history --json"})

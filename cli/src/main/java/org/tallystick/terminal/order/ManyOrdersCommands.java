@@ -143,13 +143,13 @@ final class ManyOrdersCommands {
         @Override
         protected int run() {
             boolean namesOwner = participant != null || sessionName != null || !clOrdIds.isEmpty();
-            check(orderIds.isEmpty() || clOrdIds.isEmpty(), "--ids and --cl-ord-ids do not go together");
+            check(orderIds.isEmpty() || clOrdIds.isEmpty(), "--ids and --cl-ord-ids cannot be combined");
             check(
                     participant == null || clOrdIds.isEmpty() || accountName() != null,
                     "--cl-ord-ids of a --participant need --account");
             check(
                     !isForAll || !namesOwner && accountName() == null,
-                    "--all-participants does not go with --participant, --account, --session or --cl-ord-ids");
+                    "--all-participants cannot be combined with --participant, --account, --session or --cl-ord-ids");
             if (desk().rulesVersion() < RULES && !namesOwner && !isForAll && orderIds.isEmpty()) {
                 return cancelByAccount();
             }

@@ -38,15 +38,15 @@ import picocli.CommandLine.Parameters;
 /** The commands that enter an order. */
 final class NewOrderCommands {
     private static final String TERMS =
-            "Each term of an order is an option, or a word without the dashes. 'or' begins the other"
+            "Each order attribute is an option, or a word without the dashes. 'or' begins the other"
                     + " order of a pair: one cancels the other, unless you say 'link one-reduces-other'."
-                    + " The answer tells the fills, what rests, or why the order was refused.";
+                    + " The answer shows the fills, what rests, or why the order was rejected.";
 
     private NewOrderCommands() {}
 
     @Command
     abstract static class Entering extends StoryCommand {
-        @Parameters(paramLabel = "WORDS", arity = "1..*", description = "The order as one would say it.")
+        @Parameters(paramLabel = "WORDS", arity = "1..*", description = "The order in words.")
         private List<String> words;
 
         @Option(names = "--account", paramLabel = "ACCOUNT", description = "Default: your first account.")
@@ -124,7 +124,7 @@ final class NewOrderCommands {
             if (cleared == null || !cleared.isDerivative()) {
                 throw new CommandFailure(
                         RejectReason.UNSUPPORTED,
-                        instrument.symbol() + " is no future or perpetual, so it has no position to close.");
+                        instrument.symbol() + " is not a future or perpetual, so it has no position to close.");
             }
             Position position = ledger.position(accountId, instrument.id());
             return position == null ? BigDecimal.ZERO : position.quantity();
@@ -247,7 +247,7 @@ final class NewOrderCommands {
     @Command(
             name = "close",
             description = {
-                "Closes a position in a future or a perpetual: [QUANTITY] SYMBOL, then terms as for any order.",
+                "Closes a position in a future or a perpetual: [QUANTITY] SYMBOL, then any order attributes.",
                 "It sends a reduce-only order for the whole position, at the market unless you say otherwise."
                         + " With a limit, what does not trade at once is cancelled, unless you say day, gtc or until."
             },

@@ -88,7 +88,7 @@ final class OrderPhrase {
         require(!has(STOP_LOSS_LIMIT) || has(STOP_LOSS), "'stop-loss-limit' needs 'stop-loss'");
         require(
                 !has(STOP_LOSS_LIMIT) || !has(STOP_LOSS_TRAIL),
-                "'stop-loss-limit' and 'stop-loss-trail' do not go together");
+                "'stop-loss-limit' and 'stop-loss-trail' cannot be combined");
         require(!has(LINK) || orders() > 1, "'link' needs a pair or a bracket: say 'or', 'take-profit' or 'stop-loss'");
         require(
                 !isBracketOfVersion3() || !"one-cancels-other".equals(Wording.word(first.terms.getOrDefault(LINK, ""))),
@@ -197,7 +197,7 @@ final class OrderPhrase {
             terms.put(SHORT, "");
         }
         String quantity = next("The quantity");
-        require(isNumber(quantity), "'" + quantity + "' is no quantity: a number comes first, " + EXAMPLE);
+        require(isNumber(quantity), "'" + quantity + "' is not a quantity: a number comes first, " + EXAMPLE);
         return new Leg(side, quantity, terms);
     }
 
@@ -212,7 +212,7 @@ final class OrderPhrase {
                 String hint = isNumber(word)
                         ? "Did you mean 'at " + word + "'?"
                         : Wording.didYouMean(word, OrderTerm.words());
-                throw new IllegalArgumentException(("'" + word + "' is no term of an order. " + hint).strip());
+                throw new IllegalArgumentException(("'" + word + "' is not an order attribute. " + hint).strip());
             }
             if (AT.equals(term.toString()) && skip(MARKET)) {
                 term = OrderTerm.of(MARKET);
@@ -228,7 +228,7 @@ final class OrderPhrase {
             List<String> said = among(leg, kind);
             if (said.size() > 1) {
                 throw new IllegalArgumentException(
-                        "'" + said.get(0) + "' and '" + said.get(1) + "' do not go together");
+                        "'" + said.get(0) + "' and '" + said.get(1) + "' cannot be combined");
             }
         }
         require(
@@ -245,7 +245,7 @@ final class OrderPhrase {
     }
 
     private static void put(Leg leg, OrderTerm term, String value) {
-        require(leg.terms.put(term.toString(), value) == null, "'" + term + "' is said twice");
+        require(leg.terms.put(term.toString(), value) == null, "'" + term + "' is given twice");
         if ("PRICE".equals(term.label()) || "QUANTITY".equals(term.label())) {
             Amounts.number(term.label().toLowerCase(Locale.ROOT), value);
         }
@@ -362,7 +362,7 @@ final class OrderPhrase {
         long unit = isPrice ? instrument.tickSize() : 1;
         require(
                 DecimalText.isNumber(value) && value % unit == 0,
-                "'" + distance + "' is no distance: expected a number of ticks, or a multiple of the tick "
+                "'" + distance + "' is not a distance: expected a number of ticks, or a multiple of the tick "
                         + instrument.priceText(instrument.tickSize()));
         return value / unit;
     }

@@ -104,6 +104,6 @@ record OrderPreview(ClearedInstrument instrument, Side side, BigDecimal price, S
             case UNSUPPORTED -> "Reduce-only is for futures and perpetuals.";
             default -> desk.facts().sentence("OrderRejected", cost.reason());
         };
-        return new CommandFailure(cost.reason(), "It would be refused. " + why);
+        return new CommandFailure(cost.reason(), "It would be rejected. " + why);
     }
 }

@@ -36,8 +36,8 @@ import picocli.CommandLine.Parameters;
         name = "quote",
         description = {
             "Sets the bid and ask of an account in up to 25 instruments, in one message.",
-            "Each quote takes the place of the account's last one in its instrument. A side that is left out is cancelled;"
-                    + " 'none' cancels both. The exit code is 1 if any side is refused, although the others stand."
+            "Each quote replaces the account's last one in its instrument. A side that is left out is cancelled;"
+                    + " 'none' cancels both. The exit code is 1 if any side is rejected, although the others are accepted."
         },
         footer = {
             "  tally order quote ABC bid 100 at 9.98 ask 100 at 10.02",
@@ -63,7 +63,7 @@ final class QuoteCommand extends DeskCommand {
     @Option(names = "--account", paramLabel = "ACCOUNT", description = "Default: your first account.")
     private String accountName;
 
-    @Option(names = "--post-only", description = "A side is refused if it would trade at once.")
+    @Option(names = "--post-only", description = "A side is rejected if it would trade at once.")
     private boolean isPostOnly;
 
     @Option(names = "--short", description = "Mark the asks as short sales.")
@@ -163,7 +163,7 @@ final class QuoteCommand extends DeskCommand {
                 String word = left.remove();
                 check(
                         sides.put(BID.equalsIgnoreCase(word) ? Side.BUY : Side.SELL, readOffer(word, left)) == null,
-                        "'" + word + "' is said twice for " + name);
+                        "'" + word + "' is given twice for " + name);
             }
             check(
                     !sides.isEmpty() || "none".equalsIgnoreCase(left.poll()),
@@ -189,7 +189,7 @@ final class QuoteCommand extends DeskCommand {
     private Sent write(QuoteBuilder message, Tradable instrument, Side side, Offer offer, int index) {
         long quantity = Amounts.quantity(instrument, offer.quantity);
         long price = Amounts.price(instrument, offer.price);
-        check(quantity > 0, "'" + offer.quantity + "' is no quantity of a quote: leave the side out to cancel it");
+        check(quantity > 0, "'" + offer.quantity + "' is not a quantity of a quote: leave the side out to cancel it");
         if (side == Side.BUY) {
             message.bid(quantity, price);
         } else {

@@ -59,7 +59,7 @@ public final class AccountCommand extends CommandGroup {
             if (!directory().self().has(NameDirectory.Role.OPERATOR)) {
                 throw new CommandFailure(
                         RejectReason.NOT_AUTHORIZED,
-                        desk().participant() + " is no operator. An operator adds the account:\n  tally account add "
+                        desk().participant() + " is not an operator. An operator adds the account:\n  tally account add "
                                 + label + " --participant " + (ownerName == null ? desk().participant() : ownerName));
             }
             NameDirectory.Participant owner =

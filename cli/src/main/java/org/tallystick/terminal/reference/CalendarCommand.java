@@ -118,7 +118,7 @@ public final class CalendarCommand extends CommandGroup {
             if (otherName != null) {
                 checkName("calendar", otherName);
             }
-            check(!Files.isDirectory(file), file + " is a folder, not a calendar file");
+            check(!Files.isDirectory(file), file + " is a directory, not a calendar file");
             try {
                 TradingCalendar calendar = TradingCalendar.read(file);
                 return run(calendar, otherName == null ? calendar.name() : otherName);
@@ -154,7 +154,7 @@ public final class CalendarCommand extends CommandGroup {
             name = "check",
             description = {
                 "Checks a calendar file, and prints its next steps.",
-                "It needs no exchange. The first step gives the present phase."
+                "It needs no exchange. The first step gives the current phase."
             },
             footer = {
                 "  tally calendar check docs/calendars/equities.calendar",
@@ -193,7 +193,7 @@ public final class CalendarCommand extends CommandGroup {
             name = "load",
             description = {
                 "Loads a calendar file into the exchange, or renews it.",
-                "It replaces the steps from the present phase on. Loading a file again repeats no step."
+                "It replaces the steps from the current phase on. Loading a file again repeats no step."
             },
             footer = "  tally calendar load docs/calendars/equities.calendar --symbol ABC,XYZ")
     static final class Load extends OfFile {
@@ -201,7 +201,7 @@ public final class CalendarCommand extends CommandGroup {
                 names = "--symbol",
                 paramLabel = "SYMBOL",
                 split = ",",
-                description = "Instruments that follow it from now on, beside those that do.")
+                description = "Instruments that follow it from now on, in addition to those that already do.")
         private List<String> symbols = new ArrayList<>();
 
         @Override
@@ -279,7 +279,7 @@ public final class CalendarCommand extends CommandGroup {
             Set<String> zones = ZoneId.getAvailableZoneIds();
             check(
                     zones.contains(zoneName),
-                    "--zone: '" + zoneName + "' is no time zone. " + Wording.didYouMean(zoneName, zones)
+                    "--zone: '" + zoneName + "' is not a time zone. " + Wording.didYouMean(zoneName, zones)
                             + "Expected a name like Europe/Berlin");
             return symbol == null ? showAll() : showOne(directory().instrument(symbol));
         }

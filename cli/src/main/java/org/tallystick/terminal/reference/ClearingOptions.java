@@ -61,7 +61,7 @@ final class ClearingOptions {
     @Option(
             names = "--mark",
             paramLabel = "PRICE",
-            description = "Its first mark, without which a derivative takes no orders.")
+            description = "Its first mark price, without which a derivative takes no orders.")
     private String mark;
 
     @Option(
@@ -86,7 +86,7 @@ final class ClearingOptions {
     @Option(
             names = "--mark-interval",
             paramLabel = "INTERVAL",
-            description = "Compute a mark this long after each run, like 5s; default: never.")
+            description = "Compute a mark price this long after each settlement cycle, like 5s; default: never.")
     private Duration markInterval;
 
     @Option(names = "--max-positions", paramLabel = "N", description = "Most accounts in it; default: 131072.")
@@ -162,7 +162,7 @@ final class ClearingOptions {
                                     .count()
                             == 1,
                     "--quote needs exactly one of --base, --future and --perpetual");
-            require(!isSpread, "A spread cannot be cleared: --spread and --quote exclude each other");
+            require(!isSpread, "A spread cannot be cleared: --spread and --quote are mutually exclusive");
             require(!quoteSymbol.equals(baseSymbol), "--base and --quote: expected two assets");
             require(
                     !isDerivative() || margins.hasMargin(),
@@ -238,7 +238,7 @@ final class ClearingOptions {
         if (shortest.scale() > asset.decimals()) {
             throw new CommandFailure(
                             RejectReason.FRACTIONAL_VALUE,
-                            lead + " " + asset.text(shortest) + ", which is no multiple of the smallest unit "
+                            lead + " " + asset.text(shortest) + ", which is not a multiple of the smallest unit "
                                     + asset.text(asset.amount(1))
                                     + ". Choose a greater step, or an asset with more decimals.")
                     .bounded("lot", asset.amount(1).toPlainString());
@@ -247,7 +247,7 @@ final class ClearingOptions {
         if (amount.compareTo(most) > 0) {
             throw new CommandFailure(
                             RejectReason.BAD_VALUE,
-                            lead + " " + asset.text(shortest) + ", but the greatest amount is " + asset.text(most)
+                            lead + " " + asset.text(shortest) + ", but the maximum amount is " + asset.text(most)
                                     + ".")
                     .bounded("lot", most.toPlainString());
         }

@@ -15,7 +15,7 @@ import org.tallystick.terminal.desk.Wording;
 /** How an instrument is cleared, in text and in JSON. */
 record ClearingView(ClearedInstrument instrument) {
     /** The headings of {@link #cells}. */
-    static final List<String> HEADINGS = List.of("kind", "asset", "fees %", "margin %", "mark", "index", "pool");
+    static final List<String> HEADINGS = List.of("kind", "asset", "fees %", "margin %", "mark", "index", "fund");
 
     /** For a list. The instrument is null where it is not cleared. */
     static List<String> cells(ClearedInstrument instrument) {
@@ -78,12 +78,12 @@ record ClearingView(ClearedInstrument instrument) {
                                 + (terms.markIntervalMs() == ClearingTerms.ABSENT
                                         ? ""
                                         : ", computed " + DecimalText.toShortString(terms.markIntervalMs(), 3)
-                                                + " s after each run"));
+                                                + " s after each settlement cycle"));
         if (terms.kind() == ClearingKind.PERPETUAL || instrument.safeguards().isInForce()) {
             table.row("index", Amounts.text(instrument.index()));
         }
-        table.row("pool", instrument.quote().text(instrument.pool()))
-                .row("house range", MarginOptions.percent(houseRangePpm()) + rangeNote());
+        table.row("insurance fund", instrument.quote().text(instrument.pool()))
+                .row("liquidation range", MarginOptions.percent(houseRangePpm()) + rangeNote());
         if (terms.maxPositions() != ClearingTerms.ABSENT) {
             table.row("positions", "at most " + terms.maxPositions());
         }

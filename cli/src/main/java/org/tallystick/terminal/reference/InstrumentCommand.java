@@ -118,7 +118,7 @@ public final class InstrumentCommand extends CommandGroup {
         @Option(
                 names = "--reference",
                 paramLabel = "PRICE",
-                description = "With --protect: the price around which they lie until the first trade.")
+                description = "With --protect: their reference price until the first trade.")
         private String reference;
 
         @Option(
@@ -189,7 +189,7 @@ public final class InstrumentCommand extends CommandGroup {
                         directory().assets().stream()
                                         .anyMatch(each -> each.symbol().equals(symbol))
                                 ? symbol + " is an asset, and no instrument may have its symbol."
-                                : symbol + " exists already. See 'tally instrument show " + symbol + "'.");
+                                : symbol + " already exists. See 'tally instrument show " + symbol + "'.");
             }
             return open(planned.apply(added.id()));
         }
@@ -227,7 +227,7 @@ public final class InstrumentCommand extends CommandGroup {
                 return phaseText == null ? TradingPhase.CONTINUOUS : PhaseCommand.phase(phaseText);
             }
             checkName("calendar", calendar);
-            check(phaseText == null, "--phase and --calendar exclude each other: the calendar sets the phase");
+            check(phaseText == null, "--phase and --calendar are mutually exclusive: the calendar sets the phase");
             return TradingPhase.CLOSED;
         }
 

@@ -121,7 +121,7 @@ final class LimitCommands {
         @Option(
                 names = "--holding",
                 paramLabel = "QUANTITY",
-                description = "For short-sales with --symbol: what the owner has now, and may sell without the mark.")
+                description = "For short-sales with --symbol: what the owner has now, and may sell without marking the sale short.")
         private String holding;
 
         @Option(
@@ -222,7 +222,7 @@ final class LimitCommands {
             if (kind == LimitKind.OPEN_ORDERS || kind == LimitKind.MESSAGE_RATE) {
                 check(
                         value.matches("\\d+"),
-                        "'" + value + "' is no value of " + Wording.word(kind) + ": expected a whole number, or off");
+                        "'" + value + "' is not a value of " + Wording.word(kind) + ": expected a whole number, or off");
             }
             if (kind == LimitKind.MESSAGE_RATE) {
                 Amounts.whole("message-rate", value, new ValueRange(0, MessageLimits.MAX_MESSAGE_RATE));
@@ -322,8 +322,8 @@ final class LimitCommands {
             }
             print(names.text(owner)
                     + switch (own.status()) {
-                        case BLOCKED -> " is blocked: new orders are refused, and live ones stay";
-                        case KILLED -> " is killed: new orders are refused, and live ones are cancelled";
+                        case BLOCKED -> " is blocked: new orders are rejected, and live ones stay";
+                        case KILLED -> " is killed: new orders are rejected, and live ones are cancelled";
                         default -> " is released";
                     });
             others.forEach(each -> print(names.text(each.owner()) + " is still " + Wording.word(each.status())));
@@ -334,7 +334,7 @@ final class LimitCommands {
     @Command(
             name = "block",
             description = {
-                "Refuses new orders of a participant, account or session.",
+                "Rejectes new orders of a participant, account or session.",
                 "Live orders stay and can trade. Only an operator can release it."
             },
             footer = {"  tally participant block ALICE", "  tally participant block ALICE --account hedge"})

@@ -41,7 +41,7 @@ final class MarginOptions {
     @Option(
             names = "--house-range",
             paramLabel = "PERCENT",
-            description = "How far from the mark the house trades. Without it: the maintenance margin.")
+            description = "How far from the mark the liquidation account trades. Without it: the maintenance margin.")
     private String houseRange;
 
     @Option(

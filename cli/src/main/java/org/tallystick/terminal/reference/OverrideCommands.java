@@ -109,7 +109,7 @@ final class OverrideCommands {
             name = "schedule",
             description = {
                 "Lets an instrument follow a calendar.",
-                "It takes the calendar's present phase at once. See 'tally calendar'."
+                "It takes the calendar's current phase at once. See 'tally calendar'."
             },
             footer = {"  tally instrument schedule ABC equities", "  tally instrument schedule ABC --off"})
     static final class Schedule extends DeskCommand {
@@ -208,7 +208,7 @@ final class OverrideCommands {
             }
             check(
                     time.matches("\\+[1-9]\\d{0,3}[smhd]"),
-                    "'" + time + "' is no delay: expected +30s, +10m, +1h or +1d");
+                    "'" + time + "' is not a delay: expected +30s, +10m, +1h or +1d");
             List<ScheduledStep> steps =
                     CalendarCommand.stepsAhead(desk(), directory().instrument(symbol), 1);
             if (steps.isEmpty()) {

@@ -35,7 +35,7 @@ final class OwnerNames {
 
         void check() {
             if (account != null && session != null) {
-                throw new IllegalArgumentException("--account and --session exclude each other");
+                throw new IllegalArgumentException("--account and --session are mutually exclusive");
             }
         }
 

@@ -101,7 +101,7 @@ public final class ParticipantCommand extends CommandGroup {
             ShardRules.Defined added = directory().add(shardRules(), wanted, id -> desk().session().defineParticipant(id, name, roles, others));
             if (!added.isNew() && shardRules() == null) {
                 throw new CommandFailure(
-                        RejectReason.DUPLICATE_ID, name + " exists already. See 'tally participant list'.");
+                        RejectReason.DUPLICATE_ID, name + " already exists. See 'tally participant list'.");
             }
             NameDirectory.Participant firm = new NameDirectory.Participant(added.id(), name, roles);
             boolean getsAccount = firm.has(NameDirectory.Role.TRADER) && !getsNoAccount;
@@ -114,7 +114,7 @@ public final class ParticipantCommand extends CommandGroup {
             }
             return added.isNew() || isJson()
                     ? tell(firm, getsAccount)
-                    : print(name + " is there already" + (isAccountNew ? "; added the account " + name : ""));
+                    : print(name + " already exists" + (isAccountNew ? "; added the account " + name : ""));
         }
 
         private int tell(NameDirectory.Participant firm, boolean hasAccount) {

@@ -19,7 +19,7 @@ import picocli.CommandLine.Parameters;
         description = {
             "Sets the trading phase, or uncrosses an auction.",
             "Orders rest without matching in pre-open and in the auctions. Closing ends the day orders.",
-            "With --uncross and a phase, a call ends in one command, so no order comes between."
+            "With --uncross and a phase, an auction ends in one command, so no order comes between."
         },
         footer = {
             "  tally instrument phase ABC halted",
@@ -114,7 +114,7 @@ final class PhaseCommand extends UncrossingCommand {
             description = {"Uncrosses, and begins the next phase in the same step."},
             footer = {"  tally instrument end-auction ABC", "  tally instrument end-auction ABC --phase halted"})
     static final class EndAuction extends UncrossingCommand {
-        @Parameters(paramLabel = "SYMBOL", description = "The instrument, which must be in a call.")
+        @Parameters(paramLabel = "SYMBOL", description = "The instrument, which must be in an auction.")
         private String symbol;
 
         @Option(

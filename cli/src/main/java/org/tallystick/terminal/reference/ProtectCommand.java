@@ -26,7 +26,7 @@ import picocli.CommandLine.Parameters;
         name = "protect",
         description = {
             "Sets the collar, the price bands, the volatility auction and the price guard.",
-            "What is not named stays as it is. The value 'off' switches one setting off."
+            "Other settings are unchanged. The value 'off' switches one setting off."
         },
         footer = {
             "  tally instrument protect ABC --defaults --reference 10.00",
@@ -46,7 +46,7 @@ final class ProtectCommand extends DeskCommand {
     @Option(
             names = "--collar",
             paramLabel = "PERCENT",
-            description = "Refuse a buy so far above the reference price, or a sell so far below.")
+            description = "Reject a buy this far above the reference price, or a sell this far below.")
     private String collar;
 
     @Option(names = "--dynamic-band", paramLabel = "PERCENT", description = "No trade further from the last trade.")
@@ -55,7 +55,7 @@ final class ProtectCommand extends DeskCommand {
     @Option(names = "--static-band", paramLabel = "PERCENT", description = "No trade further from the last auction.")
     private String staticBand;
 
-    @Option(names = "--min-ticks", paramLabel = "N", description = "The least width of these three.")
+    @Option(names = "--min-ticks", paramLabel = "N", description = "The minimum width of these three.")
     private String minTicks;
 
     @Option(
@@ -68,7 +68,7 @@ final class ProtectCommand extends DeskCommand {
     @Option(
             names = "--random-end-seconds",
             paramLabel = "N",
-            description = "The greatest random delay of that auction's end.")
+            description = "The maximum random delay of that auction's end.")
     private String randomEndSeconds;
 
     @Option(
@@ -80,17 +80,17 @@ final class ProtectCommand extends DeskCommand {
     @Option(
             names = "--reference",
             paramLabel = "PRICE",
-            description = "Also set the price around which collar and bands lie.")
+            description = "Also set the reference price of the collar and bands.")
     private String reference;
 
     @Option(
             names = "--defaults",
             description =
-                    "For what is not named: collar 20%%, dynamic band 5%%, static band 10%%, 10 ticks, 120 and 30 seconds, price guard "
+                    "For settings not given: collar 20%%, dynamic band 5%%, static band 10%%, 10 ticks, 120 and 30 seconds, price guard "
                             + SafeguardRequests.DEFAULT_GUARD + "%%.")
     private boolean takesDefaults;
 
-    @Option(names = "--off", description = "Switch off what is not named.")
+    @Option(names = "--off", description = "Switch off the settings not given.")
     private boolean isOff;
 
     /** The settings by the names of their fields, as they are typed; null for one that is off. */
@@ -152,10 +152,10 @@ final class ProtectCommand extends DeskCommand {
     @Override
     protected int run() {
         Map<String, String> named = fields(collar, dynamicBand, staticBand, minTicks, auctionSeconds, randomEndSeconds);
-        check(!(takesDefaults && isOff), "--defaults and --off exclude each other");
+        check(!(takesDefaults && isOff), "--defaults and --off are mutually exclusive");
         check(
                 takesDefaults || isOff || !named.isEmpty() || reference != null || priceGuard != null,
-                "Name a setting, --defaults or --off. 'tally instrument show " + symbol + "' shows the present ones");
+                "Name a setting, --defaults or --off. 'tally instrument show " + symbol + "' shows the current ones");
         OperatorRequest trial = new OperatorRequest(DataDictionary.operatorCommand(REQUEST));
         named.forEach((field, typed) -> set(trial, field, typed));
 

@@ -113,7 +113,7 @@ record ProtectionView(Tradable instrument, Protection protection) {
                         percent(settings.staticBand())
                                 + around(settings.staticBand(), protection.staticReferencePrice()));
         if (settings.minTicks() > 0) {
-            table.row("least width", Wording.count(settings.minTicks(), "tick"));
+            table.row("minimum width", Wording.count(settings.minTicks(), "tick"));
         }
         if (protection.lowerBand() != ABSENT) {
             table.row("may trade", band());

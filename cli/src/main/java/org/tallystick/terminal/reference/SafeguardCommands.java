@@ -41,9 +41,9 @@ public final class SafeguardCommands {
     @Command(
             name = "terms",
             description = {
-                "Replaces the margins, house range or price age of a derivative.",
-                "What is not named stays. The value 'off' removes the further tiers, the house range or the price age.",
-                "A run follows, so higher margins can liquidate at once. A key needs the role money."
+                "Replaces the margins, liquidation (house) range or price age of a derivative.",
+                "Other settings are unchanged. The value 'off' removes the further tiers, the liquidation range or the price age.",
+                "A settlement cycle follows, so higher margins can liquidate at once. A key needs the role money."
             },
             footer = {
                 "  tally money terms BTC-PERP --margin 12/6 --tier 1000000:20/10",
@@ -57,7 +57,7 @@ public final class SafeguardCommands {
         protected int run() {
             check(
                     margins.isGiven(),
-                    "Name --margin, --tier, --house-range or --max-price-age. 'tally instrument show' has the present terms");
+                    "Name --margin, --tier, --house-range or --max-price-age. 'tally instrument show' has the current terms");
             requests().terms(margins, "The terms are unchanged.");
             return show();
         }
@@ -108,7 +108,7 @@ public final class SafeguardCommands {
         protected int run() {
             check(
                     rate != null || rateOption != null,
-                    "Give a percentage, or 'off'. 'tally instrument show' has the present guard");
+                    "Give a percentage, or 'off'. 'tally instrument show' has the current guard");
             check(rate == null || rateOption == null, "The percentage is given twice");
             requests().guard(rate == null ? rateOption : rate);
             return show();

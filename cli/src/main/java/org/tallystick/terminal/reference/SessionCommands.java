@@ -125,7 +125,7 @@ final class SessionCommands {
             name = "remove-session",
             description = {
                 "Removes a session that is not in use, or all such sessions.",
-                "Its unread reports, limits and block go with it, and its name may begin anew.",
+                "Its unread reports, limits and block go with it, and its name can be reused.",
                 "A key needs the role admin or risk."
             },
             footer = {
@@ -149,7 +149,7 @@ final class SessionCommands {
         @Option(
                 names = "--prefix",
                 paramLabel = "TEXT",
-                description = "With --idle: only names that begin so. The participant may then be left out.")
+                description = "With --idle: only names with this prefix. The participant may then be left out.")
         private String prefix;
 
         @Override

@@ -7,5 +7,5 @@ import picocli.CommandLine.Command;
 @Command(
         name = "seal",
         subcommands = {SealRunCommand.class, SealProveCommand.class, SealVerifyCommand.class},
-        description = "Signs checkpoints of the record, and makes and checks proofs against them.")
+        description = "Signs checkpoints of the record, and creates and checks proofs against them.")
 public final class SealCommand extends CommandGroup {}

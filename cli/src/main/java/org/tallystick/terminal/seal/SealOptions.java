@@ -26,7 +26,7 @@ final class SealOptions extends SharedOptions {
     @Option(
             names = "--cluster",
             paramLabel = "DIR",
-            description = "Folder of a cluster of this machine; default: TALLY_CLUSTER.")
+            description = "Folder of a cluster on this machine; default: TALLY_CLUSTER.")
     private Path cluster;
 
     @Option(
@@ -86,7 +86,7 @@ final class SealOptions extends SharedOptions {
                                 .filter(given -> given)
                                 .count()
                         <= 1,
-                "--cluster, --members and --connect: name the cluster in one way");
+                "--cluster, --members and --connect: give only one of them");
         if (shard() != null) {
             return shard().cluster();
         }

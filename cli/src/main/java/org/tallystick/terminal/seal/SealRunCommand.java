@@ -35,8 +35,8 @@ import picocli.CommandLine.Option;
         name = "run",
         description = {
             "Adds the new events to the seal's tree, and signs a checkpoint.",
-            "An event counts once most of the named nodes have given the same bytes. The command may be killed",
-            "at any moment, and goes on from its last checkpoint. docs/audit.md says what a seal proves."
+            "An event counts once a majority of the named nodes have given the same bytes. The command may be killed",
+            "at any moment, and continues from its last checkpoint. docs/audit.md says what a seal proves."
         },
         exitCodeList = {
             "0:the events so far are sealed",
@@ -54,20 +54,20 @@ final class SealRunCommand extends TallyCommand {
 
     @Option(
             names = {"-f", "--follow"},
-            description = "Go on until Ctrl-C, with a checkpoint at the end of each block.")
+            description = "Continue until Ctrl-C, with a checkpoint at the end of each event block.")
     private boolean isFollowing;
 
     @Option(
             names = "--signing-key",
             paramLabel = "FILE",
             description =
-                    "The seal's private key, as 'tally keys new' writes it; default: one in the seal's folder, made at first use.")
+                    "The seal's private key, as 'tally keys new' writes it; default: one in the seal's folder, created on first use.")
     private Path signingKey;
 
     @Option(
             names = "--name",
             paramLabel = "NAME",
-            description = "Begins the origin of a new seal; default: tallystick.")
+            description = "Prefix of the origin of a new seal; default: tallystick.")
     private String name;
 
     @Option(

@@ -89,7 +89,7 @@ final class SealVerifyCommand extends TallyCommand {
                             kept.size()));
         }
         if (kept != null) {
-            throw new SealException("is no consistency proof, so it shows nothing about the checkpoint of --since");
+            throw new SealException("is not a consistency proof, so it shows nothing about the checkpoint of --since");
         }
         if (!text.startsWith(InclusionProof.HEAD)) {
             SignedCheckpoint checkpoint = SignedCheckpoint.parse(text);

@@ -26,7 +26,7 @@ import picocli.CommandLine.Option;
             "It has no folder. It may be killed at any moment, and two may run at once. A shard that is down holds up only",
             "its own transfers. The key must be an operator's, with the role money."
         },
-        exitCodeList = {"0:done", "1:the key is refused; with --once, also if a shard is away or a transfer cannot move"
+        exitCodeList = {"0:done", "1:the key is rejected; with --once, also if a shard is unavailable or a transfer cannot move"
         },
         footer = {
             "  tally shards relay --cluster target/s2 --once",
@@ -46,7 +46,7 @@ final class RelayCommand extends TallyCommand {
     @Mixin
     private MetricsPages pages;
 
-    @Option(names = "--once", description = "Deliver what is under way now, and end.")
+    @Option(names = "--once", description = "Deliver what is in flight now, and exit.")
     private boolean isOnce;
 
     private volatile boolean isStopped;
@@ -146,7 +146,7 @@ final class RelayCommand extends TallyCommand {
                                     && !away.contains(route.toShard()));
         }
         say(
-                "transfers relayed: %,d; under way: %,d",
+                "transfers relayed: %,d; in flight: %,d",
                 status.routes().stream().mapToLong(ShardRelay.Route::relayed).sum(),
                 status.routes().stream().mapToLong(ShardRelay.Route::underWay).sum());
         status.troubles().forEach(this::warn);

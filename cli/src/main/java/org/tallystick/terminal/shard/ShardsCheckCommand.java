@@ -32,9 +32,9 @@ import picocli.CommandLine.Command;
 @Command(
         name = "check",
         description = {
-            "Shows where the shards differ, and the commands that mend it.",
+            "Shows where the shards differ, and the commands that fix it.",
             "It compares participants, accounts, assets, keys, tokens, blocks and the rules. It also finds a symbol"
-                    + " on two shards, a shard that is away, transfers that do not add up,"
+                    + " on two shards, a shard that is unavailable, transfers that do not add up,"
                     + " and a shard file that contradicts a genesis or names a cluster"
                     + " twice. It changes nothing. The exit code is 1 if there is a difference."
         },

@@ -21,9 +21,9 @@ import picocli.CommandLine.Option;
         name = "transfers",
         description = {
             "Adds up the money that has moved between shards, for each asset and direction.",
-            "Sent must be received plus returned plus under way. The key must be of an operator, an auditor or a consumer."
+            "Sent must be received plus returned plus in flight. The key must be of an operator, an auditor or a consumer."
         },
-        exitCodeList = {"0:it adds up", "1:it does not, or a shard is away", "2:wrong usage"},
+        exitCodeList = {"0:it adds up", "1:it does not, or a shard is unavailable", "2:usage error"},
         footer = {
             "  tally shards transfers --cluster target/s2",
             "  tally shards transfers --reset 0:1 --cluster target/s2"
@@ -33,8 +33,8 @@ final class TransfersCommand extends DeskCommand {
             names = "--reset",
             paramLabel = "FROM:TO",
             description =
-                    "After one of two shards was restored or replaced: let the transfers in this direction go on, and"
-                            + " begin their sums anew. It books nothing. The key needs the role money.")
+                    "After one of two shards was restored or replaced: let the transfers in this direction continue, and"
+                            + " reset their totals. It books nothing. The key needs the role money.")
     private String reset;
 
     /** Reads all shards of a command line, which may be down. */
@@ -69,7 +69,7 @@ final class TransfersCommand extends DeskCommand {
                     .put("problems", troubles)
                     .put("addsUp", troubles.isEmpty()));
         } else {
-            TextTable table = new TextTable("asset", "from", "to", "sent", "received", "returned", "under way");
+            TextTable table = new TextTable("asset", "from", "to", "sent", "received", "returned", "in flight");
             rows.forEach(sums -> table.row(
                     sums.asset().symbol(),
                     Integer.toString(sums.fromShard()),
@@ -116,7 +116,7 @@ final class TransfersCommand extends DeskCommand {
         if (!isReset) {
             return print("shard " + from + " and shard " + to + " agree on their transfers; nothing was changed");
         }
-        print("the transfers from shard " + from + " to shard " + to + " go on, and their sums begin anew");
+        print("the transfers from shard " + from + " to shard " + to + " continue, and their totals are reset");
         wrong.forEach(sums -> print("left to correct: "
                 + sums.asset().text(sums.excess().abs()) + (sums.excess().signum() > 0 ? " too much" : " missing")));
         return ExitCodes.DONE;

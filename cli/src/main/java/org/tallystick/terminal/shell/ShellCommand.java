@@ -33,17 +33,17 @@ import picocli.CommandLine.Option;
         abbreviateSynopsis = true,
         description = {
             "Takes the trading commands at a prompt, with history and completion.",
-            "It keeps its connection, and tells the fills of its orders as they come.",
-            "From a pipe or file it runs a script, a command a line, up to the first failure."
+            "It keeps its connection, and reports the fills of its orders as they come.",
+            "From a pipe or file it runs a script, one command per line, up to the first failure."
         },
-        exitCodeList = {"0:done", "1:the cluster is not there; a script ends with the code of its first failed command"
+        exitCodeList = {"0:done", "1:the cluster is unavailable; a script ends with the code of its first failed command"
         },
         footer = {"  tally shell --as ALICE", "  echo 'buy 100 ABC at 10.05' | tally shell --json"})
 public final class ShellCommand extends TallyCommand {
     @Option(names = "--json", description = "All commands answer in JSON.")
     private boolean isJson;
 
-    @Option(names = "--keep-going", description = "A script goes on after a failure.")
+    @Option(names = "--keep-going", description = "A script continues after a failure.")
     private boolean keepsGoing;
 
     @Option(names = "--history", paramLabel = "FILE", description = "Default: .tally_history in your home folder.")
@@ -88,7 +88,7 @@ public final class ShellCommand extends TallyCommand {
                 .option(LineReader.Option.INSERT_TAB, false)
                 .build();
         shell.tellNewsTo(reader::printAbove);
-        say("Tab completes, 'help' lists the commands, Ctrl-D ends. Your orders stay.");
+        say("Tab completes, 'help' lists the commands, Ctrl-D exits. Your orders stay.");
         while (!shell.hasEnded()) {
             try {
                 // A percent sign begins a code in a prompt.

@@ -54,7 +54,7 @@ public final class BookCommand extends DeskCommand {
     @Parameters(paramLabel = "SYMBOL", description = "The instrument.")
     private String symbol;
 
-    @Option(names = "--once", description = "Print the book and end.")
+    @Option(names = "--once", description = "Print the book and exit.")
     private boolean isOnce;
 
     @Option(
@@ -62,7 +62,7 @@ public final class BookCommand extends DeskCommand {
             description = "Print it again after changes, at most ten times a second.")
     private boolean isFollowing;
 
-    @Option(names = "--depth", paramLabel = "N", description = "Levels a side; default: 10, or what fits the screen.")
+    @Option(names = "--depth", paramLabel = "N", description = "Levels per side; default: 10, or what fits the screen.")
     private Integer depth;
 
     @Option(names = "--trades", paramLabel = "N", description = "Last trades; default: 10, or what fits the screen.")
@@ -82,7 +82,7 @@ public final class BookCommand extends DeskCommand {
 
     @Override
     protected int run() throws IOException {
-        check(!isOnce || !isFollowing, "--once and --follow do not go together");
+        check(!isOnce || !isFollowing, "--once and --follow cannot be combined");
         check(depth == null || depth > 0, "--depth " + depth + ": expected 1 or more");
         check(mostTrades == null || mostTrades >= 0, "--trades " + mostTrades + ": expected 0 or more");
         instrument = directory().instrument(symbol);

@@ -39,8 +39,8 @@ import picocli.CommandLine.Option;
         },
         footer = {"  tally fix --cluster target/c3 --port 9878", "  tally gateway token new ALICE --cluster target/c3"},
         exitCodeList = {
-            "1:it could not start, or could not go on",
-            "3:it ran out of its heap, by default 1 GB; -J-Xmx gives it more",
+            "1:it could not start, or could not continue",
+            "3:it ran out of heap, by default 1 GB; -J-Xmx gives it more",
             "130:stopped by Ctrl-C"
         })
 public final class FixCommand extends TallyCommand {
@@ -55,7 +55,7 @@ public final class FixCommand extends TallyCommand {
     @Option(
             names = "--max-sessions",
             paramLabel = "N",
-            description = "Further logons are refused; default: ${DEFAULT-VALUE}.")
+            description = "Further logons are rejected; default: ${DEFAULT-VALUE}.")
     private int maxSessions = FixConfig.MAX_SESSIONS;
 
     @Option(
@@ -139,7 +139,7 @@ public final class FixCommand extends TallyCommand {
         } catch (CompletionException e) {
             throw new IllegalStateException(e.getCause().getMessage(), e);
         }
-        say("The gateway has stopped. Its sessions can go on at any other.");
+        say("The gateway has stopped. Its sessions can continue at any other.");
         return ExitCodes.DONE;
     }
 

@@ -37,7 +37,7 @@ import picocli.CommandLine.Option;
         subcommands = TokenCommand.class,
         description = {
             "Serves the trading page, the HTTP API and the WebSocket.",
-            "Any number of gateways run beside each other, and each may be killed at any moment.",
+            "Any number of gateways can run side by side, and each may be killed at any moment.",
             "By default it listens on 127.0.0.1:8080. --data holds API tokens, logins and history. Its default is 'gateway'",
             "in the cluster's directory, or a temporary directory for a recorded day."
         },
@@ -48,8 +48,8 @@ import picocli.CommandLine.Option;
             "  tally gateway --recorded target/c3/node-0"
         },
         exitCodeList = {
-            "1:it could not start, or could not go on",
-            "3:it ran out of its heap, by default 1 GB; -J-Xmx gives it more",
+            "1:it could not start, or could not continue",
+            "3:it ran out of heap, by default 1 GB; -J-Xmx gives it more",
             "130:stopped by Ctrl-C"
         })
 public final class GatewayCommand extends TallyCommand {
@@ -68,27 +68,27 @@ public final class GatewayCommand extends TallyCommand {
     @Mixin
     private GatewayOptions server;
 
-    @Option(names = "--url", paramLabel = "URL", description = "The address that users call, if it is another.")
+    @Option(names = "--url", paramLabel = "URL", description = "The public address, if it differs.")
     private String url;
 
     @Option(
             names = "--peer",
             paramLabel = "URL",
             split = ",",
-            description = "Another gateway that the page may go on with. Those with the same --data find each other.")
+            description = "Another gateway that the page may fail over to. Those with the same --data find each other.")
     private List<String> peers = List.of();
 
     @Option(
             names = "--cookie-domain",
             paramLabel = "DOMAIN",
-            description = "Lets a log-in hold at peers on other hosts of this domain.")
+            description = "Makes a login valid at peers on other hosts of this domain.")
     private String cookieDomain;
 
     @Option(
             names = "--cookie-secret",
             paramLabel = "FILE",
             description =
-                    "32 bytes or more that sign log-ins, equal at all gateways; default: a file that is made in --data.")
+                    "32 bytes or more that sign logins, equal at all gateways; default: a file that is made in --data.")
     private Path cookieSecret;
 
     @Option(
@@ -108,7 +108,7 @@ public final class GatewayCommand extends TallyCommand {
     @Option(
             names = "--rate-limit",
             paramLabel = "N",
-            description = "Requests a second of one key or token; default: ${DEFAULT-VALUE}.")
+            description = "Requests per second of one key or token; default: ${DEFAULT-VALUE}.")
     private int rateLimit = 2500;
 
     @Option(

@@ -34,7 +34,7 @@ import picocli.CommandLine.Parameters;
             TokenCommand.RevokeToken.class,
             TokenCommand.SyncTokens.class
         },
-        description = "Makes, lists and revokes API tokens.",
+        description = "Creates, lists and revokes API tokens.",
         footer = {
             "  tally gateway token new ALICE --cluster target/c3",
             "  tally gateway token list --members a:9000,b:9000,c:9000 --key admin.key"
@@ -104,8 +104,8 @@ final class TokenCommand extends CommandGroup {
     @Command(
             name = "new",
             aliases = "create",
-            description = "Makes a token and prints it. Only its hash is kept.",
-            exitCodeList = {"0:made", "1:the exchange refused it, a shard missed it, or the folder cannot be used"})
+            description = "Creates a token and prints it. Only its hash is kept.",
+            exitCodeList = {"0:made", "1:the exchange rejected it, a shard missed it, or the folder cannot be used"})
     static final class NewToken extends OnTokens {
         @Parameters(paramLabel = "PARTICIPANT", description = "For whom its bearer acts.")
         private String participant;
@@ -198,7 +198,7 @@ final class TokenCommand extends CommandGroup {
                     .filter(token -> answers.stream().anyMatch(answer -> lacks(answer.tokens(), token)))
                     .forEach(token -> warn("token " + token.id() + " of " + token.participant() + " is not "
                             + (token.isRevoked() ? "revoked" : "registered")
-                            + " everywhere; 'tally gateway token sync' mends that"));
+                            + " everywhere; 'tally gateway token sync' fixes that"));
             if (failures != null && !isFolderEnough()) {
                 throw new IllegalStateException("the list may be incomplete: " + failures);
             } else if (failures != null) {
@@ -240,7 +240,7 @@ final class TokenCommand extends CommandGroup {
 
     @Command(
             name = "revoke",
-            description = "Ends a token at once, with its log-ins and sockets.",
+            description = "Revokes an API token at once, with its logins and sockets.",
             exitCodeList = {
                 "0:revoked",
                 "1:there is no such token, or the exchange or a shard has not taken the revocation"
@@ -275,7 +275,7 @@ final class TokenCommand extends CommandGroup {
                 if (logged != null) {
                     awaitGateways();
                 } else if (wasMoved && (logs == null || failures != null)) {
-                    warn("gateways on other folders take the token until one on " + folder() + " has told the log"
+                    warn("gateways on other folders accept the token until one on " + folder() + " has written the revocation to the log"
                             + (failures == null ? "" : ": " + failures));
                 }
             }
@@ -289,7 +289,7 @@ final class TokenCommand extends CommandGroup {
                 "Gives the log of every shard all tokens and revocations that any shard or the folder has.",
                 "Use it for a new shard, or for a folder on which no gateway runs any more. It is safe to repeat."
             },
-            exitCodeList = {"0:all have the same tokens", "1:the exchange or a shard did not answer, or refused a token"
+            exitCodeList = {"0:all have the same tokens", "1:the exchange or a shard did not answer, or rejected a token"
             })
     static final class SyncTokens extends OnTokens {
         @Override

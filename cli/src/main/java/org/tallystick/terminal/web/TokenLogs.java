@@ -145,12 +145,12 @@ final class TokenLogs implements AutoCloseable {
             case NONE -> "the exchange has not answered";
             case KEY_REQUIRED -> "this needs a key; give it with --key";
             case UNKNOWN_PARTICIPANT -> "the exchange has no such participant; 'tally participant add' defines one";
-            case NOT_AUTHORIZED -> "your key is no operator's admin key, and does not represent this participant";
+            case NOT_AUTHORIZED -> "your key is not an operator's admin key, and does not represent this participant";
             case MISSING_ROLE -> "your key needs every role of the token, and the role admin unless it is a gateway's";
             case TOO_MANY_TOKENS ->
                 "the participant has " + MessageLimits.MAX_LIVE_TOKENS + " live tokens; revoke one first";
-            case BOUND_REACHED -> "the exchange, or this participant, has had the most tokens; see docs/keys.md";
-            default -> "the exchange refused";
+            case BOUND_REACHED -> "the exchange, or this participant, has reached its limit of tokens; see docs/keys.md";
+            default -> "the exchange rejected";
         };
         return "token " + token.id() + " of " + token.participant() + ": " + why
                 + (reason == RejectReason.NONE ? "" : " (" + reason + ")");

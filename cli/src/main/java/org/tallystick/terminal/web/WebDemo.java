@@ -155,7 +155,7 @@ public final class WebDemo implements Callable<Integer> {
                     crowd.step();
                     if (crowd.events() >= maxEvents) {
                         out.accept(List.of(
-                                "", "The demo has reached its bound of " + maxEvents + " events, and starts afresh."));
+                                "", "The demo has reached its limit of " + maxEvents + " events, and starts over."));
                         return;
                     }
                 }

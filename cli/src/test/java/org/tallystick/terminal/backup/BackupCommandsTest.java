@@ -53,7 +53,7 @@ final class BackupCommandsTest {
     @Test
     void shouldListVerifyAndTellTheAge() {
         assertTrue(done("backup create --dir " + node + " --to " + backup).startsWith("Nothing is new"));
-        assertTrue(done("backup verify --from " + backup).contains("is whole"));
+        assertTrue(done("backup verify --from " + backup).contains("is intact"));
         assertTrue(done("backup list --json --max-age 1d --from " + backup).contains("\"runCount\""));
         assertTrue(done("backup list --prometheus --from " + backup).contains("\ntallystick_backup_runs 1\n"));
         Answer old = run("backup list --max-age 1ms --from " + backup);

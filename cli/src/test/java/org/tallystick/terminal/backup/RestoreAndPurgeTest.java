@@ -79,7 +79,7 @@ final class RestoreAndPurgeTest implements SessionListener {
     private void purge() throws IOException {
         String purge = "cluster purge --dir @/c --backup @/b";
         fails(purge + " --key @/auditor.key", "an operator's key with the roles admin and view");
-        says(purge + " --dry-run", "would remove", "the end of the backup", "the oldest state of a feed process");
+        says(purge + " --dry-run", "would remove", "the end of the backup", "the oldest snapshot of a feed process");
         says(purge + " --keep 1G", "nothing to purge", "keeping 1G");
         Path data = Backup.open(dir.resolve("b")).log().segment(0);
         flip(data);
@@ -89,7 +89,7 @@ final class RestoreAndPurgeTest implements SessionListener {
         refuseTooMuch();
         // A feed process saves its state when it stops.
         cluster.feed().stop();
-        says(purge, "removed", "no feed process offers them a state");
+        says(purge, "removed", "no feed process offers them a snapshot");
         assertTrue(node(0).log().startPosition() > 0);
         assertEquals(0, node(0).events().startPosition());
         done("cluster start --dir @/c");
@@ -176,7 +176,7 @@ final class RestoreAndPurgeTest implements SessionListener {
 
     @Test
     void shouldWriteNothingForWhatIsNoBackup() {
-        fails("backup restore --from @ --cluster @/c", "is no backup");
+        fails("backup restore --from @ --cluster @/c", "is not a backup");
         assertFalse(Files.exists(dir.resolve("c")));
         assertEquals(
                 ExitCodes.WRONG_USAGE, run("backup restore --from @ --cluster @/c --keep 30m", new StringWriter()));

@@ -67,13 +67,13 @@ final class BenchEngineCommandTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "bench engine --resting 10,5        | --resting must rise, from 1 or more",
+                "bench engine --resting 10,5        | --resting must be ascending, starting at 1 or more",
                 "bench runs --positions 7           | --positions must be even and at most 262144 but was 7",
                 "bench runs --heartbeat 1s          | --durability and --heartbeat need --nodes",
                 "bench engine --profile liquidation | liquidation is not for a book in continuous trading",
                 "bench engine --accounts 7          | --accounts: expected 1, or an even number",
                 "bench engine --bundle 65           | --bundle: expected 1 to 64",
-                "bench engine --resting 0,5         | --resting must rise, from 1 or more",
+                "bench engine --resting 0,5         | --resting must be ascending, starting at 1 or more",
                 "bench engine --instruments 1,1001  | --instruments must be at most 1000",
                 "bench engine --profile auction-day | auction-day is not for a book in continuous trading",
             })

@@ -75,7 +75,7 @@ final class BenchReportCommandTest {
 
         assertEquals(ExitCodes.FAILED, tally("bench", "report", dir.resolve("suite"), "--out", dir.resolve("page")));
 
-        assertTrue(err.toString().contains("tally: not read: bad/run.json is no JSON"), err::toString);
+        assertTrue(err.toString().contains("tally: not read: bad/run.json is not JSON"), err::toString);
         assertTrue(Files.exists(dir.resolve("page/index.html")));
     }
 

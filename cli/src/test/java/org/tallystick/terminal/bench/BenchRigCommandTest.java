@@ -89,7 +89,7 @@ final class BenchRigCommandTest {
             delimiter = '|',
             value = {
                 "bench rtt --nodes 2            | expected one of embedded, 1, 3, 5 but was '2'",
-                "bench rtt --nodes 1,3          | --nodes must be one but was 2 of them",
+                "bench rtt --nodes 1,3          | --nodes takes one value, but got 2 of them",
                 "bench rtt --durability none    | expected one of [DISK, MEMORY] (case-insensitive) but was 'none'",
                 "bench rtt --rate 0             | --rate must be 1 or more but was 0",
                 "bench rtt --mix stocks         | there is no mix 'stocks', there are orders, trades,",

@@ -64,7 +64,7 @@ final class ClusterTableTest {
 
     @Test
     void shouldWarnBehindTheTable() {
-        String warning = "room on the disk gets short";
+        String warning = "room on the disk is running low";
         ClusterStatus status = new ClusterStatus(List.of(new NodeStatus(
                 0, 4711, State.UP, Role.LEADER, 2, 96, 96, 512, 3, 1, Market.NONE, 5 << 20, seconds(61), warning)));
 

@@ -77,7 +77,7 @@ final class ClusterUpgradeCommandTest implements ConnectionListener, SessionList
         assertEquals(RejectReason.UNSUPPORTED, enterStop());
         upgrade(ExitCodes.FAILED, "node " + missing + " does not take part", "--dir=" + dir);
         upgrade(ExitCodes.FAILED, "MEMBERS_NOT_READY", "--members=" + members, "--operator=BOSS", "--timeout=3");
-        upgrade(ExitCodes.FAILED, "'nobody' is no operator", "--members=" + members, "--operator=nobody");
+        upgrade(ExitCodes.FAILED, "'nobody' is not an operator", "--members=" + members, "--operator=nobody");
 
         cluster.snapshot(LocalCluster.TIMEOUT);
         restart(missing);

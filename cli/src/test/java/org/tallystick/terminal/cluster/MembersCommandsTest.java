@@ -107,7 +107,7 @@ final class MembersCommandsTest {
     void shouldSayThatNobodyAnswersOrWhatIsMissing() {
         nodes.expect(FAILED, "cluster status ALL --json", "\"state\" : \"unreachable\"");
         nodes.expect(FAILED, "cluster snapshot ALL", "there is no leader");
-        nodes.expect(WRONG_USAGE, "cluster status ALL --dir @", "in one way");
+        nodes.expect(WRONG_USAGE, "cluster status ALL --dir @", "only one of them");
         nodes.expect(WRONG_USAGE, "cluster verify --members nowhere", "is not host:port");
         nodes.expect(WRONG_USAGE, "cluster reseed ALL --node 1", "--folder");
         nodes.expect(WRONG_USAGE, "cluster reseed ALL --node 3 --folder @/n", "nodes 0 to 2");

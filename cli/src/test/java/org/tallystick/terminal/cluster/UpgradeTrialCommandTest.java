@@ -44,7 +44,7 @@ final class UpgradeTrialCommandTest {
 
         List<String> lines = out.toString().lines().toList();
         assertEquals(ExitCodes.DONE, exitCode, out::toString);
-        assertEquals("verdict: nothing lost, nothing twice, all nodes say the same", lines.get(lines.size() - 1));
+        assertEquals("verdict: nothing lost, nothing twice, all nodes agree", lines.get(lines.size() - 1));
         assertEquals(
                 3,
                 lines.stream()

@@ -68,7 +68,7 @@ final class FlowCheckCommandTest {
                 "unknown columns, ignored: colour",
                 "1718000001000000000  NEW     ABC              1          B     LIMIT            1810.05              1500",
                 "2 rows from 2024-06-10T06:13:20Z to 2024-06-10T06:13:21Z",
-                "nothing is wrong in it");
+                "nothing is wrong with it");
     }
 
     @Test
@@ -157,7 +157,7 @@ final class FlowCheckCommandTest {
         Path generated = folder.resolve("generated.csv");
         new FlowGenerator(profile, 8_000, 1).write(generated);
 
-        assertHas(check(ExitCodes.DONE, generated), "nothing is wrong in it");
+        assertHas(check(ExitCodes.DONE, generated), "nothing is wrong with it");
     }
 
     @Test
@@ -194,7 +194,7 @@ final class FlowCheckCommandTest {
     void shouldLetTheEngineJudgeAnInstrumentsFile() throws IOException {
         Files.writeString(flow, "symbol,price_decimals,tick_size,qty_decimals,lot_size\nBRK B,2,0.01,0,1\n");
 
-        assertHas(check(ExitCodes.FAILED, flow), "the exchange refused the definition of instrument \"BRK B\"");
+        assertHas(check(ExitCodes.FAILED, flow), "the exchange rejected the definition of instrument \"BRK B\"");
     }
 
     @Test

@@ -60,8 +60,8 @@ final class FlowRunCommandTest {
 
         assertEquals(
                 List.of(
-                        "NEAR: 10 lots liquidated, 4 traded by the house, 0 deleveraged; haircuts 0.00 USD, budget spent 0.00 USD",
-                        "NEAR: 7 lots liquidated, 4 traded by the house, 3 deleveraged; haircuts 0.00 USD, budget spent 0.00 USD"),
+                        "NEAR: 10 lots liquidated, 4 traded by the liquidation account, 0 deleveraged; haircuts 0.00 USD, budget spent 0.00 USD",
+                        "NEAR: 7 lots liquidated, 4 traded by the liquidation account, 3 deleveraged; haircuts 0.00 USD, budget spent 0.00 USD"),
                 out.toString().lines().filter(line -> line.startsWith("NEAR")).toList());
         assertTrue(Files.readString(results.resolve("summary.json")).contains("\"deleveraged_lots\" : \"3\""));
         assertEquals(CommandLine.ExitCode.USAGE, run(example, "--out", results, "--rules", "5"));
@@ -187,7 +187,7 @@ final class FlowRunCommandTest {
     @Test
     void shouldNameAFolderThatCannotBeWritten() throws IOException {
         Path taken = Files.writeString(folder.resolve("taken"), "");
-        assertFailure(taken + ": is there already, and no directory", flow, "--out", taken);
+        assertFailure(taken + ": already exists, and is not a directory", flow, "--out", taken);
     }
 
     @Test

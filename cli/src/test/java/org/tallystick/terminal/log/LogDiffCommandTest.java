@@ -96,7 +96,7 @@ final class LogDiffCommandTest {
         assertEquals(ExitCodes.DONE, diff("--dir", first, "--dir", first), err::toString);
 
         assertSaid("log: ");
-        assertSaid("verdict: what both have is the same\n");
+        assertSaid("verdict: their common part is the same\n");
     }
 
     @Test
@@ -125,7 +125,7 @@ final class LogDiffCommandTest {
                 err::toString);
 
         assertSaid("  bid 10.00 100 in 1 order -> 60 in 1 order\n");
-        assertSaid("the market is another\n");
+        assertSaid("the market differs\n");
     }
 
     @Test
@@ -135,16 +135,16 @@ final class LogDiffCommandTest {
 
         assertEquals(ExitCodes.DONE, diff("--dir", first, "--engine-classpath", classes), err::toString);
 
-        assertSaid(", behind the classes of " + classes + "\n");
-        assertSaid("verdict: the other engine would have made the same\n");
+        assertSaid(", after the classes of " + classes + "\n");
+        assertSaid("verdict: the other engine gives the same events\n");
     }
 
     @Test
     void shouldRefuseWhatMakesNoSense() {
         assertWrong("Name two nodes: --dir NODE_DIR --dir NODE_DIR", "--dir", first);
-        assertWrong("--at names two places: say it twice", "--dir", first, "--at", "17");
+        assertWrong("--at needs two points: give it twice", "--dir", first, "--at", "17");
         assertWrong(
-                "--at, --by-cause and --engine-classpath exclude each other",
+                "--at, --by-cause and --engine-classpath are mutually exclusive",
                 "--dir",
                 first,
                 "--at",

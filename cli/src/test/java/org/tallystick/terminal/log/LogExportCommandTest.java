@@ -152,7 +152,7 @@ final class LogExportCommandTest {
             value = {
                 "--dir NODE | Say where to: --to duckdb:FILE",
                 "--dir NODE --to DIR | say what the files are, --format csv, jsonl or parquet",
-                "--dir NODE --to duckdb:x --format csv | --format is for files",
+                "--dir NODE --to duckdb:x --format csv | --format applies to files",
                 "--dir NODE --to duckdb:x --from 2026-01-05T08:00:00Z | --from is for files",
                 "--dir NODE --to duckdb:x --follow | --follow and --connect HOST:PORT go together",
                 "--connect localhost:1 --to duckdb:x | --follow and --connect HOST:PORT go together",
@@ -160,7 +160,7 @@ final class LogExportCommandTest {
                 "--dir NODE --to duckdb:x --tables quotes | there is no table quotes; there are orders, ",
                 "--dir NODE --to DIR --format csv --tables book_levels | book_levels needs an interval: --books 1s",
                 "--dir NODE --to DIR --format csv --until 2026-01-05T08:00:00 | has no zone",
-                "--dir NODE --to DIR --format csv --books 1 | is no interval: expected 100ms, 1s, 5m, 1h or 1d",
+                "--dir NODE --to DIR --format csv --books 1 | is not an interval: expected 100ms, 1s, 5m, 1h or 1d",
                 "--dir NODE --to DIR --format csv --candles 1500ms | --candles must be whole seconds",
                 "--dir NODE --to duckdb:x --depth 0 | --depth must be 1 or more but was 0",
                 "--to duckdb:x | Name one node: --dir NODE_DIR",

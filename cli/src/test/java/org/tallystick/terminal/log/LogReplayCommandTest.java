@@ -165,8 +165,8 @@ final class LogReplayCommandTest {
         assertWrong(
                 "--out needs nodes whose folders have different names", "--dir", node, "--dir", node, "--out", folder);
         assertWrong("--into is for --speed", "--dir", node, "--into", folder);
-        assertWrong("Invalid value for option '--speed': 'fast' is no speed", "--dir", node, "--speed", "fast");
-        assertWrong("--speed begins with the beginning", "--dir", node, "--speed", "1x", "--out", folder);
+        assertWrong("Invalid value for option '--speed': 'fast' is not a speed", "--dir", node, "--speed", "fast");
+        assertWrong("--speed starts at the beginning", "--dir", node, "--speed", "1x", "--out", folder);
         assertEquals(ExitCodes.FAILED, replay("--dir", node, "--from-snapshot", "latest"));
         assertTrue(out.toString().contains(node + " has no snapshot to begin with"), out::toString);
     }

@@ -97,7 +97,7 @@ final class LogVerifyCommandTest {
         assertEquals(ExitCodes.FAILED, run("log", "verify", "--dir", folder.resolve("gone")));
 
         assertEquals(
-                "tally: " + folder.resolve("gone") + " is no folder: expected that of a node's data",
+                "tally: " + folder.resolve("gone") + " is not a directory: expected a node's data",
                 err.toString().strip());
         assertFalse(out.toString().contains("verdict"));
     }

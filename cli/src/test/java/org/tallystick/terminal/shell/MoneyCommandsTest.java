@@ -58,7 +58,7 @@ final class MoneyCommandsTest {
                 assertEquals(timeless(parts[i]), timeless(printed));
             }
         }
-        assertTrue(printed.contains("house position"), printed);
+        assertTrue(printed.contains("liquidation position"), printed);
         seat.type(
                         "money asset EUR 2",
                         "money asset ETH 6",

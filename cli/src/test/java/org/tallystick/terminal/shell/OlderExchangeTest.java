@@ -91,7 +91,7 @@ final class OlderExchangeTest {
             seat.type("money deposit USD ALICE 1").fails(1, "needs version 3");
             seat.type("account balances").fails(1, "needs version 3");
             seat.type("sell 1 ABC at market reduce-only").fails(1, "needs version 3");
-            seat.type("close ABC").fails(1, "no future or perpetual");
+            seat.type("close ABC").fails(1, "not a future or perpetual");
             seat.type("quote ABC bid 1 at 9").fails(1, "needs version 3");
             seat.type("buy 1 ABC at 9 stop-loss 8").fails(1, "needs version 3");
             seat.type("mass-cancel --ids 1").fails(1, "needs version 3");

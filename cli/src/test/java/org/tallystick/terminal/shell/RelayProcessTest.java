@@ -69,7 +69,7 @@ final class RelayProcessTest {
                 relay.destroyForcibly().onExit().join();
                 killsAtWork += underWay(seat) > 0 ? 1 : 0;
             }
-            seat.alone("shards relay --once").says("under way: 0");
+            seat.alone("shards relay --once").says("in flight: 0");
 
             int net = KILLS * SENT_A_ROUND / 2;
             assertEquals(

@@ -143,10 +143,10 @@ final class TradingCommandsTest {
         seat.type("buy 10 tikc at 10").fails(1, "Did you mean TICK?");
         seat.type("open --as ALCIE").fails(1, "Did you mean ALICE?");
         seat.type("buy 10 TICK").fails(2, "At which price?");
-        seat.type("buy TICK 10 at 10").fails(2, "'TICK' is no quantity");
-        seat.type("buy 10 TICK at 10,05").fails(2, "'10,05' is no price");
-        seat.type("buy 10 TICK at 10 --price 11").fails(2, "said twice");
-        seat.type("buy 10 TICK at 10 ioc gtc").fails(2, "do not go together");
+        seat.type("buy TICK 10 at 10").fails(2, "'TICK' is not a quantity");
+        seat.type("buy 10 TICK at 10,05").fails(2, "'10,05' is not a price");
+        seat.type("buy 10 TICK at 10 --price 11").fails(2, "given twice");
+        seat.type("buy 10 TICK at 10 ioc gtc").fails(2, "cannot be combined");
         seat.type("buy 10 TICK at 10 take-profit 11 link one-cancels-other").fails(2, "needs both");
         seat.type("buy 10 TICK at 10 link one-reduces-other").fails(2, "needs a pair or a bracket");
         seat.type("buy 10 TICK at 10 stop-loss-limit 9").fails(2, "needs 'stop-loss'");
@@ -154,12 +154,12 @@ final class TradingCommandsTest {
         seat.type("quote TICK bid 10").fails(2, "needs a quantity and a price");
         seat.type("quote TICK none TICK none").fails(2, "quoted twice");
         seat.type("quote TICK bid 10 at 10.01").fails(1, "10.00 or 10.05");
-        seat.type("mass-cancel --all-participants --session x").fails(2, "does not go with");
+        seat.type("mass-cancel --all-participants --session x").fails(2, "cannot be combined with");
         seat.type("buy 10 TICK at 10 self-trade cancel-both").fails(2, "anonymous account");
         seat.type("sell 10 TICK at 11 or at 10 post-only")
                 .fails(1, "sell 10 TICK at 10.00 post-only", "never trades on arrival");
-        seat.type("instrument add TICK").fails(1, "exists already");
-        seat.type("instrument add \u00c4").fails(2, "is no symbol");
+        seat.type("instrument add TICK").fails(1, "already exists");
+        seat.type("instrument add \u00c4").fails(2, "is not a symbol");
         seat.type("instrument phase TICK halted --as BOB").fails(1, "Its roles: trader");
         seat.type("# halt", "instrument phase TICK halted", "buy 10 TICK at 10", "mass-cancel TICK")
                 .fails(1, "phase halted", "line 3 failed");

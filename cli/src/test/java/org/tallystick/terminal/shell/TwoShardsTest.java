@@ -182,7 +182,7 @@ final class TwoShardsTest {
     @Order(4)
     void shouldGiveEqualIdsAndMendWhatAShardMissed() {
         seat.type("buy 1 XYZ at 1", "cancel 1-4", "shards check").says("no difference");
-        seat.type("participant add ALICE").says("shard 1: ALICE is there already");
+        seat.type("participant add ALICE").says("shard 1: ALICE already exists");
         seat.type("participant add ALICE --roles auditor").fails(FAILED, "with --roles trader");
         Path key = dir.resolve("bot.key");
         Typed.alone("keys new " + key + " --participant CY").done();
@@ -219,7 +219,7 @@ final class TwoShardsTest {
             Throwable refusal = assertThrows(
                     CompletionException.class,
                     () -> router.place(router.order("XYZ").buy(1).limit(1)).join());
-            assertTrue(refusal.getMessage().contains("shard-1 is away"), refusal::getMessage);
+            assertTrue(refusal.getMessage().contains("shard-1 is unavailable"), refusal::getMessage);
             ShardCancels cancels = router.cancelOnAllShards().join();
             assertEquals(1, cancels.cancelled());
             assertEquals(Set.of(1), cancels.missed().keySet());
@@ -238,7 +238,7 @@ final class TwoShardsTest {
         seat.type("keys register " + old, "keys register " + old, "shards check")
                 .says("CY/main: view,trade", "no difference");
         seat.type("buy 1 XYZ at 1 --as DI").says("order 1-");
-        Typed.alone("shards relay --once --cluster " + dir).says("under way: 0");
+        Typed.alone("shards relay --once --cluster " + dir).says("in flight: 0");
         assertEquals(
                 "4.00", Typed.alone("shards transfers --json --cluster " + dir).text("/transfers/0/received"));
     }
@@ -246,13 +246,13 @@ final class TwoShardsTest {
     private static void useTerminalWithoutShardOne(String remote) {
         // The test's own time limit is shorter than this one.
         Typed.alone("order buy 1 ABC at 8 --as BOB --timeout 1000" + remote).says("resting");
-        seat.type("buy 1 XYZ at 1 --as BOB").fails(FAILED, "shard 1 is away");
+        seat.type("buy 1 XYZ at 1 --as BOB").fails(FAILED, "shard 1 is unavailable");
         Typed list = seat.type("instrument list --json");
         assertEquals("[1]", list.says("ABC").json().get("shardsAway").toString());
-        assertTrue(list.err().contains("shard 1 is away"), list::err);
+        assertTrue(list.err().contains("shard 1 is unavailable"), list::err);
         seat.type("instrument add NEW").fails(FAILED, "cannot be asked");
         seat.type("money send USD ALICE 4 --shard 0 --to-shard 1").fails(FAILED, "Nothing was sent");
-        seat.type("money send USD ALICE 4 --shard 0 --to-shard 1 --no-wait").says("under way");
+        seat.type("money send USD ALICE 4 --shard 0 --to-shard 1 --no-wait").says("in flight");
         seat.type("participant add DI").fails(FAILED, "NOT done on shard 1");
         Typed kill = seat.type("participant kill BOB").fails(FAILED, "NOT done on shard 1");
         assertTrue(kill.out().contains("shard 0: BOB is killed"), kill::out);

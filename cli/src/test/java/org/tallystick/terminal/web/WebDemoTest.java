@@ -93,7 +93,7 @@ class WebDemoTest {
                     .ok();
             visitor.send(
                     "POST", curl.group(2), curl.group(3).replace("buy", "sell").replace(":10,", ":8000,"));
-            assertTrue(next().contains("afresh"));
+            assertTrue(next().contains("starts over"));
             assertTrue(next().contains(curl.group()));
             assertEquals(0, bob.get("/orders/open").ok().size());
         } finally {

@@ -73,7 +73,7 @@ public final class ShardRules {
     public Placement place(String symbol, String quote) {
         List<Integer> holders = where(shard -> shard.instruments().get(symbol) != null);
         if (!holders.isEmpty()) {
-            throw duplicate(symbol + " exists already, on " + ShardResults.named(holders) + ".");
+            throw duplicate(symbol + " already exists, on " + ShardResults.named(holders) + ".");
         }
         if (!where(shard -> shard.assets().get(symbol) != null).isEmpty()) {
             throw duplicate(symbol + " is an asset, and no instrument may have its symbol.");
@@ -165,7 +165,7 @@ public final class ShardRules {
             if (there == null) {
                 continue;
             }
-            String exists = wanted.name() + " exists already" + (shards.size() == 1 ? "" : " on shard " + shard.getKey());
+            String exists = wanted.name() + " already exists" + (shards.size() == 1 ? "" : " on shard " + shard.getKey());
             if (!there.attributes().equals(wanted.attributes())) {
                 throw duplicate(exists + (there.kind() == Kind.INSTRUMENT ? ", as an instrument." : ", with " + there.attributes() + "."));
             }

@@ -138,7 +138,7 @@ public class BlockingClient<E extends Exception> implements AutoCloseable {
             if (page.status() == RequestOutcome.Status.REFUSED) {
                 boolean isUnknown =
                         page.reason() == RejectReason.UNSUPPORTED_RULES || page.reason() == RejectReason.BAD_ENUM;
-                throw failure.apply("the exchange refused the list (" + page.reason() + ")"
+                throw failure.apply("the exchange rejected the list (" + page.reason() + ")"
                         + (isUnknown ? ": its rules are too old for it; run 'tally cluster upgrade'" : ""));
             }
             ListEndDecoder end = page.first(ListEndDecoder::new);
@@ -186,7 +186,7 @@ public class BlockingClient<E extends Exception> implements AutoCloseable {
      */
     public void await(String what, BooleanSupplier condition) throws E {
         if (!pollUntil(condition)) {
-            throw failure.apply("waited in vain until " + what + ": " + obstacle());
+            throw failure.apply("timed out waiting until " + what + ": " + obstacle());
         }
     }
 
@@ -236,7 +236,7 @@ public class BlockingClient<E extends Exception> implements AutoCloseable {
     private String obstacle() {
         if (!connection.isOpen() || !connection.isConnected()) {
             RuntimeException last = connection.lastFailure();
-            return (connection.isOpen() ? "no leader takes the connection" : "the connection has ended")
+            return (connection.isOpen() ? "no leader accepts the connection" : "the connection has ended")
                     + (last == null ? "" : "; the last failure was " + last.getMessage());
         }
         ExchangeSession session = session();

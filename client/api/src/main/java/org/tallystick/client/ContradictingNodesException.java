@@ -14,7 +14,7 @@ public final class ContradictingNodesException extends EventStreamException {
      * @param evidence what shows the other history
      */
     public ContradictingNodesException(String evidence) {
-        super("the exchange has another history than the one that was read, as after a restore from a backup: "
+        super("the exchange's history has diverged from the one that was read, as after a restore from a backup: "
                 + evidence);
     }
 }

@@ -375,7 +375,7 @@ public final class EventStreamReader implements AutoCloseable {
         }
         int fragments = replay.poll(onFragment, FRAGMENT_LIMIT, nowNs);
         if (chain.isMisplaced()) {
-            lose(nowNs, "another event than " + chain.wantedSeq() + " is at position " + chain.position());
+            lose(nowNs, "an event other than " + chain.wantedSeq() + " is at position " + chain.position());
         } else if (fragments > 0) {
             if (lostInARow > 0) {
                 shortStreams.clear();

@@ -48,7 +48,7 @@ public final class EventsPurgedException extends EventStreamException {
      */
     public EventsPurgedException withNearestState(byte[] saved, long seq) {
         return new EventsPurgedException(
-                getMessage() + "; a reader can go on from the state at event " + seq, oldestSeq, saved.clone());
+                getMessage() + "; a reader can continue from the snapshot at event " + seq, oldestSeq, saved.clone());
     }
 
     /** {@return bytes for {@code MarketFeed.restore}, from after the loss; null where no feed process gave any} */

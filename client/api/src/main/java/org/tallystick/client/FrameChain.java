@@ -272,7 +272,7 @@ final class FrameChain {
         try {
             frames.check(buffer, offset, length);
         } catch (EventStreamException e) {
-            throw new ContradictingNodesException("at position " + position + " " + node + " does not go on where "
+            throw new ContradictingNodesException("at position " + position + " " + node + " does not continue where "
                     + (hasRead ? nodeBefore : "the checkpoint") + " ended: " + e.getMessage());
         }
         frames.open(buffer, offset, length);

@@ -280,7 +280,7 @@ public final class FrameReader {
             at += length;
         }
         if (at != end) {
-            throw wrong((end - at) + " bytes behind the last event");
+            throw wrong((end - at) + " bytes after the last event");
         }
     }
 

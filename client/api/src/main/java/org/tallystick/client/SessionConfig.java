@@ -153,7 +153,7 @@ public record SessionConfig(
         Objects.requireNonNull(name, what);
         if (!name.matches("[!-~]{1," + MessageLimits.MAX_NAME_LENGTH + "}")) {
             throw new IllegalArgumentException(what + " has to be 1 to " + MessageLimits.MAX_NAME_LENGTH
-                    + " printable ASCII characters without blanks: '" + name + "'");
+                    + " printable ASCII characters without spaces: '" + name + "'");
         }
     }
 }

@@ -47,7 +47,7 @@ final class UnacknowledgedMessages {
 
     UnacknowledgedMessages(int maxMessages, int bufferLength) {
         if (maxMessages < 1 || !BitUtil.isPowerOfTwo(maxMessages)) {
-            throw new IllegalArgumentException("maxUnacknowledged is no power of two: " + maxMessages);
+            throw new IllegalArgumentException("maxUnacknowledged is not a power of two: " + maxMessages);
         }
         this.maxMessages = maxMessages;
         this.maxAnswers = maxMessages;

@@ -82,7 +82,7 @@ public final class PollingConnector implements AutoCloseable {
         if (order != null && order.cancel()) {
             return true;
         }
-        warn("ignored a cancel of dialog " + id + ": "
+        warn("ignored a cancel of order (dialog) " + id + ": "
                 + (order != null
                         ? "it is being cancelled"
                         : id > 0 && id <= lastId ? "it has ended" : "it is unknown"));

@@ -163,7 +163,7 @@ public final class RemoteExchange implements ExchangeEndpoint, AutoCloseable {
         } catch (TimeoutException e) {
             throw new IllegalStateException(
                     "no leader of " + members + " answered within " + timeout.toMillis() / 1000.0
-                            + " s: does the cluster run, and does it reach this machine?",
+                            + " s: is the cluster running, and can it reach this machine?",
                     e);
         }
     }

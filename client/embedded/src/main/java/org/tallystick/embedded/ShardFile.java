@@ -122,7 +122,7 @@ public record ShardFile(Path path, List<Entry> entries) {
         require(number <= MessageLimits.MAX_SHARD, place + "a shard's number is 0 to " + MessageLimits.MAX_SHARD);
         require(
                 shards.computeIfAbsent(number, any -> new HashMap<>()).put(parts.group(2), parts.group(3)) == null,
-                place + "shard." + number + "." + parts.group(2) + " stands twice");
+                place + "shard." + number + "." + parts.group(2) + " appears twice");
     }
 
     private static Entry entry(Path file, int number, Map<String, String> values) {

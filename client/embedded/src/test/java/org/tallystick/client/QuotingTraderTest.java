@@ -278,6 +278,6 @@ final class QuotingTraderTest {
                 failure(trader.cancel(trader.cancelWhere())).reason());
         trader.quote("ABC").send();
         trader.order("ABC").buy(1).limit(99).send();
-        assertHeard("REJECTED", "REJECTED", "the quote was refused (UNSUPPORTED_RULES)", "placed");
+        assertHeard("REJECTED", "REJECTED", "the quote was rejected (UNSUPPORTED_RULES)", "placed");
     }
 }

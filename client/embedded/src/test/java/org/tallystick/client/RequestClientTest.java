@@ -326,7 +326,7 @@ class RequestClientTest {
             venue.exchange.loseLeader();
 
             assertEquals(
-                    "waited in vain until every message is answered: the exchange is connected,"
+                    "timed out waiting until every message is answered: the exchange is connected,"
                             + " but no report came for 5 s; unanswered messages: 1",
                     assertThrows(IOException.class, blocking::awaitAnswers).getMessage());
         }

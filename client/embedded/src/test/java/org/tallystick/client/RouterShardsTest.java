@@ -135,7 +135,7 @@ class RouterShardsTest {
             router.await(() -> router.isReady("shard-1"));
 
             bid(router, "ABC");
-            refusal(() -> router.order("XYZ"), "XYZ", "shard-0 is away");
+            refusal(() -> router.order("XYZ"), "XYZ", "shard-0 is unavailable");
             assertEquals(List.of(0), router.shardsAway());
             assertEquals(List.of("shard-0"), router.cancelEach().venuesAway());
             ShardCancels cancels = router.cancelOnAllShards().join();

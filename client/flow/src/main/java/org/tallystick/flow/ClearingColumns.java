@@ -109,7 +109,7 @@ public final class ClearingColumns {
 
     private ClearingTerms spot(InstrumentSpec spec) throws FlowFormatException {
         if (!namesAsset(quoteAsset) && !namesAsset(baseAsset)) {
-            checkEmptyFrom(column("maker_fee_ppm"), "an instrument without a quote_asset knows no money");
+            checkEmptyFrom(column("maker_fee_ppm"), "an instrument without a quote_asset is not cleared");
             return null;
         }
         if (spec.kind() == InstrumentKind.SPREAD) {
@@ -118,7 +118,7 @@ public final class ClearingColumns {
         int quote = asset(quoteAsset);
         int base = asset(baseAsset);
         if (base == quote) {
-            throw rows.unexpected(baseAsset, "another asset than the quote_asset");
+            throw rows.unexpected(baseAsset, "an asset other than the quote_asset");
         }
         checkEmptyFrom(multiplier, "only a FUTURE or a PERPETUAL has it");
         int taker = takerFee();

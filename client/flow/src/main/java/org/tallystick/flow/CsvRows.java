@@ -110,7 +110,7 @@ public final class CsvRows implements AutoCloseable {
         for (int column = 0; column < wanted.size(); column++) {
             int each = column;
             if (IntStream.of(columnOfField).filter(other -> other == each).count() > 1) {
-                throw headerFault("column " + wanted.get(column) + " is there twice");
+                throw headerFault("column " + wanted.get(column) + " appears twice");
             }
             if (!has(column) && required.contains(wanted.get(column))) {
                 throw headerFault("column " + wanted.get(column) + " is missing; " + needs);
@@ -135,7 +135,7 @@ public final class CsvRows implements AutoCloseable {
         byte[] unquoted = line.replace("\"", "").getBytes(StandardCharsets.UTF_8);
         return FlowFormatException.shown(line)
                 + (TableStart.withNames(unquoted, 0, unquoted.length, wanted) == null
-                        ? " is no header row; "
+                        ? " is not a header row; "
                         : " is one field in quotes, as if the table had one column: save it again with separate columns; ");
     }
 
@@ -159,7 +159,7 @@ public final class CsvRows implements AutoCloseable {
     public int withoutHeader(IntFunction<List<String>> columnsOf) throws FlowFormatException {
         start = TableStart.withNumbers(rows.buffer, 0, rows.limit);
         if (start == null && !firstLine().isEmpty()) {
-            throw fault(FlowFormatException.shown(firstLine()) + " is no row of numbers");
+            throw fault(FlowFormatException.shown(firstLine()) + " is not a row of numbers");
         }
         start = start == null ? new TableStart(',', null, 0, rows.limit, 0) : start;
         int skipped = start.hasIndex() ? 1 : 0;
@@ -198,7 +198,7 @@ public final class CsvRows implements AutoCloseable {
         String key = TableStart.key(name);
         boolean isOther = columns.stream().map(CsvRows::firstWord).anyMatch(key::startsWith);
         if (isOther && !key.contains(firstWord(column))) {
-            throw headerFault("column " + FlowFormatException.shown(name) + " stands where " + column
+            throw headerFault("column " + FlowFormatException.shown(name) + " is where " + column
                     + " is expected; the columns must be " + String.join(", ", columns));
         }
     }
@@ -403,7 +403,7 @@ public final class CsvRows implements AutoCloseable {
                 text,
                 expected
                         + (isHeaderRow(text)
-                                ? "; a second header row is here, with its columns in another order than the first"
+                                ? "; a second header row is here, with its columns in a different order than the first"
                                 : numbers.hint(text)));
     }
 

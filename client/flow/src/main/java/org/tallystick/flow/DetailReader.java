@@ -129,7 +129,7 @@ final class DetailReader {
                         .map(id -> id.contains(".") ? 0 : DecimalText.parse(id.strip(), 0))
                         .toList();
         if (ids.size() > MessageLimits.MAX_GROUP_ENTRIES || ids.stream().anyMatch(id -> id <= 0)) {
-            throw rows.unexpected(IDS, "1 to " + MessageLimits.MAX_GROUP_ENTRIES + " ids of orders with + between");
+            throw rows.unexpected(IDS, "1 to " + MessageLimits.MAX_GROUP_ENTRIES + " ids of orders joined by +");
         }
         return ids;
     }

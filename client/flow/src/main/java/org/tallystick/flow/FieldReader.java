@@ -234,7 +234,7 @@ final class FieldReader {
             if (at == end || bytes[at] == '+') {
                 Integer flag = Words.FLAGS.find(bytes, start, at);
                 if (flag == null) {
-                    throw rows.unexpected(FLAGS, Words.FLAGS.expected() + ", or several with + between");
+                    throw rows.unexpected(FLAGS, Words.FLAGS.expected() + ", or several joined by +");
                 }
                 flags |= flag;
                 start = at + 1;

@@ -24,10 +24,10 @@ public final class Instruments {
             throw new IllegalArgumentException("not a symbol: " + FlowFormatException.shown(spec.symbol()));
         }
         if (find(spec.symbol()) >= 0) {
-            throw new IllegalArgumentException("symbol is there twice: " + spec.symbol());
+            throw new IllegalArgumentException("symbol appears twice: " + spec.symbol());
         }
         if (spec.clearing() != null && !hasAssetsOf(spec.clearing())) {
-            throw new IllegalArgumentException("the assets of " + spec.symbol() + " must stand before it");
+            throw new IllegalArgumentException("the assets of " + spec.symbol() + " must come before it");
         }
         hasAssets |= spec.isAsset();
         specs.add(spec);

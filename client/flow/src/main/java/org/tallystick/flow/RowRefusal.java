@@ -58,6 +58,6 @@ public record RowRefusal(RejectReason reason, String detail) {
             case QUANTITY -> RejectReason.QUANTITY_ABOVE_MAXIMUM;
             default -> RejectReason.BAD_VALUE;
         };
-        return new RowRefusal(reason, field + " is above the greatest number " + most);
+        return new RowRefusal(reason, field + " is above the maximum number " + most);
     }
 }

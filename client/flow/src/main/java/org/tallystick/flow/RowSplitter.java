@@ -210,7 +210,7 @@ final class RowSplitter implements AutoCloseable {
         }
         return fields == 2 * columnOfField.length - 1
                 ? "; two rows are in one line: put a line end between them"
-                : "; a number or text with a " + TableStart.nameOf((char) separator) + " in it must stand in quotes";
+                : "; a number or text with a " + TableStart.nameOf((char) separator) + " in it must be in quotes";
     }
 
     /** Offset of the line end behind the row at the position; -1 if the buffer does not hold it. Counts lines inside quotes. */
@@ -265,7 +265,7 @@ final class RowSplitter implements AutoCloseable {
                 }
                 for (at++; at < end && buffer[at] != separator; at++) {
                     if (!isBlank(at)) {
-                        throw fault("there is text behind a closing quote");
+                        throw fault("there is text after a closing quote");
                     }
                 }
             } else {

@@ -123,7 +123,7 @@ public final class TermsColumns {
             fields.refuse(new RowRefusal(reason, field + " has more than " + decimals + " decimals"));
         } else if (number == DecimalText.TOO_LARGE || number > greatest) {
             fields.refuse(new RowRefusal(
-                    reason, field + " is beyond the greatest number " + DecimalText.toString(greatest, decimals)));
+                    reason, field + " is beyond the maximum number " + DecimalText.toString(greatest, decimals)));
         } else if (number < 0) {
             fields.refuse(new RowRefusal(reason, field + " is negative"));
         }

@@ -171,7 +171,7 @@ final class AnyTableTest {
                     7.25        | "7,25"         | "7,25" is not a price; it has a decimal comma, but other numbers
                     7.25        | #REF!          | "#REF!" is not a price; a spreadsheet wrote this
                     7.25        | "7.25          | row 3: a quote opens in this row and is never closed
-                    7.25        | "7".25         | row 3: there is text behind a closing quote
+                    7.25        | "7".25         | row 3: there is text after a closing quote
                     """)
     void shouldNameWhatIsAmbiguousOrLost(final String old, final String now, final String problem) {
         final boolean isOnly = now.equals("\"1,810\"");

@@ -54,9 +54,9 @@ class ClearingFilesTest {
     A,0,1,0,1,FUTURE | quote_asset: empty, must be the symbol of an earlier row of the kind ASSET
     A,0,1,0,1,SPOT,USD | base_asset: empty, must be the symbol of an earlier row
     A,0,1,0,1,SPOT,EUR,BTC | quote_asset: "EUR" is not the symbol of an earlier row
-    A,0,1,0,1,SPOT,USD,USD | base_asset: "USD" is not another asset than the quote_asset
+    A,0,1,0,1,SPOT,USD,USD | base_asset: "USD" is not an asset other than the quote_asset
     A,0,1,0,1,SPREAD,USD,BTC | quote_asset: "USD" is not empty: a spread cannot be cleared
-    A,0,1,0,1,SPOT,,,,5 | taker_fee_ppm: "5" is not empty: an instrument without a quote_asset knows no money
+    A,0,1,0,1,SPOT,,,,5 | taker_fee_ppm: "5" is not empty: an instrument without a quote_asset is not cleared
     A,0,1,0,1,SPOT,USD,BTC,,,10 | multiplier: "10" is not empty: only a FUTURE or a PERPETUAL has it
     A,0,1,0,1,SPOT,USD,BTC,-6,5 | maker_fee_ppm: "-6" is not a whole number from -5 to 5, since taker_fee_ppm is 5
     A,2,0.01,1,0.1,SPOT,USD,BTC | tick_size: "0.01" is not large enough: the value of a lot at one tick is 0.001 USD, but must be a multiple of 0.01
@@ -154,14 +154,14 @@ class ClearingFilesTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
     DEPOSIT,USD,a,,,,,1.001 | BAD_VALUE | qty 1.001 has more than 2 decimals
-    DEPOSIT,USD,a,,,,,92233720368547758.08 | BOUND_REACHED | qty 92233720368547758.08 is above the greatest number 92233720368547758.07
-    WITHDRAW,BTC,a,,,,,99999999999999999 | INSUFFICIENT_FUNDS | qty 99999999999999999 is above the greatest number 9223372036854775.807
+    DEPOSIT,USD,a,,,,,92233720368547758.08 | BOUND_REACHED | qty 92233720368547758.08 is above the maximum number 92233720368547758.07
+    WITHDRAW,BTC,a,,,,,99999999999999999 | INSUFFICIENT_FUNDS | qty 99999999999999999 is above the maximum number 9223372036854775.807
     INSURE,PERP,,,,,,-99999999999999999 | BAD_VALUE | qty -99999999999999999 is negative and too large
     MARK,PERP,,,,,100.25 | PRICE_OFF_TICK | price 100.25 has more than 1 decimals
     FINAL,PERP | PRICE_MISSING | price is empty
     FUNDING,PERP,,,,,,,0.0000000001 | BAD_VALUE | rate 0.0000000001 has more than 9 decimals
     MARK,USD,,,,,100.25 | UNSUPPORTED | USD is of the kind ASSET; MARK needs FUTURE or PERPETUAL
-    NEW,PERP,a,1,B,,1,9223372036854775808 | QUANTITY_ABOVE_MAXIMUM | qty 9223372036854775808 is above the greatest number 9223372036854775807
+    NEW,PERP,a,1,B,,1,9223372036854775808 | QUANTITY_ABOVE_MAXIMUM | qty 9223372036854775808 is above the maximum number 9223372036854775807
     """)
     void shouldRefuseOnlyTheRowOfANumberThatNoMessageCarries(String text, RejectReason reason, String detail)
             throws IOException {

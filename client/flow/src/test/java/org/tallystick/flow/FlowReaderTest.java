@@ -269,8 +269,8 @@ final class FlowReaderTest {
                     5,NEW,ABC,,5,B,,ICO,1,,1,,         | tif: "ICO" is not one of DAY, GTC, GTD, IOC, FOK, AT_THE_OPENING, AT_THE_CLOSE
                     5,NEW,ABC,,5,B,STOP,,1,x,1,,       | stop_price: "x" is not a decimal number like 1808.08
                     5,NEW,ABC,,5,B,,,1,,1,1e2,         | display_qty: "1e2" is not a decimal number like 1808; a spreadsheet or program has shortened it and digits may be lost: save the column with all its digits
-                    5,NEW,ABC,,5,B,,,1,,1,,POST        | flags: "POST" is not one of POST_ONLY, REDUCE_ONLY, SHORT, ON_MARK, or several with + between
-                    5,NEW,ABC,,5,B,,,1,,1,,SHORT+      | flags: "SHORT+" is not one of POST_ONLY, REDUCE_ONLY, SHORT, ON_MARK, or several with + between
+                    5,NEW,ABC,,5,B,,,1,,1,,POST        | flags: "POST" is not one of POST_ONLY, REDUCE_ONLY, SHORT, ON_MARK, or several joined by +
+                    5,NEW,ABC,,5,B,,,1,,1,,SHORT+      | flags: "SHORT+" is not one of POST_ONLY, REDUCE_ONLY, SHORT, ON_MARK, or several joined by +
                     """)
     void shouldTellFaultsInOptionalColumns(final String line, final String problem) throws IOException {
         assertFault(FULL_HEADER + line.stripTrailing(), " row 1, column " + problem);
@@ -296,7 +296,7 @@ final class FlowReaderTest {
     void shouldRefuseMoreFieldsThanTheHeaderHas() throws IOException {
         assertFault(
                 HEADER + "5,NEW,ABC,1,B,LIMIT,12,5,100\n",
-                " row 1: 9 fields, but the header has 8; a number or text with a comma in it must stand in quotes");
+                " row 1: 9 fields, but the header has 8; a number or text with a comma in it must be in quotes");
     }
 
     @Test
@@ -308,8 +308,8 @@ final class FlowReaderTest {
     void shouldRefuseWhatIsNoHeader() throws IOException {
         final String needs = "it must name the columns time_ns, action, symbol, cl_ord_id, side, type, price, qty";
         assertFault("", " header: missing; " + needs);
-        assertFault("\n1,2\n", " header: \"1,2\" is no header row; " + needs);
-        assertFault("1,NEW,ABC\n", " header: \"1,NEW,ABC\" is no header row; " + needs);
+        assertFault("\n1,2\n", " header: \"1,2\" is not a header row; " + needs);
+        assertFault("1,NEW,ABC\n", " header: \"1,NEW,ABC\" is not a header row; " + needs);
         assertFault(HEADER.replace(",qty", ""), " header: column qty is missing; " + needs);
     }
 
@@ -317,7 +317,7 @@ final class FlowReaderTest {
     void shouldRefuseMisspeltAndDoubleColumns() throws IOException {
         assertFault(
                 HEADER.strip() + ",stop_prise", " header: column \"stop_prise\" is unknown; did you mean stop_price?");
-        assertFault(HEADER.strip() + ",price", " header: column price is there twice");
+        assertFault(HEADER.strip() + ",price", " header: column price appears twice");
     }
 
     @Test

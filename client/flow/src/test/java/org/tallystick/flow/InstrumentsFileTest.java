@@ -96,7 +96,7 @@ final class InstrumentsFileTest {
     void shouldRefuseAFlow() {
         assertFault(
                 "time_ns,action,symbol\n",
-                " header: \"time_ns,action,symbol\" is no header row; it must name the columns symbol, price_decimals,"
+                " header: \"time_ns,action,symbol\" is not a header row; it must name the columns symbol, price_decimals,"
                         + " tick_size, qty_decimals, lot_size");
     }
 

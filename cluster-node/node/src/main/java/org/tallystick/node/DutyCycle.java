@@ -143,7 +143,7 @@ final class DutyCycle {
         } else if (nowNs - innermost.waitsSinceNs > longestWaitNs) {
             // So it happens where an election is broken off while the service joins the log.
             String text = "it has waited for " + TimeUnit.NANOSECONDS.toSeconds(longestWaitNs) + " s, and " + outer.name
-                    + " waits for it: an election that was broken off, or a machine that is overloaded";
+                    + " waits for it: an election that was aborted, or a machine that is overloaded";
             throw failStop.fail(innermost.name, new StartAnewException(text));
         }
     }

@@ -62,7 +62,7 @@ final class MachineCheck {
             }
             FileStore store = Files.getFileStore(existing);
             if (store.getUsableSpace() < leastBytes) {
-                throw new IllegalStateException(what + " " + folder + " has room for " + (store.getUsableSpace() >> 20)
+                throw new IllegalStateException(what + " " + folder + " has free space for " + (store.getUsableSpace() >> 20)
                         + " MiB, a node needs at least " + (leastBytes >> 20));
             }
         } catch (IOException e) {
@@ -84,7 +84,7 @@ final class MachineCheck {
         }
         if (!config.isOpenNetwork() && !own.isLoopbackAddress()) {
             throw new IllegalStateException(
-                    "this node would bind " + config.self().host() + ", which is no loopback"
+                    "this node would bind " + config.self().host() + ", which is not a loopback"
                             + " address: its traffic is not encrypted. On a private network, set openNetwork=true");
         }
         config.access().check(config.self());
@@ -102,8 +102,8 @@ final class MachineCheck {
         int last = self.basePort() + Member.PORTS - 1;
         long firstEphemeral = Sockets.kernelSetting("net/ipv4/ip_local_port_range", 1 << 16);
         if (last >= firstEphemeral) {
-            throw new IllegalStateException("ports " + self.basePort() + " to " + last + " reach into those that the"
-                    + " system gives to anybody, from " + firstEphemeral + " on: choose lower ones");
+            throw new IllegalStateException("ports " + self.basePort() + " to " + last + " overlap the"
+                    + " system's ephemeral ports, from " + firstEphemeral + " on: choose lower ones");
         }
         for (int port = self.basePort(); port <= last; port++) {
             try (DatagramChannel channel = DatagramChannel.open()) {

@@ -17,7 +17,7 @@ public record Member(String host, int basePort) {
     public Member {
         Objects.requireNonNull(host, "host");
         if (host.isEmpty() || host.indexOf(',') >= 0 || host.indexOf('|') >= 0) {
-            throw new IllegalArgumentException("'" + host + "' is no host");
+            throw new IllegalArgumentException("'" + host + "' is not a host");
         }
         if (basePort < 1 || basePort > 65_535 - PORTS + 1) {
             throw new IllegalArgumentException("base port " + basePort + " is not within 1 to 65531");

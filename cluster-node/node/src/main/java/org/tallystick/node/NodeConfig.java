@@ -172,7 +172,7 @@ public record NodeConfig(
 
         private static void checkPowerOfTwo(String name, int length) {
             if (Integer.bitCount(length) != 1) {
-                throw new IllegalArgumentException(name + " is no power of two: " + length);
+                throw new IllegalArgumentException(name + " is not a power of two: " + length);
             }
         }
     }

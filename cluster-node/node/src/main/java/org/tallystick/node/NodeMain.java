@@ -136,7 +136,7 @@ public final class NodeMain {
         try (StartWait wait = new StartWait(config, log, () -> isStopping)) {
             OwnName name = new OwnName(config);
             if (!name.await(wait) || !awaitCopy(wait, name.address())) {
-                log.info("stopped as told");
+                log.info("shut down gracefully");
                 return ExitCode.STOPPED;
             }
             node = ExchangeNode.startedAnew(config, service, log, wait.takeMetrics(), name.address(), copier != null);
@@ -189,14 +189,14 @@ public final class NodeMain {
                 + "; " + AccessConfig.describe(config.access().areKeysRequired(config.self())));
         try {
             if (!node.startAfter(() -> warmUp(node))) {
-                log.info("stopped as told");
+                log.info("shut down gracefully");
                 return ExitCode.STOPPED;
             }
         } catch (IllegalStateException e) {
             // A power cut may have damaged what an earlier process had got from the others.
             hasFailedToCatchUp = e instanceof StorageException && isReseeding() && !hasCopied;
             if (hasFailedToCatchUp) {
-                log.warn(e.getMessage() + "; it starts anew");
+                log.warn(e.getMessage() + "; it starts over");
                 return null;
             }
             log.error("refuses to start: " + e.getMessage(), null);
@@ -212,7 +212,7 @@ public final class NodeMain {
             // The others may have purged what follows its copy.
             hasFailedToCatchUp = e.getCause() instanceof StorageException && isReseeding();
             if (e.getCause() instanceof StartAnewException || hasFailedToCatchUp) {
-                log.warn((isReseeding() ? e.getCause() : e).getMessage() + "; it starts anew");
+                log.warn((isReseeding() ? e.getCause() : e).getMessage() + "; it starts over");
                 return null;
             }
             log.error(e.getMessage(), e);
@@ -228,7 +228,7 @@ public final class NodeMain {
             return ExitCode.FAILED;
         }
         close(node::handOver);
-        log.info("stopped as told");
+        log.info("shut down gracefully");
         return ExitCode.STOPPED;
     }
 

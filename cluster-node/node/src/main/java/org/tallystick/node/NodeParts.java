@@ -330,7 +330,7 @@ final class NodeParts {
         dutyCycle.add("the reseed", RESEED_EVERY, () -> {
             if (consensus.appointedLeaderId() != Aeron.NULL_VALUE && !storage.isCatchingUp()) {
                 consensus.appointedLeaderId(Aeron.NULL_VALUE);
-                log.info("the node has the log again that it had, and may be elected");
+                log.info("the node has recovered its log, and may be elected");
             }
             return 0;
         });

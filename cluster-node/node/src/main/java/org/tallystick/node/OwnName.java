@@ -47,7 +47,7 @@ final class OwnName implements StartWait.Condition {
                 return null;
             }
         }
-        return waits("it resolves to " + all[0].getHostAddress() + ", which is no address of this machine");
+        return waits("it resolves to " + all[0].getHostAddress() + ", which is not an address of this machine");
     }
 
     private String waits(String why) {

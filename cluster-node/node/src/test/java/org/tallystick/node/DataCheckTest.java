@@ -116,7 +116,7 @@ class DataCheckTest {
 
         List<String> notes = check(DEFAULTS, Log.TORN_TAIL, Events.FINE);
 
-        assertTrue(notes.get(0).contains("ends at " + logEnd + ", behind which lay a torn tail"), notes::toString);
+        assertTrue(notes.get(0).contains("ends at " + logEnd + ", followed by a torn write"), notes::toString);
         assertArrayEquals(new byte[200], StoredRecording.read(log, logEnd, 200));
         assertEquals(logEnd, copy.log().stopPosition());
         startAndTrade();
@@ -200,7 +200,7 @@ class DataCheckTest {
         long shorter = StoredRecording.frameBefore(log, logEnd - 50_000);
         StoredRecording.cut(log, shorter);
 
-        assertTrue(refusal(DEFAULTS.acceptLoss(shorter + 32)).contains("which is another"));
+        assertTrue(refusal(DEFAULTS.acceptLoss(shorter + 32)).contains("which is a different one"));
         List<String> notes = check(DEFAULTS.acceptLoss(shorter), Log.LOSS_ACCEPTED, Events.FINE);
 
         assertTrue(notes.get(0).contains("the log ends at " + shorter), notes::toString);

@@ -53,7 +53,7 @@ class MachineCheckTest {
 
     @Test
     void shouldRefuseAnOpenNetworkUnlessToldOtherwise() {
-        assertRefused("no loopback address", new Member("0.0.0.0", BASE_PORT));
+        assertRefused("not a loopback address", new Member("0.0.0.0", BASE_PORT));
         // The settings alone: nothing is bound.
         InetAddress any = new InetSocketAddress(0).getAddress();
         NodeConfig.Builder open = NodeConfig.builder(folder)

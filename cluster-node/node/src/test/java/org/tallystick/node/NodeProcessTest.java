@@ -112,7 +112,7 @@ class NodeProcessTest {
             PrometheusChecker.read(Page.get(port, "/metrics").text());
 
             Files.writeString(hosts, "192.0.2.7 node-0.test\n");
-            awaitLine(process, folder.resolve("data").resolve("node.log"), "192.0.2.7, which is no address of this");
+            awaitLine(process, folder.resolve("data").resolve("node.log"), "192.0.2.7, which is not an address of this");
             Files.writeString(hosts, "127.0.0.1 node-0.test\n");
 
             awaitLine(process, stderr, "INFO leads, term 0\n");
@@ -147,7 +147,7 @@ class NodeProcessTest {
             assertEquals(ExitCode.REFUSED.number(), process.exitValue());
             List<String> lines = Files.readAllLines(folder.resolve("stderr"));
             String last = lines.get(lines.size() - 1);
-            assertTrue(last.contains("ERROR refuses to start: metrics=0.0.0.0:0 is no loopback address"), last);
+            assertTrue(last.contains("ERROR refuses to start: metrics=0.0.0.0:0 is not a loopback address"), last);
             assertTrue(Files.notExists(folder.resolve("data").resolve("node.log")), "no log file");
         } finally {
             process.destroyForcibly().waitFor();

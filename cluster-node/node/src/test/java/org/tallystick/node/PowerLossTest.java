@@ -120,7 +120,7 @@ class PowerLossTest {
         StoredNode copy = original.copyTo(folder.resolve("before-mark")).killed();
         StoredRecording.zero(copy.events(), forced - 2 * PAGE, forced - PAGE);
         String notes = check(copy).toString();
-        assertTrue(notes.contains("is short") && notes.contains("noted was " + forced), notes);
+        assertTrue(notes.contains("is short") && notes.contains("but the recorded end is " + forced), notes);
 
         StoredRecording.forge(copy.events(), StoredRecording.frameBefore(copy.events(), forced - 3 * PAGE), 100);
         String forged = assertThrows(StorageException.class, () -> check(copy)).getMessage();

@@ -85,9 +85,9 @@ class RegeneratedEventsTest {
 
         String message = refusal();
 
-        assertTrue(message.contains("the log gives other events than were recorded"), message);
+        assertTrue(message.contains("the log gives different events than were recorded"), message);
         assertTrue(message.contains("at position " + frame), message);
-        assertTrue(message.contains("byte " + LOG_TIME_OFFSET + " of the frame is another"), message);
+        assertTrue(message.contains("byte " + LOG_TIME_OFFSET + " of the frame differs"), message);
         assertTrue(message.contains("begins with event "), message);
         assertTrue(message.contains("tally cluster reseed"), message);
     }

@@ -86,7 +86,7 @@ final class TestSession implements SessionListener {
             case NEW -> accepted.add(report.clOrdId());
             case CANCELED -> cancelled.put(report.clOrdId(), report.cancelReason());
             case TRADE -> trades++;
-            case REJECTED -> doubts.add("order " + report.clOrdId() + " was refused: " + report.rejectReason());
+            case REJECTED -> doubts.add("order " + report.clOrdId() + " was rejected: " + report.rejectReason());
             default -> doubts.add("order " + report.clOrdId() + ": " + report.execType());
         }
     }
@@ -96,7 +96,7 @@ final class TestSession implements SessionListener {
         count(report.header());
         adminReports++;
         if (report.reason() != RejectReason.NONE) {
-            doubts.add("a command was refused: " + report.reason());
+            doubts.add("a command was rejected: " + report.reason());
         }
     }
 

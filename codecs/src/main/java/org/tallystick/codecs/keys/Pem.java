@@ -36,7 +36,7 @@ final class Pem {
     /** Parses a file; a failure names it. */
     static <T> T read(Path file, Function<String, T> parser) {
         if (Files.isDirectory(file)) {
-            throw new IllegalArgumentException(file + ": is a folder, expected a key file");
+            throw new IllegalArgumentException(file + ": is a directory, expected a key file");
         }
         try (InputStream in = Files.newInputStream(file)) {
             return parser.apply(new String(in.readNBytes(MAX_FILE_BYTES), StandardCharsets.ISO_8859_1));

@@ -49,7 +49,7 @@ public record CommandParameter(
     public String expected() {
         return switch (kind()) {
             case ENUM -> "one of " + String.join(", ", words());
-            case SET -> "one of " + String.join(", ", words()) + ", or several with + between";
+            case SET -> "one of " + String.join(", ", words()) + ", or several joined by +";
             case TIME -> "a time like 2030-01-31T17:00:00Z";
             case TEXT -> "a text of at most " + wire.length() + " printable ASCII characters";
             case DECIMAL ->
@@ -134,7 +134,7 @@ public record CommandParameter(
     }
 
     String problem(String value) {
-        return "'" + value + "' is no " + terminal + ": expected " + expected();
+        return "'" + value + "' is not a valid " + terminal + ": expected " + expected();
     }
 
     String format(long number) {

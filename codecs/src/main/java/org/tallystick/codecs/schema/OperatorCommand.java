@@ -29,7 +29,7 @@ public final class OperatorCommand {
     /** Begins a command without values. */
     public OperatorCommand(CommandDefinition definition) {
         if (definition.description() == null) {
-            throw new IllegalArgumentException(definition.message().name() + " is no operator command");
+            throw new IllegalArgumentException(definition.message().name() + " is not an operator command");
         }
         this.definition = definition;
     }

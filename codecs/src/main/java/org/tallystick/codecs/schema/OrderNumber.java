@@ -41,6 +41,6 @@ public final class OrderNumber {
             // Said below.
         }
         throw new IllegalArgumentException(
-                "'" + text + "' is no order id: expected a number from 1 on, or SHARD-NUMBER, like 17 or 3-17");
+                "'" + text + "' is not an order id: expected a number from 1 on, or SHARD-NUMBER, like 17 or 3-17");
     }
 }

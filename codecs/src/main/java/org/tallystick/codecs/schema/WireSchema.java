@@ -186,7 +186,7 @@ public final class WireSchema {
     WireField taggedValue(String name, String typeName) {
         WireField plain = types.ofType(name, typeName);
         if (EnumSet.of(FieldKind.TEXT, FieldKind.SET, FieldKind.COMPOSITE).contains(plain.kind())) {
-            throw new IllegalStateException("the tagged term " + name + " must be a number or an enumeration");
+            throw new IllegalStateException("the tagged attribute " + name + " must be a number or an enumeration");
         }
         return new WireField(
                 name,

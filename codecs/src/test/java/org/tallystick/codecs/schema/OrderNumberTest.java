@@ -18,7 +18,7 @@ class OrderNumberTest {
             assertTrue(
                     assertThrows(IllegalArgumentException.class, () -> OrderNumber.parse(wrong))
                             .getMessage()
-                            .contains("is no order id"),
+                            .contains("is not an order id"),
                     wrong);
         }
     }

@@ -32,7 +32,7 @@ public final class Gateway implements AutoCloseable {
     private static final int ANNOUNCE_SECONDS = 5;
     private static final long PAUSE_NS = TimeUnit.SECONDS.toNanos(1);
     private static final String REBUILDING =
-            "the exchange has another history, as after a restore from a backup, and this gateway reads it anew;"
+            "the exchange's history has diverged, as after a restore from a backup, and this gateway reads it again;"
                     + " nothing was done";
 
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
@@ -147,7 +147,7 @@ public final class Gateway implements AutoCloseable {
         server.probes.readiness(next::obstacle);
         next.otherHistory.thenRun(() -> {
             server.serve(Dispatcher.unavailable(REBUILDING));
-            notReady("the exchange has another history, and the gateway reads it anew");
+            notReady("the exchange's history has diverged, and the gateway reads it again");
             isRebuildDue = true;
             worker.wake();
         });
@@ -168,7 +168,7 @@ public final class Gateway implements AutoCloseable {
 
     /** Tries until it succeeds: the cluster may have no leader yet, or no genesis. */
     private void rebuild() {
-        config.log().accept(service.otherHistory.join() + ". The gateway drops what it has, and starts anew");
+        config.log().accept(service.otherHistory.join() + ". The gateway drops what it has, and starts over");
         HistoryLoss loss = service.abandon();
         CloseHelper.quietClose(service);
         // The heap need not hold two markets.
@@ -176,11 +176,11 @@ public final class Gateway implements AutoCloseable {
         for (String told = ""; !ended.isDone(); LockSupport.parkNanos(PAUSE_NS)) {
             try {
                 serve(loss);
-                config.log().accept("the gateway serves the exchange's present history");
+                config.log().accept("the gateway serves the exchange's current history");
                 return;
             } catch (AccessRefusedException e) {
                 throw new IllegalStateException(
-                        "the exchange has another history, and refuses the gateway's key: " + e.getMessage(), e);
+                        "the exchange's history has diverged, and rejectes the gateway's key: " + e.getMessage(), e);
             } catch (IOException | RuntimeException e) {
                 String why = String.valueOf((e instanceof CompletionException ? e.getCause() : e).getMessage());
                 if (!why.equals(told) && !ended.isDone()) {

@@ -89,7 +89,7 @@ public record GatewayConfig(
         Tls.requireBeyondLoopback(host, Sites.isLoopback(host), tls != null || allowPlain, "--allow-plain-http");
         require(
                 url != null || !host.matches("[0.:\\[\\]]*"),
-                "listening on " + host + " needs --url, the address that users call");
+                "listening on " + host + " needs --url, the gateway's public address");
         require(
                 demoUsers.isEmpty() || Sites.isLoopback(host) && url == null,
                 "demo users need no secret, so they are for loopback only");

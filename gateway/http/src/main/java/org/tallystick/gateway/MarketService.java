@@ -280,8 +280,8 @@ final class MarketService implements AutoCloseable {
                 config.log()
                         .accept(
                                 isFilling
-                                        ? "reading the past: " + historySeq() + " of " + market.seq() + " events"
-                                        : "the past is read");
+                                        ? "reading the history: " + historySeq() + " of " + market.seq() + " events"
+                                        : "the history has been read");
             }
             isProgressTold = isFilling;
         }

@@ -89,7 +89,7 @@ final class ServedHistory implements EventHandler {
             loss = new HistoryLoss(
                     Math.max(before.timeMs(), noted.timeMs()), Math.max(before.lastSeq(), noted.lastSeq()));
         } else if (!isSame) {
-            log.accept("the exchange has another history than the one that was served up to event " + served[0]
+            log.accept("the exchange's history has diverged from the one that was served up to event " + served[0]
                     + ", as after a restore from a backup; clients that resume get snapshots");
             noteLoss(served[0]);
         }

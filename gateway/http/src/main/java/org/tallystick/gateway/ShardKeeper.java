@@ -35,7 +35,7 @@ final class ShardKeeper implements AutoCloseable {
     private static final long FIRST_ANSWER_NS = TimeUnit.SECONDS.toNanos(3);
 
     private static final String OTHER_HISTORY =
-            "it has another history, as after a restore, and the gateway reads it anew";
+            "its history has diverged, as after a restore, and the gateway reads it again";
 
     final ShardSlot slot;
 
@@ -95,8 +95,8 @@ final class ShardKeeper implements AutoCloseable {
         } else {
             slot.leave(
                     refusal.reason() == RejectReason.WRONG_SHARD
-                            ? "its genesis has another number than the shard file gives it"
-                            : "it refuses the gateway's key");
+                            ? "its genesis has a different number than the shard file gives it"
+                            : "it rejectes the gateway's key");
         }
         tell("the gateway cannot serve it, and tries again: " + failure.getMessage());
         firstTry.complete(refusal);
@@ -151,7 +151,7 @@ final class ShardKeeper implements AutoCloseable {
                 slot.leave(service.otherHistory.isDone() ? OTHER_HISTORY : ShardSlot.SILENT);
             }
             if (service.otherHistory.isDone()) {
-                tell(service.otherHistory.join() + ". The gateway drops what it has, and starts anew");
+                tell(service.otherHistory.join() + ". The gateway drops what it has, and starts over");
                 loss = service.abandon();
                 return;
             }
@@ -162,7 +162,7 @@ final class ShardKeeper implements AutoCloseable {
 
     private void watch(MarketService service, CompletableFuture<Void> ended) {
         while (!ended.isDone() && !service.otherHistory.isDone()) {
-            tell(slot.isServing() ? "serving" : "away: " + slot.reason());
+            tell(slot.isServing() ? "serving" : "unavailable: " + slot.reason());
             slot.refresh();
             try {
                 slot.save();

@@ -133,7 +133,7 @@ final class OwnFoldersTest {
 
         two.close();
         two = start("two");
-        assertTrue(log.toString().contains("going on from the saved state"), log::toString);
+        assertTrue(log.toString().contains("continuing from the saved snapshot"), log::toString);
         assertEquals(401, left.at(two.address()).get(OPEN).status());
         stays.at(two.address()).get(OPEN).ok();
 

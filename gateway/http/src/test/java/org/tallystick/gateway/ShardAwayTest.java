@@ -78,7 +78,7 @@ class ShardAwayTest {
     private static void assertSaysWhatIsAway(WebClient alice, String resting) {
         WebClient.Answer refusal = order(alice, "ABC", "buy", "9");
         assertEquals(AWAY, refusal.error());
-        assertTrue(refusal.json().get("message").asText().startsWith("shard 0 is away"));
+        assertTrue(refusal.json().get("message").asText().startsWith("shard 0 is unavailable"));
         assertEquals(AWAY, alice.post("/orders/cancelOrder/" + resting, "").error());
         assertEquals(AWAY, alice.get("/orders/by-client-id/unknown").error(), "a 404 would be final");
         assertEquals(
@@ -166,7 +166,7 @@ class ShardAwayTest {
                     fixture.start(List.of(new Shard(1, fixture.exchange(0)), fixture.shard(FAR)), config -> config);
             WebClient alice = fixture.user("ALICE", gateway, ONE_AWAY);
             assertEquals(
-                    "its genesis has another number than the shard file gives it",
+                    "its genesis has a different number than the shard file gives it",
                     alice.get("/shards").text("0/reason"));
             assertEquals(
                     AWAY, order(alice, "ABC", "buy", "9").error(), "a shard that was never seen may have any symbol");

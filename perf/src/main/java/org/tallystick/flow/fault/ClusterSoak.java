@@ -349,7 +349,7 @@ public final class ClusterSoak {
     }
 
     private void restart(LocalCluster cluster, MarketClient client) throws IOException {
-        stage = "starting all nodes anew";
+        stage = "restarting all nodes";
         CompletableFuture<Long> restart = CompletableFuture.supplyAsync(() -> {
             cluster.close();
             long nowNs = System.nanoTime();

@@ -48,7 +48,7 @@ public enum FaultKind {
         return Arrays.stream(values())
                 .filter(kind -> kind.label().equals(label))
                 .findFirst()
-                .orElseThrow(() -> new IllegalArgumentException("there is no fault '" + label + "'; known are "
+                .orElseThrow(() -> new IllegalArgumentException("there is no fault '" + label + "'; known: "
                         + Arrays.stream(values()).map(FaultKind::label).collect(Collectors.joining(", ")) + ", and "
                         + ALL
                         + " for all of them"));

@@ -76,7 +76,7 @@ final class Faults implements AutoCloseable {
             case ONE_WAY ->
                 List.of(ofNetwork(kind, leader -> {
                     network.silence(leader);
-                    return "leader " + leader + " not heard by the others";
+                    return "leader " + leader + " unable to reach the others";
                 }));
             case LOSS ->
                 List.of(ofNetwork(kind, leader -> {
@@ -201,7 +201,7 @@ final class Faults implements AutoCloseable {
                     disk.fill();
                     if (!Waiting.until(
                             TIMEOUT, () -> !cluster.glance().nodes().get(node).isRunning())) {
-                        throw new IllegalStateException("node " + node + " goes on with a full disk");
+                        throw new IllegalStateException("node " + node + " continues with a full disk");
                     }
                     String last = FaultSeries.lastWords(cluster, node);
                     if (!last.toLowerCase(Locale.ROOT).contains("no space left")) {

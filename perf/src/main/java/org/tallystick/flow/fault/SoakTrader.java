@@ -121,11 +121,11 @@ final class SoakTrader extends RoundTrips {
 
     @Override
     public void onOrderCancelReject(OrderCancelRejectDecoder reject) {
-        doubt("a cancel was refused: " + reject.reason());
+        doubt("a cancel was rejected: " + reject.reason());
     }
 
     @Override
     public void onBusinessMessageReject(BusinessMessageRejectDecoder reject) {
-        doubt("a message was refused: " + reject.reason());
+        doubt("a message was rejected: " + reject.reason());
     }
 }

@@ -31,7 +31,7 @@ final class SystemProgram {
                         null);
             }
         } catch (IOException e) {
-            throw new RefusedException(command.get(0) + " cannot be heard", e);
+            throw new RefusedException(command.get(0) + ": its output cannot be read", e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new RefusedException("interrupted while " + command.get(0) + " runs", e);

@@ -89,7 +89,7 @@ public final class UpgradeTrial {
                         + " or a checkout in which 'scripts/tally --version' has run"))
                 .toAbsolutePath();
         if (jar.toString().chars().anyMatch(Character::isWhitespace)) {
-            throw new IllegalArgumentException(jar + ": the path must have no blank");
+            throw new IllegalArgumentException(jar + ": the path must have no space");
         }
         return jar;
     }

@@ -56,7 +56,7 @@ public record AgeBenchmark(ClusterTerms terms, long young, long old, String main
             terms.describe(notes, cluster, Threading.QUIET);
             notes.remark(MIX.describe());
             notes.remark(
-                    "processor time of the reader's own process; the terminal has the development key, and a feed process runs");
+                    "CPU time of the reader's own process; the terminal has the development key, and a feed process runs");
             List<Map<String, BenchNotes.Readings>> ages = new ArrayList<>();
             long sent = 0;
             for (long commands : List.of(young, old)) {
@@ -185,7 +185,7 @@ public record AgeBenchmark(ClusterTerms terms, long young, long old, String main
             long deadlineNs = System.nanoTime() + PATIENCE.toNanos();
             while (!condition.holds()) {
                 if (System.nanoTime() - deadlineNs > 0) {
-                    throw new IOException("waited " + PATIENCE.toMinutes() + " minutes in vain until " + what);
+                    throw new IOException("waited " + PATIENCE.toMinutes() + " minutes, and timed out before " + what);
                 }
                 client.poll();
                 LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(20));

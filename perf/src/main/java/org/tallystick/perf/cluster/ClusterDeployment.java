@@ -107,7 +107,7 @@ final class ClusterDeployment implements Deployment {
             }
             if (System.nanoTime() - beganNs > TIMEOUT.toNanos()) {
                 throw new IOException("the cluster in " + cluster.folder() + " found no lasting leader in "
-                        + TIMEOUT.toSeconds() + " s; the nodes' last words are "
+                        + TIMEOUT.toSeconds() + " s; the nodes' logs end with "
                         + cluster.nodes().stream()
                                 .map(node -> cluster.lastLines(node.id(), 3))
                                 .toList());

@@ -198,7 +198,7 @@ public final class ExchangeClient implements Peer {
         @Override
         public void onAdminReport(AdminReportDecoder report) {
             if (answers == null && report.reason() != RejectReason.NONE) {
-                throw new IllegalStateException("the exchange refused a definition: " + report.reason());
+                throw new IllegalStateException("the exchange rejected a definition: " + report.reason());
             }
             onReport(report.header(), report.reason() != RejectReason.NONE);
         }
@@ -222,7 +222,7 @@ public final class ExchangeClient implements Peer {
 
         @Override
         public void onRefused(RejectReason reason) {
-            throw new PeerLostException("the exchange refused session " + (index + 1) + ": " + reason);
+            throw new PeerLostException("the exchange rejected session " + (index + 1) + ": " + reason);
         }
 
         @Override

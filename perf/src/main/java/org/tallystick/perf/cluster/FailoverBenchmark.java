@@ -117,7 +117,7 @@ public record FailoverBenchmark(ClusterTerms terms) implements Benchmark {
             });
             awaitWhileTrading(starting::isDone, "the killed node is back");
             long countedNs = killNs + TimeUnit.MILLISECONDS.toNanos(AFTER_MS);
-            awaitWhileTrading(() -> System.nanoTime() - countedNs > 0, "the time behind the kill is over");
+            awaitWhileTrading(() -> System.nanoTime() - countedNs > 0, "the time after the kill is over");
             noteAnswers(number, killNs);
             ObjectNode kill = notes.details().withObjectProperty("runs").putObject(Integer.toString(number));
             kill.put("node", leader).put("terms", elections);
@@ -184,7 +184,7 @@ public record FailoverBenchmark(ClusterTerms terms) implements Benchmark {
             while (!condition.getAsBoolean()) {
                 load.step();
                 if (System.nanoTime() - beganNs > 2 * TIMEOUT.toNanos()) {
-                    throw new IOException("waited in vain until " + what);
+                    throw new IOException("timed out waiting until " + what);
                 }
             }
         }

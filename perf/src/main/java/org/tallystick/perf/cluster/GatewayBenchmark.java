@@ -58,7 +58,7 @@ public record GatewayBenchmark(ClusterTerms terms, int readers, Duration warmUp,
                     measure(new Turns(binary, poster), gateway, audience, notes, listener);
                     note(audience.finish(gateway.seq()), notes);
                     if (poster.refusal() != null) {
-                        notes.remark("the first POST that was refused: %s", poster.refusal());
+                        notes.remark("the first POST that was rejected: %s", poster.refusal());
                     }
                 }
             }

@@ -91,7 +91,7 @@ final class NodeReadings {
     static Duration processorTime(long pid) throws IOException {
         return ProcessHandle.of(pid)
                 .flatMap(process -> process.info().totalCpuDuration())
-                .orElseThrow(() -> new IOException("the system does not tell of process " + pid));
+                .orElseThrow(() -> new IOException("the system does not report on process " + pid));
     }
 
     /** Processor time that each of some processes has taken. */

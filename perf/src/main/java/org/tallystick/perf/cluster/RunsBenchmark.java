@@ -56,8 +56,8 @@ public record RunsBenchmark(ClusterTerms terms, List<Long> positions, int rounds
         notes.remark(
                 terms == null
                         ? "the engine alone; wall times, the first round with cold code"
-                        : "from sending a run's command to its answer; new nodes for each number of positions");
-        notes.row("run|positions|events|close-outs|ms|%s", terms == null ? "MB of events" : "elections");
+                        : "from sending a settlement cycle's command to its answer; new nodes for each number of positions");
+        notes.row("cycle|positions|events|liquidations|ms|%s", terms == null ? "MB of events" : "elections");
         List<String> doubts = new ArrayList<>();
         for (long count : positions) {
             Trial trial = new Trial((int) count, notes, doubts, listener);
@@ -161,7 +161,7 @@ public record RunsBenchmark(ClusterTerms terms, List<Long> positions, int rounds
         private void note(String run, long timeNs, int closeOuts, String lastCell) {
             if (seen.settledPositions != count || seen.closeOuts != closeOuts) {
                 doubts.add(
-                        of(run) + ": " + seen.settledPositions + " were settled and " + seen.closeOuts + " closed out");
+                        of(run) + ": " + seen.settledPositions + " were settled and " + seen.closeOuts + " liquidated");
             }
             notes.figure(of(run), "ms").add(timeNs / MS);
             notes.row(

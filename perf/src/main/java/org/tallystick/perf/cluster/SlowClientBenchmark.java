@@ -65,7 +65,7 @@ public record SlowClientBenchmark(ClusterTerms terms, long roundNs) implements B
                     notes.round(READING, i, RoundResult.ofTimes(terms.ratePerSecond(), roundNs, reading));
                     notes.round(STOPPED, i, RoundResult.ofTimes(terms.ratePerSecond(), roundNs, stopped));
                     long all = orders += reading.getTotalCount() + stopped.getTotalCount();
-                    client.connection().await("the slow client has heard of every trade", () -> filled.trades() == all);
+                    client.connection().await("the slow client has received every trade", () -> filled.trades() == all);
                 }
             }
             doubts.addAll(filled.doubts());
@@ -165,7 +165,7 @@ public record SlowClientBenchmark(ClusterTerms terms, long roundNs) implements B
 
         @Override
         public void onRefused(RejectReason reason) {
-            doubts.add("the slow session was refused: " + reason);
+            doubts.add("the slow session was rejected: " + reason);
         }
 
         @Override

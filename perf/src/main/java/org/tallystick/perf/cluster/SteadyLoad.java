@@ -134,7 +134,7 @@ final class SteadyLoad implements Peer.Answers {
             doubts.add(disordered + " answers were repeated or out of order");
         }
         if (refused > 0) {
-            doubts.add(refused + " messages were refused");
+            doubts.add(refused + " messages were rejected");
         }
         return doubts;
     }

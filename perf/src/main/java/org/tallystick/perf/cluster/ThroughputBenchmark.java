@@ -59,7 +59,7 @@ public record ThroughputBenchmark(RigTerms terms, boolean hasDisk) implements Be
                 }
             });
             windows.forEach((name, window) ->
-                    notes.remark("%s: %,d messages under way; more brought next to nothing", name, window));
+                    notes.remark("%s: %,d messages in flight; more made almost no difference", name, window));
             noteRatios(contest, notes);
         }
     }

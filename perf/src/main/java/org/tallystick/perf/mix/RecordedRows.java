@@ -28,7 +28,7 @@ final class RecordedRows implements FlowRows {
 
     @Override
     public String describe() {
-        return "flow of " + file.getFileName() + ", begun anew with other ids where it ends";
+        return "flow of " + file.getFileName() + ", repeated with new ids when it ends";
     }
 
     @Override
@@ -68,7 +68,7 @@ final class RecordedRows implements FlowRows {
             shift = Math.addExact(shift, greatestId);
             Math.addExact(shift, greatestId);
         } catch (ArithmeticException e) {
-            throw new IOException(file + ": its order ids are too great to be shifted, so it cannot begin anew", e);
+            throw new IOException(file + ": its order ids are too large to be shifted, so it cannot be repeated", e);
         }
         reader = FlowReader.open(file, instruments);
     }

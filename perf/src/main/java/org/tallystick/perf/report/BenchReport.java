@@ -96,7 +96,7 @@ public final class BenchReport {
         while (part.find()) {
             Section section = sections.get(part.group(1));
             if (section == null || part.group(2).contains("<!-- generated: ")) {
-                throw new IOException(file + ": part '" + part.group(1) + "' has no end, or is none of "
+                throw new IOException(file + ": part '" + part.group(1) + "' has no end, or is not one of "
                         + String.join(", ", sections.keySet()));
             }
             String text = "<!-- generated: " + section.id() + " -->\n" + section.markdown() + END;

@@ -62,7 +62,7 @@ final class Charts {
 
     /** Each power of ten has the same width, as a book's size may have any. */
     private static Chart depth(List<Suite.Measured> runs) {
-        Chart chart = chart("Processor time of an operation by resting orders of the book", "ns", false);
+        Chart chart = chart("CPU time of an operation by resting orders of the book", "ns", false);
         for (Suite.Measured run : runs) {
             for (BenchRun.Value value : run.run().figures()) {
                 Matcher name = DEPTH.matcher(value.name());

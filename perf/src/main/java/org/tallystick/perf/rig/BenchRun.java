@@ -245,7 +245,7 @@ public record BenchRun(
             }
             return run;
         } catch (JsonProcessingException e) {
-            throw new IOException(file + " is no JSON of a run: " + e.getOriginalMessage(), e);
+            throw new IOException(file + " is not JSON of a run: " + e.getOriginalMessage(), e);
         }
     }
 

@@ -28,7 +28,7 @@ public final class NodeAllocation implements AutoCloseable {
                 process.detach();
             }
         } catch (AttachNotSupportedException | LinkageError e) {
-            throw new IOException("process " + pid + " does not tell what it allocates: " + e.getMessage(), e);
+            throw new IOException("process " + pid + " does not report what it allocates: " + e.getMessage(), e);
         }
         threads = ManagementFactory.newPlatformMXBeanProxy(
                 connector.getMBeanServerConnection(), ManagementFactory.THREAD_MXBEAN_NAME, ThreadMXBean.class);

@@ -149,7 +149,7 @@ final class ShardedMarket implements AutoCloseable {
                             .account(accounts[side])
                             .limit(PRICE);
                     if ((side == 0 ? order.buy(1) : order.sell(1)).send() < 0) {
-                        failure = "an order was not taken; away are the shards " + router.shardsAway();
+                        failure = "an order was not taken; unavailable shards: " + router.shardsAway();
                     }
                 }
             };

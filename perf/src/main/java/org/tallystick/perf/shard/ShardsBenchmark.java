@@ -25,10 +25,10 @@ public record ShardsBenchmark(ClusterTerms terms, int orders, int inFlight, int 
             List<ShardedMarket> markets = List.of(one, two);
             terms.describe(notes, one.first(), Threading.QUIET);
             notes.remark(
-                            "%,d orders a round in two instruments, %d under way in all; every second one trades",
+                            "%,d orders a round in two instruments, %d in flight in all; every second one trades",
                             orders, inFlight)
                     .remark(
-                            "full load through one Router; processor time of all nodes and of this process, idle time included")
+                            "full load through one Router; CPU time of all nodes and of this process, idle time included")
                     .remark(
                             "each round measures both, and they take turns to be first; %d rounds of warm-up do not count",
                             warmUpRounds);

@@ -33,7 +33,7 @@ final class ContentCheck implements Consumer<byte[]> {
         try {
             message = MAPPER.readTree(bytes);
         } catch (IOException e) {
-            throw new IllegalStateException("a message is no JSON: " + e.getMessage(), e);
+            throw new IllegalStateException("a message is not JSON: " + e.getMessage(), e);
         }
         for (JsonNode trade : message.path("trades")) {
             long id = trade.get("tradeID").asLong();

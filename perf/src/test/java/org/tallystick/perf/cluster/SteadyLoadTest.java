@@ -40,7 +40,7 @@ final class SteadyLoadTest {
         peer.answers.onRefused(2);
 
         assertTrue(load.doubts().contains("2 answers were repeated or out of order"), () -> "" + load.doubts());
-        assertTrue(load.doubts().contains("1 messages were refused"), () -> "" + load.doubts());
+        assertTrue(load.doubts().contains("1 messages were rejected"), () -> "" + load.doubts());
     }
 
     /** Takes everything and answers nothing by itself. */

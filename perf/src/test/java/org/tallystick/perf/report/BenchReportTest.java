@@ -51,7 +51,7 @@ final class BenchReportTest {
     @Test
     void shouldNameWhatCannotBeRead() {
         assertEquals(1, report.unread().size());
-        assertTrue(report.unread().get(0).startsWith("broken/run.json is no JSON"), () -> "" + report.unread());
+        assertTrue(report.unread().get(0).startsWith("broken/run.json is not JSON"), () -> "" + report.unread());
         assertTrue(report.missing().contains("soak-3-memory: soak-1.csv is missing"), () -> "" + report.missing());
     }
 

@@ -180,7 +180,7 @@ final class BenchNotesTest {
 
         Files.writeString(dir.resolve(BenchRun.FILE), "{\"format\": 1, ");
         IOException wrong = assertThrows(IOException.class, () -> BenchRun.read(dir));
-        assertTrue(wrong.getMessage().contains("run.json is no JSON of a run: "), wrong::getMessage);
+        assertTrue(wrong.getMessage().contains("run.json is not JSON of a run: "), wrong::getMessage);
     }
 
     @Test

@@ -143,7 +143,7 @@ final class PlayedExchange implements ConnectionListener, AutoCloseable {
     public void onConnectionMessageReject(MessageRejectDecoder reject) {
         isUpgradeAsked = false;
         if (reject.reason() != RejectReason.MEMBERS_NOT_READY) {
-            failure = "refused a message: " + reject.reason();
+            failure = "rejected a message: " + reject.reason();
         }
     }
 

@@ -20,7 +20,7 @@ public record Speed(double factor) {
             }
         }
         throw new IllegalArgumentException(
-                "'" + text + "' is no speed: expected max, or how many times as fast, as 10x");
+                "'" + text + "' is not a speed: expected max, or how many times as fast, as 10x");
     }
 
     public boolean isMax() {

@@ -202,7 +202,7 @@ class LivePlayTest {
     void shouldRefuseWhatIsNoSpeed(String text) {
         String message = assertThrows(IllegalArgumentException.class, () -> Speed.parse(text))
                 .getMessage();
-        assertEquals("'" + text + "' is no speed: expected max, or how many times as fast, as 10x", message);
+        assertEquals("'" + text + "' is not a speed: expected max, or how many times as fast, as 10x", message);
     }
 
     @Test

@@ -256,7 +256,7 @@ public final class ExportFeed implements EventHandler, AutoCloseable {
         } catch (ExecutionException e) {
             throw e.getCause() instanceof ExportException failure
                     ? failure
-                    : new ExportException("the export cannot go on: " + e.getCause(), e);
+                    : new ExportException("the export cannot continue: " + e.getCause(), e);
         }
     }
 }

@@ -188,7 +188,7 @@ public final class SealFolder {
         return new NoProofException(
                 Reason.SEAL_MISMATCH,
                 "the record does not match the seal: it was restored or changed, or the seal is damaged or of another"
-                        + " exchange. 'tally log verify --seal' tells where",
+                        + " exchange. 'tally log verify --seal' shows where",
                 cause);
     }
 
@@ -238,7 +238,7 @@ public final class SealFolder {
             ByteBuffer bytes = ByteBuffer.allocate(length);
             while (bytes.hasRemaining()) {
                 if (channel.read(bytes, position + bytes.position()) < 0) {
-                    throw new EOFException(file + " is cut off. Put back a copy of the whole folder");
+                    throw new EOFException(file + " is truncated. Put back a copy of the whole folder");
                 }
             }
             return bytes.array();

@@ -76,7 +76,7 @@ public record SealState(
     private static byte[] part(ByteBuffer bytes) {
         int length = bytes.getInt();
         if (length < 0 || length > bytes.remaining() - Integer.BYTES) {
-            throw new IllegalArgumentException("it is cut off");
+            throw new IllegalArgumentException("it is truncated");
         }
         byte[] part = new byte[length];
         bytes.get(part);

@@ -48,7 +48,7 @@ final class TileReader implements EventHandler {
 
     byte[] extra() {
         if (extra == null) {
-            throw new NoProofException(Reason.NO_TRADE, "event " + provedSeq + " is no trade, so it has no sides");
+            throw new NoProofException(Reason.NO_TRADE, "event " + provedSeq + " is not a trade, so it has no sides");
         }
         return extra;
     }

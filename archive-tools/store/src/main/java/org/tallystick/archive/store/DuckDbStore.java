@@ -348,7 +348,7 @@ final class DuckDbStore extends RowStore {
             String message = String.valueOf(e.getMessage());
             if (message.contains("Could not set lock on file") || message.contains("file handle conflict")) {
                 throw new ExportException(
-                        file + " is in use by another process: one at a time can open a DuckDB file", e);
+                        file + " is in use by another process: only one at a time can open a DuckDB file", e);
             }
             throw e;
         }

@@ -162,7 +162,7 @@ final class PostgresStore extends RowStore {
             number("SELECT count(*) FROM pg_advisory_lock(" + LOCK + ", hashtext(?))", address.schema());
         } catch (SQLException e) {
             if (LOCK_NOT_AVAILABLE.equals(e.getSQLState())) {
-                throw new ExportException(name() + " is being fed by another process: one at a time can do that", e);
+                throw new ExportException(name() + " is being fed by another process: only one at a time can do that", e);
             }
             throw e;
         }

@@ -62,7 +62,7 @@ public abstract class RowStore implements RowSink, AutoCloseable {
         if (address.startsWith(DUCKDB) && address.length() > DUCKDB.length()) {
             return new DuckDbStore(Path.of(address.substring(DUCKDB.length())));
         }
-        throw new ExportException("no store is named so: expected duckdb:FILE or postgres://USER@HOST:PORT/DATABASE");
+        throw new ExportException("unknown kind of store: expected duckdb:FILE or postgres://USER@HOST:PORT/DATABASE");
     }
 
     /** A DuckDB file for a process that has other work: little memory, no thread of its own, and no views. Not yet open. */
@@ -140,7 +140,7 @@ public abstract class RowStore implements RowSink, AutoCloseable {
     final List<Integer> shards() throws SQLException {
         checkKind();
         if (existing(List.of(StoreTables.SHARDS)) == null) {
-            throw new ExportException(name + " is not what an export made: it has no table " + StoreTables.SHARDS);
+            throw new ExportException(name + " was not created by an export: it has no table " + StoreTables.SHARDS);
         }
         List<Integer> shards = new ArrayList<>();
         try (Statement statement = connection.createStatement();
@@ -190,7 +190,7 @@ public abstract class RowStore implements RowSink, AutoCloseable {
             }
             String missing = missingRows(found[0]);
             if (missing != null) {
-                throw new ExportException(name + " is not whole: " + missing + ". Export into a new store");
+                throw new ExportException(name + " is incomplete: " + missing + ". Export into a new store");
             }
             if (version < ExportTable.VERSION) {
                 migrate();
@@ -339,7 +339,7 @@ public abstract class RowStore implements RowSink, AutoCloseable {
     final ExportCheckpoint readCheckpoint() throws SQLException {
         checkKind();
         if (!hasTables()) {
-            throw new ExportException(name + " is not what an export made: it has no table " + StoreTables.CHECKPOINT);
+            throw new ExportException(name + " was not created by an export: it has no table " + StoreTables.CHECKPOINT);
         }
         try (Statement statement = connection.createStatement();
                 ResultSet row = statement.executeQuery("SELECT cluster_id, next_seq, event_position, running_hash,"

@@ -25,9 +25,9 @@ final class ClearingColumns {
                 .column("multiplier_decimals", "how many of those digits are decimals")
                 .column("maker_fee_ppm", "maker rate, parts per million; negative for a rebate")
                 .column("taker_fee_ppm", "taker rate, parts per million")
-                .optional("mark_interval_ms", "time from a run to the next timed mark")
-                .optional("house_range_ppm", "how far from the mark the house trades, where the definition states it")
-                .optional("max_positions", "bound of its positions, where the definition states one")
+                .optional("mark_interval_ms", "time from a settlement cycle to the next timed mark")
+                .optional("house_range_ppm", "how far from the mark the liquidation account trades, where the definition states it")
+                .optional("max_positions", "capacity limit of its positions, where the definition states one")
                 .optional("tiers", "margin tiers of a derivative, as a JSON array")
                 .foundBy("instrument_id");
     }
@@ -39,7 +39,7 @@ final class ClearingColumns {
                 .column("amount", "what moved, above 0");
         ledger(columns, "from", "paid");
         ledger(columns, "to", "received");
-        return columns.optional("instrument_id", "instrument of the order, the trade, the run or the pool")
+        return columns.optional("instrument_id", "instrument of the order, the trade, the settlement cycle or the insurance fund")
                 .optional(
                         "cause_id",
                         "order of HOLD and RELEASE; trade of TRADE, FEE, REBATE and BUST; else the reference of the command")
@@ -57,7 +57,7 @@ final class ClearingColumns {
     static Columns marks() {
         return Columns.of("marks")
                 .column("instrument_id", DERIVATIVE)
-                .column("kind", "what started the run", "markKind")
+                .column("kind", "what started the settlement cycle", "markKind")
                 .column("price", "mark")
                 .optional("rate_ppb", "funding rate where it was given, parts per billion", "rate")
                 .column("funding_per_lot", "what a long lot owes and a short lot is due; 0 without funding")
@@ -74,14 +74,14 @@ final class ClearingColumns {
     static Columns positionChanges() {
         return Columns.of("position_changes")
                 .column("instrument_id", DERIVATIVE)
-                .column("account_id", "account (FIX 1); 0 for the house")
+                .column("account_id", "account (FIX 1); 0 for the liquidation account")
                 .owner("participant_id", "participant whose account it is", "accountId")
                 .column("kind", "why it changed", "positionCause")
                 .optional("trade_id", "trade of TRADE and BUST")
                 .column("price", "price of the change")
                 .column("change", "what was added; negative for a sale")
                 .column("position", "position afterwards; negative for a short")
-                .column("settled_value", "until the next run, the value at the mark less this is unsettled")
+                .column("settled_value", "until the next settlement cycle, the value at the mark less this is unsettled")
                 .column("cost", "the value at the mark less this is the unrealised profit")
                 .searchedBy("account_id, seq");
     }
@@ -90,14 +90,14 @@ final class ClearingColumns {
         return Columns.of("runs")
                 .column("instrument_id", DERIVATIVE)
                 .column("price", "mark")
-                .column("positions", "accounts in the run")
+                .column("positions", "accounts in the settlement cycle")
                 .column("losses", "what the losers owed")
                 .column("collected", "what they paid")
-                .column("from_pool", "what the instrument's pool added")
-                .column("from_common_pool", "what the common pool added")
+                .column("from_pool", "what the instrument's insurance fund added")
+                .column("from_common_pool", "what the common fund added")
                 .column("gains", "what the winners were due")
                 .column("paid", "what they got")
-                .column("pool", "what the instrument's pool has then, before the close-outs of the run")
+                .column("pool", "what the instrument's insurance fund has then, before the liquidations of the settlement cycle")
                 .searchedByTimeAnd("instrument_id");
     }
 
@@ -112,16 +112,16 @@ final class ClearingColumns {
     static Columns closeOuts() {
         return ofAccount("close_outs")
                 .column("price", "mark")
-                .closedPart("position", "position that the house took; negative for a short")
-                .column("cash", "cash after the settlement of the run")
+                .closedPart("position", "position that the liquidation account took; negative for a short")
+                .column("cash", "cash after the cycle's settlement")
                 .column(
                         "backing",
-                        "cash less unsettled losses and the maintenance of other positions. With a charge, at most the spare money; without one, it went to the pool if positive")
+                        "cash less unsettled losses and the maintenance of other positions. With a charge, at most the spare cash; without one, it went to the insurance fund if positive")
                 .column("maintenance", "maintenance margin of the whole position")
                 .wholePosition(
                         "previous_position",
-                        "whole position before; none under version 3 of the rules, where the house takes all")
-                .optional("charge", "what the account paid to the pool; none under version 3 of the rules")
+                        "whole position before; none under version 3 of the rules, where the liquidation account takes all")
+                .optional("charge", "what the account paid to the insurance fund; none under version 3 of the rules")
                 .optional("session_id", REPORTED_TO);
     }
 
@@ -131,7 +131,7 @@ final class ClearingColumns {
                 .column("mark_price", "mark")
                 .column("position", "position that it gave up; negative for a short", "closed")
                 .column("previous_position", "whole position before", "position")
-                .column("spare", "its spare money; the least for each lot goes first")
+                .column("spare", "its spare cash; the least for each lot goes first")
                 .optional("session_id", REPORTED_TO);
     }
 
@@ -139,10 +139,10 @@ final class ClearingColumns {
         return Columns.of("liquidations")
                 .column("instrument_id", DERIVATIVE)
                 .column("price", "deleveraging price")
-                .column("position", "what the house had to close; negative for a short")
+                .column("position", "what the liquidation account had to close; negative for a short")
                 .column("deleveraged", "the part that its order left, with the same sign")
                 .column("charges", "what the liquidated accounts paid")
-                .column("spent", "what the house lost beyond the charges, out of the budget")
+                .column("spent", "what the liquidation account lost beyond the charges, out of the budget")
                 .column("spent_today", "the sum of that in this UTC day")
                 .searchedByTimeAnd("instrument_id");
     }
@@ -150,7 +150,7 @@ final class ClearingColumns {
     static Columns marginTerms() {
         return Columns.of("margin_terms")
                 .column("instrument_id", DERIVATIVE)
-                .optional("house_range_ppm", "how far from the mark the house trades, where the command states it")
+                .optional("house_range_ppm", "how far from the mark the liquidation account trades, where the command states it")
                 .optional("max_price_age_ms", "age above which prices are stale; none for no check")
                 .column("tiers", "margin tiers, as a JSON array");
     }
@@ -164,7 +164,7 @@ final class ClearingColumns {
     static Columns priceGuards() {
         return Columns.of("price_guards")
                 .column("instrument_id", DERIVATIVE)
-                .optional("max_jump", "greatest jump without confirmation, percent; none where the guard was removed");
+                .optional("max_jump", "maximum jump without confirmation, percent; none where the guard was removed");
     }
 
     static Columns heldPrices() {
@@ -186,7 +186,7 @@ final class ClearingColumns {
 
     static Columns marginCalls() {
         return ofAccount("margin_calls")
-                .column("available", "available money after the run, below 0")
+                .column("available", "available money after the settlement cycle, below 0")
                 .column("orders", "orders that were cancelled");
     }
 

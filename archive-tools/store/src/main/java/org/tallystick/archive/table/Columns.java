@@ -31,7 +31,7 @@ final class Columns {
 
     private Columns(Stream<WireMessage> events) {
         plain(ColumnKind.NUMBER, "seq", false, "number of the event in the stream, from 1");
-        plain(ColumnKind.NUMBER, "log_position", false, "position of the Raft log behind the command that caused it");
+        plain(ColumnKind.NUMBER, "log_position", false, "position of the Raft log after the command that caused it");
         plain(ColumnKind.TIME, "engine_time_ns", false, "engine time, ns since the epoch");
         plain(
                 ColumnKind.ID,

@@ -27,7 +27,7 @@ public enum ExportTable {
                     .column("side", "side (FIX 54)")
                     .column("ord_type", "order type (FIX 40)")
                     .column("time_in_force", "time in force (FIX 59)")
-                    .optional("flags", "execution instructions, separated by blanks")
+                    .optional("flags", "execution instructions, separated by spaces")
                     .optional("price", "limit (FIX 44); none for a market order")
                     .column("qty", "quantity entered (FIX 38)", "leavesQty")
                     .terms()
@@ -38,7 +38,7 @@ public enum ExportTable {
                     .searchedBy("account_id, cl_ord_id")
                     .searchedByTimeAnd("session_id", "instrument_id", "participant_id")),
     ORDER_EVENTS(
-            "every change of an order that is no trade, its end included, and the order as it stands after it",
+            "every change of an order that is not a trade, its end included, and the order as it is afterwards",
             Columns.of("order_events")
                     .column("order_id", "order id of the exchange (FIX 37)")
                     .kind("what happened")
@@ -55,7 +55,7 @@ public enum ExportTable {
                     .column("cum_qty", "filled quantity (FIX 14)")
                     .optional("previous_cl_ord_id", "name before a replace")
                     .optional("previous_price", "limit before a replace")
-                    .optionalFlag("priority_kept", "whether a replace left it its place in the queue")
+                    .optionalFlag("priority_kept", "whether a replace kept its queue priority")
                     .optional("restate_reason", "why the exchange changed it (kind RESTATED)", "OrderRestated.reason")
                     .optional("cl_ord_text", "text id that names it now")
                     .optional("previous_cl_ord_text", "text id before a replace that gave a new one")
@@ -63,9 +63,9 @@ public enum ExportTable {
                     .searchedBy("order_id")
                     .searchedByTimeAnd("session_id", "instrument_id", "participant_id")),
     REJECTIONS(
-            "everything that was refused",
+            "everything that was rejected",
             Columns.of("rejections")
-                    .kind("what was refused")
+                    .kind("what was rejected")
                     .column("reason", "why (FIX 103, 102)")
                     .optional("session_id", "session that asked for it")
                     .owner("participant_id", "participant of that session", "sessionId")
@@ -86,21 +86,21 @@ public enum ExportTable {
                     .optional("qty", "quantity that was asked for", "orderQty")
                     .optional("stop_price", "stop price that was asked for", "stopPx")
                     .optional("display_qty", "display quantity that was asked for")
-                    .optional("ref_template_id", "template of the refused message (FIX 372)")
-                    .optional("entity_id", "participant, account or instrument that a refused command was about")
-                    .optional("connection_id", "connection that a refused message came from")
-                    .optional("client_seq", "sequence number that a refused message stated")
-                    .optional("attach_id", "attach id of a refused attachment")
-                    .optional("reject_field", "field for which it was refused")
+                    .optional("ref_template_id", "template of the rejected message (FIX 372)")
+                    .optional("entity_id", "participant, account or instrument that a rejected command was about")
+                    .optional("connection_id", "connection that a rejected message came from")
+                    .optional("client_seq", "sequence number that a rejected message stated")
+                    .optional("attach_id", "attach id of a rejected attachment")
+                    .optional("reject_field", "field for which it was rejected")
                     .optional("orig_cl_ord_text", "text id of the order that was named")
                     .terms()
                     .fields("algoId")
-                    .optional("limit_kind", "limit that refused it")
-                    .optional("limit_scope", "whose limit or block refused it")
+                    .optional("limit_kind", "limit that rejected it")
+                    .optional("limit_scope", "whose limit or block rejected it")
                     .optional("limit_value", "what that limit allows")
                     .optional("limit_asked", "what the order would have made of it")
                     .optional("collar_price", "furthest price that the collar allowed")
-                    .optional("bad_field", "field for which a command was refused, by its name in the schema")
+                    .optional("bad_field", "field for which a command was rejected, by its name in the schema")
                     .fields("contingencyType")
                     .optional(
                             "bad_field_bound",
@@ -110,7 +110,7 @@ public enum ExportTable {
                     .taggedTerms()
                     .searchedByTimeAnd("session_id", "participant_id")),
     TRADES(
-            "every trade, with both orders as they stand after it; a busted one is also in trade_busts",
+            "every trade, with both orders as they are afterwards; a busted one is also in trade_busts",
             Columns.of("trades")
                     .column("trade_id", "trade id (FIX 1003), without gaps")
                     .column("instrument_id", "instrument (FIX 48)")
@@ -193,7 +193,7 @@ public enum ExportTable {
                     .optional("trade_count", "trades of an uncross")
                     .searchedByTimeAnd("instrument_id")),
     INSTRUMENTS(
-            "every instrument; what it says never changes",
+            "every instrument; its definition never changes",
             Columns.of("instruments")
                     .column("instrument_id", "instrument (FIX 48)")
                     .column("symbol", "symbol (FIX 55)")
@@ -203,8 +203,8 @@ public enum ExportTable {
                     .column("qty_decimals", "decimals of its quantities")
                     .column("tick_size", "prices are multiples of it (FIX 969)")
                     .column("lot_size", "quantities are multiples of it (FIX 561)")
-                    .column("min_qty", "least quantity of an order (FIX 562)")
-                    .column("max_qty", "greatest quantity of an order (FIX 1140)")
+                    .column("min_qty", "minimum quantity of an order (FIX 562)")
+                    .column("max_qty", "maximum quantity of an order (FIX 1140)")
                     .foundBy("instrument_id")),
     PHASES(
             "every change of an instrument's trading phase",
@@ -222,9 +222,9 @@ public enum ExportTable {
                     .optional("collar", "width of the collar, percent")
                     .optional("dynamic_band", "width of the dynamic band, percent")
                     .optional("static_band", "width of the static band, percent")
-                    .optional("min_ticks", "least width of all three")
+                    .optional("min_ticks", "minimum width of all three")
                     .optional("auction_seconds", "length of a volatility auction")
-                    .optional("random_end_seconds", "greatest random delay of its end")
+                    .optional("random_end_seconds", "maximum random delay of its end")
                     .optional("reference_price", "reference price at that moment", "referencePrice", "price")
                     .optional(
                             "static_reference_price",
@@ -243,15 +243,15 @@ public enum ExportTable {
                     .optional("step_time_ns", "time that the overridden step has in the calendar", "stepTime")
                     .optional("moved_to_ns", "its new time; none where it is skipped", "movedTo")
                     .optional("next_time_ns", "when the next phase begins", "nextTime")
-                    .optional("latest_time_ns", "the same with the greatest random delay", "latestTime")
+                    .optional("latest_time_ns", "the same with the maximum random delay", "latestTime")
                     .optional("phase_reason", "why it will begin")),
     LIMITS(
             "every change of a limit; without a value and a permission, it was removed",
             Columns.of("limits")
                     .trader()
                     .optional("instrument_id", "instrument; none for all together")
-                    .column("limit_kind", "what the limit bounds")
-                    .optional("limit_value", "greatest number, quantity or value; of SHORT_SALES, the holding")
+                    .column("limit_kind", "what is limited")
+                    .optional("limit_value", "maximum number, quantity or value; of SHORT_SALES, the holding")
                     .optional("permission", "setting of MARKET and SHORT_SALES")
                     .optional("day_start_hour", "hour in UTC at which a day begins, where the request stated one")
                     .searchedByTimeAnd("participant_id")),
@@ -263,8 +263,8 @@ public enum ExportTable {
             Columns.of("participants")
                     .column("participant_id", "participant (FIX 453)")
                     .column("name", "its name")
-                    .optional("roles", "what it may do, separated by blanks")
-                    .optional("represents", "participants that a gateway acts for, their numbers separated by blanks")
+                    .optional("roles", "what it may do, separated by spaces")
+                    .optional("represents", "participants that a gateway acts for, their numbers separated by spaces")
                     .foundBy("participant_id")),
     ACCOUNTS(
             "every account",
@@ -295,10 +295,10 @@ public enum ExportTable {
                     .optional("reason", "why it was detached")
                     .optional("cancel_window_ns", "length of the window of a cancel on disconnect, ns")
                     .optional(
-                            "window_count", "windows that begin anew with a new leader", "CancelWindowsRestarted.count")
+                            "window_count", "windows that restart with a new leader", "CancelWindowsRestarted.count")
                     .searchedByTimeAnd("session_id")),
     CONTROLS(
-            "the genesis, upgrades, self-trade defaults, own fee rates, keys, API tokens, log-outs, shares, and hashes of the state that were asked for",
+            "the genesis, upgrades, self-trade defaults, own fee rates, keys, API tokens, logouts, quotas, and hashes of the state that were asked for",
             Columns.of("controls")
                     .kind("what happened")
                     .optional("cluster_id", "id of the cluster, hexadecimal")
@@ -308,7 +308,7 @@ public enum ExportTable {
                     .optional("operator", "name of the first operator")
                     .optionalRest(
                             "bounds",
-                            "the bounds that the genesis fixed, name=value, separated by blanks",
+                            "the capacity limits that the genesis set, name=value, separated by spaces",
                             "GenesisApplied")
                     .optional("market_hash", "hash of the market, hexadecimal")
                     .optional("state_hash", "hash of the whole state, hexadecimal")
@@ -318,7 +318,7 @@ public enum ExportTable {
                     .optional("self_trade_prevention", "that default")
                     .optional("key_id", "number of a key")
                     .optional("client", "which client of the participant has it")
-                    .optional("roles", "what the key or token may do, separated by blanks")
+                    .optional("roles", "what the key or token may do, separated by spaces")
                     .optional("public_key", "the key, hexadecimal")
                     .futureId("instrument_id", "instrument that the event is about")
                     .futureId("account_id", "account that the event is about")
@@ -339,22 +339,22 @@ public enum ExportTable {
                     .optional("reported", "members that stated a hash")
                     .optional("hashes", "different hashes that they stated")
                     .optional("member_count", "members of the cluster")),
-    ASSETS("every asset; what it says never changes", ClearingColumns.assets()),
+    ASSETS("every asset; its definition never changes", ClearingColumns.assets()),
     CLEARING_TERMS(
             "the terms that every cleared instrument was defined with; later margins are in margin_terms",
             ClearingColumns.terms()),
     TRANSFERS("every movement of money, with both balances after it", ClearingColumns.transfers()),
-    MARKS("every mark, funding and final price; each starts a run", ClearingColumns.marks()),
+    MARKS("every mark, funding and final price; each starts a settlement cycle", ClearingColumns.marks()),
     INDEX_PRICES("every index price", ClearingColumns.indexPrices()),
     POSITION_CHANGES("every change of a position's quantity", ClearingColumns.positionChanges()),
-    RUNS("the sums of every run", ClearingColumns.runs()),
-    UNPAID_LOSSES("losers of a run that paid less than they owed", ClearingColumns.unpaidLosses()),
-    HAIRCUTS("winners of a run that got less than they were due", ClearingColumns.haircuts()),
-    CLOSE_OUTS("liquidations: positions, or parts of them, that went to the house", ClearingColumns.closeOuts()),
-    MARGIN_CALLS("accounts that lost orders because a run left too little money", ClearingColumns.marginCalls()),
-    DELEVERAGINGS("positions, or parts of them, that were closed against the house", ClearingColumns.deleveragings()),
-    LIQUIDATIONS("the sums of every run in which the house closed a position", ClearingColumns.liquidations()),
-    MARGIN_TERMS("every change of a derivative's tiers, house range and price age", ClearingColumns.marginTerms()),
+    RUNS("the totals of every settlement cycle", ClearingColumns.runs()),
+    UNPAID_LOSSES("losers of a settlement cycle that paid less than they owed", ClearingColumns.unpaidLosses()),
+    HAIRCUTS("winners of a settlement cycle that got less than they were due", ClearingColumns.haircuts()),
+    CLOSE_OUTS("liquidations: positions, or parts of them, that went to the liquidation account", ClearingColumns.closeOuts()),
+    MARGIN_CALLS("accounts that lost orders because a settlement cycle left too little money", ClearingColumns.marginCalls()),
+    DELEVERAGINGS("positions, or parts of them, that were closed against the liquidation account", ClearingColumns.deleveragings()),
+    LIQUIDATIONS("the totals of every settlement cycle in which the liquidation account closed a position", ClearingColumns.liquidations()),
+    MARGIN_TERMS("every change of a derivative's tiers, liquidation (house) range and price age", ClearingColumns.marginTerms()),
     LIQUIDATION_BUDGETS("every change of a derivative's liquidation budget", ClearingColumns.budgets()),
     PRICE_GUARDS("every change of a derivative's price guard", ClearingColumns.priceGuards()),
     HELD_PRICES("index prices and marks that the price guard rejected", ClearingColumns.heldPrices()),
@@ -366,7 +366,7 @@ public enum ExportTable {
                             ColumnKind.TIME,
                             "sample_time_ns",
                             false,
-                            "when the book stood so, ns since the epoch: a multiple of the interval")
+                            "time of the sample, ns since the epoch: a multiple of the interval")
                     .plain(ColumnKind.ID, "instrument_id", false, "instrument (FIX 48)")
                     .plain(ColumnKind.WORD, "side", false, "side", "BUY", "SELL")
                     .plain(

@@ -27,7 +27,7 @@ public final class AccessRefusedException extends AuthenticationException {
     private AccessRefusedException(RejectReason reason, ClientKey key, String name, String advice) {
         this(
                 reason,
-                "the exchange refused " + (key == null ? "a client without a key" : key)
+                "the exchange rejected " + (key == null ? "a client without a key" : key)
                         + (name.isEmpty() ? "" : " as " + name) + ": " + advice);
     }
 

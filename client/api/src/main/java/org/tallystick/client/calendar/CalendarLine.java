@@ -167,7 +167,7 @@ record CalendarLine(int number, String text) {
         } catch (DateTimeException e) {
             CalendarException unknown = problem(
                     "zone",
-                    CalendarException.quoted(value) + " is no time zone. " + Words.didYouMean(value, known)
+                    CalendarException.quoted(value) + " is not a time zone. " + Words.didYouMean(value, known)
                             + "Expected a name of the IANA database, like America/New_York or UTC");
             unknown.initCause(e);
             throw unknown;

@@ -44,7 +44,7 @@ public record CalendarMessage(String calendar, long fromTimeNs, List<ScheduledSt
                     "name",
                     CalendarException.quoted(name) + " cannot name a calendar. Expected 1 to "
                             + CalendarRequestEncoder.calendarLength()
-                            + " ASCII characters without a blank, like 'name: equities'");
+                            + " ASCII characters without a space, like 'name: equities'");
         }
         return name;
     }

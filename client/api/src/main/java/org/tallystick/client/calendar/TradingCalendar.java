@@ -85,7 +85,7 @@ public final class TradingCalendar {
             throw new CalendarException(
                     0,
                     "file",
-                    "it is larger than " + CalendarLine.MAX_FILE_BYTES / 1024 + " KiB, so it is no calendar");
+                    "it is larger than " + CalendarLine.MAX_FILE_BYTES / 1024 + " KiB, so it is not a calendar");
         }
     }
 

@@ -80,7 +80,7 @@ final class TradingDay {
         }
         if (before.randomEndSeconds() > 0 && CallPhases.include(period.phase())) {
             throw new CalendarException(
-                    before.line(), "random", "the call goes on with " + period + ", so put the random end there");
+                    before.line(), "random", "the auction continues with " + period + ", so put the random end there");
         }
     }
 

@@ -31,7 +31,7 @@ final class Words {
                 .orElseThrow(() -> new CalendarException(
                         line,
                         field,
-                        CalendarException.quoted(text) + " is no " + field + ". " + didYouMean(text, words)
+                        CalendarException.quoted(text) + " is not a valid " + field + ". " + didYouMean(text, words)
                                 + "Expected one of: " + String.join(", ", words)));
     }
 

@@ -23,7 +23,7 @@ public final class MoneyRefusedException extends RuntimeException {
      * @param asset   of the command's amount; null without one
      */
     public MoneyRefusedException(String what, RequestOutcome outcome, Asset asset) {
-        super("the exchange refused " + what + " (" + outcome.reason() + ")" + detail(outcome, asset));
+        super("the exchange rejected " + what + " (" + outcome.reason() + ")" + detail(outcome, asset));
         reason = outcome.reason();
         most = most(outcome, asset);
     }

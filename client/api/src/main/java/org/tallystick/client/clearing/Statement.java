@@ -67,7 +67,7 @@ public final class Statement implements EventHandler {
     private void onTransfer(long seq) {
         Asset asset = assets.get(transfer.assetId());
         if (asset == null) {
-            throw new EventStreamException("event " + seq + " speaks of asset " + transfer.assetId()
+            throw new EventStreamException("event " + seq + " refers to asset " + transfer.assetId()
                     + ", which the statement does not know: give it the assets, or read from the first event");
         }
         StatementEntry.of(transfer, asset, seq, timeNs).stream()

@@ -129,7 +129,7 @@ public final class DropCopy {
         lastReportSeqs.forEachLong((id, last) -> {
             if (last >= fromReportSeq && participant.equals(names.participantName((int) id))) {
                 throw new IllegalArgumentException("report " + fromReportSeq + " of " + participant
-                        + " is past: the feed is at report " + last + "; use a new feed or an older saved state");
+                        + " is past: the feed is at report " + last + "; use a new feed or an older snapshot");
             }
         });
         subscribers.add(new Subscriber(listener, participant, fromReportSeq));

@@ -179,7 +179,7 @@ final class FeedState implements EventHandler {
     void checkBetweenTransactions() {
         if (isApplying) {
             throw new IllegalStateException("the feed is inside the transaction of event " + seq
-                    + ": wait for onCommit, or load a saved state if a listener has thrown");
+                    + ": wait for onCommit, or load a saved snapshot if a listener has thrown");
         }
     }
 
@@ -206,7 +206,7 @@ final class FeedState implements EventHandler {
                 ? frame.firstSeq() + frame.count() - 1 == seq && frame.runningHash() != runningHash
                 : transaction.firstSeq() != seq + 1;
         if (isOfOtherStream) {
-            throw new EventStreamException("the events up to " + seq + " are not those of the feed's saved state");
+            throw new EventStreamException("the events up to " + seq + " are not those of the feed's snapshot");
         }
         if (waitingEvents == 0) {
             return;

@@ -128,7 +128,7 @@ final class KeyedSource implements FeedSource {
         }
         return unanswered == null
                 ? null
-                : purged.getMessage() + ", and no feed process gives a state (" + unanswered + ")";
+                : purged.getMessage() + ", and no feed process provides a snapshot (" + unanswered + ")";
     }
 
     private int readEvents(long seq, long greatestSeq) {

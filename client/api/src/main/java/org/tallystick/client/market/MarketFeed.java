@@ -83,7 +83,7 @@ public final class MarketFeed implements AutoCloseable {
         } catch (NoSuchFileException e) {
             return new MarketFeed();
         } catch (IllegalArgumentException e) {
-            throw new IOException(file + ": " + e.getMessage() + "; without the file, the feed starts anew", e);
+            throw new IOException(file + ": " + e.getMessage() + "; without the file, the feed starts over", e);
         }
     }
 

@@ -364,7 +364,7 @@ public final class MarketReplica {
     private ReplicaOrder live(long orderId) {
         ReplicaOrder order = orders.get(orderId);
         if (order == null) {
-            throw new EventStreamException("an event speaks of order " + orderId + ", which is not live");
+            throw new EventStreamException("an event refers to order " + orderId + ", which is not live");
         }
         return order;
     }
@@ -379,7 +379,7 @@ public final class MarketReplica {
     public ReplicaBook book(int instrumentId) {
         ReplicaBook book = books.get(instrumentId);
         if (book == null) {
-            throw new EventStreamException("an event speaks of instrument " + instrumentId + ", which is not defined");
+            throw new EventStreamException("an event refers to instrument " + instrumentId + ", which is not defined");
         }
         return book;
     }

@@ -47,8 +47,8 @@ final class OwnStream implements FeedSource {
         if (state.viewer == FeedState.PUBLIC || config.feeds().isEmpty()) {
             throw new IllegalStateException(
                     state.viewer == FeedState.PUBLIC
-                            ? "this state is of the public feed: connect it with a PublicFeedConfig"
-                            : "this state is of a participant's view, and the configuration names no feed process");
+                            ? "this snapshot is of the public feed: connect it with a PublicFeedConfig"
+                            : "this snapshot is of a participant's view, and the configuration names no feed process");
         }
         this.state = state;
         this.config = config;
@@ -140,7 +140,7 @@ final class OwnStream implements FeedSource {
             return null;
         }
         return losses.isEmpty()
-                ? "the feed process " + config.feeds().get(feed) + " has given no state yet"
+                ? "the feed process " + config.feeds().get(feed) + " has provided no snapshot yet"
                 : "no feed process answers (" + String.join("; ", losses.values()) + ")";
     }
 

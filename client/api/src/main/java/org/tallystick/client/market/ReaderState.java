@@ -90,10 +90,10 @@ public final class ReaderState {
      */
     public static byte[] feedOf(byte[] saved) {
         if (saved.length < FEED_OFFSET || ByteBuffer.wrap(saved).getLong() != MARK) {
-            throw new IllegalArgumentException("this is no saved state, or one of another release");
+            throw new IllegalArgumentException("this is not a saved snapshot, or one of another release");
         }
         if (!SavedFeed.matchesChecksum(saved)) {
-            throw new IllegalArgumentException("the saved state does not match its checksum");
+            throw new IllegalArgumentException("the saved snapshot does not match its checksum");
         }
         return Arrays.copyOfRange(
                 saved, FEED_OFFSET, FEED_OFFSET + ByteBuffer.wrap(saved).getInt(Long.BYTES));
@@ -151,7 +151,7 @@ public final class ReaderState {
     public static byte[] fetch(EventStreamConfig config, Consumer<String> log) {
         try (FeedQuestion question = new FeedQuestion(config, ReaderLink.request(ReaderRequestKind.READER_STATE))) {
             if (question.await() == null && !config.feeds().isEmpty()) {
-                log.accept("no feed process gives a state: "
+                log.accept("no feed process provides a snapshot: "
                         + (question.refusal() == null
                                 ? question.failures()
                                 : question.refusal().getMessage()));

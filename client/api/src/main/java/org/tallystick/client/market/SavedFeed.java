@@ -147,7 +147,7 @@ final class SavedFeed {
     /** Reads into a state that is new, or is an earlier one of the same exchange. */
     static void read(byte[] bytes, FeedState state) {
         if (!hasMark(bytes)) {
-            throw new IllegalArgumentException("this is no saved feed, or one of another release");
+            throw new IllegalArgumentException("this is not a saved feed, or one of another release");
         }
         if (!matchesChecksum(bytes)) {
             throw new IllegalArgumentException("the saved feed does not match its checksum");

@@ -327,7 +327,7 @@ public final class OrderBuilder {
     public OrderBuilder set(FieldDefinition field, long value) {
         WireField wire = field.wire();
         if (wire.kind() == FieldKind.TEXT || field.role() == FieldDefinition.Role.STATE) {
-            throw new IllegalArgumentException(field.name() + " is no number that an order states");
+            throw new IllegalArgumentException(field.name() + " is not a number that an order states");
         }
         if (field.isTagged()) {
             return term(field.tag(), value);

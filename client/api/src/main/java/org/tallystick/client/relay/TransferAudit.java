@@ -97,7 +97,7 @@ public final class TransferAudit implements AutoCloseable {
             problems.add(pair.conflict());
         } else if (sessions.get(pair.to) == null && pair.after.oldestTo(pair.to) != null) {
             problems.add(
-                    "Shard " + from + " has money under way to shard " + pair.to + ", which the shard file lacks.");
+                    "Shard " + from + " has money in flight to shard " + pair.to + ", which the shard file lacks.");
         }
         for (int assetId : assetIds) {
             TransferSums sums = sums(pair, assetId);
@@ -199,7 +199,7 @@ public final class TransferAudit implements AutoCloseable {
     private void apply(ShardSession shard, OperatorCommand command) {
         RejectReason reason = await(shard.command(command)).reason();
         if (reason != RejectReason.NONE) {
-            throw new IllegalStateException("Shard " + shard.number() + " refuses the reset (" + reason + ").");
+            throw new IllegalStateException("Shard " + shard.number() + " rejectes the reset (" + reason + ").");
         }
     }
 

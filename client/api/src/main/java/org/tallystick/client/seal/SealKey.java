@@ -44,7 +44,7 @@ public record SealKey(String origin, VerifyingKey key) {
         }
         byte[] typed = SealText.bytes(parts[2], "a key");
         if (typed.length != 1 + VerifyingKey.LENGTH || typed[0] != ED25519) {
-            throw new SealException("is no Ed25519 key");
+            throw new SealException("is not an Ed25519 key");
         }
         SealKey key;
         try {

@@ -28,7 +28,7 @@ public final class SealText {
      */
     public static <T> T read(Path file, Function<String, T> parser) {
         if (Files.isDirectory(file)) {
-            throw new SealException(file + ": is a folder, expected a file");
+            throw new SealException(file + ": is a directory, expected a file");
         }
         try (InputStream in = Files.newInputStream(file)) {
             byte[] bytes = in.readNBytes(MAX_FILE_BYTES + 1);
@@ -52,7 +52,7 @@ public final class SealText {
             throw new SealException("is empty");
         }
         if (plain.startsWith("{")) {
-            throw new SealException("is JSON, perhaps the refusal of a gateway: read it, and ask again");
+            throw new SealException("is JSON, perhaps the rejection of a gateway: read it, and ask again");
         }
         return plain.lines().map(String::strip).toList();
     }
@@ -88,7 +88,7 @@ public final class SealText {
     static List<byte[]> hashes(List<String> lines, int first) {
         int end = lines.indexOf("");
         if (end < first) {
-            throw new SealException("has no checkpoint after an empty line: it is cut off");
+            throw new SealException("has no checkpoint after an empty line: it is truncated");
         }
         if (end - first > MAX_HASHES) {
             throw new SealException("has more than " + MAX_HASHES + " hashes");

@@ -61,7 +61,7 @@ final class Catalogue {
     }
 
     private static IllegalArgumentException unknown(Set<String> all, String what, String name) {
-        return new IllegalArgumentException("unknown " + what + " '" + name + "'; known are "
+        return new IllegalArgumentException("unknown " + what + " '" + name + "'; known: "
                 + all.stream().limit(NAMES_IN_ERROR).toList()
                 + (all.size() > NAMES_IN_ERROR ? " and more" : "")
                 + ". If it was defined after connecting, call refresh().join()");

@@ -204,7 +204,7 @@ public final class MarketSetup implements AutoCloseable {
     private static String checked(String name) {
         if (name.length() > MessageLimits.MAX_NAME_LENGTH || !name.matches("[!-~]*")) {
             throw new IllegalArgumentException("'" + name + "' must have at most " + MessageLimits.MAX_NAME_LENGTH
-                    + " printable ASCII characters, without blanks");
+                    + " printable ASCII characters, without spaces");
         }
         return name;
     }
@@ -267,7 +267,7 @@ public final class MarketSetup implements AutoCloseable {
         if (answer != RejectReason.NONE && answer != RejectReason.GENESIS_EXISTS) {
             String refused = subject;
             subject = null;
-            throw new TradingException("the exchange refused " + refused, answer);
+            throw new TradingException("the exchange rejected " + refused, answer);
         }
     }
 
@@ -277,7 +277,7 @@ public final class MarketSetup implements AutoCloseable {
         }
         Enum<?> end = client.session() == null ? null : client.session().endReason();
         return end instanceof RejectReason refusal
-                ? new TradingException("the exchange refused " + subject, refusal)
+                ? new TradingException("the exchange rejected " + subject, refusal)
                 : new TradingException("no answer about " + subject
                         + (end == null ? ": is the exchange running?" : ": the session has ended"));
     }

@@ -173,7 +173,7 @@ final class OrderDialog implements Dialog {
             return lastChange.whenAnswered.copy();
         }
         if (lastRefusal != null) {
-            fresh.completeExceptionally(refused("a change was refused for " + this, lastRefusal));
+            fresh.completeExceptionally(refused("a change was rejected for " + this, lastRefusal));
             return fresh;
         }
         whenPlaced = Objects.requireNonNullElse(whenPlaced, fresh);

@@ -80,7 +80,7 @@ final class PollLoop {
             if (isInterrupted || System.nanoTime() - startNs > timeout.toNanos()) {
                 throw new TradingException((isInterrupted
                                 ? "interrupted: "
-                                : "waited " + timeout.toMillis() + " ms in vain: ")
+                                : "waited " + timeout.toMillis() + " ms and timed out: ")
                         + Stream.of(trader.venues).map(VenueSession::state).collect(Collectors.joining("; ")));
             }
             idle(poll());

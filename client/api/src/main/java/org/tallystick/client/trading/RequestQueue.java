@@ -347,7 +347,7 @@ final class RequestQueue {
         } else if (request.change != null) {
             answerChange(request, reason, details);
         } else {
-            fail(request, request.name() + " was refused", reason);
+            fail(request, request.name() + " was rejected", reason);
             release(request);
         }
     }
@@ -382,7 +382,7 @@ final class RequestQueue {
         if (request.whenAnswered != null && isDone) {
             request.whenAnswered.complete(request.awaitedOrder);
         } else if (request.whenAnswered != null) {
-            String what = request.change + " was refused for " + request.awaitedOrder;
+            String what = request.change + " was rejected for " + request.awaitedOrder;
             request.whenAnswered.completeExceptionally(
                     order == null ? new TradingException(what, refusal) : order.refused(what, refusal));
         }

@@ -199,7 +199,7 @@ public final class Router extends Trader {
                 return each;
             }
         }
-        throw new IllegalArgumentException("unknown venue '" + venue + "'; known are " + venues());
+        throw new IllegalArgumentException("unknown venue '" + venue + "'; known: " + venues());
     }
 
     @Override

@@ -44,7 +44,7 @@ final class ShardRoutes {
 
     static TradingException away(String lead, VenueSession shard) {
         return new TradingException(
-                lead + shard.catalogue.venue + " is away: " + shard.state(),
+                lead + shard.catalogue.venue + " is unavailable: " + shard.state(),
                 shard.failure() == null ? null : shard.failure().reason());
     }
 
@@ -113,11 +113,11 @@ final class ShardRoutes {
                 throw away("no shard that answers has the symbol '" + symbol + "', and ", shard);
             }
         }
-        throw new IllegalArgumentException("unknown symbol '" + symbol + "'; known are "
+        throw new IllegalArgumentException("unknown symbol '" + symbol + "'; known: "
                 + bySymbol.keySet().stream().sorted().limit(NAMES_IN_ERROR).toList()
                 + (bySymbol.size() > NAMES_IN_ERROR ? " and more" : "")
                 + (trader.loop.isInCallback()
-                        ? ". The shards are being asked: if it is new, onInstrument tells it"
+                        ? ". The shards are being asked: if it is new, onInstrument reports it"
                         : ""));
     }
 

@@ -67,7 +67,7 @@ public record Tradable(
     private long parse(String what, CharSequence text, int decimals) {
         long value = DecimalText.parse(text, decimals);
         if (!DecimalText.isNumber(value)) {
-            throw new IllegalArgumentException("'" + text + "' is no " + what + " of " + symbol
+            throw new IllegalArgumentException("'" + text + "' is not a valid " + what + " of " + symbol
                     + ": write a number of up to 18 digits with at most " + decimals + " decimals");
         }
         return value;

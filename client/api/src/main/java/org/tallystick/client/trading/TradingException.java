@@ -31,7 +31,7 @@ public final class TradingException extends RuntimeException {
             return new TradingException(
                     result == Trader.IGNORED
                             ? "not sent: the order is not live, or is being cancelled"
-                            : "the dialog " + result + " is unknown or forgotten",
+                            : "the order (dialog) " + result + " is unknown or forgotten",
                     RejectReason.UNKNOWN_ORDER);
         }
         if (result == ExchangeSession.BACK_PRESSURED) {

@@ -410,7 +410,7 @@ final class VenueSession implements SessionListener, ConnectionListener {
     @Override
     public void onRefused(RejectReason reason) {
         stop(
-                "is refused"
+                "was rejected"
                         + switch (reason) {
                             case NO_GENESIS -> ": the exchange is empty; add an instrument and a participant first";
                             case UNKNOWN_PARTICIPANT, NOT_AUTHORIZED -> ": check the participant's name and key";

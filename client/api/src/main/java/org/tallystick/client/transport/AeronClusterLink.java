@@ -223,7 +223,7 @@ public final class AeronClusterLink implements ClusterLink {
         } else {
             // Only a leader of an older release refuses a key without a word. It takes the name.
             isKeyWithheld = !isKeyWithheld && credentials.challenge() == null;
-            client.onError(new AeronException("the leader refused the connection without a reason"));
+            client.onError(new AeronException("the leader rejected the connection without a reason"));
             lose(nowNs, "");
             return;
         }
@@ -238,7 +238,7 @@ public final class AeronClusterLink implements ClusterLink {
     @Override
     public void onCut(RejectReason reason) {
         isCut = true;
-        closedDetail = "the exchange has cut the connection: " + reason;
+        closedDetail = "the exchange has dropped the connection: " + reason;
     }
 
     private int pollEgress(long nowNs) {

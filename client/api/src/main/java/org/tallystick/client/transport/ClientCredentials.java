@@ -70,13 +70,13 @@ public final class ClientCredentials implements CredentialsSupplier {
         RejectReason refusal = asked == null ? RejectReason.NONE : asked.refusal();
         if (refusal == RejectReason.TOO_MANY_ATTEMPTS || refusal == RejectReason.BAD_SIGNATURE) {
             // The own signature was right, so somebody else has got in the way.
-            throw new AeronException("the exchange turned this attempt down: " + refusal);
+            throw new AeronException("the exchange rejected this attempt: " + refusal);
         }
         if (refusal != RejectReason.NONE) {
             throw new AccessRefusedException(refusal, key, name);
         }
         if (asked == null || asked.isArchive() != isArchive || !name.isEmpty() && !name.equals(asked.name())) {
-            throw new AeronException("the challenge is for something else than this client asked for");
+            throw new AeronException("the challenge is for something other than what this client asked for");
         }
         challenge = asked;
         token = new SecureRandom().nextLong();

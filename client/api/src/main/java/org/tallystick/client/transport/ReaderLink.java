@@ -185,7 +185,7 @@ public final class ReaderLink implements AutoCloseable {
         // Another kind of server must not be taken for one with a huge state.
         boolean isTooLong = length > (isAdmitted ? MAX_FRAME_LENGTH : USUAL_LENGTH);
         if (length < 0 || isTooLong || kind < ReaderFrame.CHALLENGE.value() || kind > ReaderFrame.TRANSACTION.value()) {
-            throw new IOException("it is no feed of Tallystick");
+            throw new IOException("it is not a Tallystick feed process");
         }
         if (in.remaining() < PREFIX + length) {
             return null;

@@ -89,7 +89,7 @@ final class CoinbaseLog implements AutoCloseable {
             }
             for (JsonToken token = json.nextToken(); token != null; token = json.nextToken()) {
                 if (token.isScalarValue() && !json.getParsingContext().inArray()) {
-                    checkRest("has more than a message behind the time of receipt");
+                    checkRest("has more than a message after the time of receipt");
                     return false;
                 }
                 if (token == JsonToken.START_OBJECT || token.isScalarValue()) {

@@ -107,7 +107,7 @@ final class DbnMetadata {
     private void checkDataset() throws FlowFormatException {
         String dataset = bytes.text(0, DATASET_LENGTH);
         if (!dataset.chars().allMatch(letter -> letter > ' ' && letter <= '~')) {
-            throw bytes.fault("the dataset's name has other characters than printable ASCII");
+            throw bytes.fault("the dataset's name has characters other than printable ASCII");
         }
     }
 
@@ -148,7 +148,7 @@ final class DbnMetadata {
         try {
             return LocalDate.of(date / 10_000, date / 100 % 100, date % 100).toEpochDay();
         } catch (DateTimeException e) {
-            throw bytes.fault("a symbol mapping with the date " + date + ", which is no YYYYMMDD");
+            throw bytes.fault("a symbol mapping with the date " + date + ", which is not YYYYMMDD");
         }
     }
 

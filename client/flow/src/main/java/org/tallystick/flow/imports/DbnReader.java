@@ -133,7 +133,7 @@ final class DbnReader implements MboSource {
             }
             default -> {
                 if (!isKnown(type) && !metadata.isMixed) {
-                    throw fault("type", type + " is none that a file of market by order has");
+                    throw fault("type", type + " is not one that a file of market by order has");
                 }
             }
         }
@@ -169,7 +169,7 @@ final class DbnReader implements MboSource {
         if (letters.indexOf(letter) < 0) {
             throw fault(
                     field,
-                    String.format("byte 0x%02x is none of %s", (int) letter, String.join(", ", letters.split(""))));
+                    String.format("byte 0x%02x is not one of %s", (int) letter, String.join(", ", letters.split(""))));
         }
         return letter;
     }

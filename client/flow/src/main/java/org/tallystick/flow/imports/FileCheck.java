@@ -346,7 +346,7 @@ public final class FileCheck {
         });
         Path file = scratch.resolve("needed.csv");
         InstrumentsFile.write(file, instruments);
-        problem("an instruments file for it may begin so, with the true tick and lot sizes: "
+        problem("an instruments file for it may begin like this, with the true tick and lot sizes: "
                 + String.join(" / ", firstLines(file)));
         return instruments;
     }

@@ -64,7 +64,7 @@ public abstract class Importer {
                 || stripped.scale() < 0
                 || stripped.scale() > MAX_UNIT_DECIMALS) {
             throw new IllegalArgumentException(
-                    "the unit " + unit + " is none of 1, 0.1, 0.01 and so on to 0.000000001");
+                    "the unit " + unit + " is not one of 1, 0.1, 0.01 and so on to 0.000000001");
         }
         return stripped.scale();
     }
@@ -73,7 +73,7 @@ public abstract class Importer {
     protected static void checkRegular(Path file) throws FlowFormatException {
         if (Files.exists(file) && !Files.isRegularFile(file) && !Files.isDirectory(file)) {
             throw new FlowFormatException(
-                    file.toString(), FlowFormatException.NO_ROW, "is no regular file, but it must be read twice");
+                    file.toString(), FlowFormatException.NO_ROW, "is not a regular file, but it must be read twice");
         }
     }
 

@@ -230,7 +230,7 @@ public final class ItchImporter extends Importer {
             throw message.fault("stock", symbol + ", but locate " + locate + " is " + known.symbol);
         }
         if (!located.add(symbol)) {
-            throw message.fault("stock", symbol + " has another locate than " + locate);
+            throw message.fault("stock", symbol + " has a different locate than " + locate);
         }
         stocks[locate] = new Stock(symbol, symbols.isEmpty() || symbols.contains(symbol));
         return stocks[locate];

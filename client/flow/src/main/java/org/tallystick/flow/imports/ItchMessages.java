@@ -53,7 +53,7 @@ final class ItchMessages implements AutoCloseable {
         length = (int) number(0, PREFIX_LENGTH);
         if (length == 0) {
             if (file.read(message, 1) > 0) {
-                throw fault("length", "0, which ends a file, but there is more behind it");
+                throw fault("length", "0, which ends a file, but there is more after it");
             }
             number--;
             return false;

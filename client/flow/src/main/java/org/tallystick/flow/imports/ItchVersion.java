@@ -34,7 +34,7 @@ enum ItchVersion {
 
     private static final class Remedy {
         static final String LATER = "use the file of a later day, or convert it to 5.0";
-        static final String EXTRACT = "write its ITCH messages to a file, each behind its length in two bytes";
+        static final String EXTRACT = "write its ITCH messages to a file, each after its length in two bytes";
     }
 
     ItchVersion(String what, String advice) {

@@ -266,13 +266,13 @@ public final class JsonLines implements AutoCloseable {
     public List<String> remarks() {
         List<String> remarks = new ArrayList<>();
         if (isCutOff) {
-            remarks.add("the log ends in the middle of a message, which was passed over");
+            remarks.add("the log ends in the middle of a message, which was skipped");
         }
         if (brokenMessages > 0) {
-            remarks.add("messages that break off where the recorder began anew, passed over: " + brokenMessages);
+            remarks.add("messages that break off where the recorder restarted, skipped: " + brokenMessages);
         }
         if (ownLines > 0) {
-            remarks.add("lines of the recorder, passed over: " + ownLines);
+            remarks.add("lines of the recorder, skipped: " + ownLines);
         }
         return remarks;
     }

@@ -135,7 +135,7 @@ final class MboTable implements MboSource {
         if (DecimalText.isNumber(price)) {
             return price;
         }
-        String expected = "a price as a whole number of 10^-9, as the first one is or the import was told";
+        String expected = "a price as a whole number of 10^-9, as the first one is or the import's options say";
         if (isDecimal) {
             expected = price == DecimalText.TOO_MANY_DECIMALS
                     ? "a price with at most " + MboImporter.PRICE_DECIMALS + " decimals"

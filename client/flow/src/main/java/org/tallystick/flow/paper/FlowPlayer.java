@@ -149,7 +149,7 @@ public final class FlowPlayer implements AutoCloseable {
         if (!name.matches("[!-~]{1," + MessageLimits.MAX_NAME_LENGTH + "}") || name.equals(FlowGenesis.OPERATOR)) {
             throw new IllegalArgumentException(
                     "'" + name + "' cannot name a paper account: expected 1 to " + MessageLimits.MAX_NAME_LENGTH
-                            + " ASCII characters without blanks, and not " + FlowGenesis.OPERATOR);
+                            + " ASCII characters without spaces, and not " + FlowGenesis.OPERATOR);
         }
         return name;
     }
@@ -177,7 +177,7 @@ public final class FlowPlayer implements AutoCloseable {
 
     private static void require(String what, RejectReason reason) throws IOException {
         if (reason != RejectReason.NONE) {
-            throw new IOException("the exchange refused the " + what + ": " + reason);
+            throw new IOException("the exchange rejected the " + what + ": " + reason);
         }
     }
 

@@ -157,7 +157,7 @@ public final class PaperExchange implements ExchangeEndpoint, AutoCloseable {
 
     private void read(long seq) throws IOException {
         if (!isFeedCalling && !pollFeed(() -> feed.pollUntil(seq, PATIENCE))) {
-            throw new IOException("waited in vain for event " + seq + " of the paper exchange");
+            throw new IOException("timed out waiting for event " + seq + " of the paper exchange");
         }
     }
 

@@ -29,7 +29,7 @@ public record PaperMoney(
     public PaperMoney {
         cash = Collections.unmodifiableSortedMap(new TreeMap<>(cash));
         cash.forEach((asset, amount) -> {
-            check(Instruments.isSymbol(asset), "'" + asset + "' is no symbol of an asset");
+            check(Instruments.isSymbol(asset), "'" + asset + "' is not a symbol of an asset");
             check(amount.signum() > 0, "the cash in " + asset + " must be positive, not " + amount);
         });
         check(!cash.isEmpty(), "a paper account needs cash");

@@ -59,11 +59,11 @@ final class ClearingPage {
                                 .count();
         paragraph(
                 unbalanced == 0
-                        ? "The books balance to the last unit, and each derivative's long positions equal its short ones."
-                        : "THE BOOKS DO NOT BALANCE in " + unbalanced + " of the assets and derivatives.");
+                        ? "The ledger balances to the last unit, and each derivative's long positions equal its short ones."
+                        : "THE LEDGER DOES NOT BALANCE in " + unbalanced + " of the assets and derivatives.");
         if (shown.size() < derivatives.size()) {
             paragraph("Of " + derivatives.size() + " derivatives, the page shows the " + shown.size()
-                    + " with the most close-outs.");
+                    + " with the most liquidations.");
         }
         shown.forEach(this::derivative);
         shown.stream().map(each -> each.books).distinct().forEach(this::accounts);
@@ -82,9 +82,9 @@ final class ClearingPage {
                         "highest mark",
                         "lowest mark",
                         "last mark",
-                        "close-outs",
-                        "house trades",
-                        "house's position",
+                        "liquidations",
+                        "liquidation trades",
+                        "liquidation account's position",
                         "all longs",
                         "all shorts"),
                 List.of(
@@ -100,7 +100,7 @@ final class ClearingPage {
         String asset = names.symbol(history.books.assetId);
         int amounts = decimals(history.books);
         add(new Block.Table(List.of(
-                List.of("liquidated lots", "traded by the house", "deleveraged lots", "haircuts", "budget spent"),
+                List.of("liquidated lots", "traded by the liquidation account", "deleveraged lots", "haircuts", "budget spent"),
                 List.of(
                         exact(history.liquidatedLots.sum.toBigInteger(), 0),
                         exact(history.tradedLots.sum.toBigInteger(), 0),
@@ -118,26 +118,26 @@ final class ClearingPage {
                 .steps("index", history.index)
                 .withoutZero()
                 .draw();
-        new Plot("Close-outs of each run", 0, fromNs)
-                .spikes("positions closed out", history.closeOutsOfRun)
+        new Plot("Liquidations in each settlement cycle", 0, fromNs)
+                .spikes("positions liquidated", history.closeOutsOfRun)
                 .draw();
         new Plot("Lots so far", 0, fromNs)
                 .steps("liquidated", history.liquidatedLots.series)
-                .steps("traded by the house", history.tradedLots.series)
+                .steps("traded by the liquidation account", history.tradedLots.series)
                 .steps("deleveraged", history.deleveragedLots.series)
                 .draw();
-        new Plot("Position of the house", instrument.qtyDecimals(), fromNs)
-                .steps("house", history.house)
+        new Plot("Position of the liquidation account", instrument.qtyDecimals(), fromNs)
+                .steps("liquidation account", history.house)
                 .draw();
-        new Plot("Pools, in " + asset, amounts, fromNs)
-                .steps("pool of " + instrument.text(), history.pool)
-                .steps("common pool", history.books.commonPool)
+        new Plot("Insurance funds, in " + asset, amounts, fromNs)
+                .steps("fund of " + instrument.text(), history.pool)
+                .steps("common fund", history.books.commonPool)
                 .draw();
         new Plot("Paid so far beside the losers, in " + asset, amounts, fromNs)
-                .steps("by the pool", history.fromPool.series)
-                .steps("by the common pool", history.fromCommonPool.series)
+                .steps("by the insurance fund", history.fromPool.series)
+                .steps("by the common fund", history.fromCommonPool.series)
                 .steps("by haircuts of winners", history.haircuts.series)
-                .steps("backing forfeited to the pool", history.forfeited.series)
+                .steps("collateral forfeited to the insurance fund", history.forfeited.series)
                 .draw();
     }
 
@@ -148,25 +148,25 @@ final class ClearingPage {
         add(new Block.Table(List.of(
                 List.of("in all runs", asset),
                 row.apply("losers paid", history.collected),
-                row.apply("+ the pool paid", history.fromPool.sum),
-                row.apply("+ the common pool paid", history.fromCommonPool.sum),
-                row.apply("+ winners went without (haircuts)", history.haircuts.sum),
-                row.apply("− left over, to the pool", history.surplus),
+                row.apply("+ the insurance fund paid", history.fromPool.sum),
+                row.apply("+ the common fund paid", history.fromCommonPool.sum),
+                row.apply("+ winners gave up (haircuts)", history.haircuts.sum),
+                row.apply("− left over, to the insurance fund", history.surplus),
                 row.apply("= winners were due", history.due),
-                row.apply("backing that closed-out accounts forfeited to the pool", history.forfeited.sum),
+                row.apply("collateral that liquidated accounts forfeited to the insurance fund", history.forfeited.sum),
                 row.apply("losses that losers could not pay", history.unpaid))));
     }
 
     private void accounts(AssetBooks books) {
         heading("Accounts, in " + names.symbol(books.assetId));
-        most("Paid most: losses less gains, and forfeited backing", books, AssetBooks.Payments::paid);
+        most("Paid most: losses less gains, and forfeited collateral", books, AssetBooks.Payments::paid);
         most("Lost most to haircuts", books, payments -> payments.haircuts.toBigInteger());
     }
 
     private void most(String title, AssetBooks books, Function<AssetBooks.Payments, BigInteger> figure) {
         int decimals = decimals(books);
         List<List<String>> rows = new ArrayList<>();
-        rows.add(List.of("account", "lost in runs", "forfeited", "paid in all", "haircuts", "close-outs"));
+        rows.add(List.of("account", "settlement losses", "forfeited", "paid in all", "haircuts", "liquidations"));
         Comparator<Integer> byFigure = Comparator.comparing(id -> figure.apply(books.paymentsOf(id)));
         books.payments.keySet().stream()
                 .filter(id -> figure.apply(books.paymentsOf(id)).signum() > 0)
@@ -191,7 +191,7 @@ final class ClearingPage {
     }
 
     private void books(List<AssetBooks> assets) {
-        heading("The books");
+        heading("The ledger");
         paragraph(
                 "What came in and went out is added up from the amounts of all transfers. The balances are the last that the"
                         + " exchange stated. The difference is what came in, less all other columns.");
@@ -203,8 +203,8 @@ final class ClearingPage {
                 "cash",
                 "holds",
                 "fees",
-                "pools",
-                "common pool",
+                "funds",
+                "common fund",
                 "settlement",
                 "difference"));
         assets.stream()

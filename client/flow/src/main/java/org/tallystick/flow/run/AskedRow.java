@@ -183,7 +183,7 @@ record AskedRow(
                     case "initialPpm" -> ": an initial rate must be 1 to " + bound;
                     case "maintenancePpm" ->
                         ": a maintenance rate must be above 0 and below its initial rate " + (bound + 1);
-                    case "houseRangePpm" -> ": the house range must be 0 to " + bound;
+                    case "houseRangePpm" -> ": the liquidation (house) range must be 0 to " + bound;
                     default -> "";
                 };
     }

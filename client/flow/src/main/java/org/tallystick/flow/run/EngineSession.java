@@ -106,7 +106,7 @@ public class EngineSession extends ExchangeCommands implements EgressSink {
                 }
             }
             if (!hasEnd) {
-                throw new IOException("the engine refused a list");
+                throw new IOException("the engine rejected a list");
             }
         }
         return entries;
@@ -143,7 +143,7 @@ public class EngineSession extends ExchangeCommands implements EgressSink {
 
     @Override
     protected long refusal() {
-        throw new IllegalStateException("there is always room");
+        throw new IllegalStateException("there is always space");
     }
 
     @Override

@@ -74,7 +74,7 @@ final class FlowEntry implements AutoCloseable {
         if (answer == RejectReason.GENESIS_EXISTS) {
             connectAfterOthers(instruments, startNs);
         } else if (answer != RejectReason.NONE) {
-            throw new IOException("the exchange refused the genesis of the flow: " + answer);
+            throw new IOException("the exchange rejected the genesis of the flow: " + answer);
         }
     }
 
@@ -88,7 +88,7 @@ final class FlowEntry implements AutoCloseable {
             operator.transactTimeNs(0);
             HashReportDecoder hashes = client.request(operator::hash).first(HashReportDecoder::new);
             if (hashes == null) {
-                throw new IOException("the exchange did not tell its last event");
+                throw new IOException("the exchange did not report its last event");
             }
             readTo(hashes.eventSeq() + 1, events);
             rulesVersion = earlier.rulesVersion;
@@ -124,7 +124,7 @@ final class FlowEntry implements AutoCloseable {
         RequestOutcome definition = client.request(() -> operator.defineParticipant(
                 numbers.participantId(), participant, Participant.OPERATOR | Participant.TRADER));
         if (definition.status() != RequestOutcome.Status.APPLIED) {
-            throw new IOException("the exchange refused the participant " + participant + ": " + definition.reason());
+            throw new IOException("the exchange rejected the participant " + participant + ": " + definition.reason());
         }
     }
 

@@ -154,7 +154,7 @@ public final class MarketClient extends BlockingClient<IOException> implements C
         // The connection's copy is refused if the first was taken and its answer lost.
         boolean mayBeOwn = answer == RejectReason.GENESIS_EXISTS && (failovers.hasReconnected || newLeaderNs() != 0);
         if (answer != RejectReason.NONE && !mayBeOwn) {
-            throw new IOException("the exchange refused the genesis: " + answer);
+            throw new IOException("the exchange rejected the genesis: " + answer);
         }
     }
 

@@ -78,7 +78,7 @@ public class RoundTrips implements SessionListener {
 
     @Override
     public void onRefused(RejectReason reason) {
-        doubt("the exchange refused the client's session: " + reason);
+        doubt("the exchange rejected the client's session: " + reason);
     }
 
     @Override

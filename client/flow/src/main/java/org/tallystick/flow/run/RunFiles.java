@@ -285,7 +285,7 @@ final class RunFiles implements EventHandler, AutoCloseable {
         }
         if (isOurs && row == RowLedger.NONE) {
             String what = asked != null && asked.isDefinition() ? asked.action() : "calendar or the price bands";
-            throw new EventStreamException("the exchange refused the " + what + " of the flow: " + event.reason());
+            throw new EventStreamException("the exchange rejected the " + what + " of the flow: " + event.reason());
         }
         int rows = switch (event.refTemplateId()) {
             case NewOrderPairDecoder.TEMPLATE_ID -> Contingency.OCO.rows;

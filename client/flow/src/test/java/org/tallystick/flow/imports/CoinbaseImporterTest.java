@@ -341,7 +341,7 @@ final class CoinbaseImporterTest {
 
             assertEquals(DEEDS, imported.deeds());
             assertEquals(
-                    "the log ends in the middle of a message, which was passed over",
+                    "the log ends in the middle of a message, which was skipped",
                     imported.summary().counts().remarks.get(1));
         }
         assertEquals(DEEDS.size() + 1, imported(DAY + last.strip()).rows().size());

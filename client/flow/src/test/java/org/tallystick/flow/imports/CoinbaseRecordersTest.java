@@ -106,8 +106,8 @@ final class CoinbaseRecordersTest {
         Imported imported = imported(TRADE.replaceFirst("\n", "\n" + cut + "\nconnected\n"));
 
         assertFlow(TRADED, imported);
-        assertRemark("messages that break off where the recorder began anew, passed over: 1", imported);
-        assertRemark("lines of the recorder, passed over: 1", imported);
+        assertRemark("messages that break off where the recorder restarted, skipped: 1", imported);
+        assertRemark("lines of the recorder, skipped: 1", imported);
     }
 
     @ParameterizedTest

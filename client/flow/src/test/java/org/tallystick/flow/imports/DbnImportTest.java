@@ -132,9 +132,9 @@ final class DbnImportTest {
             0  | 3   | length: 12 bytes, but a record has 16 at least
             0  | 13  | length: 52 bytes, but a record of this type has 56
             0  | 20  | length: 80 bytes, but the file ends after 56
-            1  | 5   | type: 5 is none that a file of market by order has
-            38 | 88  | action: byte 0x58 is none of A, C, M, T, F, R, N
-            39 | 0   | side: byte 0x00 is none of A, B, N
+            1  | 5   | type: 5 is not one that a file of market by order has
+            38 | 88  | action: byte 0x58 is not one of A, C, M, T, F, R, N
+            39 | 0   | side: byte 0x00 is not one of A, B, N
             15 | 128 | time: after the year 2262
             """)
     void shouldNameTheRecordThatIsDamaged(final int at, final int value, final String problem) {
@@ -154,7 +154,7 @@ final class DbnImportTest {
                 refusal(DbnFile.of(3).order('A', 'N', CENT, 1, 1).bytes()));
         assertEquals(
                 "FILE record 1 at byte " + first + ": price: \"0.001000000\" is not a price with at most 2 decimals,"
-                        + " as the import was told",
+                        + " as the import's options say",
                 refusal(DbnFile.of(3).order('A', 'B', CENT / 10, 1, 1).bytes()));
     }
 
@@ -173,6 +173,6 @@ final class DbnImportTest {
                 refusal(manySymbols));
         final byte[] noDate = whole.clone();
         Arrays.fill(noDate, 499, 503, (byte) 0);
-        assertEquals("FILE byte 499: a symbol mapping with the date 0, which is no YYYYMMDD", refusal(noDate));
+        assertEquals("FILE byte 499: a symbol mapping with the date 0, which is not YYYYMMDD", refusal(noDate));
     }
 }

@@ -210,7 +210,7 @@ final class ItchImporterTest {
                 "message 2 at byte 41, stock: B, but locate 1 is A",
                 new ItchFile().directory(1, "A").directory(1, "B"));
         assertFault(
-                "message 2 at byte 41, stock: A has another locate than 2",
+                "message 2 at byte 41, stock: A has a different locate than 2",
                 new ItchFile().directory(1, "A").directory(2, "A"));
         assertFault(
                 "message 1 at byte 0, trading state: 0x01 is not one of H, P, Q, T",
@@ -223,7 +223,7 @@ final class ItchImporterTest {
         late[7] = (byte) 0xFF;
         assertFault("message 1 at byte 0, timestamp: 280", late);
         final ItchFile ended = new ItchFile().raw(new byte[0], 0).add(1, 1, 'B', 100, "A", 10_000);
-        assertFault("message 1 at byte 0, length: 0, which ends a file, but there is more behind it", ended.bytes());
+        assertFault("message 1 at byte 0, length: 0, which ends a file, but there is more after it", ended.bytes());
     }
 
     @Test

@@ -24,7 +24,7 @@ final class ItchVersionTest {
     private static final LocalDate DATE = LocalDate.of(2019, 1, 30);
     private static final ZoneId ZONE = ZoneId.of("America/New_York");
     private static final String LATER = "use the file of a later day, or convert it to 5.0";
-    private static final String EXTRACT = "write its ITCH messages to a file, each behind its length in two bytes";
+    private static final String EXTRACT = "write its ITCH messages to a file, each after its length in two bytes";
 
     @TempDir
     private Path folder;

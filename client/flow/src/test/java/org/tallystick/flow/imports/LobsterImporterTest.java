@@ -273,7 +273,7 @@ final class LobsterImporterTest {
     void shouldNotTakeColumnsForOthersThatTheHeaderNames() {
         final String messages = "OrderID,Timestamp,EventType,Volume,Price,Side\n1,34200,1,5,5853300,1\n";
         final IOException fault = assertThrows(IOException.class, () -> imported("m.csv", messages, null));
-        assertTrue(fault.getMessage().contains("\"OrderID\" stands where time is expected"), fault::getMessage);
+        assertTrue(fault.getMessage().contains("\"OrderID\" is where time is expected"), fault::getMessage);
     }
 
     @ParameterizedTest

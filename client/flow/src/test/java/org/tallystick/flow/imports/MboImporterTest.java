@@ -212,7 +212,7 @@ final class MboImporterTest {
         assertTrue(
                 fault.getMessage()
                         .endsWith("\"1.5\" is not a price as a whole number of 10^-9, as the first one is"
-                                + " or the import was told"),
+                                + " or the import's options say"),
                 fault::getMessage);
     }
 

@@ -38,7 +38,7 @@ class LiquidationFlowTest {
         assertEquals(rows, summary.rows());
         assertTrue(summary.rejected() <= rows / 100, summary.rejectedByReason()::toString);
         String page = Files.readString(fixture.engineFile(ClearingReport.FILE));
-        assertTrue(page.contains("The books balance to the last unit"));
+        assertTrue(page.contains("The ledger balances to the last unit"));
         List<BigDecimal> figures = figuresAfter(page, "all shorts</th>");
         BigDecimal lowest = figures.get(2);
         assertTrue(lowest.intValue() < 700 && figures.get(3).intValue() > 850, "falls and recovers: " + figures);
@@ -76,7 +76,7 @@ class LiquidationFlowTest {
         assertEquals(
                 List.of(sums.liquidatedLots(), sums.tradedLots(), sums.deleveragedLots(), "0.00", sums.budgetSpent()),
                 shown.stream().map(BigDecimal::toPlainString).toList());
-        assertEquals(shown.get(0), shown.get(1).add(shown.get(2)), "the house keeps nothing");
+        assertEquals(shown.get(0), shown.get(1).add(shown.get(2)), "the liquidation account keeps nothing");
         return sums;
     }
 

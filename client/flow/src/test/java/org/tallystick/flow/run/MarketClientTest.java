@@ -21,7 +21,7 @@ final class MarketClientTest {
 
             IOException failure = assertThrows(IOException.class, () -> client.await("it trades", () -> false));
 
-            assertEquals("waited in vain until it trades: the connection has ended", failure.getMessage());
+            assertEquals("timed out waiting until it trades: the connection has ended", failure.getMessage());
         }
     }
 }

@@ -122,7 +122,7 @@ public final class ExchangeState {
         require(instrument != null, "instrument of order", orderId);
 
         if (!state.terms.areAbsent()) {
-            require(TermRules.canBeLive(state, instrument), "terms of order", orderId);
+            require(TermRules.canBeLive(state, instrument), "attributes of order", orderId);
             require(
                     state.terms.text.isEmpty() || isFree(state.accountId, state.terms.text),
                     "text id of order",
@@ -167,9 +167,9 @@ public final class ExchangeState {
 
     public void restoreAlias(long orderId, long clOrdId) {
         int order = live.find(orderId);
-        require(order != Orders.NONE, "old name of an order that is not there", orderId);
+        require(order != Orders.NONE, "old name of an order that does not exist", orderId);
         int holder = live.names().find(orders.accountId(order), clOrdId);
-        require(holder == Orders.NONE, "old name that is there twice, of order", orderId);
+        require(holder == Orders.NONE, "old name that appears twice, of order", orderId);
         live.names().restoreAlias(order, clOrdId);
         live.shares().countIds(live.participantOf(order), 1);
     }
@@ -194,7 +194,7 @@ public final class ExchangeState {
                 order != Orders.NONE
                         && orders.hasTerms(order)
                         && !orders.terms().isTagged(order),
-                "tagged terms of order",
+                "tagged attributes of order",
                 orderId);
         orders.terms().tag(order, terms);
     }
@@ -216,7 +216,7 @@ public final class ExchangeState {
     public void restoreWork(WorkState state) {
         Instrument instrument = exchange.instruments().get(state.scope().instrumentId);
         if (!exchange.work().restore(state, instrument)) {
-            throw new IllegalStateException("pending work that cannot be: " + state);
+            throw new IllegalStateException("invalid pending work: " + state);
         }
     }
 
@@ -228,7 +228,7 @@ public final class ExchangeState {
         isFinished = true;
         int namesake = live.names().addAll(restored);
         if (namesake != Orders.NONE) {
-            throw bad("name that is there twice, of order", orders.orderId(namesake));
+            throw bad("name that appears twice, of order", orders.orderId(namesake));
         }
         live.byId().reserve(restored);
         enlist(restoredIds());
@@ -249,7 +249,7 @@ public final class ExchangeState {
     private void enlist(long[] ids) {
         int[] byAge = RadixOrder.sort(ids);
         for (int i = 0; i < byAge.length; i++) {
-            require(i == 0 || ids[i] != ids[i - 1], "order that is there twice", ids[i]);
+            require(i == 0 || ids[i] != ids[i - 1], "order that appears twice", ids[i]);
             live.enlist(byAge[i], ids[i], withTerms.get(byAge[i]));
         }
     }

@@ -181,8 +181,8 @@ public final class SessionSnapshotReader {
         require(id > lastConnectionId, "connection %d is out of order", id);
         lastConnectionId = id;
         String principal = record.principal();
-        require(NameRules.isNameOrEmpty(principal), "connection %d: its principal is no name", id);
-        require(connections.count() < connections.greatestCount(), "connection %d is beyond the bound", id);
+        require(NameRules.isNameOrEmpty(principal), "connection %d: its principal is not a name", id);
+        require(connections.count() < connections.greatestCount(), "connection %d is beyond the capacity limit", id);
         connections.add(id, principal);
     }
 
@@ -190,7 +190,7 @@ public final class SessionSnapshotReader {
         SessionCounterRecordDecoder record = new SessionCounterRecordDecoder();
         checkBlock(record, false);
         int lastId = record.wrapAndApplyHeader(message, 0, header).lastSessionId();
-        require(lastId > 0 && sessions.lastId() == 0, "the last session id %d cannot be", lastId);
+        require(lastId > 0 && sessions.lastId() == 0, "the last session id %d is invalid", lastId);
         sessions.restoreLastId(lastId);
         hasCounter = true;
     }
@@ -207,16 +207,16 @@ public final class SessionSnapshotReader {
                 hasCounter ? id > previousId && sessions.isFree(id) : id == previousId + 1,
                 "session %d is out of order",
                 id);
-        require(!sessions.isFull(), "session %d is beyond the bound", id);
+        require(!sessions.isFull(), "session %d is beyond the capacity limit", id);
         require(participants.get(participantId) != null, "session %d: unknown participant", id);
-        require(NameRules.isName(name), "session %d: its name is none", id);
+        require(NameRules.isName(name), "session %d: its name is invalid", id);
         require(sessions.byName(participantId, name) == null, "session %d: its name is taken", id);
         session = hasCounter ? sessions.add(id, participantId, name) : sessions.create(participantId, name);
         readNumbers(record);
         readAttachment(record);
         require(
                 session.reports.restore(record.ringCapacityBytes(), record.oldestReportSeq(), record.nextReportSeq()),
-                "session %d: its ring cannot be",
+                "session %d: its ring is invalid",
                 id);
         awaitedReportSeq = record.nextReportSeq();
     }
@@ -229,7 +229,7 @@ public final class SessionSnapshotReader {
                         && session.nextClientSeq <= Session.MAX_NEXT_SEQUENCE
                         && session.gapReportedTo >= 0
                         && session.gapReportedTo < Session.MAX_NEXT_SEQUENCE,
-                "session %d: its numbers cannot be",
+                "session %d: its numbers are invalid",
                 session.id());
         int mode = record.cancelOnDisconnectRaw();
         session.cancelWindowNs = record.cancelWindowNs();
@@ -237,7 +237,7 @@ public final class SessionSnapshotReader {
                 mode <= CancelOnDisconnect.PARTICIPANT.value()
                         && session.cancelWindowNs >= 0
                         && session.cancelWindowNs <= Attachments.MAX_CANCEL_WINDOW_NS,
-                "session %d: its cancel on disconnect cannot be",
+                "session %d: its cancel on disconnect is invalid",
                 session.id());
         session.cancelOnDisconnect = record.cancelOnDisconnect();
     }
@@ -258,14 +258,14 @@ public final class SessionSnapshotReader {
                         && (!established
                                 || session.negotiatedToken == session.token
                                         && session.negotiatedConnectionId == session.connectionId),
-                "session %d: its attachment cannot be",
+                "session %d: its attachment is invalid",
                 session.id());
         link(session.connectionId);
         link(session.negotiatedConnectionId);
         long deadlineNs = record.cancelDeadlineNs();
         require(
                 deadlineNs == Session.NO_DEADLINE || windows.restore(session, deadlineNs),
-                "session %d: its cancel-on-disconnect window cannot be",
+                "session %d: its cancel-on-disconnect window is invalid",
                 session.id());
     }
 
@@ -311,7 +311,7 @@ public final class SessionSnapshotReader {
                     id);
             position += length;
         }
-        require(position == end, "reports of session %d have bytes too many", id);
+        require(position == end, "reports of session %d have excess bytes", id);
         reports += count;
     }
 

@@ -267,7 +267,7 @@ public final class Sessions {
 
     private ReportRing discardedRing() {
         if (table.isUnbroken()) {
-            throw new IllegalArgumentException("a report for a session that there never was");
+            throw new IllegalArgumentException("a report for a session that never existed");
         }
         return discarded;
     }

@@ -89,7 +89,7 @@ final class OrderRecords implements SnapshotPart {
 
     private void read(TaggedTermsRecordDecoder record) {
         if (!venue.genesis().rules().has(Rules.Feature.TAGGED_TERMS)) {
-            throw new SnapshotException("tagged terms under rules that have none");
+            throw new SnapshotException("tagged attributes under rules that have none");
         }
         state.finish();
         state.restoreTaggedTerms(record.orderId(), tagged.readGroup(record.buffer(), record.limit(), 0));

@@ -186,7 +186,7 @@ final class ProtectionRecords implements SnapshotPart {
     private Instrument instrument(int id) {
         Instrument instrument = exchange.instruments().get(id);
         if (instrument == null) {
-            throw new SnapshotException("protection or schedule of instrument " + id + ", which is not there");
+            throw new SnapshotException("protection or schedule of instrument " + id + ", which does not exist");
         }
         return instrument;
     }

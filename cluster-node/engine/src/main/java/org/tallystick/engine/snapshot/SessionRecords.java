@@ -68,14 +68,14 @@ final class SessionRecords implements SnapshotPart {
     /** Unknown accounts and sessions would be met only later: by a list as long as the number, or by a report to nobody. */
     static void requireOwner(TradingVenue venue, int accountId, int sessionId) {
         if (!venue.accounts().has(accountId)) {
-            throw new SnapshotException("account " + accountId + " is not there");
+            throw new SnapshotException("account " + accountId + " does not exist");
         }
         requireSession(venue, sessionId);
     }
 
     static void requireSession(TradingVenue venue, int sessionId) {
         if (venue.sessions().get(sessionId) == null) {
-            throw new SnapshotException("session " + sessionId + " is not there");
+            throw new SnapshotException("session " + sessionId + " does not exist");
         }
     }
 }

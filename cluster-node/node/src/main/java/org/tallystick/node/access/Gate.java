@@ -183,7 +183,7 @@ public final class Gate {
         refusals.incrementAndGet(reason.ordinal());
         if (nowMs >= quietUntilMs) {
             quietUntilMs = nowMs + TimeUnit.SECONDS.toMillis(1);
-            warnings.accept("refused " + who + ": " + reason);
+            warnings.accept("rejected " + who + ": " + reason);
         }
     }
 

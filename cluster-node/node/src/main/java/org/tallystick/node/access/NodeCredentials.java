@@ -23,7 +23,7 @@ public record NodeCredentials(byte[] encodedCredentials, SigningKey key) impleme
         Handshake.Challenge challenge = Handshake.Challenge.decode(bytes);
         if (key == null || challenge == null || challenge.refusal() != RejectReason.NONE) {
             throw new AeronException(
-                    "another node refused this one" + (challenge == null ? "" : " (" + challenge.refusal() + ")")
+                    "another node rejected this one" + (challenge == null ? "" : " (" + challenge.refusal() + ")")
                             + ": all need the same nodeKey",
                     AeronException.Category.WARN);
         }

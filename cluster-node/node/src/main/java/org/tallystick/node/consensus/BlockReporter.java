@@ -42,7 +42,7 @@ public final class BlockReporter {
         long diverged = engine.blocks().divergedBlock(memberId);
         if (diverged != 0 && engine.blocks().judgedBlock(memberId) >= firstReported) {
             throw new NodeDivergedException("the majority of the cluster differs from this node, member " + memberId
-                    + ", from block " + diverged + " on: what it says must not be trusted. Seed its folder anew (tally"
+                    + ", from block " + diverged + " on: what it says must not be trusted. Reseed it (tally"
                     + " cluster reseed)");
         }
     }

@@ -172,7 +172,7 @@ public final class EmptyMember {
             return false;
         }
         if (!isFree() && (state == ElectionState.NOMINATE || state == ElectionState.CANDIDATE_BALLOT)) {
-            aeron.restartElection("another member has a log, so this empty one stands no more");
+            aeron.restartElection("another member has a log, so this empty one withdraws its candidacy");
         }
         return true;
     }

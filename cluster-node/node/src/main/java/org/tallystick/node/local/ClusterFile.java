@@ -107,7 +107,7 @@ record ClusterFile(
     private static <T> void checkFixed(String name, T fixed, T wanted) {
         if (wanted != null && !wanted.equals(fixed)) {
             throw new IllegalArgumentException("this cluster was first started with " + name + " " + text(fixed)
-                    + ", which stays; wanted was " + text(wanted) + ". Another folder makes another cluster");
+                    + ", which cannot change; you asked for " + text(wanted) + ". Use a new folder for a new cluster");
         }
     }
 

@@ -73,7 +73,7 @@ public record LocalClusterConfig(
             for (String flag : jvmFlags) {
                 if (!flag.startsWith("-") || flag.chars().anyMatch(Character::isWhitespace)) {
                     throw new IllegalArgumentException(
-                            "JVM flag '" + flag + "', expected one that begins with - and has no blank");
+                            "JVM flag '" + flag + "', expected one that begins with - and has no space");
                 }
             }
         }

@@ -38,7 +38,7 @@ public final class LocalShards {
         }
         if (ClusterFile.exists(folder)) {
             throw new IllegalArgumentException(
-                    folder + " has a single cluster, which stays. Another folder makes an exchange of shards");
+                    folder + " has a single cluster, which stays. Use a new folder for an exchange of shards");
         }
         // A configuration checks itself, before anything is written.
         config.apply(folderOf(folder, 0));
@@ -77,8 +77,8 @@ public final class LocalShards {
                     + " Without --shards, the clusters that it names are started");
         }
         if (count < known) {
-            throw new IllegalArgumentException(folder + " has " + known + " shards, which stay; wanted were " + count
-                    + ". Another folder makes another exchange");
+            throw new IllegalArgumentException(folder + " has " + known + " shards, which cannot be removed; you asked for " + count
+                    + ". Use a new folder for a new exchange");
         }
         List<LocalCluster> clusters = new ArrayList<>();
         StringBuilder all = new StringBuilder(text.stripTrailing()).append('\n');

@@ -31,7 +31,7 @@ public record NodeHost(String name, List<String> launcher, List<String> jvmFlags
                 .findFirst()
                 .ifPresent(word -> {
                     throw new IllegalArgumentException(
-                            "'" + word + "' of a node's host, expected a word without blanks");
+                            "'" + word + "' of a node's host, expected a word without spaces");
                 });
     }
 

@@ -42,6 +42,6 @@ public record ProcessUse(long residentBytes, long ownBytes, long threads, long o
             }
         }
         // A process that has ended and that nobody has looked at yet has no memory.
-        throw new IOException("the system does not tell " + name.replace(":", "") + " of the process");
+        throw new IOException("the system does not report " + name.replace(":", "") + " of the process");
     }
 }

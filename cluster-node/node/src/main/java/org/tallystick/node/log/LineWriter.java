@@ -109,7 +109,7 @@ final class LineWriter implements AutoCloseable {
             try {
                 to.append(line.text());
             } catch (IOException e) {
-                stream.println("the log file is given up: " + e.getMessage());
+                stream.println("logging to the file has stopped: " + e.getMessage());
                 closeFile();
             }
         }

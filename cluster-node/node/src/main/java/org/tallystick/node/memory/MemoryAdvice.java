@@ -23,12 +23,12 @@ public final class MemoryAdvice {
     /** The same from sizes in bytes. */
     public static String shortage(long heap, long needed, long machine) {
         if (needed > heap) {
-            return "the heap of " + heap / MIB + " MiB cannot hold all that the bounds of the genesis allow: "
+            return "the heap of " + heap / MIB + " MiB cannot hold all that the capacity limits of the genesis allow: "
                     + setHeap(needed, machine);
         }
         return needed <= machine
                 ? null
-                : "the bounds of the genesis need -Xmx" + flagValue(needed) + ", and the machine has only "
+                : "the capacity limits of the genesis need -Xmx" + flagValue(needed) + ", and the machine has only "
                         + machine / MIB + " MiB: give it more memory";
     }
 
@@ -36,7 +36,7 @@ public final class MemoryAdvice {
     static String heapIsFull(MemoryLimits limits, long needed) {
         String full = "the heap of " + limits.heap() / MIB + " MiB is full: ";
         return needed > limits.heap()
-                ? full + "to hold all that the bounds of the genesis allow, " + setHeap(needed, limits.machine())
+                ? full + "to hold all that the capacity limits of the genesis allow, " + setHeap(needed, limits.machine())
                 : full + setHeap(2 * limits.heap(), limits.machine());
     }
 

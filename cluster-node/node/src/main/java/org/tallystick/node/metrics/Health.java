@@ -49,7 +49,7 @@ public final class Health {
             seenNs = now;
         }
         return now - seenNs > STUCK_NS
-                ? "the node's thread made no round for " + TimeUnit.NANOSECONDS.toSeconds(now - seenNs) + " s"
+                ? "the node's thread has stalled for " + TimeUnit.NANOSECONDS.toSeconds(now - seenNs) + " s"
                 : null;
     }
 

@@ -48,12 +48,12 @@ record MetricsPage(int memberId, DiskRoom room) {
     private void writeDisk(PrometheusText text) {
         long free = room.free();
         if (free != DiskRoom.UNKNOWN) {
-            text.family("disk_free_bytes", "gauge", "Room on the disk of the data folder.")
+            text.family("disk_free_bytes", "gauge", "Free space on the disk of the data folder.")
                     .sample(free);
         }
-        text.family("disk_warning_bytes", "gauge", "Room below which the node warns, 0 for never.")
+        text.family("disk_warning_bytes", "gauge", "Free space below which the node warns, 0 for never.")
                 .sample(room.warning());
-        text.family("disk_reserve_bytes", "gauge", "Room below which the node stops, 0 for never.")
+        text.family("disk_reserve_bytes", "gauge", "Free space below which the node stops, 0 for never.")
                 .sample(room.reserve());
     }
 
@@ -114,7 +114,7 @@ record MetricsPage(int memberId, DiskRoom room) {
         TERM("cluster_term", "Leadership term.", AeronCounters.CLUSTER_LEADERSHIP_TERM_ID_TYPE_ID),
         ELECTION_STATE(
                 "cluster_election_state",
-                "17 where no election is under way.",
+                "17 when no election is in progress.",
                 AeronCounters.CLUSTER_ELECTION_STATE_TYPE_ID),
         ELECTIONS(
                 "cluster_elections_total", "Elections since the start.", AeronCounters.CLUSTER_ELECTION_COUNT_TYPE_ID),
@@ -128,7 +128,7 @@ record MetricsPage(int memberId, DiskRoom room) {
                 AeronCounters.CLUSTER_SNAPSHOT_COUNTER_TYPE_ID),
         CLIENT_TIMEOUTS(
                 "cluster_client_timeouts_total",
-                "Connections closed because they said nothing.",
+                "Connections closed because they timed out.",
                 AeronCounters.CLUSTER_CLIENT_TIMEOUT_COUNT_TYPE_ID),
         CONSENSUS_ERRORS(
                 "cluster_errors_total",
@@ -152,7 +152,7 @@ record MetricsPage(int memberId, DiskRoom room) {
                 AeronCounters.SYSTEM_COUNTER_ID_NAK_MESSAGES_SENT),
         DRIVER_CLIENT_TIMEOUTS(
                 "driver_client_timeouts_total",
-                "Clients of the media driver given up because they did nothing.",
+                "Clients of the media driver dropped because they timed out.",
                 true,
                 AeronCounters.SYSTEM_COUNTER_ID_CLIENT_TIMEOUTS);
 

@@ -68,7 +68,7 @@ final class EventRefill {
             throw new StorageException("the recorded event stream ends at " + from.position()
                     + ", before the snapshot's"
                     + " position " + to.position() + ": events " + (from.eventSeq() + 1) + " to " + to.eventSeq()
-                    + " are missing, which the log cannot give again" + outcome(to, failures)
+                    + " are missing, which the log cannot regenerate" + outcome(to, failures)
                     + ". Name the archives of members that have them (eventPeers), or reseed this node:"
                     + " tally cluster reseed");
         }

@@ -228,7 +228,7 @@ final class SlicedSnapshots implements AutoCloseable {
             case EXTENDING -> pollExtension();
             case WRITING -> write();
             case STOPPING -> isRecording() ? null : complete();
-            case IDLE -> throw new IllegalStateException("no snapshot is under way");
+            case IDLE -> throw new IllegalStateException("no snapshot is in progress");
         };
         if (next == null) {
             checkTimeout();

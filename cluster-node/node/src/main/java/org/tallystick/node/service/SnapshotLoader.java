@@ -63,7 +63,7 @@ final class SnapshotLoader {
             throw new IllegalStateException("snapshot message of " + length + " bytes");
         }
         if (isComplete) {
-            throw new IllegalStateException("a snapshot message behind the footer");
+            throw new IllegalStateException("a snapshot message after the footer");
         }
         message.wrap(buffer, offset, length);
         if (hasEventStreamState) {

@@ -160,7 +160,7 @@ public final class RemoteCluster {
         return refusal(reply) == null
                 ? reply.answer.status()
                 : reply.answer
-                        .warn("tells no more to this key (" + refusal(reply)
+                        .warn("reveals no more to this key (" + refusal(reply)
                                 + "): it knows registered keys only once it has caught up")
                         .status();
     }
@@ -181,7 +181,7 @@ public final class RemoteCluster {
     }
 
     private IllegalStateException refused(Reply reply, String need) {
-        return new IllegalStateException("the member at " + reply.member + " refused "
+        return new IllegalStateException("the member at " + reply.member + " rejected "
                 + (key == null ? "a request without a key" : key) + ": " + need + " (" + refusal(reply) + ")");
     }
 }

@@ -28,7 +28,7 @@ public final class CopyNote {
 
     static void refuseUnfinished(Path folder) {
         if (exists(folder)) {
-            throw new StorageException("a restore or a reseed of " + folder + " was cut off. Repeat that command");
+            throw new StorageException("a restore or a reseed of " + folder + " was interrupted. Repeat that command");
         }
     }
 }

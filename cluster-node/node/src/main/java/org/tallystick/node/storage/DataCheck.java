@@ -103,8 +103,8 @@ public final class DataCheck {
         HighWaterMark mark = mark();
         if (mark == null && markFile.damagedSlots() > 0) {
             throw new StorageException("both slots of the high-water mark of " + folder.path()
-                    + " are damaged: whether the folder holds all that was committed here cannot be told; " + RESEED
-                    + ". Who knows that it does may remove the file " + markFile.path());
+                    + " are damaged: whether the folder holds all that was committed here cannot be determined; " + RESEED
+                    + ". If you know that it does, remove the file " + markFile.path());
         }
         if (markFile.damagedSlots() > 0) {
             notes.add("one slot of the high-water mark is damaged; the other says log position " + mark.logPosition());
@@ -199,7 +199,7 @@ public final class DataCheck {
                 throw new StorageException(shortLog(noted, end, logEnd, events) + " " + adviceForShortLog(end));
             case OTHER_LOSS_ACCEPTED ->
                 throw new StorageException(shortLog(noted, end, logEnd, events)
-                        + " Accepted was a loss behind position " + config.acceptLoss() + ", which is another");
+                        + " The accepted loss was after position " + config.acceptLoss() + ", which is a different one");
             case LOSS_ACCEPTED -> acceptLoss(noted, logEnd);
             case TORN_TAIL -> mend("log", logEnd);
             case FINE -> checkAcceptance(end);
@@ -214,7 +214,7 @@ public final class DataCheck {
         return lost != null
                 ? "It was cut off in an election: " + lost
                 : "Where another member has it, " + RESEED + ". Where every node is short, as after a power cut with"
-                        + " durability memory, the operator may accept the loss of what is behind that position: start"
+                        + " durability memory, the operator may accept the loss of what follows that position: start"
                         + " with acceptLoss=" + end;
     }
 
@@ -265,8 +265,8 @@ public final class DataCheck {
         notes.add("the " + what + "'s recording ends at " + end.position()
                 + (isCut
                         ? ", its archive had noted " + end.recording().stopPosition()
-                        : ", behind which lay a torn tail")
-                + (end.damage() == null ? "" : " (" + end.damage() + ")") + ": mended");
+                        : ", followed by a torn write")
+                + (end.damage() == null ? "" : " (" + end.damage() + ")") + ": fixed");
     }
 
     private void judgeEvents(StoredEvents events, long snapshotEvents) {
@@ -278,11 +278,11 @@ public final class DataCheck {
         }
         long end = events.position();
         if (verdict.events() == MarkVerdict.Events.REGENERATE) {
-            notes.add("the event stream's recording is short: it ends at " + end + ", noted was "
-                    + mark().eventPosition() + ". What is missing is made again from the log");
+            notes.add("the event stream's recording is short: it ends at " + end + ", but the recorded end is "
+                    + mark().eventPosition() + ". What is missing is regenerated from the log");
         } else if (verdict.events() == MarkVerdict.Events.REFILL) {
             String missing = "the event stream's recording is short: it ends at " + end
-                    + ", the snapshot needs it up to " + snapshotEvents + ", and the log cannot give that again";
+                    + ", the snapshot needs it up to " + snapshotEvents + ", and the log cannot regenerate that";
             if (config.eventPeers().isEmpty()) {
                 throw new StorageException(missing + ". No peer is named that could (eventPeers); " + RESEED);
             }
@@ -348,7 +348,7 @@ public final class DataCheck {
                 .values();
         left.forEach(file -> IoUtil.delete(file.toFile(), true));
         if (!left.isEmpty()) {
-            notes.add("a purge of recording " + recording.id() + " was cut off: its last " + left.size()
+            notes.add("a purge of recording " + recording.id() + " was interrupted: its last " + left.size()
                     + " files are deleted");
         }
     }

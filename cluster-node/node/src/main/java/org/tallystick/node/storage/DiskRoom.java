@@ -98,9 +98,9 @@ public final class DiskRoom {
             return;
         }
         if (bytes < reserve) {
-            throw new StorageException("there is next to no space left on the disk of " + folder + ": " + mib(bytes)
+            throw new StorageException("there is almost no space left on the disk of " + folder + ": " + mib(bytes)
                     + " MiB, and below " + mib(reserve) + " (diskReserve) a node stops before its files are damaged."
-                    + " Make room, then start it again: it takes what it has missed from the others");
+                    + " Free some space, then start it again: it takes what it has missed from the others");
         }
         if (bytes < nextWarning) {
             nextWarning = bytes / 2;
@@ -111,7 +111,7 @@ public final class DiskRoom {
     }
 
     private String describe(long bytes) {
-        return "room on the disk of " + folder + " gets short: " + mib(bytes) + " MiB are free, fewer than "
+        return "free space on the disk of " + folder + " is running low: " + mib(bytes) + " MiB are free, fewer than "
                 + mib(warning) + " (diskWarning)"
                 + (reserve == 0 ? "" : "; below " + mib(reserve) + " (diskReserve) the node stops");
     }

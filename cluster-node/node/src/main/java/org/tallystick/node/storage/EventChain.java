@@ -49,7 +49,7 @@ public final class EventChain {
         }
         header.wrap(buffer, offset);
         if (!FrameSplitter.isFrame(header) || header.blockLength() != FrameHeaderDecoder.BLOCK_LENGTH) {
-            return "it is no event frame (schema " + header.schemaId() + ", template " + header.templateId() + ")";
+            return "it is not an event frame (schema " + header.schemaId() + ", template " + header.templateId() + ")";
         }
         frame.wrap(buffer, offset + MessageHeaderDecoder.ENCODED_LENGTH, header.blockLength(), header.version());
         if (frame.format() != EventStreamFormat.FORMAT && frame.format() != EventStreamFormat.JOINED_FORMAT) {

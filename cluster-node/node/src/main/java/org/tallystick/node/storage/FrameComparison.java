@@ -37,8 +37,8 @@ public final class FrameComparison implements AutoCloseable {
                     frame,
                     offset,
                     isThere
-                            ? "byte " + same + " of the frame is another"
-                            : "recorded was a frame of " + frames.dataLength() + " bytes at " + frames.position());
+                            ? "byte " + same + " of the frame differs"
+                            : "the recording has a frame of " + frames.dataLength() + " bytes at " + frames.position());
         }
     }
 
@@ -49,10 +49,10 @@ public final class FrameComparison implements AutoCloseable {
 
     private StorageException differs(long begin, DirectBuffer frame, int offset, String how) {
         FrameHeaderDecoder header = EventChain.header(frame, offset);
-        return new StorageException("the log gives other events than were recorded (recording " + recording.id()
+        return new StorageException("the log gives different events than were recorded (recording " + recording.id()
                 + "): at position " + begin + ", in the frame that begins with event " + header.firstSeq()
                 + " and was caused at log position " + header.logPosition() + ", " + how
-                + ". Either the recording or the log is not this node's, or this release decides otherwise than the"
+                + ". Either the recording or the log is not this node's, or this release behaves differently from the"
                 + " one that recorded. Start the release that recorded it; if the other members agree among"
                 + " themselves, reseed this node from them: tally cluster reseed");
     }

@@ -22,7 +22,7 @@ public record LogPurge(long recordingId, long from, long to) {
             Recording log, List<LogEntries.Snapshot> snapshots, Map<Integer, Long> newest, int members) {
         if (snapshots.size() < SNAPSHOTS_NEEDED) {
             throw new StorageException("the log is not purged: this node has " + snapshots.size() + " snapshots, "
-                    + SNAPSHOTS_NEEDED + " are needed, so that a damaged one can be done without");
+                    + SNAPSHOTS_NEEDED + " are needed, in case one is damaged");
         }
         long limit = snapshots.get(SNAPSHOTS_NEEDED - 1).logPosition();
         for (int member = 0; member < members; member++) {

@@ -33,7 +33,7 @@ public final class RecordedMessages implements AutoCloseable {
             if (begins == isBegun) {
                 damage = begins
                         ? "a message begins at " + frames.position() + ", before the one at " + begin + " has ended"
-                        : "a part of a message stands at " + frames.position() + " without its begin";
+                        : "a part of a message is at " + frames.position() + " without its start";
                 return false;
             }
             if ((flags & FrameDescriptor.UNFRAGMENTED) == FrameDescriptor.UNFRAGMENTED) {

@@ -32,7 +32,7 @@ public class RecordingFrames extends CurrentFrame {
         while (end < limit && (length = bytes.length(end)) != 0) {
             position = end;
             if (!bytes.isHeaderRight(position)) {
-                damage = "what stands at " + position + " is no frame: " + bytes.wrong(position);
+                damage = "the data at " + position + " is not a frame: " + bytes.wrong(position);
                 return false;
             }
             int aligned = RecordingBytes.aligned(length);

@@ -118,7 +118,7 @@ public final class StoredSnapshot {
             throw new StorageException("the exchange's part has a message of " + length + " bytes");
         }
         if (hasFooter) {
-            throw new StorageException("the exchange's part goes on behind its footer");
+            throw new StorageException("the exchange's part continues after its footer");
         }
         header.wrap(message, 0);
         if (header.schemaId() != MessageHeaderDecoder.SCHEMA_ID) {

@@ -58,8 +58,8 @@ class NodeLogTest {
     @Test
     void shouldEndWithWhatStopsTheNode() {
         try (NodeLog log = NodeLog.toStream(0, stream)) {
-            log.warn("room gets short: 2 MiB");
-            log.warn("room gets short: 1 MiB");
+            log.warn("room is running low: 2 MiB");
+            log.warn("room is running low: 1 MiB");
             log.error("the node stopped", null);
         }
 

@@ -74,7 +74,7 @@ class MemoryWatchTest {
         watch.poll(engine, 0);
         watch.poll(engine, 0);
         assertEquals(
-                List.of("the heap of 1024 MiB cannot hold all that the bounds of the genesis allow: set -Xmx4g"
+                List.of("the heap of 1024 MiB cannot hold all that the capacity limits of the genesis allow: set -Xmx4g"
                         + " (tally cluster start --heap 4g)"),
                 warnings);
     }
@@ -100,7 +100,7 @@ class MemoryWatchTest {
     void shouldTellOfAMachineThatIsTooSmall() {
         assertNull(MemoryAdvice.shortage(3 * GIB, 3 * GIB, 3 * GIB));
         assertEquals(
-                "the bounds of the genesis need -Xmx3g, and the machine has only 2048 MiB: give it more memory",
+                "the capacity limits of the genesis need -Xmx3g, and the machine has only 2048 MiB: give it more memory",
                 MemoryAdvice.shortage(4 * GIB, 3 * GIB, 2 * GIB));
     }
 

@@ -27,7 +27,7 @@ class HealthTest {
         assertNull(health.problem());
 
         nowNs += 1;
-        assertEquals("the node's thread made no round for 10 s", health.problem());
+        assertEquals("the node's thread has stalled for 10 s", health.problem());
 
         rounds++;
         assertNull(health.problem());

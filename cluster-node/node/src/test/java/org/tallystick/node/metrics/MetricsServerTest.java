@@ -110,7 +110,7 @@ class MetricsServerTest {
     void shouldBindLoopbackOnlyUnlessTheNetworkIsOpen() {
         Exception refused = assertThrows(IllegalStateException.class, () -> launch("0.0.0.0:0"));
 
-        assertTrue(refused.getMessage().contains("no loopback address"), refused.getMessage());
+        assertTrue(refused.getMessage().contains("not a loopback address"), refused.getMessage());
         assertEquals(0, MetricsServer.socketAddress("0.0.0.0:0", true).getPort());
     }
 }

@@ -112,7 +112,7 @@ class EventRefillTest {
                     .getMessage();
 
             assertTrue(message.contains("the recorded event stream ends at " + shorter), message);
-            assertTrue(message.contains("are missing, which the log cannot give again"), message);
+            assertTrue(message.contains("are missing, which the log cannot regenerate"), message);
             assertTrue(message.contains(away + ": "), message);
             assertTrue(message.contains("does not continue this stream"), message);
             assertTrue(message.contains("tally cluster reseed"), message);

@@ -38,7 +38,7 @@ class DiskRoomTest {
         assertEquals(2, saidAt(1500));
         assertEquals(3, saidAt(999), "there was room in between");
         assertEquals(
-                "room on the disk of /data gets short: 999 MiB are free, fewer than 1,000 (diskWarning);"
+                "free space on the disk of /data is running low: 999 MiB are free, fewer than 1,000 (diskWarning);"
                         + " below 100 (diskReserve) the node stops",
                 said.get(2));
     }
@@ -47,7 +47,7 @@ class DiskRoomTest {
     void shouldStopTheNodeBeforeTheDiskIsFull() {
         saidAt(100);
         String message = assertThrows(StorageException.class, () -> saidAt(99)).getMessage();
-        assertTrue(message.startsWith("there is next to no space left on the disk of /data: 99 MiB"), message);
+        assertTrue(message.startsWith("there is almost no space left on the disk of /data: 99 MiB"), message);
     }
 
     @Test

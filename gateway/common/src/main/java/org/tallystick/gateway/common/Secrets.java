@@ -64,7 +64,7 @@ public final class Secrets {
             length--;
         }
         if (length < LEAST_SECRET_BYTES || bytes.length > MOST_SECRET_BYTES) {
-            throw new IOException(file + " is no secret for cookies: expected " + LEAST_SECRET_BYTES + " to "
+            throw new IOException(file + " is not a secret for cookies: expected " + LEAST_SECRET_BYTES + " to "
                     + MOST_SECRET_BYTES + " bytes, as from 'openssl rand -hex 32'");
         }
         return Arrays.copyOf(bytes, length);

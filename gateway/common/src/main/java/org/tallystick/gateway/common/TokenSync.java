@@ -125,7 +125,7 @@ public final class TokenSync implements AutoCloseable {
 
     private static String refusal(TokenTable.Entry token, RejectReason reason) {
         return "the token " + token.id() + " of " + token.participant() + (token.isRevoked() ? " is revoked" : " holds")
-                + " only at the gateways of this folder, for the log has refused it (" + reason
+                + " only at the gateways of this folder, because the log has rejected it (" + reason
                 + "). An admin takes it there with: tally gateway token sync";
     }
 

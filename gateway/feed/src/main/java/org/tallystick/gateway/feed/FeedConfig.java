@@ -60,7 +60,7 @@ public record FeedConfig(
     public FeedConfig {
         FeedAddress.check(address);
         if (keep != null && (keep.isNegative() || keep.isZero())) {
-            throw new IllegalArgumentException("the history must be kept for more than no time");
+            throw new IllegalArgumentException("the history retention must be positive");
         }
         if (isOpen && !FeedAddress.isLoopback(address)) {
             throw new IllegalArgumentException(address + " is not loopback, so readers need keys");

@@ -80,7 +80,7 @@ final class FeedFolder implements AutoCloseable {
             } catch (NoSuchFileException e) {
                 // The folder is new, or a save was cut off.
             } catch (IOException | UncheckedIOException | IllegalArgumentException e) {
-                log.accept(file + " is refused: " + e.getMessage());
+                log.accept(file + " is rejected: " + e.getMessage());
                 IoUtil.delete(file.toFile(), true);
             }
         }
@@ -157,7 +157,7 @@ final class FeedFolder implements AutoCloseable {
                         }
                         replace(newer, state);
                     } catch (IOException e) {
-                        throw new UncheckedIOException("cannot save the state in " + folder + ": " + e.getMessage(), e);
+                        throw new UncheckedIOException("cannot save the snapshot in " + folder + ": " + e.getMessage(), e);
                     }
                     afterwards.run();
                 },

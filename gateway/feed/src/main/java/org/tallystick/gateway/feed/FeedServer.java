@@ -32,7 +32,7 @@ public final class FeedServer implements AutoCloseable {
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
     private final Thread thread = new Thread(this::run, "feed");
     private volatile boolean isClosed;
-    private volatile String obstacle = "it is loading its state";
+    private volatile String obstacle = "it is loading its snapshot";
 
     // What it has tried against a purge since it was last caught up.
     private boolean hasReadBackup;
@@ -102,7 +102,7 @@ public final class FeedServer implements AutoCloseable {
             try {
                 serve(state, readsBackup);
             } catch (ContradictingNodesException | ServedMarket.WrongMarketException e) {
-                config.log().accept(e.getMessage() + ". The feed drops its state and its history, and reads anew");
+                config.log().accept(e.getMessage() + ". The feed drops its state and its history, and reads again");
                 folder.clear();
             } catch (EventsPurgedException e) {
                 config.log().accept(e.getMessage());
@@ -128,7 +128,7 @@ public final class FeedServer implements AutoCloseable {
         if (saved == null) {
             throw new IllegalStateException(
                     purged.getMessage() + ". Start the feed with --backup DIR, a backup that has the purged events,"
-                            + " or with --feed HOST:PORT, a feed process that runs",
+                            + " or with --feed HOST:PORT, a running feed process",
                     purged);
         }
         return beginWith(saved);
@@ -159,7 +159,7 @@ public final class FeedServer implements AutoCloseable {
                 .accept(
                         state.feed().seq() == 0
                                 ? "reading the event stream from its beginning"
-                                : "going on from the state at event "
+                                : "continuing from the snapshot at event "
                                         + state.feed().seq());
         IdleStrategy idle = config.exchange().idleStrategy();
         try (ServedMarket market = new ServedMarket(config, state, folder, readers)) {
@@ -181,7 +181,7 @@ public final class FeedServer implements AutoCloseable {
             }
             market.saveLast();
         } finally {
-            obstacle = "it is loading its state";
+            obstacle = "it is loading its snapshot";
         }
     }
 

@@ -275,7 +275,7 @@ final class Login {
             }
             int length = prefix.getInt(0);
             if (length < 0 || length > MAX_FRAME_LENGTH || prefix.get(Integer.BYTES) != kind.value()) {
-                end("this is a feed of Tallystick, which expected a " + kind);
+                end("this is a Tallystick feed process, which expected a " + kind);
                 return false;
             }
             content = ByteBuffer.allocate(length);
@@ -317,7 +317,7 @@ final class Login {
         ByteBuffer frame = ReaderLink.frame(kind, bytes);
         socket.write(frame);
         if (frame.hasRemaining()) {
-            throw new IOException("the reader takes nothing");
+            throw new IOException("the reader is not reading");
         }
         toldNs = System.nanoTime();
     }

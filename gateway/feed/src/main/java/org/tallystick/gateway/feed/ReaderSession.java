@@ -119,7 +119,7 @@ final class ReaderSession implements Runnable {
     private void answer() throws IOException {
         // Either may have happened just before it was admitted, when nobody would have closed it.
         if (!market.equals(readers.market()) || isRevoked(market.keys)) {
-            throw new UnavailableException("the feed starts anew, or the key was just revoked");
+            throw new UnavailableException("the feed starts over, or the key was just revoked");
         }
         // A reader takes a long frame only after a first short one.
         send(ReaderFrame.WAIT, NOTHING);
@@ -145,7 +145,7 @@ final class ReaderSession implements Runnable {
         CompletableFuture<ServedMarket.Cut> state = market.cut(this, request.kind());
         try {
             if (!await(PATIENCE_NS, state::isDone)) {
-                throw new UnavailableException("too many readers wait for a state");
+                throw new UnavailableException("too many readers wait for a snapshot");
             }
             return state.join();
         } finally {
@@ -166,7 +166,7 @@ final class ReaderSession implements Runnable {
             }
         }
         if (state == null) {
-            throw new UnavailableException("it has no state as old as event " + request.greatestSeq());
+            throw new UnavailableException("it has no snapshot as old as event " + request.greatestSeq());
         }
         send(ReaderFrame.STATE, state);
     }

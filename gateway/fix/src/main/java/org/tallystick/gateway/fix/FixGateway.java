@@ -144,7 +144,7 @@ public final class FixGateway implements AutoCloseable {
 
         @Override
         public void onDisconnected(String detail) {
-            config.log().accept("the exchange is away, so all sessions are closed: " + detail);
+            config.log().accept("the exchange is unavailable, so all sessions are closed: " + detail);
         }
 
         @Override
@@ -167,7 +167,7 @@ public final class FixGateway implements AutoCloseable {
                 accept();
                 round();
             }
-            sessions.logOutAll("the gateway stops; log on at another");
+            sessions.logOutAll("the gateway is shutting down; log on at another");
             long beganNs = System.nanoTime();
             while (!sessions.isEmpty() && System.nanoTime() - beganNs < STOP_NS) {
                 round();
@@ -243,7 +243,7 @@ public final class FixGateway implements AutoCloseable {
 
     /** What shows that its thread is stuck, or null. */
     public String stall() {
-        return System.nanoTime() - roundNs > STALL_NS ? "the gateway's thread has stood still for a minute" : null;
+        return System.nanoTime() - roundNs > STALL_NS ? "the gateway's thread has stalled for a minute" : null;
     }
 
     private void closeParts() {

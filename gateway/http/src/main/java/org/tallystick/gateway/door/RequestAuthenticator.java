@@ -127,7 +127,7 @@ public final class RequestAuthenticator implements Entrance {
             throw new ApiException(
                     409,
                     "OTHER_HISTORY",
-                    "the exchange has had another history since " + Instant.ofEpochMilli(loss.timeMs())
+                    "the exchange's history diverged at " + Instant.ofEpochMilli(loss.timeMs())
                             + ", as after a restore from a backup; earlier orders and trades may be lost, and nothing was done",
                     HistoryLoss.HEADER);
         }
@@ -163,7 +163,7 @@ public final class RequestAuthenticator implements Entrance {
                     429,
                     "RATE_LIMITED",
                     "more than " + requests.size() / 2
-                            + " requests a second; nothing was done, and cancels still pass");
+                            + " requests per second; nothing was done, and cancels still pass");
         }
         if (caller == null && !route.isPublic()) {
             throw new ApiException(
@@ -213,7 +213,7 @@ public final class RequestAuthenticator implements Entrance {
         ApiException refusal = new ApiException(
                 429,
                 "TOO_MANY_FAILURES",
-                "too many failed log-ins from this address, " + Request.getRemoteAddr(call.request()) + "; the last: "
+                "too many failed logins from this address, " + Request.getRemoteAddr(call.request()) + "; the last: "
                         + failure.getCause().getMessage());
         CompletableFuture<Caller> later = new CompletableFuture<>();
         call.request()

@@ -49,7 +49,7 @@ public final class Sites {
         String text = url.toLowerCase(Locale.ROOT).replaceFirst("/$", "");
         if (!text.matches("https?://([a-z0-9.-]+|\\[[0-9a-f:]+])(:\\d{1,5})?")
                 || URI.create(text).getHost() == null) {
-            throw new IllegalArgumentException("'" + url + "' is no address like https://gw1.example.com:8443");
+            throw new IllegalArgumentException("'" + url + "' is not an address like https://gw1.example.com:8443");
         }
         return URI.create(text.replaceFirst(text.startsWith("https") ? ":443$" : ":80$", ""));
     }

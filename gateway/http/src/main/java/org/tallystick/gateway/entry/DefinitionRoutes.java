@@ -323,6 +323,6 @@ record DefinitionRoutes(OrderRequests requests) {
                 value.scale() > asset.currency().decimals() || asset.clearing().base() == null;
         Currency currency = asset.fundsOf(isOfValue);
         return (isOfValue ? "A lot at one tick is worth " + value.toPlainString() : "A lot is " + lot.toPlainString())
-                + " " + currency.symbol() + ", which is no multiple of " + currency.amount(1) + ".";
+                + " " + currency.symbol() + ", which is not a multiple of " + currency.amount(1) + ".";
     }
 }

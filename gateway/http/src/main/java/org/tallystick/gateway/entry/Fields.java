@@ -62,7 +62,7 @@ final class Fields {
         values.remove("api_key");
         call.query().forEach((name, value) -> {
             if (values.has(name)) {
-                throw ApiException.badValue(name, name + " stands in the query and in the body");
+                throw ApiException.badValue(name, name + " is in both the query and the body");
             }
             values.put(name, value);
         });
@@ -118,7 +118,7 @@ final class Fields {
         String other = OTHER_NAMES.get(name);
         if (other != null && values.hasNonNull(other)) {
             if (values.hasNonNull(name)) {
-                throw refusal("BAD_VALUE", name, "is another name of " + name + ": give one of them");
+                throw refusal("BAD_VALUE", name, "is an alias of " + name + ": give one of them");
             }
             return values.get(other);
         }
@@ -168,7 +168,7 @@ final class Fields {
         ApiException refusal = refusal(
                 isTooLarge ? "BOUND_REACHED" : "TOO_MANY_DECIMALS",
                 name,
-                ApiException.quote(text(name)) + (isTooLarge ? " is more than " : " is no multiple of ") + bound + " "
+                ApiException.quote(text(name)) + (isTooLarge ? " is more than " : " is not a multiple of ") + bound + " "
                         + currency.symbol());
         refusal.body().put("bound", bound).put("currency", currency.symbol());
         throw refusal;
@@ -190,14 +190,14 @@ final class Fields {
             throw refusal(
                     tooFine,
                     name,
-                    ApiException.quote(text) + " is no multiple of " + DecimalText.toString(step, decimals));
+                    ApiException.quote(text) + " is not a multiple of " + DecimalText.toString(step, decimals));
         }
         if (!DecimalText.isNumber(value)) {
             throw refusal(
                     "BAD_VALUE",
                     name,
                     ApiException.quote(text)
-                            + (value == DecimalText.TOO_LARGE ? " is too large" : " is no decimal number"));
+                            + (value == DecimalText.TOO_LARGE ? " is too large" : " is not a decimal number"));
         }
         return means(name, value);
     }
@@ -240,7 +240,7 @@ final class Fields {
         throw refusal(
                 "BAD_ENUM",
                 name,
-                ApiException.quote(text) + " is none of "
+                ApiException.quote(text) + " is not one of "
                         + String.join(", ", names).toLowerCase(Locale.ROOT));
     }
 

@@ -162,7 +162,7 @@ record MassRoutes(OrderRequests requests) {
                 .filter(fields::has)
                 .toList();
         if (fields.flag("allParticipants")) {
-            stated.forEach(key -> fields.forbid(key, "does not go with allParticipants"));
+            stated.forEach(key -> fields.forbid(key, "cannot be combined with allParticipants"));
             owners.requireReach("allParticipants");
             return MassCancelBuilder::allParticipants;
         }

@@ -85,7 +85,7 @@ final class OperatorForm {
     private void readPool(CommandParameter parameter) {
         String key = parameter.http();
         if (fields.has(CommandApi.CURRENCY)) {
-            fields.forbid(key, "does not go with currency: give one of them");
+            fields.forbid(key, "cannot be combined with currency: give one of them");
             readCurrency(parameter, CommandApi.CURRENCY);
         } else if (!fields.has(key)) {
             throw fields.refusal("MISSING_FIELD", key, "of a derivative, or a currency, is missing");
@@ -140,7 +140,7 @@ final class OperatorForm {
     private void readMoney(CommandParameter parameter) {
         if (currency == null) {
             throw fields.refusal(
-                    RejectReason.UNSUPPORTED.name(), "assetID", asset.ticker() + " is not cleared, so it has no pool");
+                    RejectReason.UNSUPPORTED.name(), "assetID", asset.ticker() + " is not cleared, so it has no insurance fund");
         }
         long units = fields.amount(parameter.http(), currency);
         boolean isPayment = CommandApi.movesMoney(command.definition());
@@ -171,7 +171,7 @@ final class OperatorForm {
             boolean isWord = parameter.kind() == FieldKind.ENUM;
             String code = parameter.kind() == FieldKind.TEXT ? "BAD_TEXT" : "BAD_VALUE";
             String fault = isWord
-                    ? " is none of " + String.join(", ", parameter.words()).toLowerCase(Locale.ROOT)
+                    ? " is not one of " + String.join(", ", parameter.words()).toLowerCase(Locale.ROOT)
                     : " is not " + parameter.expected();
             ApiException refusal =
                     fields.refusal(isWord ? "BAD_ENUM" : code, parameter.http(), ApiException.quote(text) + fault);
@@ -232,7 +232,7 @@ final class OperatorForm {
                             "The amount " + understood.get(blamed.http()).asText()
                                     + (reason == RejectReason.INSUFFICIENT_FUNDS
                                             ? " is more than the " + most + " that are available."
-                                            : " would take the currency's total beyond its bound. At most " + most
+                                            : " would take the currency's total beyond its limit. At most " + most
                                                     + " would pass."));
         } else if (reason == RejectReason.PRICE_JUMP) {
             error.body()

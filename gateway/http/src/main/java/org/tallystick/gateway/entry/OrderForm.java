@@ -62,7 +62,7 @@ final class OrderForm {
         fields.require("qty");
         OrderForm first = new OrderForm(fields, asset, null, false);
         if (fields.has(TAKE_PROFIT) || fields.has(STOP_LOSS)) {
-            fields.forbid("oco", "does not go with a bracket");
+            fields.forbid("oco", "cannot be combined with a bracket");
             return first.bracket(asset);
         }
         return fields.has("oco") ? List.of(first, first.leg("oco", asset, false)) : List.of(first);
@@ -168,7 +168,7 @@ final class OrderForm {
         }
         OrdType stated = fields.word("type", OrdType.class, implied);
         if (stated != OrdType.DARK) {
-            fields.forbid("direction", "goes with the type dark only");
+            fields.forbid("direction", "applies only to the type dark (limit-if-touched)");
             return stated;
         }
         return switch (fields.word("direction", PriceCondition.class, PriceCondition.FROM_LAST_PRICE)) {
@@ -180,16 +180,16 @@ final class OrderForm {
 
     private void forbidNamesOfOtherTypes() {
         if (type != OrdType.MARKET) {
-            fields.forbid("worstPrice", "goes with a market order only; other orders have a limit");
+            fields.forbid("worstPrice", "applies only to a market order; other orders have a limit");
         } else if (fields.has("limit") && fields.name("limit").endsWith("price")) {
             fields.forbid("limit", "does not protect a market order; worstPrice does");
         }
         fields.forbid(
                 isDark() ? "stopPrice" : "triggerPrice",
-                "does not go with this type; a stop has stopPrice, a dark order triggerPrice");
+                "cannot be combined with this type; a stop has stopPrice, a limit-if-touched order triggerPrice");
         fields.forbid(
                 isDark() ? "pegOffset" : "priceOffset",
-                "does not go with this type; a peg has pegOffset, a dark order priceOffset");
+                "cannot be combined with this type; a peg has pegOffset, a limit-if-touched order priceOffset");
     }
 
     private void write(OrderBuilder order) {

@@ -74,7 +74,7 @@ public record OrderRequests(ExchangeLink link, CommandTrail trail, MarketState m
         }
         Asset named = MarketRoutes.asset(market, fields.text("assetID"), fields.name("assetID"));
         if (ofPath != null && ofPath.id() != named.id()) {
-            throw fields.refusal("BAD_VALUE", "assetID", "is not the asset of the path");
+            throw fields.refusal("BAD_VALUE", "assetID", "is not the instrument of the path");
         }
         fields.means("assetID", named.id());
         return named;

@@ -78,7 +78,7 @@ record OrderRoutes(OrderRequests requests) {
             throw fields.refusal(
                     RejectReason.UNSUPPORTED.name(),
                     "assetID",
-                    asset.ticker() + " is no derivative; sell it with an order");
+                    asset.ticker() + " is not a derivative; sell it with an order");
         }
         int account = requests.account(call, fields);
         long stated = fields.quantity("qty", asset);

@@ -99,7 +99,7 @@ final class PendingCommand {
                 throw new ApiException(
                         503,
                         "OVERLOADED",
-                        participant + " has " + MAX_UNDER_WAY + " requests under way; nothing was done");
+                        participant + " has " + MAX_UNDER_WAY + " requests in flight; nothing was done");
             case NOT_SENT ->
                 throw outcome.reason() == RejectReason.NONE
                         ? notSent()

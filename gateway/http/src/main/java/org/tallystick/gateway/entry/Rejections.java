@@ -66,7 +66,7 @@ final class Rejections {
         }
         return field.endsWith(OrderForm.ON_MARK)
                 ? "The mark triggers only a stop or stop-limit order in a derivative."
-                : "The exchange does not support these terms.";
+                : "The exchange does not support these order attributes.";
     }
 
     /** {@return the error for an order that a limit, a block or the collar refused; {@code names} gives the request's fields} */
@@ -115,7 +115,7 @@ final class Rejections {
                 ? null
                 : switch (reason) {
                     case MISSING_FIELD -> " is missing, and the other fields need it.";
-                    case FIELD_NOT_ALLOWED -> " does not go with the other fields.";
+                    case FIELD_NOT_ALLOWED -> " cannot be combined with the other fields.";
                     case BAD_VALUE -> " is out of range, or does not fit the other fields.";
                     case NOT_OWNER -> " belongs to another participant.";
                     case REQUEST_KEY_REUSED -> " was that of another command. A new command needs a new one.";
@@ -125,11 +125,11 @@ final class Rejections {
         String sentence = cause == null
                 ? switch (reason) {
                     case NOT_ALLOWED_IN_PHASE ->
-                        "The asset's present phase does not allow it. Only a call can be ended, and only a halt resumed.";
+                        "The instrument's current phase does not allow it. Only an auction can be ended, and only a halt resumed.";
                     case NOT_OWNER -> "The account or session belongs to another participant.";
                     case REQUEST_KEY_REUSED -> "Another command had this reference. A new command needs a new one.";
                     case INSUFFICIENT_FUNDS -> "The amount is more than is available.";
-                    case DUPLICATE_ID -> "An asset or a currency has this symbol or this id.";
+                    case DUPLICATE_ID -> "An instrument or a currency has this symbol or this id.";
                     default -> null;
                 }
                 : field + (value == null ? "" : " " + ApiException.quote(value)) + cause;

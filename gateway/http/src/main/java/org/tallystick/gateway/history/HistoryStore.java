@@ -286,7 +286,7 @@ public final class HistoryStore implements AutoCloseable {
             }
             feed.finish();
         } catch (ContradictingNodesException e) {
-            throw new ExportException("it is of another history: " + e.getMessage(), e);
+            throw new ExportException("it is of a diverged history: " + e.getMessage(), e);
         } finally {
             publish(-1, () -> {});
         }

@@ -67,7 +67,7 @@ record RouteParameters(Set<String> names, CsvAnswer csv, FilterNames filters) {
         }
         String usual = OTHER_NAMES.get(name);
         if (names.contains(usual) && call.param(usual) != null && call.param(name) != null) {
-            throw ApiException.badValue(name, name + " is another name of " + usual + ": give one of them");
+            throw ApiException.badValue(name, name + " is an alias of " + usual + ": give one of them");
         }
         return names.contains(usual);
     }

@@ -76,11 +76,11 @@ public final class MarketKeeper implements AutoCloseable {
                         || saved == null && probe.check(Checkpoint.START) != null);
         MarketState present = isFar ? confirmed(fetch(), newest, this::refuseFetched) : null;
         if (present != null && present.seq() > savedSeq) {
-            log.accept("starting from a feed process's state at event " + present.seq());
+            log.accept("starting from a feed process's snapshot at event " + present.seq());
             market.adopt(present);
             aside = saved == null ? new MarketState(market.window()) : saved;
         } else if (saved != null) {
-            log.accept("going on from the saved state at event " + savedSeq);
+            log.accept("continuing from its snapshot at event " + savedSeq);
             market.adopt(saved);
             aside = market.start().isWhole() ? null : new MarketState(market.window());
         }
@@ -100,7 +100,7 @@ public final class MarketKeeper implements AutoCloseable {
     }
 
     private void refuseFetched(String why) {
-        log.accept("the state of the feed process is refused: " + why);
+        log.accept("the snapshot of the feed process is rejected: " + why);
     }
 
     private MarketState confirmed(MarketState state, LongSupplier newest, Consumer<String> refusal) {

@@ -152,7 +152,7 @@ public final class MarketRoutes {
             throw new ApiException(
                     404,
                     RejectReason.UNKNOWN_INSTRUMENT.name(),
-                    "no asset has the ticker or id " + ApiException.quote(tickerOrId) + "; " + Routes.PREFIX
+                    "no instrument has the ticker or id " + ApiException.quote(tickerOrId) + "; " + Routes.PREFIX
                             + "/assets/all lists them",
                     field);
         }

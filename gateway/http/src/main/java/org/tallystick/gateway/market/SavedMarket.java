@@ -114,7 +114,7 @@ public final class SavedMarket {
 
     /** Deletes the file, and says why. */
     void refuse(String why) {
-        log.accept("the saved state in " + file + " is refused and rebuilt: " + why);
+        log.accept("the saved snapshot in " + file + " is rejected and rebuilt: " + why);
         IoUtil.delete(file.toFile(), true);
     }
 

@@ -80,7 +80,7 @@ record ShardCommands(ShardDirectory directory, ShardReplies replies) {
                                 done.stream().map(ShardReply::slot).toList()) + ", but not confirmed by "
                         + ShardDirectory.numbers(
                                 missed.stream().map(ShardReply::slot).toList())
-                        + ". Repeat the request when that is mended. "
+                        + ". Repeat the request when that is fixed. "
                         + missed.get(0).error().code() + ": "
                         + missed.get(0).error().getMessage());
         missed.forEach(

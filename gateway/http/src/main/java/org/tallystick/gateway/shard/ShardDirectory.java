@@ -48,7 +48,7 @@ final class ShardDirectory implements ShardFeeds {
     /** {@return the shard of the parameter {@code shard}, or null} */
     ShardSlot named(Call call) {
         if (call.query().containsKey(SHARD) && call.body().hasNonNull(SHARD)) {
-            throw ApiException.badValue(SHARD, "shard stands in the query and in the body");
+            throw ApiException.badValue(SHARD, "shard is in both the query and the body");
         }
         return call.param(SHARD) == null ? null : slot(number(call.param(SHARD)));
     }
@@ -163,7 +163,7 @@ final class ShardDirectory implements ShardFeeds {
         }
         if (holders.size() > 1) {
             throw onSeveral(
-                    "the asset " + quoted + " is on " + numbers(holders)
+                    "the instrument " + quoted + " is on " + numbers(holders)
                             + ". Name one with shard; an order's id needs none",
                     field,
                     holders);
@@ -187,7 +187,7 @@ final class ShardDirectory implements ShardFeeds {
                 .orElseGet(() -> new ApiException(
                         404,
                         UNKNOWN_INSTRUMENT,
-                        "no asset has the ticker or id " + quoted + "; " + Routes.PREFIX + "/assets/all lists them",
+                        "no instrument has the ticker or id " + quoted + "; " + Routes.PREFIX + "/assets/all lists them",
                         field));
         away.forEach(
                 slot -> error.body().withArrayProperty(ShardReplies.MISSING).add(slot.number()));

@@ -91,7 +91,7 @@ public final class ShardRoutes implements Request.Handler, AutoCloseable {
                 ? null
                 : directory.all.stream()
                         .map(slot -> "shard " + slot.number() + ": " + slot.reason())
-                        .collect(Collectors.joining("; ", "all shards are away (", ")"));
+                        .collect(Collectors.joining("; ", "all shards are unavailable (", ")"));
     }
 
     @Override

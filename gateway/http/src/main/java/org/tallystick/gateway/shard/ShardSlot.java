@@ -146,7 +146,7 @@ public final class ShardSlot {
     /** The refusal of a request that needs this shard. The subject may be empty. */
     ApiException away(String subject) {
         ApiException error = new ApiException(
-                503, "SHARD_AWAY", "shard " + number + subject + " is away: " + reason() + "; nothing was done");
+                503, "SHARD_AWAY", "shard " + number + subject + " is unavailable: " + reason() + "; nothing was done");
         error.body().put(ShardDirectory.SHARD, number);
         return error;
     }

@@ -39,7 +39,7 @@ record ChannelName(ChannelKind kind, String ticker, Timescale interval, int acco
                                         .map(ChannelKind::text)
                                         .collect(Collectors.joining(", "))));
         if (!kind.isOfAsset() && request.hasNonNull("asset")) {
-            throw ApiException.badValue("asset", "the channel " + text + " covers all assets: leave out asset");
+            throw ApiException.badValue("asset", "the channel " + text + " covers all instruments: leave out asset");
         }
         if (!kind.isOfAccount() && request.hasNonNull("account")) {
             throw ApiException.badValue(

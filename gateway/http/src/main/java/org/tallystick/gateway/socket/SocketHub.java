@@ -231,8 +231,8 @@ public final class SocketHub implements AutoCloseable {
                         .put(
                                 "message",
                                 leave == CloseCode.STOPPING
-                                        ? "this gateway stops: resume at another one"
-                                        : "the exchange has another history: drop all that you have, and subscribe without resume"));
+                                        ? "this gateway is shutting down: resume at another one"
+                                        : "the exchange's history has diverged: drop all that you have, and subscribe without resume"));
         long beginNs = System.nanoTime();
         Set<Subscriber> told = new HashSet<>();
         do {

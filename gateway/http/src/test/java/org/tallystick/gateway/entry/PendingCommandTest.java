@@ -36,7 +36,7 @@ class PendingCommandTest {
             CompletableFuture<?> cancel = submit(client, PendingCommand.Kind.CANCEL);
 
             assertEquals(503, refused.status());
-            assertEquals("ALICE has 1024 requests under way; nothing was done", refused.getMessage());
+            assertEquals("ALICE has 1024 requests in flight; nothing was done", refused.getMessage());
             assertFalse(cancel.isDone());
             client.abandon();
             assertEquals(

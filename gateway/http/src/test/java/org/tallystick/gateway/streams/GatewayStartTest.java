@@ -127,7 +127,7 @@ final class GatewayStartTest {
         }
         buy();
         try (Gateway second = start(fixture.admin(), folder)) {
-            assertAnswersAsTheSteadyOne(second, folder, "going on from the saved state");
+            assertAnswersAsTheSteadyOne(second, folder, "continuing from the saved snapshot");
             assertFalse(log.toString().contains("rebuilt"), log::toString);
         }
 
@@ -141,7 +141,7 @@ final class GatewayStartTest {
             new SavedMarket(folder, log::add).save(other.market);
         }
         try (Gateway third = start(fixture.admin(), folder)) {
-            assertAnswersAsTheSteadyOne(third, folder, "is refused and rebuilt");
+            assertAnswersAsTheSteadyOne(third, folder, "is rejected and rebuilt");
         }
     }
 
@@ -156,7 +156,7 @@ final class GatewayStartTest {
             feed.ready().join();
             try (Gateway late = start(new WithFeed(admin, address), folder)) {
                 buy();
-                assertAnswersAsTheSteadyOne(late, folder, "starting from a feed process's state");
+                assertAnswersAsTheSteadyOne(late, folder, "starting from a feed process's snapshot");
             }
         }
         assertTrue(new SavedMarket(folder, log::add).load(8).start().isWhole());

@@ -239,7 +239,7 @@ class MarketHistoryTest {
         EngineDay other = EngineDay.empty();
         other.trade(3, 10_00);
         assertStarts(other, killed, "3", "more than the stream");
-        assertStarts(day, killed, "1, 2", "another history");
+        assertStarts(day, killed, "1, 2", "a diverged history");
         Files.writeString(killed.resolve("history-0.duckdb"), "no database");
         assertStarts(other, killed, "3", "is rebuilt");
     }

@@ -182,7 +182,7 @@ final class MoneyTest extends MoneyFixture {
                 "400 BAD_VALUE clearing.makerFeePpm 0", refusal(defineAsset("5", future + "],'makerFeePpm':1"), bound));
         assertEquals(
                 "400 FRACTIONAL_VALUE tickSize A lot at one tick is worth 0.005 " + usd
-                        + ", which is no multiple of 0.01.",
+                        + ", which is not a multiple of 0.01.",
                 refusal(defineAsset("0.005", future + "]"), "message"));
         defineAsset("5", future + "]").ok();
         assertEquals("409 DUPLICATE_ID ticker", defineAsset("5", future + "]").error());

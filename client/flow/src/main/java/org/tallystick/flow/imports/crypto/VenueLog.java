@@ -213,7 +213,7 @@ final class VenueLog implements VenueSource {
     public List<String> remarks() {
         List<String> remarks = lines.remarks();
         if (others > 0) {
-            remarks.add("messages of other channels, passed over: " + others);
+            remarks.add("messages of other channels, skipped: " + others);
         }
         return remarks;
     }

@@ -75,7 +75,7 @@ public final class FixValues {
             throw new RefusedRequestException(ofMoreDecimals, "tag " + tag + " has " + decimals + " decimals at most");
         }
         if (!DecimalText.isNumber(units)) {
-            throw new RefusedRequestException(RejectReason.BAD_VALUE, "tag " + tag + " is no number of 63 bits");
+            throw new RefusedRequestException(RejectReason.BAD_VALUE, "tag " + tag + " is not a number of 63 bits");
         }
         return units;
     }

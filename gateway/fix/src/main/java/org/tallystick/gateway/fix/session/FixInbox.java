@@ -81,7 +81,7 @@ final class FixInbox implements FixProtocol.Listener {
     /** FIX passes over a garbled message. The next one shows the gap. */
     private void onGarbled(String why, boolean isTooLong) {
         services.metrics().count(FixMetrics.Counted.MESSAGES_GARBLED);
-        onEvent("passes over a garbled message: " + why);
+        onEvent("skips a garbled message: " + why);
         garbled++;
         if (isTooLong) {
             onEnd(why);

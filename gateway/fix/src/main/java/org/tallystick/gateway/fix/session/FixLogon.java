@@ -53,7 +53,7 @@ record FixLogon(
         String name = compId.equals(participant) ? "" : compId.substring(participant.length() + 1);
         require(
                 compId.equals(participant) || name.matches("[!-~]{1," + MOST_NAME_LENGTH + "}"),
-                "a session's name has 1 to " + MOST_NAME_LENGTH + " printable characters without blanks");
+                "a session's name has 1 to " + MOST_NAME_LENGTH + " printable characters without spaces");
         checkTerms(message);
         long mode = message.isSetField(FixFields.CANCEL_ON_DISCONNECT)
                 ? FixFields.number(message, FixFields.CANCEL_ON_DISCONNECT)
@@ -69,7 +69,7 @@ record FixLogon(
                 message, credential, compId, name, CancelOnDisconnect.get((short) mode), Duration.ofMillis(windowMs));
         require(
                 mode == 0 || logon.mayTrade(),
-                "cancel-on-disconnect needs the role trade, and a session that is no drop copy");
+                "cancel-on-disconnect needs the role trade, and a session that is not a drop copy");
         require(!logon.isDropCopy() || credential.mayRead(), "a drop copy needs the role view, read, trade or risk");
         return logon;
     }

@@ -15,8 +15,8 @@ public final class FixMetrics {
         MESSAGES_RECEIVED("Messages of clients"),
         MESSAGES_SENT("Messages to clients, resent ones included"),
         MESSAGES_RESENT("Messages that were sent again"),
-        MESSAGES_GARBLED("Runs of bytes that were no message"),
-        REQUESTS_REFUSED("Requests that the gateway itself refused"),
+        MESSAGES_GARBLED("Runs of bytes that were not a message"),
+        REQUESTS_REFUSED("Requests that the gateway itself rejected"),
         REPORTS_RECOVERED("Reports that came from the history, because the ring had dropped them"),
         RECOVERIES_FAILED("Searches of the history that may have missed reports"),
         SLOW_CLIENTS("Sessions that were closed because they did not read");

@@ -173,7 +173,7 @@ final class FixSession {
     private void onExchangeLost() {
         Enum<?> reason = attachment.session.endReason();
         if (reason instanceof RejectReason && reason != RejectReason.STALE_ATTACH_ID) {
-            PendingLogon.tell(logon.compId(), "the exchange refuses the session: " + reason, socket, services);
+            PendingLogon.tell(logon.compId(), "the exchange rejectes the session: " + reason, socket, services);
             detach();
         } else if (reason == TerminationReason.SUPERSEDED || reason == RejectReason.STALE_ATTACH_ID) {
             abort("another connection has the session");
@@ -207,7 +207,7 @@ final class FixSession {
     private int logOn() {
         if (outbox.lastNumber() == 0) {
             if (socket.isClosed()) {
-                end("the client has gone");
+                end("the client has disconnected");
             }
             return 0;
         }
@@ -225,7 +225,7 @@ final class FixSession {
                 inbox.read(protocol, () -> ending == null && line.hasRoom() && isKeepingUp() && outbox.takesResend());
         // What it sent before it went still counts, unless that would delay the cancel of its orders.
         if (isClosed && (inbox.hasReadAll() || line.isWaiting() || !isKeepingUp() || !outbox.takesResend())) {
-            end("the client has gone");
+            end("the client has disconnected");
         }
         return count;
     }
@@ -274,7 +274,7 @@ final class FixSession {
         } else if (nowNs - connectedNs >= GONE_NS) {
             // Under a throttle, what it has left behind could delay the cancel of its orders for minutes.
             line.dropUnsent();
-            end("the client has gone");
+            end("the client has disconnected");
         }
         if (inbox.hasReadAll()) {
             protocol.onTimer();

@@ -265,7 +265,7 @@ final class PendingLogon {
 
     void onClosed() {
         if (!isRefused) {
-            drop("the client has gone");
+            drop("the client has disconnected");
         }
     }
 

@@ -88,7 +88,7 @@ class LogonTest {
             ALICE; 98=0|554=$; the Logon is invalid: Required tag missing*
             ALICE; 98=1|108=0|554=$; EncryptMethod(98) must be 0
             ALICE; 98=0|108=3601|554=$; HeartBtInt(108) must be 0 to 3600
-            ALICE.a b; 98=0|108=0|554=$; a session's name has 1 to 19 printable characters without blanks
+            ALICE.a b; 98=0|108=0|554=$; a session's name has 1 to 19 printable characters without spaces
             ALICE; 98=0|108=0|554=$|35002=5; the Logon is invalid: Value is incorrect*
             ALICE; 98=0|108=0|554=$|35003=3600001; CancelOnDisconnectWindow(35003) must be 0 to 3600000 ms
             ALICE.drop; 98=0|108=0|554=$|35002=1; cancel-on-disconnect needs the role trade*
@@ -275,7 +275,7 @@ class LogonTest {
                 case "logout" -> client.logOut();
                 case "stop" -> {
                     gateway.close();
-                    expectLogout(client, "the gateway stops; log on at another");
+                    expectLogout(client, "the gateway is shutting down; log on at another");
                 }
                 default -> drop(client);
             }
@@ -320,7 +320,7 @@ class LogonTest {
         try (RawFixClient only = venue.client("ALICE.only").logOn(gateway);
                 RawFixClient more = venue.client("ALICE.more").connect(gateway)) {
             more.sendLogon();
-            expectLogout(more, "the gateway has no room for another session of this participant; try another gateway");
+            expectLogout(more, "the gateway has no capacity for another session of this participant; try another gateway");
             more.connect(gateway).send("A", "98=0|108=0554=hush|553=" + more.token);
             more.expect("35=5");
             only.sendBytes("8=FIX.4.4|9=5|35=A|554=hush|10=000|");
