@@ -12,7 +12,7 @@ count=0
 while IFS= read -r file || [[ -n $file ]]; do
     count=$((count + 1))
     if [[ ! -f $file ]]; then
-        echo "$list names '$file', which is no file. Remove the line, or correct it if the file has moved." >&2
+        echo "$list names '$file', which is not a file. Remove the line, or correct it if the file has moved." >&2
         status=1
     fi
 done <"$list"

@@ -1,4 +1,4 @@
-# docs/deployment.md goes from these values to the first trade. values.schema.json refuses any other key.
+# docs/deployment.md goes from these values to the first trade. values.schema.json rejects any other key.
 
 image:
   # Build it from the Dockerfile, and push it to a registry of yours.
@@ -92,7 +92,7 @@ fix:
 feed:
   replicas: 2
   heap: 1g
-  # How long past reports are kept, such as 30d. Empty for ever.
+  # How long past reports are kept, such as 30d. Empty keeps them forever.
   keep: ""
   extraArgs: []
   storage: {size: 100Gi, className: ""}
@@ -115,7 +115,7 @@ backup:
 seal:
   enabled: true
   heap: 256m
-  # Begins the origin of the checkpoints, such as exchange.example.com.
+  # Prefix of the origin of the checkpoints, such as exchange.example.com.
   name: tallystick
   extraArgs: []
   storage: {size: 10Gi, className: ""}
@@ -137,7 +137,7 @@ networkPolicy:
   enabled: true
   # Who reaches order entry, archive and feed, beside pods of this namespace with the label tallystick.org/client=RELEASE.
   clients: []
-  # Who reaches the HTTP and FIX gateways. Empty for everybody.
+  # Who reaches the HTTP and FIX gateways. Empty keeps them foreverybody.
   users: []
   # Who reads the metrics.
   monitoring:

@@ -8,7 +8,7 @@
 #   joins_frames: only you know whether older readers follow the event stream.
 #   cluster_commit_position_bytes, archive_position_bytes: scrapes are not simultaneous. TallystickNodeLags covers them.
 #   messages_delayed_total: a short burst raises it. TallystickFlood covers a flood.
-#   live_orders: TallystickBoundNear compares them with their bound.
+#   live_orders: TallystickBoundNear compares them with their capacity limit.
 #   snapshot_timestamp_seconds: by default, snapshots follow the length of the log, as TallystickSnapshotOld does.
 #   leader: it names the leader. TallystickNoLeader asks for its role.
 #   backup_last_run_timestamp_seconds, backup_last_event, backup_size_bytes, backup_snapshots: no value is wrong.
@@ -34,7 +34,7 @@ groups:
           > count by (namespace, exchange, shard) (tallystick_healthy)
         for: 3m
         labels: {severity: critical}
-        annotations: {summary: "A member is gone. Another failure may stop the exchange."}
+        annotations: {summary: "A member is down. Another failure may stop the exchange."}
       - alert: TallystickProcessDown
         expr: up{job="tallystick"} == 0
         for: 3m
@@ -59,7 +59,7 @@ groups:
         expr: tallystick_cluster_election_state != 17
         for: 2m
         labels: {severity: warning}
-        annotations: {summary: "The node is still in an election, or still catches up."}
+        annotations: {summary: "The node is still in an election, or is still catching up."}
       - alert: TallystickElectionsRepeat
         expr: |-
           max by (namespace, exchange, shard) (delta(tallystick_cluster_term[15m])) > 4
@@ -77,7 +77,7 @@ groups:
           and on (namespace, exchange, shard) changes(tallystick_event_sequence[2m]) > 1
         for: 1m
         labels: {severity: warning}
-        annotations: {summary: "The events of a ready member stand still while those of another go on."}
+        annotations: {summary: "The events of a ready member have stalled while another's continue."}
       - alert: TallystickNodeLags
         expr: tallystick_log_lag_bytes > 2 ^ 20 or tallystick_event_recording_lag_bytes > 2 ^ 20
         for: 2m
@@ -123,7 +123,7 @@ groups:
         expr: tallystick_heap_needed_bytes > tallystick_heap_max_bytes or tallystick_heap_needed_bytes > tallystick_machine_memory_bytes
         for: 5m
         labels: {severity: warning}
-        annotations: {summary: "The bounds of the genesis allow more than the memory holds. /ready names the heap to set."}
+        annotations: {summary: "The capacity limits of the genesis allow more than the memory holds. /ready names the heap to set."}
       - alert: TallystickHeapFull
         expr: min_over_time(tallystick_heap_used_bytes[15m]) > 0.6 * tallystick_heap_max_bytes
         labels: {severity: critical}
@@ -139,7 +139,7 @@ groups:
           or tallystick_bound_auction_orders_ratio > 0.8
         for: 1m
         labels: {severity: warning}
-        annotations: {summary: "A bound of the genesis is {{ $value | humanizePercentage }} used. From 90 % on, large participants are refused."}
+        annotations: {summary: "A capacity limit is {{ $value | humanizePercentage }} used. From 90 % on, large participants are rejected."}
       - alert: TallystickBoundReached
         expr: |-
           max by (namespace, exchange, shard) (
@@ -147,7 +147,7 @@ groups:
             or (tallystick_rejects_total{reason="BOUND_REACHED"} unless tallystick_rejects_total{reason="BOUND_REACHED"} offset 5m)
           )
         labels: {severity: warning}
-        annotations: {summary: "A request was refused at a bound."}
+        annotations: {summary: "A request was rejected at a capacity limit."}
       - alert: TallystickReportRingsFull
         expr: max by (namespace, exchange, shard) (tallystick_ring_bytes >= tallystick_ring_bytes_bound > 0)
         for: 5m
@@ -173,7 +173,7 @@ groups:
           or tallystick_timer_time_max_seconds > 0.1 and delta(tallystick_timer_time_max_seconds[10m]) > 0
           or tallystick_snapshot_duration_seconds > 0.5 and changes(tallystick_snapshot_duration_seconds[10m]) > 0
         labels: {severity: warning}
-        annotations: {summary: "The market stood still for {{ $value | humanizeDuration }}."}
+        annotations: {summary: "The market stalled for {{ $value | humanizeDuration }}."}
       - alert: TallystickSnapshotOld
         expr: tallystick_log_position_bytes - tallystick_snapshot_log_position_bytes > 2 * 128 * 2 ^ 20
         for: 10m
@@ -197,7 +197,7 @@ groups:
         expr: increase(tallystick_cluster_client_timeouts_total[5m]) > 0
         for: 15m
         labels: {severity: info}
-        annotations: {summary: "Connections keep ending without a word from their clients."}
+        annotations: {summary: "Connections keep timing out."}
       - alert: TallystickAccessRefused
         expr: |-
           increase(tallystick_access_refused_total[5m]) > 0
@@ -208,12 +208,12 @@ groups:
       - alert: TallystickForeignMessages
         expr: tallystick_foreign_messages_total > 0
         labels: {severity: critical}
-        annotations: {summary: "Somebody has sent messages in another's name. The node's log has the address."}
+        annotations: {summary: "Messages with a forged sender have arrived. The node's log has the address."}
       - alert: TallystickManyRejects
         expr: max by (namespace, exchange, shard, reason) (rate(tallystick_rejects_total{reason=~"LIMIT_EXCEEDED|PRICE_COLLAR|BLOCKED"}[2m])) > 10
         for: 3m
         labels: {severity: warning}
-        annotations: {summary: "Many orders get {{ $labels.reason }}. A program runs wild, or a limit is wrong."}
+        annotations: {summary: "Many orders get {{ $labels.reason }}. A program has a fault, or a limit is wrong."}
       - alert: TallystickFlood
         expr: |-
           min_over_time(tallystick_messages_waiting[1m]) > 0
@@ -259,12 +259,12 @@ groups:
           max by (namespace, exchange, shard) (increase(tallystick_runs_total[15m])) == 0
           and max by (namespace, exchange, shard) (increase(tallystick_runs_total[1h])) > 3
         labels: {severity: warning}
-        annotations: {summary: "Marks have stopped. If a derivative still trades, its losses are not collected."}
+        annotations: {summary: "Mark prices have stopped. If a derivative still trades, its losses are not collected."}
       - alert: TallystickManyCloseOuts
         expr: min by (namespace, exchange, shard) (increase(tallystick_close_outs_total[5m])) > 10
         for: 1m
         labels: {severity: warning}
-        annotations: {summary: "Many positions were closed out. Check the mark and the pools."}
+        annotations: {summary: "Many positions were liquidated. Check the mark price and the insurance funds."}
       - alert: TallystickDeleveraging
         expr: min by (namespace, exchange, shard) (increase(tallystick_deleveragings_total[10m])) > 0
         for: 1m
@@ -284,7 +284,7 @@ groups:
         expr: min by (namespace, exchange, shard) (tallystick_prices_held) > 0
         for: 30s
         labels: {severity: critical}
-        annotations: {summary: "The price guard holds a price. Fix the feed, or run 'tally money confirm'."}
+        annotations: {summary: "The price guard holds a price. Fix the price feed, or run 'tally money confirm'."}
       - alert: TallystickReferencesNearCapacity
         expr: max by (namespace, exchange, shard) (tallystick_bound_operator_references_ratio > 0.8 or tallystick_bound_trader_references_ratio > 0.8)
         for: 1m
@@ -321,7 +321,7 @@ groups:
         expr: max by (namespace, exchange, shard) (max_over_time(tallystick_backup_runs[1d])) unless max by (namespace, exchange, shard) (tallystick_backup_runs)
         for: 10m
         labels: {severity: critical}
-        annotations: {summary: "The backup process is gone."}
+        annotations: {summary: "The backup process is down."}
   - name: tallystick-fix
     rules:
       - alert: TallystickFixDisconnected
