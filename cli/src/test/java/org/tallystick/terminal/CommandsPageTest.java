@@ -27,7 +27,8 @@ final class CommandsPageTest {
     private static final String CONNECTION = "as|cluster|feed|key|members|shard|shard-file|timeout";
 
     /** Options, and words that Markdown would take for markup. */
-    private static final Pattern CODE = Pattern.compile("<!--.*?-->|(?<![\\w-])--[a-z][\\w-]*|[\\w/.-]*[<*~$][\\w<>*~/.?=-]*[\\w>*]");
+    private static final Pattern CODE =
+            Pattern.compile("<!--.*?-->|(?<![\\w-])--[a-z][\\w-]*|[\\w/.-]*[<*~$][\\w<>*~/.?=-]*[\\w>*]");
 
     private static final String INTRODUCTION = """
             # Command reference
@@ -68,7 +69,8 @@ final class CommandsPageTest {
     void shouldDescribeEveryCommand() throws IOException {
         children(tally).forEach(this::addIndexRow);
         descendants(tally).forEach(this::addCommand);
-        page.append("\n## Shared options\n\nIf a command lists one of these options, or exit codes, its own entry applies.\n");
+        page.append("\n## Shared options\n\nIf a command lists one of these options, or exit codes, its own"
+                + " entry applies.\n");
         for (OptionSet set : shared) {
             page.append("\n### " + set.title() + "\n" + table(set.rows().values().stream()) + set.exitCodes());
         }
@@ -135,7 +137,8 @@ final class CommandsPageTest {
             if (set.isPartOf(own)) {
                 own.values().removeAll(set.rows().values());
                 boolean sharesCodes = !exitCodes.isEmpty() && exitCodes.equals(set.exitCodes());
-                links.add(link(set.title().toLowerCase(Locale.ROOT) + (sharesCodes ? " and exit codes" : ""), set.title()));
+                links.add(link(
+                        set.title().toLowerCase(Locale.ROOT) + (sharesCodes ? " and exit codes" : ""), set.title()));
                 exitCodes = sharesCodes ? "" : exitCodes;
             }
         }
@@ -188,7 +191,8 @@ final class CommandsPageTest {
     }
 
     private static String text(String... lines) {
-        String text = String.join(" ", lines).replace("%n", " ").replace("%%", "%").replaceAll("\\s+", " ");
+        String text =
+                String.join(" ", lines).replace("%n", " ").replace("%%", "%").replaceAll("\\s+", " ");
         return CODE.matcher(text.strip()).replaceAll("`$0`");
     }
 

@@ -58,7 +58,9 @@ final class HelmChartTest {
     @Test
     void shouldOfferEachCapacityLimit() throws IOException {
         assertEquals(
-                JSON.valueToTree(Arrays.stream(CapacityLimit.values()).map(limit -> limit.field).toList()),
+                JSON.valueToTree(Arrays.stream(CapacityLimit.values())
+                        .map(limit -> limit.field)
+                        .toList()),
                 JSON.readTree(CHART.resolve("values.schema.json").toFile())
                         .at("/properties/setup/properties/limits/propertyNames/enum"));
     }

@@ -54,7 +54,11 @@ class ModuleArrowsTest {
             new Arrows("gateway/common", "gateway-common", "codecs client-api", "io.prometheus org.slf4j" + JACKSON),
             new Arrows("gateway/feed", "feed", "codecs client-api gateway-common", ""),
             new Arrows("gateway/fix", "fix", "codecs client-api gateway-common", "quickfix org.apache.mina org.slf4j"),
-            new Arrows("gateway/http", "gateway", "codecs client-api admin store gateway-common", "org.eclipse.jetty" + JACKSON),
+            new Arrows(
+                    "gateway/http",
+                    "gateway",
+                    "codecs client-api admin store gateway-common",
+                    "org.eclipse.jetty" + JACKSON),
             new Arrows(
                     "perf",
                     "perf",

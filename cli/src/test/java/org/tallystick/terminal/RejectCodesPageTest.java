@@ -48,7 +48,9 @@ final class RejectCodesPageTest {
                 "## Cancel reasons",
                 known(CancelReason.values())
                         .map(each -> row(
-                                describe(each, each.value()), rule("OrderCancelled", each), older(each, each.value()))));
+                                describe(each, each.value()),
+                                rule("OrderCancelled", each),
+                                older(each, each.value()))));
         page = withRows(
                 page,
                 "## Termination reasons",
@@ -94,9 +96,12 @@ final class RejectCodesPageTest {
         List<String> substitutes = new ArrayList<>();
         WireMessage report = SCHEMA.message("ExecutionReport");
         int offset = MessageHeaderEncoder.ENCODED_LENGTH
-                + report.field(code instanceof CancelReason ? "cancelReason" : "rejectReason").offset();
+                + report.field(code instanceof CancelReason ? "cancelReason" : "rejectReason")
+                        .offset();
         UnsafeBuffer bytes = new UnsafeBuffer(new byte[1024]);
-        new ExecutionReportEncoder().wrapAndApplyHeader(bytes, 0, new MessageHeaderEncoder()).taggedTermsCount(0);
+        new ExecutionReportEncoder()
+                .wrapAndApplyHeader(bytes, 0, new MessageHeaderEncoder())
+                .taggedTermsCount(0);
         bytes.putByte(offset, (byte) number);
         int newer = number;
         for (int version = Rules.NEWEST.schemaVersion(); version >= 0; version--) {

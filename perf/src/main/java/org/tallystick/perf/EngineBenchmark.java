@@ -47,8 +47,7 @@ public record EngineBenchmark(
 
     @Override
     public void run(Path folder, BenchNotes notes, Listener listener) {
-        notes.remark(
-                "%,d operations a round, %d rounds; figures are of the thread's CPU time", operations, rounds);
+        notes.remark("%,d operations a round, %d rounds; figures are of the thread's CPU time", operations, rounds);
         notes.remark("service times include %d ns for reading the clock", BookComparison.clockNs());
         notes.remark(
                 "accounts: %,d; the whole engine gets up to %d commands at once, and single ones for service times",

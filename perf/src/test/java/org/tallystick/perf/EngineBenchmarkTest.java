@@ -65,7 +65,18 @@ final class EngineBenchmarkTest {
     void shouldJudgeTheMarketOfAProfileAndDrawTheCostOfDepth() throws Exception {
         BenchNotes notes = BenchNotes.begin("engine", dir);
 
-        new EngineBenchmark(List.of(FlowProfile.EQUITY), List.of(100L, 3_000L), List.of(1L, 5L), 2_000, 1, 3, false, 0, EngineBenchmark.ACCOUNTS, MessageLimits.MAX_BUNDLE_COUNT, false)
+        new EngineBenchmark(
+                        List.of(FlowProfile.EQUITY),
+                        List.of(100L, 3_000L),
+                        List.of(1L, 5L),
+                        2_000,
+                        1,
+                        3,
+                        false,
+                        0,
+                        EngineBenchmark.ACCOUNTS,
+                        MessageLimits.MAX_BUNDLE_COUNT,
+                        false)
                 .run(null, notes, (stage, unit, done, total) -> {});
 
         BenchRun run = notes.finish();

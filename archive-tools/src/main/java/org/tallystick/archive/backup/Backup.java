@@ -83,10 +83,10 @@ public final class Backup implements NodeSource {
         }
         folder.checkComplete(run);
         if (!folder.dataFiles(run + 1).isEmpty() && folder.newestRun() == run) {
-            progress.onNotice(
-                    folder.manifestFile(run + 1) + " is missing, though that increment has data: it has not finished, or its"
-                            + " manifest was not copied. The backup ends with increment " + run + ", at event "
-                            + folder.manifest(run).eventSeq());
+            progress.onNotice(folder.manifestFile(run + 1)
+                    + " is missing, though that increment has data: it has not finished, or its"
+                    + " manifest was not copied. The backup ends with increment " + run + ", at event "
+                    + folder.manifest(run).eventSeq());
         }
         return new Backup(folder, run);
     }

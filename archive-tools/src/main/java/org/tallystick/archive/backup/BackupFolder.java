@@ -30,7 +30,8 @@ final class BackupFolder {
     static final String LOCK = "lock";
 
     static final String ADVICE =
-            ". Fetch the file again from another copy of the backup. To read only the increments before it, add --last-complete";
+            ". Fetch the file again from another copy of the backup. To read only the increments before"
+                    + " it, add --last-complete";
 
     private static final int MANIFESTS_KEPT = 1024;
     private static final int RUN_DIGITS = 9;

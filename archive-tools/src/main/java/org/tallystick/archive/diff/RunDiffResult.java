@@ -92,7 +92,8 @@ public record RunDiffResult(
         }
         if (different() > 0) {
             lines.add(format(
-                    "orders filled to a different quantity: %,d%s", ordersFilled, areAllOrdersCounted ? "" : " or more"));
+                    "orders filled to a different quantity: %,d%s",
+                    ordersFilled, areAllOrdersCounted ? "" : " or more"));
         }
         for (Volume volume : volumes) {
             lines.add(format(

@@ -54,10 +54,11 @@ public record RecordedEvents(NodeSource node) {
         to.checkCluster(EventReader.clusterId(node));
         long lastSeq = lastSeq();
         if (lastSeq < to.lastSeq()) {
-            throw new ExportException(
-                    "the event stream of " + node.name() + " ends with event " + lastSeq
-                            + ", the store was fed up to event " + to.lastSeq()
-                            + ": name a node that has recorded more. If the cluster was restored from a backup, its history has diverged: keep this store, and export into another one");
+            throw new ExportException("the event stream of " + node.name() + " ends with event " + lastSeq
+                    + ", the store was fed up to event " + to.lastSeq()
+                    + ": name a node that has recorded more. If the cluster was restored from a"
+                    + " backup, its history has diverged: keep this store, and export into another"
+                    + " one");
         }
         reader.seekSeq(to.place().nextSeq());
         to.checkHistory(reader.place());

@@ -98,7 +98,8 @@ public record BookText(BookAt at, PrintWriter out) {
     }
 
     private void sessions() {
-        TextTable rows = new TextTable("session", "attached", "next client", "next report", "cancel on disconnect", "window");
+        TextTable rows =
+                new TextTable("session", "attached", "next client", "next report", "cancel on disconnect", "window");
         for (BookAt.Attachment session : at.sessions()) {
             long windowMs = TimeUnit.NANOSECONDS.toMillis(session.cancelWindowNs());
             rows.row(

@@ -75,7 +75,8 @@ public record OrderLives(List<OrderLife> orders, List<Rejected> rejected, String
     }
 
     private static void print(OrderLife order, PrintWriter out) {
-        TextTable rows = new TextTable("engine time", "event", "log position", "price", "open", "filled", "what", "cause");
+        TextTable rows =
+                new TextTable("engine time", "event", "log position", "price", "open", "filled", "what", "cause");
         String noPrice = order.ordType() == OrdType.PEGGED ? "-" : "market";
         for (OrderLife.Step step : order.events()) {
             rows.row(

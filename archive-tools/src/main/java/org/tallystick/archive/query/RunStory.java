@@ -226,7 +226,8 @@ final class RunStory implements EventHandler {
                 payment()));
         if (parts.containsKey(Part.UNPAID) || parts.containsKey(Part.HAIRCUT)) {
             story.add(Text.of(
-                    "The losers paid %s, the insurance fund %s and the common fund %s. The winners were due %s, and got %s.",
+                    "The losers paid %s, the insurance fund %s and the common fund %s. The winners were"
+                            + " due %s, and got %s.",
                     money(Part.SUMS, "collected"),
                     value(Part.SUMS, "fromPool"),
                     value(Part.SUMS, "fromCommonPool"),
@@ -241,7 +242,8 @@ final class RunStory implements EventHandler {
         }
         if (parts.containsKey(Part.DELEVERAGING)) {
             story.add(Text.of(
-                    "With %s of spare cash for its position of %s, the account was number %,d in the queue. It gave up %s.",
+                    "With %s of spare cash for its position of %s, the account was number %,d in the"
+                            + " queue. It gave up %s.",
                     money(Part.DELEVERAGING, "spare"),
                     value(Part.DELEVERAGING, POSITION),
                     rank,
@@ -279,7 +281,8 @@ final class RunStory implements EventHandler {
                         : " Its other positions needed " + others.toPlainString()
                                 + " of it, for unsettled losses and maintenance" + (isCharged ? " or cover." : "."))
                 + Text.of(
-                        " So %s backed its position of %s, which is below the maintenance margin of %s. The liquidation account took %s, and the insurance fund got %s.",
+                        " So %s backed its position of %s, which is below the maintenance margin of %s."
+                                + " The liquidation account took %s, and the insurance fund got %s.",
                         value(Part.CLOSE_OUT, "backing"),
                         value(Part.CLOSE_OUT, POSITION),
                         value(Part.CLOSE_OUT, "maintenance"),
@@ -324,7 +327,8 @@ final class RunStory implements EventHandler {
     }
 
     private String house() {
-        String run = (closedOut == 0 ? "" : "The settlement cycle liquidated " + count(closedOut, "account") + ". ") + "The liquidation account ";
+        String run = (closedOut == 0 ? "" : "The settlement cycle liquidated " + count(closedOut, "account") + ". ")
+                + "The liquidation account ";
         String left = parts.containsKey(Part.LIQUIDATION_END)
                 ? liquidationEnd()
                 : ". Its position is now " + value(Part.HOUSE_POSITION, POSITION) + ".";

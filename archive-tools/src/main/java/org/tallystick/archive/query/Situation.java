@@ -242,7 +242,8 @@ final class Situation {
         }
         long bound = engine.venue().genesis().maxOpenOrders();
         return Text.of(
-                "The last %s%% of each capacity limit are a reserve for participants that stay within the guaranteed quota: beyond %,d live orders, that is %,d.",
+                "The last %s%% of each capacity limit are a reserve for participants that stay within the"
+                        + " guaranteed quota: beyond %,d live orders, that is %,d.",
                 DecimalText.toShortString(shares.reservePercent(), FieldKind.DECIMALS),
                 shares.common(bound),
                 shares.guaranteed(bound));

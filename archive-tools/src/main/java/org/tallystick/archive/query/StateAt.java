@@ -121,8 +121,8 @@ public record StateAt(Past past, LogReplay replay, String start, List<String> no
 
     void checkUndamaged() {
         if (replay.damage() != null) {
-            throw new StorageException("the log of " + past.node().name() + " cannot be read further: " + replay.damage()
-                    + ". tally log verify says what is wrong");
+            throw new StorageException("the log of " + past.node().name() + " cannot be read further: "
+                    + replay.damage() + ". tally log verify says what is wrong");
         }
     }
 

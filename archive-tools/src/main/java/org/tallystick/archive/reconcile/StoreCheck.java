@@ -126,7 +126,8 @@ public final class StoreCheck {
         String query = store.options().tables().stream()
                 .map(table -> "SELECT '%1$s' AS name FROM %1$s WHERE seq >= %2$s OR seq < 1"
                         .formatted(table.tableName(), nextSeq - (table.isOfEvents() ? 0 : 1)))
-                .collect(Collectors.joining(" UNION ALL ", "SELECT name, count(*) FROM (", ") o GROUP BY 1 ORDER BY 1"));
+                .collect(
+                        Collectors.joining(" UNION ALL ", "SELECT name, count(*) FROM (", ") o GROUP BY 1 ORDER BY 1"));
         try (Statement statement = store.connection().createStatement();
                 ResultSet row = statement.executeQuery(query)) {
             while (row.next()) {

@@ -111,7 +111,8 @@ final class SealFiles implements AutoCloseable {
         FileChannel file = FileChannel.open(folder.resolve(name), CREATE, WRITE);
         if (file.size() < length) {
             file.close();
-            throw new IllegalStateException(folder.resolve(name) + " is truncated. Put back a copy of the whole folder");
+            throw new IllegalStateException(
+                    folder.resolve(name) + " is truncated. Put back a copy of the whole folder");
         }
         return file.truncate(length).position(length);
     }

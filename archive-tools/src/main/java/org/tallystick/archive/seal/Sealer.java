@@ -118,9 +118,9 @@ public final class Sealer {
         } catch (ContradictingNodesException e) {
             throw new IllegalStateException(
                     e.getMessage() + ". The seal stops at event " + (frames.nextSeq() - 1)
-                            + ", and its checkpoints remain valid."
-                            + " If this is the right exchange and it was restored, notify the participants, and begin a new"
-                            + " tree: run this command with --generation " + (writer.generation() + 1),
+                            + ", and its checkpoints remain valid. If this is the right exchange and it was"
+                            + " restored, notify the participants, and begin a new tree: run this command with"
+                            + " --generation " + (writer.generation() + 1),
                     e);
         }
     }

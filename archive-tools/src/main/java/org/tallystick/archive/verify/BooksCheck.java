@@ -132,8 +132,7 @@ final class BooksCheck {
         }
         if (MessageVersions.events().ofValues(event.buffer(), event.offset(), event.length())
                 == MessageVersions.UNKNOWN) {
-            throw new Imbalance(
-                    "it has an invalid value: one that no enumeration has", "values that an engine gives");
+            throw new Imbalance("it has an invalid value: one that no enumeration has", "values that an engine gives");
         }
         try {
             books.onEvent(message, event);

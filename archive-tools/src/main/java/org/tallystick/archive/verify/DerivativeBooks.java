@@ -115,7 +115,8 @@ final class DerivativeBooks {
                 wide(event.buffer(), event.offset() + PositionChangedDecoder.settledValueEncodingOffset()));
         if (!stated.equals(position)) {
             throw new Imbalance(
-                    "the position is said to be " + text(stated), text(position) + ", by its changes and settlement cycles");
+                    "the position is said to be " + text(stated),
+                    text(position) + ", by its changes and settlement cycles");
         }
     }
 

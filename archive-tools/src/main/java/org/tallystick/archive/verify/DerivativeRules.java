@@ -171,7 +171,8 @@ final class DerivativeRules {
         Exposure house = exposures.house;
         if (house.lots.signum() != 0) {
             throw Imbalance.ofRule(
-                    "the liquidation account keeps a position of " + valuation.quantity(house.lots) + " in " + valuation.symbol,
+                    "the liquidation account keeps a position of " + valuation.quantity(house.lots) + " in "
+                            + valuation.symbol,
                     "none");
         }
         if (house.settledValue.compareTo(exposures.pool()) > 0) {

@@ -179,8 +179,8 @@ final class LogCheck {
         long id = term.leadershipTermId();
         if (term.termBaseLogPosition() != begin || term.logPosition() != end || id <= lastTerm) {
             unreadable(
-                    "it begins term " + id + " after term " + lastTerm + ", from " + term.termBaseLogPosition()
-                            + " to " + term.logPosition(),
+                    "it begins term " + id + " after term " + lastTerm + ", from " + term.termBaseLogPosition() + " to "
+                            + term.logPosition(),
                     "a later term, and its own place, " + begin + " to " + end);
         }
         lastTerm = id;

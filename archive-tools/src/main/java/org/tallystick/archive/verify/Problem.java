@@ -53,9 +53,7 @@ public enum Problem {
     SEGMENT_MISSING(DAMAGE, "a file of a recording is missing", Advice.RESEED),
     SEGMENT_LENGTH(DAMAGE, "a file of a recording has the wrong length", Advice.RESEED),
     SEGMENTS_SWAPPED(
-            DAMAGE,
-            "files of the archive are swapped",
-            "stop the node, swap the files' names, and verify again"),
+            DAMAGE, "files of the archive are swapped", "stop the node, swap the files' names, and verify again"),
     BACKUP_FILE_WRONG(
             DAMAGE,
             "a file of a backup is missing, truncated or changed",
@@ -104,7 +102,8 @@ public enum Problem {
     SEALED_EVENTS_MISSING(
             DIFFERENCE,
             "sealed events are missing",
-            "if this is a backup or a node that is behind, name a current node as well. Otherwise the record was truncated or restored after it was signed"),
+            "if this is a backup or a node that is behind, name a current node as well. Otherwise the"
+                    + " record was truncated or restored after it was signed"),
     TAIL_UNCOMMITTED(
             NOTE,
             "log that is not known to be committed",

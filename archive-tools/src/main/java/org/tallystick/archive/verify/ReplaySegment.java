@@ -107,7 +107,9 @@ final class ReplaySegment {
         if (isSkipped) {
             return "the running node has removed the snapshot of that place";
         }
-        return events.hasParted() ? "before that it gives different events than were recorded" : "it cannot be read there";
+        return events.hasParted()
+                ? "before that it gives different events than were recorded"
+                : "it cannot be read there";
     }
 
     private void replay(LogReplay replay, Work work) {

@@ -240,7 +240,9 @@ final class RunRules {
     void onTopUp() {
         unwinding();
         exposures.expectAmount(
-                "the insurance fund after the common fund's payment", exposures.pool(), exposures.house.unsettledLoss());
+                "the insurance fund after the common fund's payment",
+                exposures.pool(),
+                exposures.house.unsettledLoss());
     }
 
     void onLiquidationEnded(EventFields event) {
@@ -249,7 +251,8 @@ final class RunRules {
         if (spent.compareTo(unwinding.allowance) > 0) {
             throw Imbalance.ofRule(
                     "the liquidation account loses " + cover.asset.amount(spent) + " beyond the charges",
-                    "at most the " + cover.asset.amount(unwinding.allowance) + " that budget and insurance funds allow");
+                    "at most the " + cover.asset.amount(unwinding.allowance)
+                            + " that budget and insurance funds allow");
         }
         exposures.expectTicks("the deleveraging price", event.number(PRICE), unwinding.price);
         exposures.expectLots("the position of the liquidation account", event.exact(POSITION), unwinding.lots);
@@ -264,7 +267,9 @@ final class RunRules {
     private Unwinding unwinding() {
         checkLiquidated();
         if (unwinding == null) {
-            throw Imbalance.ofRule("the liquidation account acts in " + valuation.symbol, "a settlement cycle that gave it a position");
+            throw Imbalance.ofRule(
+                    "the liquidation account acts in " + valuation.symbol,
+                    "a settlement cycle that gave it a position");
         }
         return unwinding;
     }

@@ -101,7 +101,8 @@ class RunDiffTest {
                 result.different(),
                 result.changes().get(RunDiffResult.Change.FIRST_ONLY)
                         + result.changes().get(RunDiffResult.Change.SECOND_ONLY));
-        assertTrue(String.join("\n", result.lines()).contains(" may have a counterpart further away than the search went"));
+        assertTrue(String.join("\n", result.lines())
+                .contains(" may have a counterpart further away than the search went"));
     }
 
     @Test

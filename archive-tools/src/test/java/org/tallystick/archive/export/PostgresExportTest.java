@@ -46,7 +46,8 @@ final class PostgresExportTest extends StoreExportContract {
 
             ExportException failure = assertThrows(ExportException.class, () -> export(impatient, ExportOptions.ALL));
 
-            assertTrue(failure.getMessage().endsWith("is being fed by another process: only one at a time can do that"));
+            assertTrue(
+                    failure.getMessage().endsWith("is being fed by another process: only one at a time can do that"));
         }
         export(address(), ExportOptions.ALL);
         assertClean(address());

@@ -15,10 +15,16 @@ final class BackupMetrics {
 
     static String of(BackupJob.Status status) {
         return backup(status.newest())
-                .add("checked_timestamp_seconds", "When the backup last held all that a running node had, except for idle event blocks.", status.checkedAt() == null ? 0 : status.checkedAt().toEpochMilli() / 1e3)
+                .add(
+                        "checked_timestamp_seconds",
+                        "When the backup last held all that a running node had, except for idle event blocks.",
+                        status.checkedAt() == null ? 0 : status.checkedAt().toEpochMilli() / 1e3)
                 .add("read_bytes_total", "Bytes that this process copied from nodes.", status.bytesRead())
                 .add("written_bytes_total", "Bytes that this process added to the backup.", status.bytesWritten())
-                .add("failures_total", "Times that no node could be read, or the backup could not be written.", status.failures())
+                .add(
+                        "failures_total",
+                        "Times that no node could be read, or the backup could not be written.",
+                        status.failures())
                 .text();
     }
 
@@ -26,11 +32,20 @@ final class BackupMetrics {
     private static Metrics backup(Manifest newest) {
         boolean isNone = newest == null;
         return new Metrics("backup")
-                .add("last_run_timestamp_seconds", "When the last complete increment ended.", isNone ? 0 : Instant.parse(newest.createdAt()).toEpochMilli() / 1e3)
-                .add("record_timestamp_seconds", "Log time up to which the backup holds the record.", isNone ? 0 : newest.recordTime().toEpochMilli() / 1e3)
+                .add(
+                        "last_run_timestamp_seconds",
+                        "When the last complete increment ended.",
+                        isNone ? 0 : Instant.parse(newest.createdAt()).toEpochMilli() / 1e3)
+                .add(
+                        "record_timestamp_seconds",
+                        "Log time up to which the backup holds the record.",
+                        isNone ? 0 : newest.recordTime().toEpochMilli() / 1e3)
                 .add("last_event", "Number of the backup's last event.", isNone ? 0 : newest.eventSeq())
                 .add("size_bytes", "Bytes of the backup's data files.", isNone ? 0 : newest.totalBytes())
                 .add("runs", "Complete increments in the backup.", isNone ? 0 : newest.run())
-                .add("snapshots", "Snapshots in the backup.", isNone ? 0 : newest.allSnapshots().count());
+                .add(
+                        "snapshots",
+                        "Snapshots in the backup.",
+                        isNone ? 0 : newest.allSnapshots().count());
     }
 }

@@ -17,9 +17,8 @@ final class BackupOptions extends SharedOptions {
 
     @Option(
             names = "--last-complete",
-            description =
-                    "Use the increments before the first one with a missing or damaged file, instead of rejecting the backup."
-                            + " Reads all files to find it.")
+            description = "Use the increments before the first one with a missing or damaged file, instead of"
+                    + " rejecting the backup. Reads all files to find it.")
     private boolean takesLastComplete;
 
     Backup open(JobProgress progress) {

@@ -146,7 +146,9 @@ abstract class BenchmarkCommand extends TallyCommand {
 
     final void checkRising(String option, List<Long> values) {
         for (int i = 0; i < values.size(); i++) {
-            check(values.get(i) > (i == 0 ? 0 : values.get(i - 1)), option + " must be ascending, starting at 1 or more");
+            check(
+                    values.get(i) > (i == 0 ? 0 : values.get(i - 1)),
+                    option + " must be ascending, starting at 1 or more");
         }
     }
 

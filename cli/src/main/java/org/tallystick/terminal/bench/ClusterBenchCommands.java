@@ -36,7 +36,8 @@ final class ClusterBenchCommands {
             name = "failover",
             description = {
                 "Measures how long orders wait when the leader is killed.",
-                "Sends orders at a steady rate to a cluster of its own, kills the leader (kill -9) and measures the time",
+                "Sends orders at a steady rate to a cluster of its own, kills the leader (kill -9) and"
+                        + " measures the time",
                 "until orders are acknowledged again. Then it starts the killed node, waits until it takes part, and",
                 "kills the next leader. Every order must be acknowledged once and in order, and all nodes must record",
                 "the same."

@@ -91,8 +91,9 @@ final class EngineCommands {
                 paramLabel = "ACCOUNTS",
                 arity = "0..1",
                 fallbackValue = "1024",
-                description =
-                        "Also compares market and whole engine with and without cleared spot, and the cleared engine with exchange-core's whole pipeline. The orders are of this many accounts, a power of two; default: 1024.")
+                description = "Also compares market and whole engine with and without cleared spot, and the"
+                        + " cleared engine with exchange-core's whole pipeline. The orders are of this many"
+                        + " accounts, a power of two; default: 1024.")
         private Integer clearedAccounts;
 
         @Option(

@@ -39,10 +39,7 @@ final class ClusterCommands {
     /** A command that waits for nodes. */
     @Command
     abstract static class WaitingJob extends ClusterJob {
-        @Option(
-                names = "--timeout",
-                paramLabel = "SECONDS",
-                description = "Timeout; default: ${DEFAULT-VALUE}.")
+        @Option(names = "--timeout", paramLabel = "SECONDS", description = "Timeout; default: ${DEFAULT-VALUE}.")
         private int timeout = 60;
 
         final Duration limit() {
@@ -129,8 +126,8 @@ final class ClusterCommands {
 
         @Option(
                 names = "--require-keys",
-                description =
-                        "Reject clients that give only a name; kept for later starts. Short for --set requireKeys=true.")
+                description = "Reject clients that give only a name; kept for later starts. Short for --set"
+                        + " requireKeys=true.")
         private boolean requiresKeys;
 
         @Option(names = "--no-feed", description = "Run without a feed process, and stop one that runs.")

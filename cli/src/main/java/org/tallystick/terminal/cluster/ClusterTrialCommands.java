@@ -134,9 +134,8 @@ final class ClusterTrialCommands {
         @Option(
                 names = "--faults",
                 paramLabel = "LIST",
-                description =
-                        "Faults to inject, separated by commas: kill, stop, partition, one-way, loss, delay, dns, disk-full;"
-                                + " or all. Not with --kills or --all.")
+                description = "Faults to inject, separated by commas: kill, stop, partition, one-way, loss,"
+                        + " delay, dns, disk-full; or all. Not with --kills or --all.")
         private String faults;
 
         @Option(
@@ -160,7 +159,9 @@ final class ClusterTrialCommands {
             checkTerms(rate);
             check(flow != null || faults != null, "Missing required option: '--flow=FLOW'");
             boolean hasKills = spec().commandLine().getParseResult().hasMatchedOption("--kills") || isAll;
-            check(faults == null || !hasKills, "--faults cannot be used with --kills or --all: kill is one of the faults");
+            check(
+                    faults == null || !hasKills,
+                    "--faults cannot be used with --kills or --all: kill is one of the faults");
             ClusterTorture.Terms terms = new ClusterTorture.Terms(
                     faults == null ? Set.of() : checked("--faults: ", () -> FaultKind.parse(faults)),
                     kills,
@@ -251,11 +252,11 @@ final class ClusterTrialCommands {
     @Command(
             name = "soak",
             // One text, so that it is wrapped to the width of the terminal.
-            description =
-                    "Trades through a cluster of its own at a steady rate while the leader is killed (kill -9)"
-                            + " repeatedly; then idles for a while, restarts all nodes, and trades again. Compares memory, threads,"
-                            + " open files and snapshots at the beginning and at the end, and counts whether anything was lost or"
-                            + " happened twice. Ctrl-C ends it early, with the table so far. The last line is the verdict.",
+            description = "Trades through a cluster of its own at a steady rate while the leader is killed (kill -9)"
+                    + " repeatedly; then idles for a while, restarts all nodes, and trades again. Compares"
+                    + " memory, threads, open files and snapshots at the beginning and at the end, and counts"
+                    + " whether anything was lost or happened twice. Ctrl-C ends it early, with the table so far."
+                    + " The last line is the verdict.",
             exitCodeList = {"0:nothing grew, and nothing was lost", "1:a check failed"},
             footer = "  tally cluster soak --for 8h --rate 500 --out target/soak")
     static final class Soak extends Trial implements ClusterSoak.Listener {
@@ -381,7 +382,8 @@ final class ClusterTrialCommands {
             }
             if (outcome.firstAnswer() != null) {
                 say(
-                        "all nodes restarted after the idle period: the first order was answered %,d ms after they took part",
+                        "all nodes restarted after the idle period: the first order was answered %,d ms"
+                                + " after they took part",
                         outcome.firstAnswer().toMillis());
             }
             printTrends(outcome.trends());

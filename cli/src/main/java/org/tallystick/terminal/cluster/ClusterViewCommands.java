@@ -235,8 +235,7 @@ final class ClusterViewCommands {
                 "cluster runs, it compares the part that all nodes have. Changes nothing. With --members it reads",
                 "the archives of the running nodes, with a key of the role view."
             },
-            exitCodeList = {"0:the nodes agree", "1:they differ, a record is damaged, or a node does not answer"
-            },
+            exitCodeList = {"0:the nodes agree", "1:they differ, a record is damaged, or a node does not answer"},
             footer = {
                 "  tally cluster verify --dir target/c3",
                 "  tally cluster verify --members a:9000,b:9000,c:9000 --key view.key"

@@ -39,10 +39,12 @@ import picocli.CommandLine.Option;
         abbreviateSynopsis = true,
         description = {
             "Serves market data and own reports until Ctrl-C or SIGTERM.",
-            "It publishes the public feed, gives new readers a snapshot to start from, and gives each participant its own",
+            "It publishes the public feed, gives new readers a snapshot to start from, and gives each"
+                    + " participant its own",
             "orders, fills and money. It reads the event stream, so its key needs the role view; with --cluster the",
             "default is the nodes' key. 'tally cluster start' runs one by itself. See docs/feed.md.",
-            "It listens on TCP and UDP, and keeps its snapshots and history in --data. With --cluster, the defaults are the",
+            "It listens on TCP and UDP, and keeps its snapshots and history in --data. With --cluster,"
+                    + " the defaults are the",
             "first port of node 0 plus nine, and 'feed' in the cluster's directory."
         },
         exitCodeList = {
@@ -84,9 +86,8 @@ public final class FeedProcessCommand extends TallyCommand {
 
     @Option(
             names = "--all-history",
-            description =
-                    "Fill a new folder from the first event. Otherwise it starts from another feed process's snapshot, if one"
-                            + " answers, and lacks the reports before that.")
+            description = "Fill a new folder from the first event. Otherwise it starts from another feed"
+                    + " process's snapshot, if one answers, and lacks the reports before that.")
     private boolean wantsAllHistory;
 
     @Option(
@@ -184,7 +185,8 @@ public final class FeedProcessCommand extends TallyCommand {
             }
         } catch (CompletionException e) {
             throw new IllegalStateException(
-                    "the feed cannot continue: " + Failures.messageOf(e.getCause() instanceof Exception cause ? cause : e),
+                    "the feed cannot continue: "
+                            + Failures.messageOf(e.getCause() instanceof Exception cause ? cause : e),
                     e);
         }
     }

@@ -179,9 +179,12 @@ final class GenesisCommand extends TallyCommand {
             for (NodeStatus node : status.nodes()) {
                 Optional<MemoryLimits> memory = nodes.cluster().memory(node.id());
                 String problem = memory.isEmpty()
-                        ? "its memory is unknown: " + Objects.requireNonNullElse(node.warning(), "it runs an older build")
+                        ? "its memory is unknown: "
+                                + Objects.requireNonNullElse(node.warning(), "it runs an older build")
                         : MemoryAdvice.shortage(
-                                memory.get().heap(), memory.get().heapFor(wanted), memory.get().machine());
+                                memory.get().heap(),
+                                memory.get().heapFor(wanted),
+                                memory.get().machine());
                 if (problem != null) {
                     throw new IllegalStateException("node " + node.id() + ": " + problem
                             + ". No limits were set; --skip-memory-check sets them anyway");

@@ -57,7 +57,11 @@ public final class NodeCommand extends CommandGroup {
                 "As 'tally cluster reseed', for a node on its own machine. It reads the other members over the",
                 "network, with the nodeKey of the settings."
             },
-            exitCodeList = {"0:the node can be started", "1:the node is running, or there is no source for its data", "2:usage error"},
+            exitCodeList = {
+                "0:the node can be started",
+                "1:the node is running, or there is no source for its data",
+                "2:usage error"
+            },
             footer = {"  tally node reseed node.properties", "  tally node reseed node.properties --from /mnt/backup"})
     static final class ReseedNode extends TallyCommand {
         @Parameters(paramLabel = "CONFIG", description = "File of the node's settings.")

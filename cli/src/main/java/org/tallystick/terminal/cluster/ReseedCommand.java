@@ -33,7 +33,10 @@ import picocli.CommandLine.Option;
             "node' in docs/failures.md. With --members, run it where the node's --folder is, with a key of the",
             "role view. 'tally node reseed' takes all that from the node's settings."
         },
-        exitCodeList = {"0:the folder is ready to be filled", "1:the node is running, or there is no source for its data"},
+        exitCodeList = {
+            "0:the folder is ready to be filled",
+            "1:the node is running, or there is no source for its data"
+        },
         footerHeading = "%nExample:%n",
         footer = {
             "  tally cluster reseed --node 2 --dir target/c3",

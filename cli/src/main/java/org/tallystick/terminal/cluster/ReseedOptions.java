@@ -52,7 +52,8 @@ final class ReseedOptions extends SharedOptions {
             }
             if (peers.answering().stream().allMatch(peer -> peer.log() == null)) {
                 throw new IllegalStateException("node " + node.memberId() + " is not emptied: no other member "
-                        + (peers.answering().isEmpty() ? "answers" : "has a log") + ", so there is no source for its data");
+                        + (peers.answering().isEmpty() ? "answers" : "has a log")
+                        + ", so there is no source for its data");
             }
             reseed(node, peers.answering(), progress, say);
         }

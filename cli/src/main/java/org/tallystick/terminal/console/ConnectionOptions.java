@@ -300,14 +300,17 @@ public final class ConnectionOptions extends SharedOptions {
 
     /** The same with any genesis. The consumer receives the connection's challenge. */
     public static boolean sendGenesis(
-            ExchangeEndpoint exchange, GenesisParameters genesis, Duration timeout, Consumer<Handshake.Challenge> told) {
+            ExchangeEndpoint exchange,
+            GenesisParameters genesis,
+            Duration timeout,
+            Consumer<Handshake.Challenge> told) {
         RejectReason answer;
         try (BlockingClient<IllegalStateException> client = new BlockingClient<>(
                 exchange.connect("", new ConnectionListener() {}),
                 exchange.idleStrategy()::idle,
                 timeout,
-                why -> new IllegalStateException(
-                        "no answer to the genesis within " + timeout.toSeconds() + " s; the command is safe to repeat"))) {
+                why -> new IllegalStateException("no answer to the genesis within " + timeout.toSeconds()
+                        + " s; the command is safe to repeat"))) {
             told.accept(client.connection().challenge());
             if (hasGenesis(client.connection().challenge())) {
                 return false;

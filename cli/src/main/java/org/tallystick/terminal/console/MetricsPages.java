@@ -58,9 +58,9 @@ public final class MetricsPages extends SharedOptions implements AutoCloseable {
             throw new IllegalArgumentException(e.getMessage().replaceFirst("^metrics=", ""), e);
         }
         if (!isOpenNetwork && !socket.getAddress().isLoopbackAddress()) {
-            throw new IllegalArgumentException(
-                    address
-                            + " is not a loopback address: anyone who can reach it can read it. On a private network, add --open-network");
+            throw new IllegalArgumentException(address
+                    + " is not a loopback address: anyone who can reach it can read it. On a"
+                    + " private network, add --open-network");
         }
         return socket;
     }

@@ -35,7 +35,8 @@ public abstract class AboutAccounts extends DeskCommand {
     /** The accounts that the options select; none on an empty exchange. */
     protected final List<NameDirectory.Account> accounts() {
         return orNone(() -> {
-            NameDirectory.Participant owner = ownerName == null ? null : directory().participant(ownerName);
+            NameDirectory.Participant owner =
+                    ownerName == null ? null : directory().participant(ownerName);
             List<NameDirectory.Account> all = accountName == null
                     ? directory().accounts()
                     : List.of(

@@ -47,7 +47,9 @@ public final class DeskDirectory {
 
     /** By symbol, with their present phases. */
     public List<Tradable> instruments() {
-        return read(ListKind.INSTRUMENTS).instruments().all().stream().sorted(Comparator.comparing(Tradable::symbol)).toList();
+        return read(ListKind.INSTRUMENTS).instruments().all().stream()
+                .sorted(Comparator.comparing(Tradable::symbol))
+                .toList();
     }
 
     public Tradable instrument(String symbol) {
@@ -64,7 +66,9 @@ public final class DeskDirectory {
 
     /** By symbol; none under older rules. */
     public List<Asset> assets() {
-        return read(ListKind.ASSETS).assets().all().stream().sorted(Comparator.comparing(Asset::symbol)).toList();
+        return read(ListKind.ASSETS).assets().all().stream()
+                .sorted(Comparator.comparing(Asset::symbol))
+                .toList();
     }
 
     public Asset asset(String symbol) {
@@ -91,7 +95,8 @@ public final class DeskDirectory {
         Name account = feed.names().account(accountId);
         learn(feed, instrumentId);
         if (feed.hasWholeMarket() || account != Name.UNKNOWN) {
-            names.put(new Account(accountId, account.participantId(), feed.names().accountName(accountId)));
+            names.put(
+                    new Account(accountId, account.participantId(), feed.names().accountName(accountId)));
         }
     }
 
@@ -154,7 +159,9 @@ public final class DeskDirectory {
                 : NameDirectory.isName(name, names.participantName(each.participantId()), each.name());
         List<String> found = all.containsKey(name)
                 ? List.of(name)
-                : all.keySet().stream().filter(key -> isMeant.test(all.get(key))).toList();
+                : all.keySet().stream()
+                        .filter(key -> isMeant.test(all.get(key)))
+                        .toList();
         if (found.isEmpty()) {
             throw CommandFailure.unknown(RejectReason.UNKNOWN_ACCOUNT, "account", name, all.keySet());
         }
@@ -183,8 +190,8 @@ public final class DeskDirectory {
 
     /** A session of a participant, by its name or its number. A name comes first, because it may consist of digits. */
     public ListedSessionStateDecoder session(Participant owner, String name) {
-        List<ListedSessionStateDecoder> all =
-                desk.list(ListKind.SESSIONS, ListedSessionStateDecoder::new, each -> each.participantId() == owner.id());
+        List<ListedSessionStateDecoder> all = desk.list(
+                ListKind.SESSIONS, ListedSessionStateDecoder::new, each -> each.participantId() == owner.id());
         return Stream.concat(
                         all.stream().filter(each -> each.name().equals(name)),
                         all.stream()
@@ -219,7 +226,10 @@ public final class DeskDirectory {
     /** As {@link #add}. */
     public ShardRules.Defined addAccount(ShardRules rules, Participant owner, String name) {
         int maxAccounts = desk.shard() == ExchangeEndpoint.ANY_SHARD ? 0 : names.maxAccounts();
-        return add(rules, Definition.account(owner, name, maxAccounts), id -> desk.session().defineAccount(id, owner.id(), name));
+        return add(
+                rules,
+                Definition.account(owner, name, maxAccounts),
+                id -> desk.session().defineAccount(id, owner.id(), name));
     }
 
     /** Defines something unless this cluster has its name. With null for the rules, no other shard is considered. */
@@ -232,7 +242,8 @@ public final class DeskDirectory {
         String what = Wording.word(wanted.kind());
         Supplier<String> findOut = () -> rules == null ? what + " list" : "shards check";
         ReasonFacts facts = desk.facts();
-        ShardRules.Defined added = used.define(desk.shard(), wanted, id -> desk.request(() -> define.applyAsLong(id), findOut), lists);
+        ShardRules.Defined added =
+                used.define(desk.shard(), wanted, id -> desk.request(() -> define.applyAsLong(id), findOut), lists);
         if (added.isNew()) {
             facts.with("event.entityId", added.id())
                     .with("field", added.outcome().badField())

@@ -143,7 +143,8 @@ public final class Desks implements AutoCloseable {
 
     /** Makes a call that waits without looking at Ctrl-C. What it opens too late is closed. */
     <T> T interruptibly(Supplier<T> call) {
-        CompletableFuture<T> result = CompletableFuture.supplyAsync(call, task -> Daemons.named("tally-connect").newThread(task).start());
+        CompletableFuture<T> result = CompletableFuture.supplyAsync(
+                call, task -> Daemons.named("tally-connect").newThread(task).start());
         try {
             while (!result.isDone()) {
                 checkInterrupt();

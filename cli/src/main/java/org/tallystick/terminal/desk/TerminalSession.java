@@ -248,12 +248,16 @@ public final class TerminalSession implements AutoCloseable {
     }
 
     /** The first wanted entries of a listing. */
-    public <D extends MessageDecoderFlyweight> List<D> list(Listing listing, Supplier<D> entry, Predicate<D> isWanted, int most) {
+    public <D extends MessageDecoderFlyweight> List<D> list(
+            Listing listing, Supplier<D> entry, Predicate<D> isWanted, int most) {
         List<D> entries = new ArrayList<>();
         check(lists().pages(
-                listing,
-                page -> page.all(entry).stream().filter(isWanted).limit(most - entries.size()).forEach(entries::add),
-                () -> entries.size() >= most));
+                        listing,
+                        page -> page.all(entry).stream()
+                                .filter(isWanted)
+                                .limit(most - entries.size())
+                                .forEach(entries::add),
+                        () -> entries.size() >= most));
         return entries;
     }
 

@@ -71,8 +71,8 @@ public final class Wording {
     /** The same for a list of words; returns the value's name. */
     public static String valueName(List<String> words, String what, String typed) {
         if (!words.contains(word(typed))) {
-            throw new IllegalArgumentException("'" + typed + "' is not a valid " + what + ". " + didYouMean(typed, words)
-                    + "Expected one of: " + String.join(", ", words) + ".");
+            throw new IllegalArgumentException("'" + typed + "' is not a valid " + what + ". "
+                    + didYouMean(typed, words) + "Expected one of: " + String.join(", ", words) + ".");
         }
         return typed.toUpperCase(Locale.ROOT).replace('-', '_');
     }

@@ -80,7 +80,9 @@ public final class FlowCheckCommand extends TallyCommand {
         if (finding.problemCount() > 0 || isStrict && finding.warningCount() > 0) {
             return ExitCodes.FAILED;
         }
-        say("nothing is wrong with it%s", finding.warningCount() == 0 ? "" : ", but --strict would fail on the warnings");
+        say(
+                "nothing is wrong with it%s",
+                finding.warningCount() == 0 ? "" : ", but --strict would fail on the warnings");
         return ExitCodes.DONE;
     }
 

@@ -89,7 +89,11 @@ public final class FlowRunCommand extends TallyCommand {
             description = "Where it runs, one of ${COMPLETION-CANDIDATES}; default: ${DEFAULT-VALUE}.")
     private Mode mode;
 
-    @Option(names = "--out", paramLabel = "DIR", required = true, description = "Folder of the files; created if missing.")
+    @Option(
+            names = "--out",
+            paramLabel = "DIR",
+            required = true,
+            description = "Folder of the files; created if missing.")
     private Path out;
 
     @Option(names = "--depth", paramLabel = "N", description = "Levels of depth.csv; default: ${DEFAULT-VALUE}, none.")
@@ -278,7 +282,8 @@ public final class FlowRunCommand extends TallyCommand {
 
     private void report(String symbol, Liquidations sums) {
         say(
-                "%s: %s lots liquidated, %s traded by the liquidation account, %s deleveraged; haircuts %s %s, budget spent %s %s",
+                "%s: %s lots liquidated, %s traded by the liquidation account, %s deleveraged; haircuts"
+                        + " %s %s, budget spent %s %s",
                 symbol,
                 sums.liquidatedLots(),
                 sums.tradedLots(),

@@ -95,8 +95,8 @@ public final class PaperCommand extends TallyCommand {
 
     @Option(
             names = "--step",
-            description =
-                    "Play one row for each Enter, as many as the line gives, or with 'until TIME' those before that time; 'quit' or the end of input ends.")
+            description = "Play one row for each Enter, as many as the line gives, or with 'until TIME' those"
+                    + " before that time; 'quit' or the end of input ends.")
     private boolean isStepwise;
 
     @Option(

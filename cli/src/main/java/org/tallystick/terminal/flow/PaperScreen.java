@@ -72,8 +72,8 @@ final class PaperScreen implements DropCopyListener, MarketListener {
             lines.add("Trading page  " + page + "/");
             lines.add("For Python    export TALLY_URL=" + page + " TALLY_TOKEN=" + tokens.get(account));
         }
-        lines.add(
-                (isStepwise ? "Enter plays a row, a number plays that many rows. " : "") + "Ctrl-C ends and shows the profit.");
+        lines.add((isStepwise ? "Enter plays a row, a number plays that many rows. " : "")
+                + "Ctrl-C ends and shows the profit.");
         show(event, lines);
     }
 

@@ -101,7 +101,8 @@ final class KeyRegistryCommands {
 
         static KeyTable keys(TerminalSession desk) {
             KeyTable table = new KeyTable();
-            ListReader.resultOf(ListReader.blocking(desk.session(), page -> request(desk, page, "no list of keys")).keys(table));
+            ListReader.resultOf(ListReader.blocking(desk.session(), page -> request(desk, page, "no list of keys"))
+                    .keys(table));
             return table;
         }
 
@@ -158,11 +159,10 @@ final class KeyRegistryCommands {
                 names = "--roles",
                 paramLabel = "ROLE",
                 split = ",",
-                description =
-                        "Of ${COMPLETION-CANDIDATES}; default: trade, or the roles that the key already has."
-                                + " With trade or read a key sees the"
-                                + " market and its participant's own data. The role view is for auditors: it opens "
-                                + VIEW_OPENS + ".")
+                description = "Of ${COMPLETION-CANDIDATES}; default: trade, or the roles that the key already has."
+                        + " With trade or read a key sees the"
+                        + " market and its participant's own data. The role view is for auditors: it opens "
+                        + VIEW_OPENS + ".")
         private Set<KeyRole> roles;
 
         /** The key as any shard knows it, or null. A shard that missed its registration gets the same one. */
@@ -194,10 +194,13 @@ final class KeyRegistryCommands {
                 check(!roles.isEmpty(), "--roles: name at least one");
                 return register(publicKey, owner, MAIN, roles);
             }
-            KeyTable.Entry known = Optional.ofNullable(keys(desk()).find(publicKey.hex()))
-                    .orElse(elsewhere);
+            KeyTable.Entry known =
+                    Optional.ofNullable(keys(desk()).find(publicKey.hex())).orElse(elsewhere);
             // The exchange accepts an equal registration, and rejects a revoked key or another holder.
-            return known != null && !known.isRevoked() && known.participant().equals(directory().participant(owner).name())
+            return known != null
+                            && !known.isRevoked()
+                            && known.participant()
+                                    .equals(directory().participant(owner).name())
                     ? register(publicKey, owner, known.client(), known.roles())
                     : register(publicKey, owner, MAIN, Set.of(KeyRole.TRADE));
         }
@@ -242,7 +245,8 @@ final class KeyRegistryCommands {
         @Override
         protected ShardScope scope() {
             return ShardScope.change(shards -> {
-                elsewhere = find(shards, key.matches(FINGERPRINT) ? key : keyOf(key).hex());
+                elsewhere =
+                        find(shards, key.matches(FINGERPRINT) ? key : keyOf(key).hex());
                 return shards.file().numbers();
             });
         }

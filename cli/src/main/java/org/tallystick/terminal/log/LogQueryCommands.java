@@ -207,9 +207,8 @@ final class LogQueryCommands {
         @Option(
                 names = "--close-out",
                 paramLabel = "ACCOUNT",
-                description =
-                        "In place of SEQ, the last liquidation of an account: PARTICIPANT/ACCOUNT, or ACCOUNT where the name"
-                                + " is unique; PARTICIPANT for an anonymous one.")
+                description = "In place of SEQ, the last liquidation of an account: PARTICIPANT/ACCOUNT, or"
+                        + " ACCOUNT where the name is unique; PARTICIPANT for an anonymous one.")
         private String closedOut;
 
         @Option(
@@ -299,9 +298,9 @@ final class LogQueryCommands {
         @Option(
                 names = "--account",
                 paramLabel = "NAME",
-                description =
-                        "Account that gave the client order id: PARTICIPANT/ACCOUNT, or ACCOUNT where the name is unique;"
-                                + " PARTICIPANT for an anonymous one. Needed where several accounts used that id.")
+                description = "Account that gave the client order id: PARTICIPANT/ACCOUNT, or ACCOUNT where the"
+                        + " name is unique; PARTICIPANT for an anonymous one. Needed where several accounts"
+                        + " used that id.")
         private String account;
 
         @Mixin
@@ -443,7 +442,8 @@ final class LogQueryCommands {
             name = "index",
             description = {
                 "Builds the checkpoint index of a node's log, or extends it to the last committed entry. The index",
-                "holds snapshots of the engine, from which book-at, order, session and explain start. These commands also",
+                "holds snapshots of the engine, from which book-at, order, session and explain start."
+                        + " These commands also",
                 "build it when they need it. It takes at most a quarter of the log's size, plus one snapshot. You can",
                 "interrupt the command, and the next one continues. You can delete the index at any time."
             },

@@ -83,7 +83,8 @@ final class LogReplayCommand extends TallyCommand {
     @Option(
             names = "--speed",
             paramLabel = "SPEED",
-            description = "Play into an exchange: 1x at the original pace, 10x ten times as fast, max as fast as possible.")
+            description =
+                    "Play into an exchange: 1x at the original pace, 10x ten times as fast, max as fast as possible.")
     private Speed speed;
 
     @Option(

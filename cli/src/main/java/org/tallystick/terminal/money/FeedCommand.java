@@ -130,7 +130,8 @@ final class FeedCommand extends DeskCommand {
         return end(
                 badLines + refusedFundings == 0
                         ? null
-                        : new CommandFailure(RejectReason.BAD_VALUE, "Not all lines were accepted: see the lines above."));
+                        : new CommandFailure(
+                                RejectReason.BAD_VALUE, "Not all lines were accepted: see the lines above."));
     }
 
     private void feed(PriceLines lines) throws IOException {

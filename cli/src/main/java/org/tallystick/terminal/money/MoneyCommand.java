@@ -99,7 +99,8 @@ public final class MoneyCommand extends CommandGroup {
         private ShardRules.Defined addOnShard() {
             desk().requireRules(TerminalSession.CLEARING_RULES);
             Definition wanted = Definition.asset(symbol, decimals, id == null ? 0 : Integer.parseInt(id));
-            return directory().add(shardRules(), wanted, number -> desk().session().defineAsset(number, symbol, decimals));
+            return directory()
+                    .add(shardRules(), wanted, number -> desk().session().defineAsset(number, symbol, decimals));
         }
     }
 
@@ -127,7 +128,8 @@ public final class MoneyCommand extends CommandGroup {
             name = "mark",
             description = {
                 "Sets the mark price of a derivative, and starts a settlement cycle.",
-                "The cycle settles all positions, and liquidates those without enough money. A key needs the role money."
+                "The cycle settles all positions, and liquidates those without enough money. A key needs"
+                        + " the role money."
             },
             footer = {"  tally money mark BTC-PERP 64000.50", "  tally money mark BTC-PERP"})
     static final class Mark extends DeskCommand {

@@ -67,8 +67,7 @@ public final class PositionsCommand extends AboutAccounts {
         rows.clear();
         lines.clear();
         List<NameDirectory.Account> accounts = accounts();
-        List<NameDirectory.Account> listed =
-                accounts.isEmpty() || onlyDerivatives ? accounts : addFromFeed(accounts);
+        List<NameDirectory.Account> listed = accounts.isEmpty() || onlyDerivatives ? accounts : addFromFeed(accounts);
         if (!listed.isEmpty()) {
             LedgerView ledger = ledger(listed);
             for (NameDirectory.Account account : listed) {
@@ -167,8 +166,7 @@ public final class PositionsCommand extends AboutAccounts {
                 rounded(it.unrealizedProfit(), Math.max(2, decimals))));
     }
 
-    private void add(
-            NameDirectory.Account account, ClearedInstrument instrument, Position it, BigDecimal realized) {
+    private void add(NameDirectory.Account account, ClearedInstrument instrument, Position it, BigDecimal realized) {
         int decimals = instrument.contract().units().priceDecimals();
         BigDecimal average = it.quantity().signum() == 0
                 ? null

@@ -27,7 +27,8 @@ import picocli.CommandLine.Parameters;
         description = {
             "Sends available money to another shard, and waits until it has arrived.",
             "It goes from the shard that --shard names to an account of the same participant. A key needs the role trade or",
-            "money. With an operator's key of the role money, no relay is needed. Exit code 3: the money is still in flight."
+            "money. With an operator's key of the role money, no relay is needed. Exit code 3: the money"
+                    + " is still in flight."
         },
         footer = {
             "  tally money send USD ALICE 250 --shard 0 --to-shard 1",

@@ -347,10 +347,7 @@ final class LiveOrderCommands {
             String state = new ReportFormatter(desk(), replaced).state();
             try {
                 if (desk()
-                        .list(
-                                ListKind.PARTICIPANT_ORDERS,
-                                ExecutionReportDecoder::new,
-                                now -> now.orderId() == orderId)
+                        .list(ListKind.PARTICIPANT_ORDERS, ExecutionReportDecoder::new, now -> now.orderId() == orderId)
                         .stream()
                         .anyMatch(
                                 now -> new ReportFormatter(desk(), now).state().equals(state))) {

@@ -25,8 +25,7 @@ import org.tallystick.terminal.desk.Wording;
  * @param basis which price stands in for the limit of an order that has none; null where it has one
  */
 record OrderPreview(ClearedInstrument instrument, Side side, BigDecimal price, String basis, OrderCost cost) {
-    static OrderPreview of(
-            TerminalSession desk, OrderPhrase phrase, Tradable tradable, NameDirectory.Account account) {
+    static OrderPreview of(TerminalSession desk, OrderPhrase phrase, Tradable tradable, NameDirectory.Account account) {
         LedgerView ledger = desk.ledger(session -> LedgerListing.ofAccount(session, account.id()));
         ClearedInstrument instrument = ledger.instrument(tradable.id());
         if (instrument == null) {

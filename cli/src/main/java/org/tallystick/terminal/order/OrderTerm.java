@@ -27,7 +27,10 @@ public final class OrderTerm {
                     "The mark price of a derivative triggers the stop and the stop-loss, and no trade does."),
             special("trail", "DISTANCE", "A trailing stop: ticks (5), a price step (0.05) or basis points (50bp)."),
             special("peg", "TO", "Follow the bid, ask or mid."),
-            special("when", "PRICE", "A limit-if-touched (dark) order: hidden until the market reaches this price from where it is."),
+            special(
+                    "when",
+                    "PRICE",
+                    "A limit-if-touched (dark) order: hidden until the market reaches this price from where it is."),
             special("when-above", "PRICE", "A limit-if-touched order for a trade at or above it."),
             special("when-below", "PRICE", "A limit-if-touched order for a trade at or below it."),
             special(

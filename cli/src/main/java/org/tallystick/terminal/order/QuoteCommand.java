@@ -36,8 +36,9 @@ import picocli.CommandLine.Parameters;
         name = "quote",
         description = {
             "Sets the bid and ask of an account in up to 25 instruments, in one message.",
-            "Each quote replaces the account's last one in its instrument. A side that is left out is cancelled;"
-                    + " 'none' cancels both. The exit code is 1 if any side is rejected, although the others are accepted."
+            "Each quote replaces the account's last one in its instrument. A side that is left out is"
+                    + " cancelled; 'none' cancels both. The exit code is 1 if any side is rejected, although the"
+                    + " others are accepted."
         },
         footer = {
             "  tally order quote ABC bid 100 at 9.98 ask 100 at 10.02",

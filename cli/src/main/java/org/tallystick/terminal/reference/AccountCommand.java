@@ -59,8 +59,9 @@ public final class AccountCommand extends CommandGroup {
             if (!directory().self().has(NameDirectory.Role.OPERATOR)) {
                 throw new CommandFailure(
                         RejectReason.NOT_AUTHORIZED,
-                        desk().participant() + " is not an operator. An operator adds the account:\n  tally account add "
-                                + label + " --participant " + (ownerName == null ? desk().participant() : ownerName));
+                        desk().participant()
+                                + " is not an operator. An operator adds the account:\n  tally account add " + label
+                                + " --participant " + (ownerName == null ? desk().participant() : ownerName));
             }
             NameDirectory.Participant owner =
                     ownerName == null ? directory().self() : directory().participant(ownerName);

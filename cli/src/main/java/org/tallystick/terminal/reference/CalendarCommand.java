@@ -58,7 +58,9 @@ public final class CalendarCommand extends CommandGroup {
     static List<ScheduledStep> stepsAhead(TerminalSession desk, Tradable instrument, int most) {
         desk.requireRules(OperatorRequest.CONTROL_RULES);
         Listing steps = desk.session().listing().begin(ListKind.SCHEDULE).instrument(instrument.id());
-        return desk.list(steps, ListedStepDecoder::new, any -> true, most).stream().map(ScheduledStep::of).toList();
+        return desk.list(steps, ListedStepDecoder::new, any -> true, most).stream()
+                .map(ScheduledStep::of)
+                .toList();
     }
 
     private static String local(long timeNs, ZoneId zone) {

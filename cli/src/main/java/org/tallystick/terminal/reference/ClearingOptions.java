@@ -247,8 +247,7 @@ final class ClearingOptions {
         if (amount.compareTo(most) > 0) {
             throw new CommandFailure(
                             RejectReason.BAD_VALUE,
-                            lead + " " + asset.text(shortest) + ", but the maximum amount is " + asset.text(most)
-                                    + ".")
+                            lead + " " + asset.text(shortest) + ", but the maximum amount is " + asset.text(most) + ".")
                     .bounded("lot", most.toPlainString());
         }
     }

@@ -121,7 +121,8 @@ final class LimitCommands {
         @Option(
                 names = "--holding",
                 paramLabel = "QUANTITY",
-                description = "For short-sales with --symbol: what the owner has now, and may sell without marking the sale short.")
+                description = "For short-sales with --symbol: what the owner has now, and may sell without"
+                        + " marking the sale short.")
         private String holding;
 
         @Option(
@@ -157,7 +158,8 @@ final class LimitCommands {
             Supplier<Optional<Limit>> present = () -> desk()
                     .list(
                             ListKind.LIMITS,
-                            ListedLimitDecoder::new, Limit::of,
+                            ListedLimitDecoder::new,
+                            Limit::of,
                             each -> each.owner().equals(owner)
                                     && each.instrumentId() == instrumentId
                                     && each.kind() == kind)
@@ -222,7 +224,8 @@ final class LimitCommands {
             if (kind == LimitKind.OPEN_ORDERS || kind == LimitKind.MESSAGE_RATE) {
                 check(
                         value.matches("\\d+"),
-                        "'" + value + "' is not a value of " + Wording.word(kind) + ": expected a whole number, or off");
+                        "'" + value + "' is not a value of " + Wording.word(kind)
+                                + ": expected a whole number, or off");
             }
             if (kind == LimitKind.MESSAGE_RATE) {
                 Amounts.whole("message-rate", value, new ValueRange(0, MessageLimits.MAX_MESSAGE_RATE));
@@ -251,8 +254,10 @@ final class LimitCommands {
                     ? Owner.NO_ID
                     : directory().participant(participant).id();
             Predicate<Owner> isWanted = owner -> participant == null || owner.participantId() == id;
-            List<Limit> limits = desk().list(ListKind.LIMITS, ListedLimitDecoder::new, Limit::of, each -> isWanted.test(each.owner()));
-            List<Block> blocks = desk().list(ListKind.BLOCKS, ListedBlockDecoder::new, Block::of, each -> isWanted.test(each.owner()));
+            List<Limit> limits = desk().list(
+                            ListKind.LIMITS, ListedLimitDecoder::new, Limit::of, each -> isWanted.test(each.owner()));
+            List<Block> blocks = desk().list(
+                            ListKind.BLOCKS, ListedBlockDecoder::new, Block::of, each -> isWanted.test(each.owner()));
             OwnerNames names = new OwnerNames(desk());
             if (isJson()) {
                 return print(new JsonFields()
@@ -307,7 +312,10 @@ final class LimitCommands {
             new OperatorRequest(message).of(owner, firm.name()).send(desk(), "Nothing was changed.");
 
             List<Block> others = new ArrayList<>(desk().list(
-                            ListKind.BLOCKS, ListedBlockDecoder::new, Block::of, each -> each.owner().participantId() == firm.id()));
+                            ListKind.BLOCKS,
+                            ListedBlockDecoder::new,
+                            Block::of,
+                            each -> each.owner().participantId() == firm.id()));
             Block own = others.stream()
                     .filter(each -> each.owner().equals(owner))
                     .findFirst()

@@ -231,7 +231,8 @@ public final class OperatorRequest {
         if (isPool) {
             ClearedInstrument cleared = directory.cleared(instrument.id());
             if (cleared == null) {
-                throw new CommandFailure(RejectReason.UNSUPPORTED, symbol + " is not cleared, so it has no insurance fund.");
+                throw new CommandFailure(
+                        RejectReason.UNSUPPORTED, symbol + " is not cleared, so it has no insurance fund.");
             }
             asset = cleared.quote();
         }

@@ -86,9 +86,12 @@ public final class ParticipantCommand extends CommandGroup {
         protected int run() {
             checkName("name", name);
             int roles = NameDirectory.Role.bits((roleNames == null ? List.of("trader") : roleNames)
-                    .stream().map(role -> Wording.value(NameDirectory.Role.class, "role", role)).toList());
+                    .stream()
+                            .map(role -> Wording.value(NameDirectory.Role.class, "role", role))
+                            .toList());
             check(
-                    represented.isEmpty() || new NameDirectory.Participant(0, name, roles).has(NameDirectory.Role.GATEWAY),
+                    represented.isEmpty()
+                            || new NameDirectory.Participant(0, name, roles).has(NameDirectory.Role.GATEWAY),
                     "--represents needs --roles gateway");
             check(
                     represented.size() <= MessageLimits.MAX_GROUP_ENTRIES,
@@ -98,7 +101,8 @@ public final class ParticipantCommand extends CommandGroup {
                     .mapToInt(other -> directory().participant(other).id())
                     .toArray();
             Definition wanted = Definition.participant(new NameDirectory.Participant(0, name, roles), represented);
-            ShardRules.Defined added = directory().add(shardRules(), wanted, id -> desk().session().defineParticipant(id, name, roles, others));
+            ShardRules.Defined added = directory()
+                    .add(shardRules(), wanted, id -> desk().session().defineParticipant(id, name, roles, others));
             if (!added.isNew() && shardRules() == null) {
                 throw new CommandFailure(
                         RejectReason.DUPLICATE_ID, name + " already exists. See 'tally participant list'.");
@@ -107,7 +111,8 @@ public final class ParticipantCommand extends CommandGroup {
             boolean getsAccount = firm.has(NameDirectory.Role.TRADER) && !getsNoAccount;
             boolean isAccountNew;
             try {
-                isAccountNew = getsAccount && directory().addAccount(shardRules(), firm, name).isNew();
+                isAccountNew = getsAccount
+                        && directory().addAccount(shardRules(), firm, name).isNew();
             } catch (CommandFailure e) {
                 warn(name + " was added. For its account: tally account add " + name + " --participant " + name);
                 return fail(json(firm), e);

@@ -85,9 +85,9 @@ final class ProtectCommand extends DeskCommand {
 
     @Option(
             names = "--defaults",
-            description =
-                    "For settings not given: collar 20%%, dynamic band 5%%, static band 10%%, 10 ticks, 120 and 30 seconds, price guard "
-                            + SafeguardRequests.DEFAULT_GUARD + "%%.")
+            description = "For settings not given: collar 20%%, dynamic band 5%%, static band 10%%, 10 ticks,"
+                    + " 120 and 30 seconds, price guard "
+                    + SafeguardRequests.DEFAULT_GUARD + "%%.")
     private boolean takesDefaults;
 
     @Option(names = "--off", description = "Switch off the settings not given.")

@@ -28,7 +28,8 @@ record ProtectionView(Tradable instrument, Protection protection) {
     static List<ProtectionView> of(TerminalSession desk, List<Tradable> instruments) {
         Map<Integer, Protection> byId = new HashMap<>();
         if (desk.rulesVersion() >= OperatorRequest.CONTROL_RULES) {
-            desk.list(ListKind.PROTECTIONS, ListedProtectionDecoder::new, Protection::of, any -> true).forEach(each -> byId.put(each.instrumentId(), each));
+            desk.list(ListKind.PROTECTIONS, ListedProtectionDecoder::new, Protection::of, any -> true)
+                    .forEach(each -> byId.put(each.instrumentId(), each));
         }
         return instruments.stream()
                 .map(each -> new ProtectionView(each, byId.getOrDefault(each.id(), NOTHING)))

@@ -42,7 +42,8 @@ public final class SafeguardCommands {
             name = "terms",
             description = {
                 "Replaces the margins, liquidation (house) range or price age of a derivative.",
-                "Other settings are unchanged. The value 'off' removes the further tiers, the liquidation range or the price age.",
+                "Other settings are unchanged. The value 'off' removes the further tiers, the liquidation"
+                        + " range or the price age.",
                 "A settlement cycle follows, so higher margins can liquidate at once. A key needs the role money."
             },
             footer = {
@@ -57,7 +58,8 @@ public final class SafeguardCommands {
         protected int run() {
             check(
                     margins.isGiven(),
-                    "Name --margin, --tier, --house-range or --max-price-age. 'tally instrument show' has the current terms");
+                    "Name --margin, --tier, --house-range or --max-price-age. 'tally instrument show' has"
+                            + " the current terms");
             requests().terms(margins, "The terms are unchanged.");
             return show();
         }

@@ -60,8 +60,8 @@ final class SealRunCommand extends TallyCommand {
     @Option(
             names = "--signing-key",
             paramLabel = "FILE",
-            description =
-                    "The seal's private key, as 'tally keys new' writes it; default: one in the seal's folder, created on first use.")
+            description = "The seal's private key, as 'tally keys new' writes it; default: one in the seal's"
+                    + " folder, created on first use.")
     private Path signingKey;
 
     @Option(

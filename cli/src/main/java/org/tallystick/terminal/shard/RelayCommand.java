@@ -26,7 +26,9 @@ import picocli.CommandLine.Option;
             "It has no folder. It may be killed at any moment, and two may run at once. A shard that is down holds up only",
             "its own transfers. The key must be an operator's, with the role money."
         },
-        exitCodeList = {"0:done", "1:the key is rejected; with --once, also if a shard is unavailable or a transfer cannot move"
+        exitCodeList = {
+            "0:done",
+            "1:the key is rejected; with --once, also if a shard is unavailable or a transfer cannot move"
         },
         footer = {
             "  tally shards relay --cluster target/s2 --once",

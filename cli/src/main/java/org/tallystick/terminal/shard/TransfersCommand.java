@@ -21,7 +21,8 @@ import picocli.CommandLine.Option;
         name = "transfers",
         description = {
             "Adds up the money that has moved between shards, for each asset and direction.",
-            "Sent must be received plus returned plus in flight. The key must be of an operator, an auditor or a consumer."
+            "Sent must be received plus returned plus in flight. The key must be of an operator, an"
+                    + " auditor or a consumer."
         },
         exitCodeList = {"0:it adds up", "1:it does not, or a shard is unavailable", "2:usage error"},
         footer = {
@@ -32,9 +33,9 @@ final class TransfersCommand extends DeskCommand {
     @Option(
             names = "--reset",
             paramLabel = "FROM:TO",
-            description =
-                    "After one of two shards was restored or replaced: let the transfers in this direction continue, and"
-                            + " reset their totals. It books nothing. The key needs the role money.")
+            description = "After one of two shards was restored or replaced: let the transfers in this"
+                    + " direction continue, and reset their totals. It books nothing. The key needs the"
+                    + " role money.")
     private String reset;
 
     /** Reads all shards of a command line, which may be down. */

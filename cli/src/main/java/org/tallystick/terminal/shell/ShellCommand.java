@@ -36,7 +36,9 @@ import picocli.CommandLine.Option;
             "It keeps its connection, and reports the fills of its orders as they come.",
             "From a pipe or file it runs a script, one command per line, up to the first failure."
         },
-        exitCodeList = {"0:done", "1:the cluster is unavailable; a script ends with the code of its first failed command"
+        exitCodeList = {
+            "0:done",
+            "1:the cluster is unavailable; a script ends with the code of its first failed command"
         },
         footer = {"  tally shell --as ALICE", "  echo 'buy 100 ABC at 10.05' | tally shell --json"})
 public final class ShellCommand extends TallyCommand {

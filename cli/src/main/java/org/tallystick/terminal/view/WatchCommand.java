@@ -19,7 +19,8 @@ import picocli.CommandLine.Option;
         name = "watch",
         description = {
             "Follows your reports, or the event stream by topic.",
-            "Reports are those of all your sessions, alerts and liquidations included. Events read as in 'tally log tail'.",
+            "Reports are those of all your sessions, alerts and liquidations included. Events read as in"
+                    + " 'tally log tail'.",
             "When a node is lost it fails over to another, without a gap or a duplicate."
         },
         footer = {

@@ -34,7 +34,8 @@ import picocli.CommandLine.Option;
         description = {
             "Serves FIX 4.4: orders, market data and drop copies. docs/fix.md has the rules of engagement.",
             "Any gateway takes over any session with its sequence numbers, so each may be killed at any moment.",
-            "By default it listens on 127.0.0.1:9878, and --data is 'gateway' in the cluster's directory. That holds the",
+            "By default it listens on 127.0.0.1:9878, and --data is 'gateway' in the cluster's directory."
+                    + " That holds the",
             "message log, and API tokens that the exchange's log lacks."
         },
         footer = {"  tally fix --cluster target/c3 --port 9878", "  tally gateway token new ALICE --cluster target/c3"},

@@ -38,7 +38,8 @@ import picocli.CommandLine.Option;
         description = {
             "Serves the trading page, the HTTP API and the WebSocket.",
             "Any number of gateways can run side by side, and each may be killed at any moment.",
-            "By default it listens on 127.0.0.1:8080. --data holds API tokens, logins and history. Its default is 'gateway'",
+            "By default it listens on 127.0.0.1:8080. --data holds API tokens, logins and history. Its"
+                    + " default is 'gateway'",
             "in the cluster's directory, or a temporary directory for a recorded day."
         },
         footer = {
@@ -175,7 +176,9 @@ public final class GatewayCommand extends TallyCommand {
             return untilCtrlC(
                     () -> stop.complete(null),
                     timeout.plusSeconds(10),
-                    recorded != null ? this::serveRecorded : connection.isSharded() ? this::serveShards : this::serveLive);
+                    recorded != null
+                            ? this::serveRecorded
+                            : connection.isSharded() ? this::serveShards : this::serveLive);
         }
     }
 
@@ -242,8 +245,7 @@ public final class GatewayCommand extends TallyCommand {
         String principal = connection.participant(exchange);
         return serve(
                 gateway,
-                GatewayConfig.of(exchange, principal, server.folder(connection))
-                        .seal(sealFolder()),
+                GatewayConfig.of(exchange, principal, server.folder(connection)).seal(sealFolder()),
                 "with a key file, or with a token from: tally gateway token new " + principal
                         + (data != null ? " --data " + data : " --cluster " + connection.folder()));
     }

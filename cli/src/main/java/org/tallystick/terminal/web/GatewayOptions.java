@@ -43,7 +43,9 @@ final class GatewayOptions extends ServerOptions {
 
     /** Null without a key store. */
     SSLContext tls() throws IOException {
-        return keyStore == null ? null : Tls.readKeyStore(keyStore, System.getenv().getOrDefault(PASSWORD, ""));
+        return keyStore == null
+                ? null
+                : Tls.readKeyStore(keyStore, System.getenv().getOrDefault(PASSWORD, ""));
     }
 
     boolean allowsPlain() {

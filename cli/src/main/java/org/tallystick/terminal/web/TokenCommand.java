@@ -275,8 +275,8 @@ final class TokenCommand extends CommandGroup {
                 if (logged != null) {
                     awaitGateways();
                 } else if (wasMoved && (logs == null || failures != null)) {
-                    warn("gateways on other folders accept the token until one on " + folder() + " has written the revocation to the log"
-                            + (failures == null ? "" : ": " + failures));
+                    warn("gateways on other folders accept the token until one on " + folder()
+                            + " has written the revocation to the log" + (failures == null ? "" : ": " + failures));
                 }
             }
             return print(ApiJson.object().put("revoked", id), List.of("Token " + id + " is revoked."));
@@ -289,7 +289,9 @@ final class TokenCommand extends CommandGroup {
                 "Gives the log of every shard all tokens and revocations that any shard or the folder has.",
                 "Use it for a new shard, or for a folder on which no gateway runs any more. It is safe to repeat."
             },
-            exitCodeList = {"0:all have the same tokens", "1:the exchange or a shard did not answer, or rejected a token"
+            exitCodeList = {
+                "0:all have the same tokens",
+                "1:the exchange or a shard did not answer, or rejected a token"
             })
     static final class SyncTokens extends OnTokens {
         @Override

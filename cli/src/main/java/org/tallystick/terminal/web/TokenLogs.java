@@ -149,7 +149,8 @@ final class TokenLogs implements AutoCloseable {
             case MISSING_ROLE -> "your key needs every role of the token, and the role admin unless it is a gateway's";
             case TOO_MANY_TOKENS ->
                 "the participant has " + MessageLimits.MAX_LIVE_TOKENS + " live tokens; revoke one first";
-            case BOUND_REACHED -> "the exchange, or this participant, has reached its limit of tokens; see docs/keys.md";
+            case BOUND_REACHED ->
+                "the exchange, or this participant, has reached its limit of tokens; see docs/keys.md";
             default -> "the exchange rejected";
         };
         return "token " + token.id() + " of " + token.participant() + ": " + why

@@ -123,8 +123,8 @@ public final class WebDemo implements Callable<Integer> {
                             .seal(seal.folder())
                             .log(this::tell)
                             .build());
-                    FixGateway fix = FixGateway.launch(FixConfig.of(
-                            admin, DemoCrowd.OPERATOR, folder, fixPort, null, this::tell))) {
+                    FixGateway fix = FixGateway.launch(
+                            FixConfig.of(admin, DemoCrowd.OPERATOR, folder, fixPort, null, this::tell))) {
                 port = gateway.address().getPort();
                 fixPort = fix.address().getPort();
                 List<String> welcome = List.of(

@@ -60,8 +60,10 @@ final class FlowRunCommandTest {
 
         assertEquals(
                 List.of(
-                        "NEAR: 10 lots liquidated, 4 traded by the liquidation account, 0 deleveraged; haircuts 0.00 USD, budget spent 0.00 USD",
-                        "NEAR: 7 lots liquidated, 4 traded by the liquidation account, 3 deleveraged; haircuts 0.00 USD, budget spent 0.00 USD"),
+                        "NEAR: 10 lots liquidated, 4 traded by the liquidation account, 0 deleveraged;"
+                                + " haircuts 0.00 USD, budget spent 0.00 USD",
+                        "NEAR: 7 lots liquidated, 4 traded by the liquidation account, 3 deleveraged;"
+                                + " haircuts 0.00 USD, budget spent 0.00 USD"),
                 out.toString().lines().filter(line -> line.startsWith("NEAR")).toList());
         assertTrue(Files.readString(results.resolve("summary.json")).contains("\"deleveraged_lots\" : \"3\""));
         assertEquals(CommandLine.ExitCode.USAGE, run(example, "--out", results, "--rules", "5"));

@@ -88,7 +88,9 @@ final class LogRowsCommandTest {
         assertEquals(ExitCodes.DONE, log("ls", "--dir", node), err::toString);
 
         String text = out.toString();
-        assertTrue(text.startsWith(node + ": stopped\nhealth        good, as far as ends and high-water marks show"), text);
+        assertTrue(
+                text.startsWith(node + ": stopped\nhealth        good, as far as ends and high-water marks show"),
+                text);
         assertTrue(text.contains("\nengine time   1970-01-01T00:00:01Z to "), text);
         assertTrue(text.contains("Raft log"), text);
         assertEquals("", err.toString());

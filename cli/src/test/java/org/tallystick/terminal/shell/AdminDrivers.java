@@ -63,12 +63,19 @@ final class AdminDrivers implements AutoCloseable {
 
     AdminDrivers(Path dir) throws IOException {
         this.dir = dir;
-        file = Files.writeString(dir.resolve("shards.properties"), "shard.0.members=" + members.get(0) + "\nshard.1.members=" + members.get(1));
+        file = Files.writeString(
+                dir.resolve("shards.properties"),
+                "shard.0.members=" + members.get(0) + "\nshard.1.members=" + members.get(1));
         startShard(0);
         startShard(1);
         shards = RemoteShards.open(ShardFile.read(file), way -> way);
         shell = new TradingShell(
-                Tally.COMMANDS, Map.of("--shard-file", file.toString()), false, null, new PrintWriter(out), new PrintWriter(Writer.nullWriter()));
+                Tally.COMMANDS,
+                Map.of("--shard-file", file.toString()),
+                false,
+                null,
+                new PrintWriter(out),
+                new PrintWriter(Writer.nullWriter()));
         timeout(60);
     }
 
@@ -97,14 +104,18 @@ final class AdminDrivers implements AutoCloseable {
     /** It serves before its start returns, which waits for a shard that is down. */
     void startGateway(String... states) {
         Path data = dir.resolve("gateway");
-        UnaryOperator<GatewayConfig.Builder> options = config -> config.timeout(Polling.TIMEOUT).log(line -> {});
-        GatewayConfig whole = options.apply(GatewayConfig.ofShards(data)).port(TestPorts.free()).build();
+        UnaryOperator<GatewayConfig.Builder> options =
+                config -> config.timeout(Polling.TIMEOUT).log(line -> {});
+        GatewayConfig whole = options.apply(GatewayConfig.ofShards(data))
+                .port(TestPorts.free())
+                .build();
         gateway = Gateway.listen(whole);
         web = web == null
                 ? new WebClient(gateway.address()).bearing(new ApiTokens(data).create(OPERATOR, ApiTokens.ROLES, ""))
                 : web.at(gateway.address());
         gatewayStart = CompletableFuture.runAsync(
-                () -> gateway.start(whole, shards.all(), it -> options.apply(GatewayConfig.of(it.exchange(), OPERATOR, data))),
+                () -> gateway.start(
+                        whole, shards.all(), it -> options.apply(GatewayConfig.of(it.exchange(), OPERATOR, data))),
                 task -> new Thread(task).start());
         awaitGateway(states);
     }
@@ -136,10 +147,24 @@ final class AdminDrivers implements AutoCloseable {
     String addSpotMarket(Driver driver, String symbol, String base, String quote) {
         return switch (driver) {
             case TERMINAL -> typed("instrument add " + symbol + " --base " + base + " --quote " + quote);
-            case HTTP -> posted("/admin/asset?shard=auto", instrument(symbol, ",'clearing':{'kind':'spot','baseCurrency':'" + base + "','currency':'" + quote + "'}"));
+            case HTTP ->
+                posted(
+                        "/admin/asset?shard=auto",
+                        instrument(
+                                symbol,
+                                ",'clearing':{'kind':'spot','baseCurrency':'" + base + "','currency':'" + quote
+                                        + "'}"));
             case JAVA -> {
-                ClearingTerms terms = ClearingTerms.spot(admin.addAsset(base, 2).orThrow(), admin.addAsset(quote, 2).orThrow(), 0, 0);
-                yield called(() -> admin.addInstrument(symbol, null, quote, (session, id) -> session.defineClearedInstrument(id, symbol, "", 0, 1, 0, 1, 1, 9, terms)));
+                ClearingTerms terms = ClearingTerms.spot(
+                        admin.addAsset(base, 2).orThrow(),
+                        admin.addAsset(quote, 2).orThrow(),
+                        0,
+                        0);
+                yield called(() -> admin.addInstrument(
+                        symbol,
+                        null,
+                        quote,
+                        (session, id) -> session.defineClearedInstrument(id, symbol, "", 0, 1, 0, 1, 1, 9, terms)));
             }
         };
     }
@@ -156,7 +181,9 @@ final class AdminDrivers implements AutoCloseable {
         return switch (driver) {
             case TERMINAL -> typed("participant block " + participant);
             case HTTP -> posted("/admin/block", "{'participant':'" + participant + "'}");
-            case JAVA -> outcome(admin.sendToAll(session -> session.command(OperatorCommand.of("BlockRequest").set("participantId", id))));
+            case JAVA ->
+                outcome(admin.sendToAll(session ->
+                        session.command(OperatorCommand.of("BlockRequest").set("participantId", id))));
         };
     }
 
@@ -166,18 +193,28 @@ final class AdminDrivers implements AutoCloseable {
 
     private String typed(String line) {
         JsonNode answer = type(line);
-        List<JsonNode> failed = answer.path("shards").valueStream().filter(it -> it.has("error")).map(it -> it.get("shard")).toList();
-        return failed.size() == 1 ? "MISSED " + failed : answer.at("/error/code").asText(DONE);
+        List<JsonNode> failed = answer.path("shards")
+                .valueStream()
+                .filter(it -> it.has("error"))
+                .map(it -> it.get("shard"))
+                .toList();
+        return failed.size() == 1
+                ? "MISSED " + failed
+                : answer.at("/error/code").asText(DONE);
     }
 
     String posted(String path, String body) {
         JsonNode answer = web.post(path, body).json();
         String code = answer.path("code").asText(DONE);
-        return code.equals("SHARD_MISSED") ? "MISSED " + answer.get("missingShards") : code.replace("SHARD_AWAY", ShardException.UNAVAILABLE);
+        return code.equals("SHARD_MISSED")
+                ? "MISSED " + answer.get("missingShards")
+                : code.replace("SHARD_AWAY", ShardException.UNAVAILABLE);
     }
 
     private static String outcome(ShardResults<?> results) {
-        return results.isComplete() || results.done().isEmpty() ? called(results::orThrow) : "MISSED " + results.missed();
+        return results.isComplete() || results.done().isEmpty()
+                ? called(results::orThrow)
+                : "MISSED " + results.missed();
     }
 
     private static String called(Runnable command) {

@@ -73,7 +73,11 @@ final class ShardRulesContractTest {
     }
 
     private static String column(JsonNode rows, String key, String name, String column) {
-        return rows.valueStream().filter(row -> row.get(key).asText().equals(name)).map(row -> row.get(column)).toList().toString();
+        return rows.valueStream()
+                .filter(row -> row.get(key).asText().equals(name))
+                .map(row -> row.get(column))
+                .toList()
+                .toString();
     }
 
     private String shardsOf(String symbol) {
@@ -92,7 +96,8 @@ final class ShardRulesContractTest {
 
     private void assertUniqueIds() {
         JsonNode all = instruments();
-        assertEquals(all.size(), Set.copyOf(all.findValuesAsText("instrumentId")).size(), all::toString);
+        assertEquals(
+                all.size(), Set.copyOf(all.findValuesAsText("instrumentId")).size(), all::toString);
     }
 
     @Test
@@ -152,28 +157,37 @@ final class ShardRulesContractTest {
     @EnumSource
     void shouldSendACommandToAllShards(Driver driver) {
         String name = driver.name();
-        int id = exchange.admin.addParticipant(name, Set.of(NameDirectory.Role.TRADER)).orThrow();
+        int id = exchange.admin
+                .addParticipant(name, Set.of(NameDirectory.Role.TRADER))
+                .orThrow();
         assertTrue(exchange.admin.addAccount(name, "main").isComplete());
         Polling.await(() -> DONE.equals(exchange.block(driver, name, id)));
         exchange.type("participant release " + name + " --shard 0");
         assertEquals(
                 List.of("block " + name + ": active on shard 0; blocked on shard 1"),
-                exchange.admin.differences().stream().filter(it -> it.name().startsWith(name)).map(ShardDifferences.Difference::text).toList());
+                exchange.admin.differences().stream()
+                        .filter(it -> it.name().startsWith(name))
+                        .map(ShardDifferences.Difference::text)
+                        .toList());
     }
 
     @Test
     @Order(3)
     void shouldHoldForConcurrentRequestsAndNamedShardsAtAGateway() {
         List<CompletableFuture<WebClient.Answer>> answers = IntStream.range(0, 6)
-                .mapToObj(i -> exchange.web.send("POST", "/admin/asset?shard=" + i % 2, AdminDrivers.instrument("G" + i / 2, "")))
+                .mapToObj(i -> exchange.web.send(
+                        "POST", "/admin/asset?shard=" + i % 2, AdminDrivers.instrument("G" + i / 2, "")))
                 .toList();
-        assertEquals(List.of(200, 200, 200, 409, 409, 409), answers.stream().map(it -> it.join().status()).sorted().toList());
+        assertEquals(
+                List.of(200, 200, 200, 409, 409, 409),
+                answers.stream().map(it -> it.join().status()).sorted().toList());
         assertUniqueIds();
         for (int shard = 0; shard < 2; shard++) {
             assertEquals(DUPLICATE, exchange.posted("/admin/currency?shard=" + shard, "{'symbol':'G0','decimals':2}"));
-for (String expected : List.of(DONE, DUPLICATE)) {
-assertEquals(expected, exchange.posted("/admin/currency?shard=" + shard, "{'symbol':'GC','decimals':2}"));
-}
+            for (String expected : List.of(DONE, DUPLICATE)) {
+                assertEquals(
+                        expected, exchange.posted("/admin/currency?shard=" + shard, "{'symbol':'GC','decimals':2}"));
+            }
         }
     }
 

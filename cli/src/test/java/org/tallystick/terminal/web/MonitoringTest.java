@@ -146,7 +146,8 @@ final class MonitoringTest {
             for (String name : PORTS.keySet()) {
                 String page = Polling.until(() -> page(name), text -> !text.isEmpty());
                 Process promtool = new ProcessBuilder(named == null ? installed.toString() : named, "check", "metrics")
-                        .redirectInput(Files.writeString(folder.resolve("page"), page).toFile())
+                        .redirectInput(
+                                Files.writeString(folder.resolve("page"), page).toFile())
                         .redirectErrorStream(true)
                         .start();
                 assertEquals(List.of(), promtool.inputReader().lines().toList(), name);

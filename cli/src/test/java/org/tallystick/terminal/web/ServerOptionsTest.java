@@ -37,7 +37,12 @@ final class ServerOptionsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"--listen [::1]:7, ::1 7", "--listen a:7 --bind a --port 7, a 7", "--port 0, 127.0.0.1 0", "--bind a, a 9"})
+    @CsvSource({
+        "--listen [::1]:7, ::1 7",
+        "--listen a:7 --bind a --port 7, a 7",
+        "--port 0, 127.0.0.1 0",
+        "--bind a, a 9"
+    })
     void shouldCombineOptionsThatAgree(String line, String address) {
         GatewayOptions options = CommandLine.populateCommand(new GatewayOptions(), line.split(" "));
 

@@ -38,7 +38,8 @@ final class AdminSession implements AutoCloseable {
                 rejection = reject.reason();
             }
         });
-        requests = new RequestClient(connection.openSession(config, new SessionListener() {}), timeout, SystemNanoClock.INSTANCE);
+        requests = new RequestClient(
+                connection.openSession(config, new SessionListener() {}), timeout, SystemNanoClock.INSTANCE);
         // Clock mode FLOW requires a time, and one in the past does not move the clock.
         requests.session().transactTimeNs(0);
     }
@@ -50,12 +51,15 @@ final class AdminSession implements AutoCloseable {
                 shard.exchange().idleStrategy()::idle,
                 timeout,
                 why -> new ShardException(ShardException.UNAVAILABLE, shard + ": " + why))) {
-            client.sendGenesis(GenesisParameters.of(new SecureRandom().nextLong(1, Long.MAX_VALUE), ClockMode.LOG, operator));
+            client.sendGenesis(
+                    GenesisParameters.of(new SecureRandom().nextLong(1, Long.MAX_VALUE), ClockMode.LOG, operator));
         }
     }
 
     boolean isIdle() {
-        return isUsable() && requests.session().isEstablished() && requests.session().unacknowledged() == 0;
+        return isUsable()
+                && requests.session().isEstablished()
+                && requests.session().unacknowledged() == 0;
     }
 
     private boolean isUsable() {
@@ -88,11 +92,15 @@ final class AdminSession implements AutoCloseable {
     }
 
     ShardException failure(RequestOutcome outcome) {
-        RejectReason ofConnection = connection.refusal() == null ? rejection : connection.refusal().reason();
+        RejectReason ofConnection =
+                connection.refusal() == null ? rejection : connection.refusal().reason();
         RejectReason reason = outcome.reason() == RejectReason.NONE ? ofConnection : outcome.reason();
         return reason == RejectReason.NONE
-                ? new ShardException(ShardException.UNAVAILABLE, defect == null ? "it does not answer" : defect.getMessage())
-                : new ShardException(reason.name(), "rejected with " + reason + (outcome.badField() == null ? "" : " in " + outcome.badField()));
+                ? new ShardException(
+                        ShardException.UNAVAILABLE, defect == null ? "it does not answer" : defect.getMessage())
+                : new ShardException(
+                        reason.name(),
+                        "rejected with " + reason + (outcome.badField() == null ? "" : " in " + outcome.badField()));
     }
 
     @Override

@@ -42,13 +42,21 @@ public record Definition(Kind kind, String name, int id, String attributes) {
         /** Everything on a shard that competes with this kind for names and ids. */
         Map<String, Definition> in(NameDirectory shard) {
             Stream<Definition> all = switch (this) {
-                case PARTICIPANT -> shard.participants().all().stream()
-                        .map(it -> participant(it, it.represented().stream().map(shard::participantName).toList()));
-                case ACCOUNT -> shard.accountsByOwner().entrySet().stream()
-                        .map(it -> new Definition(this, it.getKey(), it.getValue().id(), ""));
-                case ASSET, INSTRUMENT -> Stream.concat(
-                        shard.instruments().all().stream().map(it -> instrument(it.symbol(), it.id())),
-                        shard.assets().all().stream().map(it -> asset(it.symbol(), it.decimals(), it.id())));
+                case PARTICIPANT ->
+                    shard.participants().all().stream()
+                            .map(it -> participant(
+                                    it,
+                                    it.represented().stream()
+                                            .map(shard::participantName)
+                                            .toList()));
+                case ACCOUNT ->
+                    shard.accountsByOwner().entrySet().stream()
+                            .map(it -> new Definition(
+                                    this, it.getKey(), it.getValue().id(), ""));
+                case ASSET, INSTRUMENT ->
+                    Stream.concat(
+                            shard.instruments().all().stream().map(it -> instrument(it.symbol(), it.id())),
+                            shard.assets().all().stream().map(it -> asset(it.symbol(), it.decimals(), it.id())));
             };
             return all.collect(Collectors.toMap(Definition::name, it -> it, (first, next) -> next, LinkedHashMap::new));
         }
@@ -61,7 +69,9 @@ public record Definition(Kind kind, String name, int id, String attributes) {
                 firm.name(),
                 firm.id(),
                 "--roles " + String.join(",", firm.roleNames())
-                        + (represented.isEmpty() ? "" : " --represents " + String.join(",", new TreeSet<>(represented))));
+                        + (represented.isEmpty()
+                                ? ""
+                                : " --represents " + String.join(",", new TreeSet<>(represented))));
     }
 
     /**
@@ -70,7 +80,8 @@ public record Definition(Kind kind, String name, int id, String attributes) {
      */
     public static Definition account(Participant owner, String name, int maxAccounts) {
         int id = name.isEmpty() ? Math.max(0, Math.min(maxAccounts, HIGHEST_ANONYMOUS) + 1 - owner.id()) : 0;
-        return new Definition(Kind.ACCOUNT, owner.name() + '/' + (name.isEmpty() ? NameDirectory.ANONYMOUS : name), id, "");
+        return new Definition(
+                Kind.ACCOUNT, owner.name() + '/' + (name.isEmpty() ? NameDirectory.ANONYMOUS : name), id, "");
     }
 
     /** An asset. An id other than 0 is binding. */

@@ -79,8 +79,12 @@ public final class ShardAdmin implements AutoCloseable {
         Participant firm = new Participant(0, checked(name), Role.bits(roles));
         Definition wanted = Definition.participant(firm, List.of(represented));
         return defineOnAll(Kind.PARTICIPANT, (rules, shard) -> {
-            int[] others = Stream.of(represented).distinct().mapToInt(other -> participant(shard, other).id()).toArray();
-            return define(rules, shard, wanted, (session, id) -> session.defineParticipant(id, name, firm.roles(), others));
+            int[] others = Stream.of(represented)
+                    .distinct()
+                    .mapToInt(other -> participant(shard, other).id())
+                    .toArray();
+            return define(
+                    rules, shard, wanted, (session, id) -> session.defineParticipant(id, name, firm.roles(), others));
         });
     }
 
@@ -89,7 +93,8 @@ public final class ShardAdmin implements AutoCloseable {
         checked(name.isEmpty() ? participant : name);
         return defineOnAll(Kind.ACCOUNT, (rules, shard) -> {
             Participant owner = participant(shard, participant);
-            Definition wanted = Definition.account(owner, name, sessions.get(shard).names.maxAccounts());
+            Definition wanted =
+                    Definition.account(owner, name, sessions.get(shard).names.maxAccounts());
             return define(rules, shard, wanted, (session, id) -> session.defineAccount(id, owner.id(), name));
         });
     }
@@ -100,13 +105,20 @@ public final class ShardAdmin implements AutoCloseable {
         if (decimals < 0 || decimals > DecimalText.MAX_DECIMALS) {
             throw new IllegalArgumentException("an asset cannot have " + decimals + " decimals");
         }
-        return defineOnAll(Kind.ASSET, (rules, shard) -> define(rules, shard, wanted, (session, id) -> session.defineAsset(id, symbol, decimals)));
+        return defineOnAll(
+                Kind.ASSET,
+                (rules, shard) ->
+                        define(rules, shard, wanted, (session, id) -> session.defineAsset(id, symbol, decimals)));
     }
 
     /** Adds an instrument without clearing, with a tick of 0.01 and a lot of 1, and opens it. The shard may be null. */
     public ShardRules.Placement addInstrument(String symbol, Integer shard) {
-        ShardRules.Placement place = addInstrument(symbol, shard, null, (session, id) ->
-                session.defineInstrument(id, symbol, "", InstrumentKind.SPOT, 2, 1, 0, 1, 1, MAX_QUANTITY));
+        ShardRules.Placement place = addInstrument(
+                symbol,
+                shard,
+                null,
+                (session, id) ->
+                        session.defineInstrument(id, symbol, "", InstrumentKind.SPOT, 2, 1, 0, 1, 1, MAX_QUANTITY));
         send(place.shard(), session -> session.tradingPhase(place.id(), TradingPhase.CONTINUOUS));
         return place;
     }
@@ -131,7 +143,8 @@ public final class ShardAdmin implements AutoCloseable {
             // The shard's own failure names the cause, which may be a rejected key.
             throw e.is(RejectReason.DUPLICATE_ID) ? e : known.failures().get(known.decisiveShard());
         }
-        ShardRules.Defined added = define(rules(known, place.shard()), place.shard(), Definition.instrument(symbol, place.id()), writer);
+        ShardRules.Defined added =
+                define(rules(known, place.shard()), place.shard(), Definition.instrument(symbol, place.id()), writer);
         if (!added.isNew()) {
             throw new ShardException(RejectReason.DUPLICATE_ID.name(), symbol + " was just added by another client.");
         }
@@ -148,7 +161,8 @@ public final class ShardAdmin implements AutoCloseable {
         if (!shards.containsKey(shard)) {
             throw new IllegalArgumentException("The exchange has no shard " + shard + ", only " + shards.keySet());
         }
-        return ask(Set.of(shard), at -> submit(at, command).thenApply(at::checked)).orThrow();
+        return ask(Set.of(shard), at -> submit(at, command).thenApply(at::checked))
+                .orThrow();
     }
 
     /** Compares the shards' definitions, keys, API tokens, trading blocks and rules. Throws if one cannot be read. */
@@ -157,7 +171,8 @@ public final class ShardAdmin implements AutoCloseable {
         for (int shard : shards.keySet()) {
             ShardResults<ShardState> state = ask(Set.of(shard), at -> {
                 ListReader lists = ListReader.blocking(at.requests.session(), page -> await(at.requests.submit(page)));
-                return CompletableFuture.completedFuture(ShardState.read(at.requests.session(), lists, kinds -> await(at.names.read(lists, kinds))));
+                return CompletableFuture.completedFuture(
+                        ShardState.read(at.requests.session(), lists, kinds -> await(at.names.read(lists, kinds))));
             });
             states.put(shard, empty(state).isEmpty() ? state.orThrow() : ShardState.EMPTY);
         }
@@ -168,14 +183,20 @@ public final class ShardAdmin implements AutoCloseable {
         ShardResults<NameDirectory> known = read(kind);
         ShardRules rules = rules(known, null);
         ShardResults<Integer> results = new ShardResults<>(new TreeMap<>(), known.failures());
-        known.done().keySet().forEach(shard -> collect(results, shard, () -> step.apply(rules, shard).id()));
+        known.done()
+                .keySet()
+                .forEach(shard ->
+                        collect(results, shard, () -> step.apply(rules, shard).id()));
         return results;
     }
 
     private ShardRules.Defined define(ShardRules rules, int shard, Definition wanted, DefinitionWriter writer) {
         AdminSession at = sessions.get(shard);
         ShardRules.Defined defined = rules.define(
-                shard, wanted, id -> await(submit(at, session -> writer.send(session, id))), () -> await(read(at, wanted.kind())));
+                shard,
+                wanted,
+                id -> await(submit(at, session -> writer.send(session, id))),
+                () -> await(read(at, wanted.kind())));
         if (defined.isNew()) {
             at.checked(defined.outcome());
         }
@@ -184,7 +205,8 @@ public final class ShardAdmin implements AutoCloseable {
 
     private Participant participant(int shard, String name) {
         return Optional.ofNullable(sessions.get(shard).names.participants().get(name))
-                .orElseThrow(() -> new ShardException(RejectReason.UNKNOWN_PARTICIPANT.name(), "there is no participant " + name));
+                .orElseThrow(() ->
+                        new ShardException(RejectReason.UNKNOWN_PARTICIPANT.name(), "there is no participant " + name));
     }
 
     private static ShardRules rules(ShardResults<NameDirectory> known, Integer chosen) {
@@ -202,7 +224,9 @@ public final class ShardAdmin implements AutoCloseable {
     }
 
     private static List<Integer> empty(ShardResults<?> results) {
-        return results.missed().stream().filter(shard -> results.failures().get(shard).is(RejectReason.NO_GENESIS)).toList();
+        return results.missed().stream()
+                .filter(shard -> results.failures().get(shard).is(RejectReason.NO_GENESIS))
+                .toList();
     }
 
     private static CompletableFuture<RequestOutcome> submit(AdminSession at, ToLongFunction<ExchangeSession> command) {
@@ -211,14 +235,17 @@ public final class ShardAdmin implements AutoCloseable {
 
     private <T> ShardResults<T> ask(Set<Integer> numbers, Function<AdminSession, CompletableFuture<T>> question) {
         // A session would resend an unanswered command whenever its shard returns.
-        if (System.nanoTime() - polledNs > REUSE_NS || !sessions.values().stream().allMatch(AdminSession::isIdle)) {
+        if (System.nanoTime() - polledNs > REUSE_NS
+                || !sessions.values().stream().allMatch(AdminSession::isIdle)) {
             disconnect();
         }
         SessionConfig config = SessionConfig.of(operator, lease.name());
         Map<Integer, CompletableFuture<T>> answers = new TreeMap<>();
-        numbers.forEach(shard -> answers.put(shard, CompletableFuture.completedFuture(shards.get(shard))
-                .thenApply(it -> sessions.computeIfAbsent(shard, any -> new AdminSession(it, config, timeout)))
-                .thenCompose(question)));
+        numbers.forEach(shard -> answers.put(
+                shard,
+                CompletableFuture.completedFuture(shards.get(shard))
+                        .thenApply(it -> sessions.computeIfAbsent(shard, any -> new AdminSession(it, config, timeout)))
+                        .thenCompose(question)));
         ShardResults<T> results = new ShardResults<>();
         answers.forEach((shard, answer) -> collect(results, shard, () -> await(answer)));
         return results;
@@ -228,7 +255,9 @@ public final class ShardAdmin implements AutoCloseable {
         try {
             results.done().put(shard, answer.get());
         } catch (ShardException | IllegalStateException | AeronException e) {
-            RuntimeException cause = e instanceof ListReader.PageException page ? sessions.get(shard).failure(page.outcome()) : e;
+            RuntimeException cause = e instanceof ListReader.PageException page
+                    ? sessions.get(shard).failure(page.outcome())
+                    : e;
             String code = cause instanceof ShardException known ? known.code() : ShardException.UNAVAILABLE;
             results.failures().put(shard, new ShardException(code, "shard " + shard + ": " + cause.getMessage()));
         }

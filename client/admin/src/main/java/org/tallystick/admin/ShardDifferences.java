@@ -34,7 +34,9 @@ public final class ShardDifferences {
     private ShardDifferences(SortedMap<Integer, ShardState> shards) {
         this.shards = shards;
         for (ShardState state : shards.values()) {
-            state.names.accountsByOwner().forEach((name, it) -> owners.put(name, state.names.participantName(it.participantId())));
+            state.names
+                    .accountsByOwner()
+                    .forEach((name, it) -> owners.put(name, state.names.participantName(it.participantId())));
         }
     }
 
@@ -42,7 +44,8 @@ public final class ShardDifferences {
     public static List<Difference> among(SortedMap<Integer, ShardState> shards, IntFunction<String> nodesOf) {
         ShardDifferences all = new ShardDifferences(shards);
         all.compareRules(nodesOf);
-        Stream.of(Definition.Kind.PARTICIPANT, Definition.Kind.ACCOUNT, Definition.Kind.ASSET).forEach(all::compare);
+        Stream.of(Definition.Kind.PARTICIPANT, Definition.Kind.ACCOUNT, Definition.Kind.ASSET)
+                .forEach(all::compare);
         all.compareKeys();
         all.compareTokens();
         all.compareBlocks();
@@ -66,8 +69,8 @@ public final class ShardDifferences {
                         "rules",
                         null,
                         List.of(shard),
-                        "shard " + shard + " follows version " + state.rulesVersion
-                                + " of the rules, another version " + newest,
+                        "shard " + shard + " follows version " + state.rulesVersion + " of the rules, another version "
+                                + newest,
                         "tally cluster upgrade " + nodesOf.apply(shard),
                         null));
             }
@@ -116,25 +119,26 @@ public final class ShardDifferences {
     private void compareSymbol(String symbol, SortedMap<Integer, Definition> holders) {
         if (holders.size() > 1) {
             int last = holders.keySet().stream()
-                    .filter(shard ->
-                            holders.get(shard).kind() == Definition.Kind.INSTRUMENT)
+                    .filter(shard -> holders.get(shard).kind() == Definition.Kind.INSTRUMENT)
                     .reduce((earlier, later) -> later)
                     .orElseThrow();
             List<Integer> numbers = List.copyOf(holders.keySet());
-            found.add(
-                    new Difference(
-                            "symbol",
-                            symbol,
-                            numbers,
-                            "the symbol " + symbol + " is on " + ShardResults.named(numbers),
-                            "tally instrument halt " + quoted(symbol) + " --shard " + last,
-                            "An instrument cannot be removed, so this stays. Halt one, and reach the other with --shard, or add a new symbol."));
+            found.add(new Difference(
+                    "symbol",
+                    symbol,
+                    numbers,
+                    "the symbol " + symbol + " is on " + ShardResults.named(numbers),
+                    "tally instrument halt " + quoted(symbol) + " --shard " + last,
+                    "An instrument cannot be removed, so this stays. Halt one, and reach the"
+                            + " other with --shard, or add a new symbol."));
         }
     }
 
     private void compare(Definition.Kind kind, String name, SortedMap<Integer, Definition> holders) {
         Map<String, List<Integer>> versions = versions(
-                holders, it -> "number " + it.id() + (it.attributes().isEmpty() ? "" : " (" + it.attributes() + ")"), MISSING);
+                holders,
+                it -> "number " + it.id() + (it.attributes().isEmpty() ? "" : " (" + it.attributes() + ")"),
+                MISSING);
         Definition any = first(holders);
         boolean areEqual = holders.values().stream().allMatch(any::equals);
         // A shard makes an anonymous account when it first needs it.
@@ -154,7 +158,8 @@ public final class ShardDifferences {
                     versions,
                     null,
                     (areEqual ? "Its number is taken there. " : "")
-                            + "Numbers and terms cannot be changed: add it on all shards under a new name, and stop using this one.");
+                            + "Numbers and terms cannot be changed: add it on all shards under a new name,"
+                            + " and stop using this one.");
         }
     }
 

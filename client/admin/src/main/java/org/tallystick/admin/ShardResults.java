@@ -20,7 +20,8 @@ import org.tallystick.codecs.types.RejectReason;
  */
 public record ShardResults<T>(SortedMap<Integer, T> done, SortedMap<Integer, ShardException> failures) {
     /** The JSON keys of answers whose values are added up over the shards. */
-    public static final Set<String> COUNTS = Set.of("cancelled", "found", "tooLate", "removed", "kept", "earlierEntries");
+    public static final Set<String> COUNTS =
+            Set.of("cancelled", "found", "tooLate", "removed", "kept", "earlierEntries");
 
     /** Creates empty results. */
     public ShardResults() {
@@ -29,7 +30,9 @@ public record ShardResults<T>(SortedMap<Integer, T> done, SortedMap<Integer, Sha
 
     /** "shard 1", or "shards 0, 1". */
     public static String named(Collection<Integer> shards) {
-        return shards.stream().map(String::valueOf).collect(Collectors.joining(", ", shards.size() == 1 ? "shard " : "shards ", ""));
+        return shards.stream()
+                .map(String::valueOf)
+                .collect(Collectors.joining(", ", shards.size() == 1 ? "shard " : "shards ", ""));
     }
 
     /**
@@ -52,7 +55,8 @@ public record ShardResults<T>(SortedMap<Integer, T> done, SortedMap<Integer, Sha
 
     /** {@return the shard whose failure stands for all: an unknown outcome, else a rejection, else unavailability} */
     public int decisiveShard() {
-        return Collections.min(failures.keySet(), Comparator.comparingInt(shard -> switch (failures.get(shard).code()) {
+        return Collections.min(failures.keySet(), Comparator.comparingInt(shard -> switch (failures.get(shard)
+                .code()) {
             case ShardException.OUTCOME_UNKNOWN -> 0;
             case ShardException.UNAVAILABLE -> 2;
             case ShardException.SKIPPED -> 3;
@@ -71,6 +75,7 @@ public record ShardResults<T>(SortedMap<Integer, T> done, SortedMap<Integer, Sha
         }
         ShardException cause = failures.get(decisiveShard());
         throw new ShardException(
-                cause.code(), (done.isEmpty() ? "" : "done only on " + named(done.keySet()) + ": ") + cause.getMessage());
+                cause.code(),
+                (done.isEmpty() ? "" : "done only on " + named(done.keySet()) + ": ") + cause.getMessage());
     }
 }

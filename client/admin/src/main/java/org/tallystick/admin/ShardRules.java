@@ -58,7 +58,8 @@ public final class ShardRules {
         this.chosen = chosen;
         unavailable.forEach(shard -> this.shards.putIfAbsent(shard, new NameDirectory()));
         if (chosen != null && !this.shards.containsKey(chosen)) {
-            throw new IllegalArgumentException("The exchange has no shard " + chosen + ", only " + this.shards.keySet());
+            throw new IllegalArgumentException(
+                    "The exchange has no shard " + chosen + ", only " + this.shards.keySet());
         }
     }
 
@@ -87,15 +88,22 @@ public final class ShardRules {
         List<Integer> sharing = where(shard -> shard.instruments().all().stream()
                 .map(each -> shard.quoteAsset(each.id()))
                 .anyMatch(asset -> asset != null && asset.symbol().equals(quote)));
-        int shard = Objects.requireNonNullElse(chosen, Collections.min(
-                sharing.isEmpty() ? shards.keySet() : sharing,
-                Comparator.comparingInt(each -> shards.get(each).instruments().names().size())));
-        String reason = sharing.isEmpty() ? ", which has the fewest instruments" : ", where other instruments use the money in " + quote;
+        int shard = Objects.requireNonNullElse(
+                chosen,
+                Collections.min(
+                        sharing.isEmpty() ? shards.keySet() : sharing,
+                        Comparator.comparingInt(
+                                each -> shards.get(each).instruments().names().size())));
+        String reason = sharing.isEmpty()
+                ? ", which has the fewest instruments"
+                : ", where other instruments use the money in " + quote;
         return new Placement(shard, freeId(shard, Definition.instrument(symbol, 0)), chosen == null ? reason : "");
     }
 
     private List<Integer> where(Predicate<NameDirectory> test) {
-        return shards.keySet().stream().filter(shard -> test.test(shards.get(shard))).toList();
+        return shards.keySet().stream()
+                .filter(shard -> test.test(shards.get(shard)))
+                .toList();
     }
 
     /** Whether a shard has a definition's name. */
@@ -138,7 +146,8 @@ public final class ShardRules {
      * @param reread reads the shard's directory again
      * @throws ShardException as {@link #idOn} does
      */
-    public Defined define(int shard, Definition wanted, IntFunction<RequestOutcome> send, Supplier<NameDirectory> reread) {
+    public Defined define(
+            int shard, Definition wanted, IntFunction<RequestOutcome> send, Supplier<NameDirectory> reread) {
         int tried = 0;
         while (true) {
             int id = idOn(shard, wanted);
@@ -165,12 +174,17 @@ public final class ShardRules {
             if (there == null) {
                 continue;
             }
-            String exists = wanted.name() + " already exists" + (shards.size() == 1 ? "" : " on shard " + shard.getKey());
+            String exists =
+                    wanted.name() + " already exists" + (shards.size() == 1 ? "" : " on shard " + shard.getKey());
             if (!there.attributes().equals(wanted.attributes())) {
-                throw duplicate(exists + (there.kind() == Kind.INSTRUMENT ? ", as an instrument." : ", with " + there.attributes() + "."));
+                throw duplicate(exists
+                        + (there.kind() == Kind.INSTRUMENT
+                                ? ", as an instrument."
+                                : ", with " + there.attributes() + "."));
             }
             if (id != 0 && id != there.id()) {
-                throw duplicate(exists + " with the id " + there.id() + ", and elsewhere with " + id + ". See 'tally shards check'.");
+                throw duplicate(exists + " with the id " + there.id() + ", and elsewhere with " + id
+                        + ". See 'tally shards check'.");
             }
             id = there.id();
             if (wanted.kind() == Kind.ASSET && wanted.id() != 0 && wanted.id() != id) {
@@ -184,7 +198,9 @@ public final class ShardRules {
         BitSet taken = taken(wanted.kind(), shards.values());
         if (wanted.kind() == Kind.INSTRUMENT) {
             int id = taken.nextClearBit(Math.max(1, wanted.id()));
-            return id <= shards.get(shard).maxInstruments() ? id : taken(Kind.INSTRUMENT, List.of(shards.get(shard))).nextClearBit(1);
+            return id <= shards.get(shard).maxInstruments()
+                    ? id
+                    : taken(Kind.INSTRUMENT, List.of(shards.get(shard))).nextClearBit(1);
         }
         if (wanted.id() > 0 && !taken.get(wanted.id())) {
             return wanted.id();
@@ -196,9 +212,15 @@ public final class ShardRules {
             throw duplicate("An instrument or an asset has the id " + wanted.id() + ".");
         }
         // Shards may have different capacity limits, and an asset must fit all of them.
-        int limit = shards.values().stream().mapToInt(NameDirectory::maxInstruments).min().orElseThrow();
+        int limit = shards.values().stream()
+                .mapToInt(NameDirectory::maxInstruments)
+                .min()
+                .orElseThrow();
         // That of an unavailable shard is unknown, but the ids of earlier assets have fitted it.
-        int proven = shards.get(shard).assets().all().stream().mapToInt(Asset::id).max().orElse(0);
+        int proven = shards.get(shard).assets().all().stream()
+                .mapToInt(Asset::id)
+                .max()
+                .orElse(0);
         int below = unavailable.isEmpty() ? 0 : taken.previousClearBit(Math.min(limit, proven));
         int id = below > 0 ? below : taken.previousClearBit(limit);
         if (id < 1) {

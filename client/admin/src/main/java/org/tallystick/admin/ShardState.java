@@ -41,7 +41,8 @@ public final class ShardState {
      * @param lists     a blocking reader on that session
      * @param directory reads lists of names
      */
-    public static ShardState read(ExchangeSession session, ListReader lists, Function<ListKind[], NameDirectory> directory) {
+    public static ShardState read(
+            ExchangeSession session, ListReader lists, Function<ListKind[], NameDirectory> directory) {
         NameDirectory names = directory.apply(
                 new ListKind[] {ListKind.ACCOUNTS, ListKind.PARTICIPANTS, ListKind.INSTRUMENTS, ListKind.ASSETS});
         ShardState state = new ShardState(names, names.rules().version());
@@ -57,7 +58,8 @@ public final class ShardState {
                     .thenRun(() -> table.all().forEach(token -> state.tokens.put(token.id(), token)));
         }
         if (names.rules().has(Rules.Feature.CONTROLS)) {
-            ListReader.resultOf(lists.all(ListKind.BLOCKS, ListedBlockDecoder::new)).forEach(each -> state.add(Block.of(each)));
+            ListReader.resultOf(lists.all(ListKind.BLOCKS, ListedBlockDecoder::new))
+                    .forEach(each -> state.add(Block.of(each)));
         }
         return state;
     }

@@ -35,9 +35,10 @@ public final class ListReader {
         private final transient RequestOutcome outcome;
 
         PageException(RequestOutcome outcome) {
-            super(outcome.reason() == RejectReason.NONE
-                    ? "the exchange does not answer"
-                    : "the exchange rejected a list request: " + outcome.reason());
+            super(
+                    outcome.reason() == RejectReason.NONE
+                            ? "the exchange does not answer"
+                            : "the exchange rejected a list request: " + outcome.reason());
             this.outcome = outcome;
         }
 

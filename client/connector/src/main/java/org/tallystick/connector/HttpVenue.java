@@ -277,7 +277,8 @@ public final class HttpVenue implements PolledExchange, AutoCloseable {
     private static long number(JsonNode json, String field, int decimals) throws IOException {
         long value = DecimalText.parse(json.path(field).asText(), decimals);
         if (!DecimalText.isNumber(value)) {
-            throw new IOException("the field " + field + " of the answer is not a number with " + decimals + " decimals");
+            throw new IOException(
+                    "the field " + field + " of the answer is not a number with " + decimals + " decimals");
         }
         return value;
     }

@@ -175,7 +175,9 @@ final class PollingConnectorTest implements DialogListener {
         assertEquals(Map.of(id, "placed CANCELLED"), told);
         assertEquals(List.of("place", "cancel", "info"), exchange.requests);
         assertEquals(
-                List.of("ignored a cancel of order (dialog) 1: it has ended", "ignored a cancel of order (dialog) 77: it is unknown"),
+                List.of(
+                        "ignored a cancel of order (dialog) 1: it has ended",
+                        "ignored a cancel of order (dialog) 77: it is unknown"),
                 log);
     }
 

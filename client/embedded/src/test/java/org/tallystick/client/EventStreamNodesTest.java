@@ -431,7 +431,8 @@ class EventStreamNodesTest {
         private Source(FrameSink frames) {
             this.frames = frames;
             exchange = new LossyExchange(
-                    (buffer, offset, length) -> this.frames.onFrame(buffer, offset, length), new Random(Seeded.seed(1)));
+                    (buffer, offset, length) -> this.frames.onFrame(buffer, offset, length),
+                    new Random(Seeded.seed(1)));
             connection =
                     new ExchangeConnection(exchange::listen, TIMEOUT, NoOpIdleStrategy.INSTANCE, () -> nowNs, this);
             exchange.connect();

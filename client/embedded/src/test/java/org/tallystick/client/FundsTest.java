@@ -237,7 +237,8 @@ class FundsTest {
         MoneyRefusedException refused = assertThrows(
                 MoneyRefusedException.class, () -> treasury.withdraw(chf, main.accountId(), BigDecimal.TEN, ONCE));
         assertEquals(
-                "the exchange rejected the withdrawal of 10 CHF (INSUFFICIENT_FUNDS): the amount may be at most 9.00 CHF",
+                "the exchange rejected the withdrawal of 10 CHF (INSUFFICIENT_FUNDS): the amount may be"
+                        + " at most 9.00 CHF",
                 refused.getMessage());
         assertTrue(treasury.withdraw(chf, main.accountId(), refused.most(), ONCE));
         assertEquals(

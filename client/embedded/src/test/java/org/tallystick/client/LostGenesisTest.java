@@ -22,7 +22,8 @@ class LostGenesisTest implements ConnectionListener {
     private static final GenesisParameters GENESIS = GenesisParameters.of(1, ClockMode.LOG, "operator");
 
     private final List<String> answers = new ArrayList<>();
-    private final LossyExchange exchange = new LossyExchange((buffer, offset, length) -> {}, new Random(Seeded.seed(1)));
+    private final LossyExchange exchange =
+            new LossyExchange((buffer, offset, length) -> {}, new Random(Seeded.seed(1)));
     private long nowNs = 1_000_000;
     private final ExchangeConnection connection = new ExchangeConnection(
             exchange::listen, Duration.ofSeconds(10), NoOpIdleStrategy.INSTANCE, () -> nowNs, this);

@@ -42,7 +42,8 @@ class OrderBuildersTest implements SessionListener {
     private static final int NAMED = 2;
     private static final long HOUR_NS = TimeUnit.HOURS.toNanos(1);
 
-    private final LossyExchange exchange = new LossyExchange((buffer, offset, length) -> {}, new Random(Seeded.seed(1)));
+    private final LossyExchange exchange =
+            new LossyExchange((buffer, offset, length) -> {}, new Random(Seeded.seed(1)));
     private final List<String> told = new ArrayList<>();
     private ExchangeConnection connection;
     private ExchangeSession session;

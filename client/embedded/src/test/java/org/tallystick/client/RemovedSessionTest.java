@@ -19,7 +19,8 @@ import org.tallystick.testing.Seeded;
 
 /** A client whose session was removed while it was away. */
 class RemovedSessionTest implements SessionListener {
-    private final LossyExchange exchange = new LossyExchange((buffer, offset, length) -> {}, new Random(Seeded.seed(1)));
+    private final LossyExchange exchange =
+            new LossyExchange((buffer, offset, length) -> {}, new Random(Seeded.seed(1)));
     private final List<RejectReason> refusals = new ArrayList<>();
     private long nowNs = 1_000_000;
     private ClusterLink.Listener firstListener;

@@ -96,8 +96,8 @@ final class InstrumentsFileTest {
     void shouldRefuseAFlow() {
         assertFault(
                 "time_ns,action,symbol\n",
-                " header: \"time_ns,action,symbol\" is not a header row; it must name the columns symbol, price_decimals,"
-                        + " tick_size, qty_decimals, lot_size");
+                " header: \"time_ns,action,symbol\" is not a header row; it must name the columns symbol,"
+                        + " price_decimals, tick_size, qty_decimals, lot_size");
     }
 
     @Test

@@ -56,8 +56,7 @@ class HostileCommandsTest {
     private int inputs;
 
     @BeforeEach
-    void printSeed() {
-    }
+    void printSeed() {}
 
     private void open(ClockMode clockMode) {
         log = new EngineFixture(clockMode);

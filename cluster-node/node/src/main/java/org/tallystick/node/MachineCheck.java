@@ -62,8 +62,8 @@ final class MachineCheck {
             }
             FileStore store = Files.getFileStore(existing);
             if (store.getUsableSpace() < leastBytes) {
-                throw new IllegalStateException(what + " " + folder + " has free space for " + (store.getUsableSpace() >> 20)
-                        + " MiB, a node needs at least " + (leastBytes >> 20));
+                throw new IllegalStateException(what + " " + folder + " has free space for "
+                        + (store.getUsableSpace() >> 20) + " MiB, a node needs at least " + (leastBytes >> 20));
             }
         } catch (IOException e) {
             throw new IllegalStateException(what + " " + folder + " cannot be used: " + e.getMessage(), e);

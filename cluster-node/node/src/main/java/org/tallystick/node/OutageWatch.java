@@ -14,7 +14,8 @@ final class OutageWatch implements AutoCloseable {
     /** An election that needs no further member is usually over by the next look. */
     private static final Duration INTERVAL = Duration.ofSeconds(1);
 
-    private final ScheduledExecutorService looks = Executors.newSingleThreadScheduledExecutor(Daemons.named("outage-watch"));
+    private final ScheduledExecutorService looks =
+            Executors.newSingleThreadScheduledExecutor(Daemons.named("outage-watch"));
 
     private boolean wasLeaderless;
     private volatile boolean isOutage;

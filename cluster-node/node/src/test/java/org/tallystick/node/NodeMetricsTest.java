@@ -104,7 +104,8 @@ class NodeMetricsTest {
             running.await(() -> get(running, "/ready").status() == 200);
             assertEquals(new Page.Answer(200, "ok\n"), get(running, "/health"));
             String ready = get(running, "/ready").text();
-            assertTrue(ready.startsWith("ok\nwarning: free space on the disk of " + folder + " is running low: "), ready);
+            assertTrue(
+                    ready.startsWith("ok\nwarning: free space on the disk of " + folder + " is running low: "), ready);
             running.sendNonsense(MESSAGES, () -> {
                 running.await(() -> running.counters().get(NodeCounter.COMMANDS) == MESSAGES);
                 Map<String, BigDecimal> samples =

@@ -112,7 +112,8 @@ class NodeProcessTest {
             PrometheusChecker.read(Page.get(port, "/metrics").text());
 
             Files.writeString(hosts, "192.0.2.7 node-0.test\n");
-            awaitLine(process, folder.resolve("data").resolve("node.log"), "192.0.2.7, which is not an address of this");
+            awaitLine(
+                    process, folder.resolve("data").resolve("node.log"), "192.0.2.7, which is not an address of this");
             Files.writeString(hosts, "127.0.0.1 node-0.test\n");
 
             awaitLine(process, stderr, "INFO leads, term 0\n");

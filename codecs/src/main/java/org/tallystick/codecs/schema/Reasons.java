@@ -55,7 +55,8 @@ public final class Reasons {
     private static final Map<String, Reason> REASONS = new HashMap<>();
 
     static {
-        for (String line : Resources.text(Reasons.class, "/sbe/explanations.txt").lines().toList()) {
+        for (String line :
+                Resources.text(Reasons.class, "/sbe/explanations.txt").lines().toList()) {
             if (line.startsWith(RULE)) {
                 String[] words = line.substring(RULE.length()).split(" ", 3);
                 RULES.put(words[0], new Rule(words[1], words[2]));

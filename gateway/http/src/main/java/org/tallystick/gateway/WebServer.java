@@ -127,7 +127,8 @@ final class WebServer implements AutoCloseable {
 
     void addTo(Metrics metrics) {
         for (int digit = 1; digit < responses.length(); digit++) {
-            metrics.add("requests_total", "HTTP requests, without probes.", responses.get(digit), "status", digit + "xx");
+            metrics.add(
+                    "requests_total", "HTTP requests, without probes.", responses.get(digit), "status", digit + "xx");
         }
         int connections = connector.getConnectedEndPoints().size();
         metrics.add("request_seconds_total", "Total duration of those requests.", responseNs.get() / 1e9)

@@ -290,7 +290,8 @@ class DoorTest {
             Stream.generate(() -> owner.with("Tally-Signature", "?").send("POST", MAKE, BID))
                     .limit(70)
                     .toList()
-                    .forEach(answer -> assertTrue(List.of(401, 429).contains(answer.join().status())));
+                    .forEach(answer ->
+                            assertTrue(List.of(401, 429).contains(answer.join().status())));
         }
         owner.post(MAKE, BID).ok();
     }

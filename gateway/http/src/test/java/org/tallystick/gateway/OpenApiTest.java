@@ -307,7 +307,8 @@ class OpenApiTest {
                 "400 UNKNOWN_FIELD acount",
                 user.send(route.method(), path + "?acount=1", body).join().error(),
                 name);
-        WebClient.Answer unknown = user.send(route.method(), path + "?unknown=1", body).join();
+        WebClient.Answer unknown =
+                user.send(route.method(), path + "?unknown=1", body).join();
         assertEquals(
                 route.path().matches(LENIENT) ? "ignored parameters: unknown" : "400 UNKNOWN_FIELD unknown",
                 unknown.status() == 200 ? unknown.header("Tally-Warning") : unknown.error(),

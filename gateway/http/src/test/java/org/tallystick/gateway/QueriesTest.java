@@ -84,7 +84,8 @@ class QueriesTest {
 
     @Test
     void shouldIgnoreAnUnknownParameterAndNameIt() {
-        for (String name : "t ts v cacheBuster nonce timestamp recvWindow traceId utm_source limit pageSize order".split(" ")) {
+        for (String name :
+                "t ts v cacheBuster nonce timestamp recvWindow traceId utm_source limit pageSize order".split(" ")) {
             WebClient.Answer answer = alice.get("/positions?" + name + "=1");
             assertEquals(alice.get("/positions").ok(), answer.ok(), name);
             assertEquals("ignored parameters: " + name, answer.header(WARNING));
@@ -114,7 +115,9 @@ class QueriesTest {
         String names = "symbol symbols instrument side currency participant shard status Account ACCOUNTID account_id"
                 + " acount accuont aset symbl tikcer orderId order_id startTime end_date form untill minPrice id";
         for (String name : names.split(" ")) {
-            assertEquals("400 UNKNOWN_FIELD " + name, alice.get("/fills?t=1&" + name + "=1").error());
+            assertEquals(
+                    "400 UNKNOWN_FIELD " + name,
+                    alice.get("/fills?t=1&" + name + "=1").error());
         }
     }
 
@@ -138,13 +141,19 @@ class QueriesTest {
         assertEquals(List.of("n0"), first.ok().findValuesAsText("clientOrderID"));
         assertEquals(List.of("n7"), last.ok().findValuesAsText("clientOrderID"));
         assertFalse(last.ok().has("next"));
-        assertEquals(1 + 4, fund.text("GET", path + "?account=b&format=csv").body().lines().count());
+        assertEquals(
+                1 + 4,
+                fund.text("GET", path + "?account=b&format=csv").body().lines().count());
         for (String foreign : List.of("a", id, "999")) {
             WebClient.Answer answer = operator.get(path + "?account=" + foreign);
             assertEquals("404 UNKNOWN_ACCOUNT account", answer.error());
-            assertEquals("OPERATOR has no account " + ApiException.quote(foreign), answer.json().get("message").asText());
+            assertEquals(
+                    "OPERATOR has no account " + ApiException.quote(foreign),
+                    answer.json().get("message").asText());
         }
-        assertEquals("400 UNKNOWN_FIELD participant", operator.get(path + "?participant=" + name).error());
+        assertEquals(
+                "400 UNKNOWN_FIELD participant",
+                operator.get(path + "?participant=" + name).error());
     }
 
     @ParameterizedTest

@@ -87,15 +87,18 @@ class ShardedApiTest {
         }
 
         WebClient.Answer first = fund.get("/orders/ended?account=a&order=asc&limit=1&t=1");
-        JsonNode rest = fund.get("/orders/ended?account=a&after=" + first.text("next")).ok();
+        JsonNode rest =
+                fund.get("/orders/ended?account=a&after=" + first.text("next")).ok();
         assertEquals(
                 List.of("ABC a", "XYZ a"),
                 Stream.of(first.ok(), rest)
                         .flatMap(page -> page.findValuesAsText("clientOrderID").stream())
                         .sorted()
                         .toList());
-        assertEquals(List.of("XYZ far"), fund.get("/orders/ended?account=far").ok().findValuesAsText("clientOrderID"));
-        assertEquals("404 UNKNOWN_ACCOUNT account", alice.get("/fills?account=far").error());
+        assertEquals(
+                List.of("XYZ far"), fund.get("/orders/ended?account=far").ok().findValuesAsText("clientOrderID"));
+        assertEquals(
+                "404 UNKNOWN_ACCOUNT account", alice.get("/fills?account=far").error());
         assertEquals("ignored parameters: t", first.header("Tally-Warning"));
         assertEquals("ignored parameters: t", fund.get("/assets/XYZ?t=1").header("Tally-Warning"));
         assertEquals("400 UNKNOWN_FIELD shards", fund.get("/fills?shards=5").error());

@@ -29,9 +29,16 @@ class TypedColumnsTest {
         StringWriter code = new StringWriter();
         PrintWriter out = new PrintWriter(code);
         ToolProvider.findFirst("javap").orElseThrow().run(out, out, arguments.toArray(String[]::new));
-        List<String> calls = code.toString().lines().filter(line -> line.contains("/EventRow.")).toList();
+        List<String> calls = code.toString()
+                .lines()
+                .filter(line -> line.contains("/EventRow."))
+                .toList();
 
         assertTrue(calls.stream().anyMatch(call -> call.contains("ExportColumn")));
-        assertEquals(List.of(), calls.stream().filter(call -> call.contains("(Ljava/lang/String;)")).toList());
+        assertEquals(
+                List.of(),
+                calls.stream()
+                        .filter(call -> call.contains("(Ljava/lang/String;)"))
+                        .toList());
     }
 }

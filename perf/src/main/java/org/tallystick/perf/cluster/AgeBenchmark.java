@@ -55,8 +55,8 @@ public record AgeBenchmark(ClusterTerms terms, long young, long old, String main
                 ExchangeClient client = ExchangeClient.open(ClusterAccess.quiet(cluster), mix)) {
             terms.describe(notes, cluster, Threading.QUIET);
             notes.remark(MIX.describe());
-            notes.remark(
-                    "CPU time of the reader's own process; the terminal has the development key, and a feed process runs");
+            notes.remark("CPU time of the reader's own process; the terminal has the development key, and a"
+                    + " feed process runs");
             List<Map<String, BenchNotes.Readings>> ages = new ArrayList<>();
             long sent = 0;
             for (long commands : List.of(young, old)) {

@@ -56,7 +56,8 @@ public record RunsBenchmark(ClusterTerms terms, List<Long> positions, int rounds
         notes.remark(
                 terms == null
                         ? "the engine alone; wall times, the first round with cold code"
-                        : "from sending a settlement cycle's command to its answer; new nodes for each number of positions");
+                        : "from sending a settlement cycle's command to its answer; new nodes for each"
+                                + " number of positions");
         notes.row("cycle|positions|events|liquidations|ms|%s", terms == null ? "MB of events" : "elections");
         List<String> doubts = new ArrayList<>();
         for (long count : positions) {

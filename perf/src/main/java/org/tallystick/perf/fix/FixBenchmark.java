@@ -105,7 +105,8 @@ public record FixBenchmark(
         notes.remark(
                 "both are processes with %s, and have the same client", String.join(" ", GatewayProcess.FIX_FLAGS));
         notes.remark(
-                "rounds without a rate keep %,d messages in flight; CPU time is that of the client and all that answer it",
+                "rounds without a rate keep %,d messages in flight; CPU time is that of the client and"
+                        + " all that answer it",
                 WINDOW);
     }
 

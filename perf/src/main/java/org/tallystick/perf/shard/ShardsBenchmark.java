@@ -27,8 +27,8 @@ public record ShardsBenchmark(ClusterTerms terms, int orders, int inFlight, int 
             notes.remark(
                             "%,d orders a round in two instruments, %d in flight in all; every second one trades",
                             orders, inFlight)
-                    .remark(
-                            "full load through one Router; CPU time of all nodes and of this process, idle time included")
+                    .remark("full load through one Router; CPU time of all nodes and of this process,"
+                            + " idle time included")
                     .remark(
                             "each round measures both, and they take turns to be first; %d rounds of warm-up do not count",
                             warmUpRounds);

@@ -22,8 +22,8 @@ public record StepProcess(String mainClass) implements Step.Runner {
         Runtime.getRuntime().addShutdownHook(end);
         try {
             if (!process.waitFor(limit.toSeconds(), TimeUnit.SECONDS)) {
-                throw new IOException("ended after " + limit.toSeconds() + " s, instead of the planned " + step.plannedSeconds()
-                        + " s; see " + log);
+                throw new IOException("ended after " + limit.toSeconds() + " s, instead of the planned "
+                        + step.plannedSeconds() + " s; see " + log);
             }
             return process.exitValue();
         } catch (InterruptedException e) {

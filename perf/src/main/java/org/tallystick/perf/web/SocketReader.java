@@ -53,7 +53,8 @@ final class SocketReader implements AutoCloseable {
         }
         if (!answer.startsWith("HTTP/1.1 101")) {
             channel.close();
-            throw new IOException("the gateway rejected a WebSocket: " + answer.substring(answer.lastIndexOf('\n') + 1));
+            throw new IOException(
+                    "the gateway rejected a WebSocket: " + answer.substring(answer.lastIndexOf('\n') + 1));
         }
         input.flip().position(answer.indexOf("\r\n\r\n") + 4).compact();
         for (String name : channels) {

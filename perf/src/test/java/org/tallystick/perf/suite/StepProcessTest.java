@@ -59,7 +59,8 @@ final class StepProcessTest {
 
         IOException ended = assertThrows(IOException.class, () -> run(step, Duration.ofSeconds(1)));
 
-        assertTrue(ended.getMessage().startsWith("ended after 1 s, instead of the planned 1 s; see "), ended::getMessage);
+        assertTrue(
+                ended.getMessage().startsWith("ended after 1 s, instead of the planned 1 s; see "), ended::getMessage);
         assertTrue(ProcessHandle.current().descendants().noneMatch(StepProcessTest::isOurs));
     }
 

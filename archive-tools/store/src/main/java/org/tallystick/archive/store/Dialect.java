@@ -68,7 +68,8 @@ public enum Dialect {
     List<String> views() {
         String own = name().toLowerCase(Locale.ROOT);
         String all = Stream.of(own, "trading", "money")
-                .map(part -> Resources.text(Dialect.class, "views-" + part + ".sql").strip())
+                .map(part ->
+                        Resources.text(Dialect.class, "views-" + part + ".sql").strip())
                 .collect(Collectors.joining("\n\n"))
                 .replaceAll("\n" + own + ":", "\n")
                 .replaceAll("\n(duckdb|postgres):.*", "");

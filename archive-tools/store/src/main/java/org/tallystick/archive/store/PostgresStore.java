@@ -157,12 +157,14 @@ final class PostgresStore extends RowStore {
 
     private void lock() throws SQLException {
         run("SET client_connection_check_interval TO '1s'");
-        run("SELECT set_config('lock_timeout', '" + LOCK_TIMEOUT + "', true) WHERE current_setting('lock_timeout') = '0'");
+        run("SELECT set_config('lock_timeout', '" + LOCK_TIMEOUT
+                + "', true) WHERE current_setting('lock_timeout') = '0'");
         try {
             number("SELECT count(*) FROM pg_advisory_lock(" + LOCK + ", hashtext(?))", address.schema());
         } catch (SQLException e) {
             if (LOCK_NOT_AVAILABLE.equals(e.getSQLState())) {
-                throw new ExportException(name() + " is being fed by another process: only one at a time can do that", e);
+                throw new ExportException(
+                        name() + " is being fed by another process: only one at a time can do that", e);
             }
             throw e;
         }

@@ -339,7 +339,8 @@ public abstract class RowStore implements RowSink, AutoCloseable {
     final ExportCheckpoint readCheckpoint() throws SQLException {
         checkKind();
         if (!hasTables()) {
-            throw new ExportException(name + " was not created by an export: it has no table " + StoreTables.CHECKPOINT);
+            throw new ExportException(
+                    name + " was not created by an export: it has no table " + StoreTables.CHECKPOINT);
         }
         try (Statement statement = connection.createStatement();
                 ResultSet row = statement.executeQuery("SELECT cluster_id, next_seq, event_position, running_hash,"

@@ -106,8 +106,7 @@ public final class StoreQueries {
 
     /** The close-outs, margin calls, haircuts and unpaid losses of a participant. */
     public List<EventRow> marginEvents(int participantId, int accountId, int instrumentId, RowRange range) {
-        String own = owner("", participantId, accountId) + " AND "
-                + is("instrument_id", instrumentId);
+        String own = owner("", participantId, accountId) + " AND " + is("instrument_id", instrumentId);
         return merged(range, MARGIN_EVENTS.stream().map(table -> inSteps(table, own, range)));
     }
 
@@ -159,7 +158,9 @@ public final class StoreQueries {
                 Stream.of(
                         rows(
                                 TRADES,
-                                either(side -> owner(side, participantId, accountId) + " AND " + side + "leaves_qty_units = 0") + instrument,
+                                either(side -> owner(side, participantId, accountId) + " AND " + side
+                                                + "leaves_qty_units = 0")
+                                        + instrument,
                                 range),
                         rows(ORDER_EVENTS, own + " AND kind IN ('CANCELLED', 'EXPIRED')" + instrument, range),
                         rows(REJECTIONS, own + " AND kind = 'NEW_ORDER'" + instrument, range)));
@@ -200,8 +201,7 @@ public final class StoreQueries {
      */
     public EventRow naming(int participantId, int accountId, String name, long lastSeq) {
         RowRange last = RowRange.upTo(lastSeq, false, 1);
-        String named =
-                owner("", participantId, accountId) + " AND cl_ord_text = ?";
+        String named = owner("", participantId, accountId) + " AND cl_ord_text = ?";
         List<EventRow> found = merged(
                 last,
                 Stream.of(
@@ -252,7 +252,8 @@ public final class StoreQueries {
                     .forEach(row -> bySeq.put(row.seq(), row));
         }
         for (EventRow entry : entries) {
-            orders.put(entry.get(Numeric.ORDER_ID), new StoredOrder(entry, entry, entry, entry.seq(), BigInteger.ZERO, 0));
+            orders.put(
+                    entry.get(Numeric.ORDER_ID), new StoredOrder(entry, entry, entry, entry.seq(), BigInteger.ZERO, 0));
         }
         for (Sums sums : all) {
             if (!orders.containsKey(sums.orderId)) {

@@ -26,7 +26,9 @@ final class ClearingColumns {
                 .column("maker_fee_ppm", "maker rate, parts per million; negative for a rebate")
                 .column("taker_fee_ppm", "taker rate, parts per million")
                 .optional("mark_interval_ms", "time from a settlement cycle to the next timed mark")
-                .optional("house_range_ppm", "how far from the mark the liquidation account trades, where the definition states it")
+                .optional(
+                        "house_range_ppm",
+                        "how far from the mark the liquidation account trades, where the definition states it")
                 .optional("max_positions", "capacity limit of its positions, where the definition states one")
                 .optional("tiers", "margin tiers of a derivative, as a JSON array")
                 .foundBy("instrument_id");
@@ -39,7 +41,9 @@ final class ClearingColumns {
                 .column("amount", "what moved, above 0");
         ledger(columns, "from", "paid");
         ledger(columns, "to", "received");
-        return columns.optional("instrument_id", "instrument of the order, the trade, the settlement cycle or the insurance fund")
+        return columns.optional(
+                        "instrument_id",
+                        "instrument of the order, the trade, the settlement cycle or the insurance fund")
                 .optional(
                         "cause_id",
                         "order of HOLD and RELEASE; trade of TRADE, FEE, REBATE and BUST; else the reference of the command")
@@ -81,7 +85,9 @@ final class ClearingColumns {
                 .column("price", "price of the change")
                 .column("change", "what was added; negative for a sale")
                 .column("position", "position afterwards; negative for a short")
-                .column("settled_value", "until the next settlement cycle, the value at the mark less this is unsettled")
+                .column(
+                        "settled_value",
+                        "until the next settlement cycle, the value at the mark less this is unsettled")
                 .column("cost", "the value at the mark less this is the unrealised profit")
                 .searchedBy("account_id, seq");
     }
@@ -97,7 +103,10 @@ final class ClearingColumns {
                 .column("from_common_pool", "what the common fund added")
                 .column("gains", "what the winners were due")
                 .column("paid", "what they got")
-                .column("pool", "what the instrument's insurance fund has then, before the liquidations of the settlement cycle")
+                .column(
+                        "pool",
+                        "what the instrument's insurance fund has then, before the liquidations of the"
+                                + " settlement cycle")
                 .searchedByTimeAnd("instrument_id");
     }
 
@@ -116,11 +125,14 @@ final class ClearingColumns {
                 .column("cash", "cash after the cycle's settlement")
                 .column(
                         "backing",
-                        "cash less unsettled losses and the maintenance of other positions. With a charge, at most the spare cash; without one, it went to the insurance fund if positive")
+                        "cash less unsettled losses and the maintenance of other positions. With a"
+                                + " charge, at most the spare cash; without one, it went to the insurance fund if"
+                                + " positive")
                 .column("maintenance", "maintenance margin of the whole position")
                 .wholePosition(
                         "previous_position",
-                        "whole position before; none under version 3 of the rules, where the liquidation account takes all")
+                        "whole position before; none under version 3 of the rules, where the liquidation"
+                                + " account takes all")
                 .optional("charge", "what the account paid to the insurance fund; none under version 3 of the rules")
                 .optional("session_id", REPORTED_TO);
     }
@@ -150,7 +162,9 @@ final class ClearingColumns {
     static Columns marginTerms() {
         return Columns.of("margin_terms")
                 .column("instrument_id", DERIVATIVE)
-                .optional("house_range_ppm", "how far from the mark the liquidation account trades, where the command states it")
+                .optional(
+                        "house_range_ppm",
+                        "how far from the mark the liquidation account trades, where the command states it")
                 .optional("max_price_age_ms", "age above which prices are stale; none for no check")
                 .column("tiers", "margin tiers, as a JSON array");
     }

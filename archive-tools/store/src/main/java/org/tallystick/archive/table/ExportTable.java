@@ -294,11 +294,11 @@ public enum ExportTable {
                     .optional("message_count", "messages that are missing", "SequenceGap.count")
                     .optional("reason", "why it was detached")
                     .optional("cancel_window_ns", "length of the window of a cancel on disconnect, ns")
-                    .optional(
-                            "window_count", "windows that restart with a new leader", "CancelWindowsRestarted.count")
+                    .optional("window_count", "windows that restart with a new leader", "CancelWindowsRestarted.count")
                     .searchedByTimeAnd("session_id")),
     CONTROLS(
-            "the genesis, upgrades, self-trade defaults, own fee rates, keys, API tokens, logouts, quotas, and hashes of the state that were asked for",
+            "the genesis, upgrades, self-trade defaults, own fee rates, keys, API tokens, logouts,"
+                    + " quotas, and hashes of the state that were asked for",
             Columns.of("controls")
                     .kind("what happened")
                     .optional("cluster_id", "id of the cluster, hexadecimal")
@@ -350,11 +350,21 @@ public enum ExportTable {
     RUNS("the totals of every settlement cycle", ClearingColumns.runs()),
     UNPAID_LOSSES("losers of a settlement cycle that paid less than they owed", ClearingColumns.unpaidLosses()),
     HAIRCUTS("winners of a settlement cycle that got less than they were due", ClearingColumns.haircuts()),
-    CLOSE_OUTS("liquidations: positions, or parts of them, that went to the liquidation account", ClearingColumns.closeOuts()),
-    MARGIN_CALLS("accounts that lost orders because a settlement cycle left too little money", ClearingColumns.marginCalls()),
-    DELEVERAGINGS("positions, or parts of them, that were closed against the liquidation account", ClearingColumns.deleveragings()),
-    LIQUIDATIONS("the totals of every settlement cycle in which the liquidation account closed a position", ClearingColumns.liquidations()),
-    MARGIN_TERMS("every change of a derivative's tiers, liquidation (house) range and price age", ClearingColumns.marginTerms()),
+    CLOSE_OUTS(
+            "liquidations: positions, or parts of them, that went to the liquidation account",
+            ClearingColumns.closeOuts()),
+    MARGIN_CALLS(
+            "accounts that lost orders because a settlement cycle left too little money",
+            ClearingColumns.marginCalls()),
+    DELEVERAGINGS(
+            "positions, or parts of them, that were closed against the liquidation account",
+            ClearingColumns.deleveragings()),
+    LIQUIDATIONS(
+            "the totals of every settlement cycle in which the liquidation account closed a position",
+            ClearingColumns.liquidations()),
+    MARGIN_TERMS(
+            "every change of a derivative's tiers, liquidation (house) range and price age",
+            ClearingColumns.marginTerms()),
     LIQUIDATION_BUDGETS("every change of a derivative's liquidation budget", ClearingColumns.budgets()),
     PRICE_GUARDS("every change of a derivative's price guard", ClearingColumns.priceGuards()),
     HELD_PRICES("index prices and marks that the price guard rejected", ClearingColumns.heldPrices()),

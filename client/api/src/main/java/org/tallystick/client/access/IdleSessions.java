@@ -35,9 +35,11 @@ public final class IdleSessions {
         IdleSessions idle = new IdleSessions(client);
         List<ListedSessionStateDecoder> found = new ArrayList<>();
         ListReader.of(client)
-                .pages(ListKind.SESSIONS, page -> page.all(ListedSessionStateDecoder::new).stream()
-                        .filter(session -> session.name().startsWith(prefix + "-"))
-                        .forEach(found::add))
+                .pages(
+                        ListKind.SESSIONS,
+                        page -> page.all(ListedSessionStateDecoder::new).stream()
+                                .filter(session -> session.name().startsWith(prefix + "-"))
+                                .forEach(found::add))
                 .thenRun(() -> idle.removeNext(idle.leftOver(found)));
     }
 

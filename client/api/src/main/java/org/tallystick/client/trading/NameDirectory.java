@@ -69,7 +69,8 @@ public final class NameDirectory {
         static Participant of(ListedParticipantDecoder listed) {
             List<Integer> others = new ArrayList<>();
             listed.represents().forEach(each -> others.add(each.participantId()));
-            return new Participant(listed.participantId(), listed.name(), listed.roles().getRaw(), others);
+            return new Participant(
+                    listed.participantId(), listed.name(), listed.roles().getRaw(), others);
         }
 
         /** Whether it has this role. */
@@ -79,7 +80,10 @@ public final class NameDirectory {
 
         /** {@return its roles in lower case} */
         public List<String> roleNames() {
-            return Stream.of(Role.values()).filter(this::has).map(role -> role.name().toLowerCase(Locale.ROOT)).toList();
+            return Stream.of(Role.values())
+                    .filter(this::has)
+                    .map(role -> role.name().toLowerCase(Locale.ROOT))
+                    .toList();
         }
     }
 
@@ -128,13 +132,19 @@ public final class NameDirectory {
 
     private void replace(ListKind kind, List<RequestOutcome> pages) {
         switch (kind) {
-            case PARTICIPANTS -> participants.replace(entries(pages, ListedParticipantDecoder::new).map(Participant::of));
-            case INSTRUMENTS -> instruments.replace(entries(pages, ListedInstrumentDecoder::new).map(it -> Tradable.of(it, "")));
-            case ASSETS -> assets.replace(entries(pages, ListedAssetDecoder::new).map(it -> new Asset(it.assetId(), it.symbol(), it.decimals())));
+            case PARTICIPANTS ->
+                participants.replace(
+                        entries(pages, ListedParticipantDecoder::new).map(Participant::of));
+            case INSTRUMENTS ->
+                instruments.replace(entries(pages, ListedInstrumentDecoder::new).map(it -> Tradable.of(it, "")));
+            case ASSETS ->
+                assets.replace(entries(pages, ListedAssetDecoder::new)
+                        .map(it -> new Asset(it.assetId(), it.symbol(), it.decimals())));
             case ACCOUNTS -> {
                 accounts.replace(Stream.empty());
                 accountsOfOwners.clear();
-                entries(pages, ListedAccountDecoder::new).forEach(it -> put(new Account(it.accountId(), it.participantId(), it.name())));
+                entries(pages, ListedAccountDecoder::new)
+                        .forEach(it -> put(new Account(it.accountId(), it.participantId(), it.name())));
             }
             case CLEARING -> {
                 unprotected.clear();
@@ -163,7 +173,9 @@ public final class NameDirectory {
     /** Adds an account. */
     public void put(Account account) {
         accounts.put(account);
-        accountsOfOwners.computeIfAbsent(account.participantId, id -> new HashMap<>()).put(account.name, account);
+        accountsOfOwners
+                .computeIfAbsent(account.participantId, id -> new HashMap<>())
+                .put(account.name, account);
     }
 
     /** Records that an instrument is cleared in an asset. */

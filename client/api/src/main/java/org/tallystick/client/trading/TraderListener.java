@@ -63,7 +63,8 @@ public interface TraderListener extends DialogListener {
     default void onIgnored(long dialogId, Dialog order) {
         Callbacks.warn("ignored a cancel or change of "
                 + (order == null
-                        ? "the unknown order (dialog) " + dialogId + ": it is forgotten, or not an id that send() returned"
+                        ? "the unknown order (dialog) " + dialogId
+                                + ": it is forgotten, or not an id that send() returned"
                         : order));
     }
 }

@@ -14,6 +14,8 @@ final class HostLookup {
         if (hostAndPort.matches("([0-9.]+|.*:.*|localhost):\\d+")) {
             return CompletableFuture.completedFuture(FeedAddress.resolve(hostAndPort));
         }
-        return CompletableFuture.supplyAsync(() -> FeedAddress.resolve(hostAndPort), task -> Daemons.named("host-lookup").newThread(task).start());
+        return CompletableFuture.supplyAsync(
+                () -> FeedAddress.resolve(hostAndPort),
+                task -> Daemons.named("host-lookup").newThread(task).start());
     }
 }

@@ -317,7 +317,8 @@ public final class MboImporter extends Importer {
     /** In units of the flow's decimals. */
     private long price() throws FlowFormatException {
         if (record.price % fixedUnit != 0) {
-            throw source.unexpected("price", "a price with at most " + decimals + " decimals, as the import's options say");
+            throw source.unexpected(
+                    "price", "a price with at most " + decimals + " decimals, as the import's options say");
         }
         return record.price / fixedUnit;
     }

@@ -59,7 +59,8 @@ final class ClearingPage {
                                 .count();
         paragraph(
                 unbalanced == 0
-                        ? "The ledger balances to the last unit, and each derivative's long positions equal its short ones."
+                        ? "The ledger balances to the last unit, and each derivative's long positions equal"
+                                + " its short ones."
                         : "THE LEDGER DOES NOT BALANCE in " + unbalanced + " of the assets and derivatives.");
         if (shown.size() < derivatives.size()) {
             paragraph("Of " + derivatives.size() + " derivatives, the page shows the " + shown.size()
@@ -100,7 +101,12 @@ final class ClearingPage {
         String asset = names.symbol(history.books.assetId);
         int amounts = decimals(history.books);
         add(new Block.Table(List.of(
-                List.of("liquidated lots", "traded by the liquidation account", "deleveraged lots", "haircuts", "budget spent"),
+                List.of(
+                        "liquidated lots",
+                        "traded by the liquidation account",
+                        "deleveraged lots",
+                        "haircuts",
+                        "budget spent"),
                 List.of(
                         exact(history.liquidatedLots.sum.toBigInteger(), 0),
                         exact(history.tradedLots.sum.toBigInteger(), 0),

@@ -50,10 +50,7 @@ final class RejectCauses {
                     REFERENCE_TOO_OLD,
                     PRICE_JUMP,
                     NO_HELD_PRICE -> true;
-            case PRICE_NOT_ALLOWED,
-                    FIELD_NOT_ALLOWED,
-                    QUANTITY_BELOW_MINIMUM,
-                    QUANTITY_ABOVE_MAXIMUM -> isChange;
+            case PRICE_NOT_ALLOWED, FIELD_NOT_ALLOWED, QUANTITY_BELOW_MINIMUM, QUANTITY_ABOVE_MAXIMUM -> isChange;
             case NONE,
                     TOO_SHORT,
                     UNKNOWN_SCHEMA,

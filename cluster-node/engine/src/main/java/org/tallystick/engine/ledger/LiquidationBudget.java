@@ -21,7 +21,8 @@ public final class LiquidationBudget {
 
     void spend(long more, long nowNs) {
         if (more > left(nowNs)) {
-            throw new IllegalStateException("the liquidation account has spent " + more + ", but its budget had " + left(nowNs));
+            throw new IllegalStateException(
+                    "the liquidation account has spent " + more + ", but its budget had " + left(nowNs));
         }
         spent = spentToday(nowNs) + more;
         day = nowNs / DAY_NS;

@@ -180,7 +180,8 @@ public final class Liquidations {
     /** Books what the house has spent of the budget, and throws if it has kept a position or spent more. */
     public void end(ClearedInstrument instrument) {
         if (instrument.house().lots(scratch).signum() != 0) {
-            throw new IllegalStateException("the liquidation account has kept " + scratch + " lots of instrument " + instrument.id());
+            throw new IllegalStateException(
+                    "the liquidation account has kept " + scratch + " lots of instrument " + instrument.id());
         }
         long loss = instrument.houseLoss();
         sums.spent = Math.max(0, loss - sums.charges);

@@ -38,8 +38,7 @@ public enum NodeCounter {
     SESSIONS(12, "sessions", "Sessions that exist."),
     SESSIONS_ATTACHED(13, "sessions_attached", "Sessions that a connection has."),
     SESSIONS_BLOCKED(14, "sessions_blocked", "Sessions that cannot take their reports now."),
-    SESSIONS_SKIPPED(
-            15, "sessions_skipped_total", "Times that a session could not take its reports and was skipped."),
+    SESSIONS_SKIPPED(15, "sessions_skipped_total", "Times that a session could not take its reports and was skipped."),
     BOOKS(29, "books", "Books, one for each instrument."),
     LIVE_ORDERS(16, "live_orders", "Live orders."),
     PENDING_WORK(17, "pending_work", "Long work that continues with the next timer."),
@@ -78,7 +77,10 @@ public enum NodeCounter {
     BOUND_TRAILING_STOPS(
             95, "bound_trailing_stops_ratio", "Greatest use of an instrument's capacity limit for trailing stops.", 4),
     BOUND_AUCTION_ORDERS(
-            96, "bound_auction_orders_ratio", "Greatest use of an instrument's capacity limit for orders in an auction.", 4),
+            96,
+            "bound_auction_orders_ratio",
+            "Greatest use of an instrument's capacity limit for orders in an auction.",
+            4),
     APPLY_TIME_MAX(24, "apply_time_max_seconds", "Greatest time of a message timed.", 9),
     TIMER_TIME_MAX(25, "timer_time_max_seconds", "Greatest time of a firing of the timer.", 9),
     SNAPSHOT_DURATION(18, "snapshot_duration_seconds", "Time that the last snapshot held the engine up.", 9),

@@ -74,8 +74,9 @@ record ClusterWatch(List<LocalNode> nodes, List<NodeProcess> processes) {
     void awaitEnd(List<Integer> ids, Duration timeout) {
         if (!Waiting.until(timeout, () -> running(ids).isEmpty())) {
             List<Integer> running = running(ids);
-            throw new LocalClusterException(name(running) + (running.size() == 1 ? " is still running " : " are still running ")
-                    + timeout.toSeconds() + " s after the request to stop");
+            throw new LocalClusterException(
+                    name(running) + (running.size() == 1 ? " is still running " : " are still running ")
+                            + timeout.toSeconds() + " s after the request to stop");
         }
     }
 

@@ -77,8 +77,9 @@ public final class LocalShards {
                     + " Without --shards, the clusters that it names are started");
         }
         if (count < known) {
-            throw new IllegalArgumentException(folder + " has " + known + " shards, which cannot be removed; you asked for " + count
-                    + ". Use a new folder for a new exchange");
+            throw new IllegalArgumentException(
+                    folder + " has " + known + " shards, which cannot be removed; you asked for " + count
+                            + ". Use a new folder for a new exchange");
         }
         List<LocalCluster> clusters = new ArrayList<>();
         StringBuilder all = new StringBuilder(text.stripTrailing()).append('\n');

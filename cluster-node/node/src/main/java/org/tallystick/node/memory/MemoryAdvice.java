@@ -36,7 +36,8 @@ public final class MemoryAdvice {
     static String heapIsFull(MemoryLimits limits, long needed) {
         String full = "the heap of " + limits.heap() / MIB + " MiB is full: ";
         return needed > limits.heap()
-                ? full + "to hold all that the capacity limits of the genesis allow, " + setHeap(needed, limits.machine())
+                ? full + "to hold all that the capacity limits of the genesis allow, "
+                        + setHeap(needed, limits.machine())
                 : full + setHeap(2 * limits.heap(), limits.machine());
     }
 

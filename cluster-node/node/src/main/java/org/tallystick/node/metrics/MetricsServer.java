@@ -138,8 +138,9 @@ public final class MetricsServer implements AutoCloseable {
         }
         InetAddress host = resolve(text, text.substring(0, colon));
         if (!isOpenNetwork && !host.isLoopbackAddress()) {
-            throw new IllegalStateException("metrics=" + text + " is not a loopback address: anyone who can reach it can read"
-                    + " it. On a private network, set openNetwork=true");
+            throw new IllegalStateException(
+                    "metrics=" + text + " is not a loopback address: anyone who can reach it can read"
+                            + " it. On a private network, set openNetwork=true");
         }
         return new InetSocketAddress(host, Integer.parseInt(port));
     }

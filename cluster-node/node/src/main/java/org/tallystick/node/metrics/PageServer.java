@@ -82,7 +82,6 @@ public final class PageServer implements AutoCloseable {
         }
     }
 
-
     static void answer(HttpExchange exchange, int status, String text) throws IOException {
         byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
         boolean isHead = exchange.getRequestMethod().equals("HEAD");

@@ -8,11 +8,31 @@ import org.tallystick.engine.session.RingBudget;
 /** The capacity limits that a genesis sets, in the order of its fields. */
 public enum CapacityLimit {
     OPEN_ORDERS("maxOpenOrders", Genesis::maxOpenOrders, MessageLimits.MAX_OPEN_ORDERS, "Live orders"),
-    FILLS("maxFillsPerCommand", Genesis::maxFillsPerCommand, MessageLimits.MAX_FILLS_PER_COMMAND, "Fills of one aggressor"),
-    AUCTION_ORDERS("maxAuctionOrders", Genesis::maxAuctionOrders, MessageLimits.MAX_OPEN_ORDERS, "Orders in one auction, and in one derivative"),
-    WORK("maxWorkPerStep", Genesis::maxWorkPerStep, MessageLimits.MAX_WORK_PER_STEP, "Orders in one step of a mass cancel or other long task"),
-    RING("ringBytesPerSession", Genesis::ringBytesPerSession, MessageLimits.MAX_RING_BYTES_PER_SESSION, "Bytes of reports kept for one session"),
-    ALL_RINGS("ringBytesTotal", Genesis::ringBytesTotal, MessageLimits.MAX_RING_BYTES_TOTAL, "Bytes of reports kept for all sessions"),
+    FILLS(
+            "maxFillsPerCommand",
+            Genesis::maxFillsPerCommand,
+            MessageLimits.MAX_FILLS_PER_COMMAND,
+            "Fills of one aggressor"),
+    AUCTION_ORDERS(
+            "maxAuctionOrders",
+            Genesis::maxAuctionOrders,
+            MessageLimits.MAX_OPEN_ORDERS,
+            "Orders in one auction, and in one derivative"),
+    WORK(
+            "maxWorkPerStep",
+            Genesis::maxWorkPerStep,
+            MessageLimits.MAX_WORK_PER_STEP,
+            "Orders in one step of a mass cancel or other long task"),
+    RING(
+            "ringBytesPerSession",
+            Genesis::ringBytesPerSession,
+            MessageLimits.MAX_RING_BYTES_PER_SESSION,
+            "Bytes of reports kept for one session"),
+    ALL_RINGS(
+            "ringBytesTotal",
+            Genesis::ringBytesTotal,
+            MessageLimits.MAX_RING_BYTES_TOTAL,
+            "Bytes of reports kept for all sessions"),
     INSTRUMENTS("maxInstruments", Genesis::maxInstruments, MessageLimits.MAX_INSTRUMENTS, "Instruments and assets"),
     PARTICIPANTS("maxParticipants", Genesis::maxParticipants, MessageLimits.MAX_PARTICIPANTS, "Participants"),
     ACCOUNTS("maxAccounts", Genesis::maxAccounts, MessageLimits.MAX_ACCOUNTS, "Accounts"),

@@ -78,7 +78,9 @@ public final class StatusServer implements AutoCloseable {
                 .bind(address, MAX_CONNECTIONS)
                 .configureBlocking(false)
                 .register(selector, SelectionKey.OP_ACCEPT);
-        Daemons.named("status-" + status.config().memberId()).newThread(this::run).start();
+        Daemons.named("status-" + status.config().memberId())
+                .newThread(this::run)
+                .start();
     }
 
     /** The port is free when this returns. */

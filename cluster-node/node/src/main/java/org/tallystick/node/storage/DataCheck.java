@@ -103,7 +103,8 @@ public final class DataCheck {
         HighWaterMark mark = mark();
         if (mark == null && markFile.damagedSlots() > 0) {
             throw new StorageException("both slots of the high-water mark of " + folder.path()
-                    + " are damaged: whether the folder holds all that was committed here cannot be determined; " + RESEED
+                    + " are damaged: whether the folder holds all that was committed here cannot be determined; "
+                    + RESEED
                     + ". If you know that it does, remove the file " + markFile.path());
         }
         if (markFile.damagedSlots() > 0) {
@@ -198,8 +199,9 @@ public final class DataCheck {
             case SHORT ->
                 throw new StorageException(shortLog(noted, end, logEnd, events) + " " + adviceForShortLog(end));
             case OTHER_LOSS_ACCEPTED ->
-                throw new StorageException(shortLog(noted, end, logEnd, events)
-                        + " The accepted loss was after position " + config.acceptLoss() + ", which is a different one");
+                throw new StorageException(
+                        shortLog(noted, end, logEnd, events) + " The accepted loss was after position "
+                                + config.acceptLoss() + ", which is a different one");
             case LOSS_ACCEPTED -> acceptLoss(noted, logEnd);
             case TORN_TAIL -> mend("log", logEnd);
             case FINE -> checkAcceptance(end);
@@ -263,9 +265,7 @@ public final class DataCheck {
         boolean isCut =
                 end.recording().isStopped() && end.position() < end.recording().stopPosition();
         notes.add("the " + what + "'s recording ends at " + end.position()
-                + (isCut
-                        ? ", its archive had noted " + end.recording().stopPosition()
-                        : ", followed by a torn write")
+                + (isCut ? ", its archive had noted " + end.recording().stopPosition() : ", followed by a torn write")
                 + (end.damage() == null ? "" : " (" + end.damage() + ")") + ": fixed");
     }
 

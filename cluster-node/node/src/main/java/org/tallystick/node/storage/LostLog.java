@@ -20,8 +20,8 @@ public final class LostLog {
      */
     public static String note(Path folder, int memberId, long logEnd, long committed) {
         String text = "the cluster's log lacks what lies between the positions " + logEnd + " and " + committed
-                + ", which this node had applied as committed: orders that were acknowledged to clients are gone. Only this node's"
-                + " event stream still shows them. 1. Copy the folder " + folder.toAbsolutePath()
+                + ", which this node had applied as committed: orders that were acknowledged to clients are gone."
+                + " Only this node's event stream still shows them. 1. Copy the folder " + folder.toAbsolutePath()
                 + ". 2. List the lost events: tally log dump events --dir COPY --from-position " + (logEnd + 1)
                 + ". 3. Let the node take the cluster's log: tally cluster reseed --node " + memberId
                 + " --dir CLUSTER, then tally cluster start --dir CLUSTER";

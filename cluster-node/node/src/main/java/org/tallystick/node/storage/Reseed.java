@@ -27,8 +27,8 @@ public final class Reseed {
      */
     public static Path moveAside(Path folder, int otherMembers) {
         if (otherMembers < 1) {
-            throw new StorageException(
-                    "the folder " + folder + " is not emptied: the node is alone, there is no" + " source for its data");
+            throw new StorageException("the folder " + folder + " is not emptied: the node is alone, there is no"
+                    + " source for its data");
         }
         try (DataFolder taken = DataFolder.take(folder)) {
             HighWaterMark noted = HighWaterMarkFile.read(folder, true).mark();

@@ -100,7 +100,8 @@ class MemoryWatchTest {
     void shouldTellOfAMachineThatIsTooSmall() {
         assertNull(MemoryAdvice.shortage(3 * GIB, 3 * GIB, 3 * GIB));
         assertEquals(
-                "the capacity limits of the genesis need -Xmx3g, and the machine has only 2048 MiB: give it more memory",
+                "the capacity limits of the genesis need -Xmx3g, and the machine has only 2048 MiB: give"
+                        + " it more memory",
                 MemoryAdvice.shortage(4 * GIB, 3 * GIB, 2 * GIB));
     }
 

@@ -35,7 +35,9 @@ final class AlertRulesTest {
         }
 
         // The tests of the other processes check theirs.
-        assertEquals(Set.of(), MonitoringFiles.missingFrom(page.toString(), "(?!backup_|feed_|fix_|gateway_|seal_|process_).*"));
+        assertEquals(
+                Set.of(),
+                MonitoringFiles.missingFrom(page.toString(), "(?!backup_|feed_|fix_|gateway_|seal_|process_).*"));
     }
 
     @Test

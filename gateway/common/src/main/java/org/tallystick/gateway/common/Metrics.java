@@ -45,7 +45,11 @@ public final class Metrics {
 
     /** Adds a sample for each item. The metric is declared even if there is none. */
     public <T> Metrics addEach(
-            String name, String help, Collection<T> items, ToDoubleFunction<T> value, Function<T, List<String>> labels) {
+            String name,
+            String help,
+            Collection<T> items,
+            ToDoubleFunction<T> value,
+            Function<T, List<String>> labels) {
         Family family = family(name, help);
         items.forEach(item -> family.samples.put(labels.apply(item), value.applyAsDouble(item)));
         return this;

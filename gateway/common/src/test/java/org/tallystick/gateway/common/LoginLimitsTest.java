@@ -21,7 +21,8 @@ final class LoginLimitsTest {
 
     @Test
     void shouldPenalizeOnlyTheAddressThatKeepsFailing() {
-        assertEquals(5, IntStream.range(0, 15).filter(i -> limits.onFailure("a")).count());
+        assertEquals(
+                5, IntStream.range(0, 15).filter(i -> limits.onFailure("a")).count());
         assertFalse(limits.onFailure("b"));
     }
 

@@ -157,7 +157,8 @@ final class FeedFolder implements AutoCloseable {
                         }
                         replace(newer, state);
                     } catch (IOException e) {
-                        throw new UncheckedIOException("cannot save the snapshot in " + folder + ": " + e.getMessage(), e);
+                        throw new UncheckedIOException(
+                                "cannot save the snapshot in " + folder + ": " + e.getMessage(), e);
                     }
                     afterwards.run();
                 },

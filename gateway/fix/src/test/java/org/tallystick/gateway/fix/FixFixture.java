@@ -1,11 +1,10 @@
 package org.tallystick.gateway.fix;
 
-import org.tallystick.client.access.TokenTable;
-import java.time.Instant;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.math.BigDecimal;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
@@ -16,6 +15,7 @@ import org.tallystick.client.ConnectionConfig;
 import org.tallystick.client.EventStreamConfig;
 import org.tallystick.client.GenesisParameters;
 import org.tallystick.client.access.ExchangeEndpoint;
+import org.tallystick.client.access.TokenTable;
 import org.tallystick.client.clearing.Treasury;
 import org.tallystick.client.market.PublicFeedConfig;
 import org.tallystick.client.trading.MarketSetup;
@@ -166,10 +166,18 @@ public final class FixFixture implements AutoCloseable {
     public String token(String participant, KeyRole... roles) {
         List<KeyRole> granted = roles.length == 0 ? List.of(KeyRole.TRADE) : List.of(roles);
         // The log accepts tokens with any role, but create() only those of the HTTP gateway.
-String token = TokenStore.make(participant, List.of("trade"), "").token();
-List<String> names = granted.stream().map(KeyRole::toString).toList();
-tokens.add(new TokenStore.Grant(TokenStore.idOf(token), participant, names, "", Instant.EPOCH.toString(), TokenTable.hashOf(token)), false);
-return token;
+        String token = TokenStore.make(participant, List.of("trade"), "").token();
+        List<String> names = granted.stream().map(KeyRole::toString).toList();
+        tokens.add(
+                new TokenStore.Grant(
+                        TokenStore.idOf(token),
+                        participant,
+                        names,
+                        "",
+                        Instant.EPOCH.toString(),
+                        TokenTable.hashOf(token)),
+                false);
+        return token;
     }
 
     public void revoke(String token) throws IOException {

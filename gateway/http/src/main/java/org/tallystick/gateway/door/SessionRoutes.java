@@ -28,13 +28,20 @@ public record SessionRoutes(
     private static final int LOG_OUT_SECONDS = 2;
 
     public void addTo(Routes routes) {
-        routes.get("/session", RouteRole.PUBLIC, Scope.ANY, call -> describe(call, call.caller(), identities.logIn(call)))
+        routes.get(
+                        "/session",
+                        RouteRole.PUBLIC,
+                        Scope.ANY,
+                        call -> describe(call, call.caller(), identities.logIn(call)))
                 .lenient()
                 .local();
         routes.post("/session", RouteRole.PUBLIC, Scope.ANY, this::logIn)
-                .lenient().local().once();
+                .lenient()
+                .local()
+                .once();
         routes.add("DELETE", "/session", RouteRole.PUBLIC, Scope.ANY, this::logOut)
-                .lenient().local();
+                .lenient()
+                .local();
     }
 
     private Object logIn(Call call) {

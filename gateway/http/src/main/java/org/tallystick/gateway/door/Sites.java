@@ -158,7 +158,8 @@ public final class Sites {
                 .put("Access-Control-Allow-Credentials", "true")
                 .put(
                         "Access-Control-Expose-Headers",
-                        "Retry-After, RateLimit-Limit, RateLimit-Remaining, Tally-Seq, Tally-Next, Tally-Kept-From, Tally-Repeated, Tally-History, Tally-Warning");
+                        "Retry-After, RateLimit-Limit, RateLimit-Remaining, Tally-Seq, Tally-Next,"
+                                + " Tally-Kept-From, Tally-Repeated, Tally-History, Tally-Warning");
         if (request.getMethod().equals("OPTIONS")) {
             headers.put("Access-Control-Allow-Methods", "GET, POST, DELETE")
                     .put(

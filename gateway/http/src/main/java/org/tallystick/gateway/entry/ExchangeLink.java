@@ -206,9 +206,9 @@ public final class ExchangeLink implements RequestAuthenticator.Log, AutoCloseab
                     }
                     long newest = receipt.checked().number();
                     if (newest < knownSeq) {
-                        onOtherHistory.accept(
-                                "the exchange's history has diverged from the one that was read, as after a restore from a backup: its newest event is "
-                                        + newest + ", and the gateway has read " + knownSeq);
+                        onOtherHistory.accept("the exchange's history has diverged from the one that was read, as after"
+                                + " a restore from a backup: its newest event is "
+                                + newest + ", and the gateway has read " + knownSeq);
                         throw PendingCommand.notSent();
                     }
                     return newest;

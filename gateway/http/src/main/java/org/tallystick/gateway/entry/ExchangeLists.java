@@ -35,7 +35,8 @@ final class ExchangeLists {
     }
 
     /** Reads a list into a field. Its entries become JSON once the market knows all names in them. */
-    <T> ExchangeLists add(String field, ListKind kind, Function<RequestOutcome, Stream<T>> reader, Function<T, ObjectNode> json) {
+    <T> ExchangeLists add(
+            String field, ListKind kind, Function<RequestOutcome, Stream<T>> reader, Function<T, ObjectNode> json) {
         List<T> entries = new ArrayList<>();
         done = (isSupported ? done.thenCompose(before -> read(kind, reader, entries)) : done)
                 .thenRunAsync(() -> entries.stream().map(json).forEach(lists.putArray(field)::add), call.executor());
@@ -46,11 +47,13 @@ final class ExchangeLists {
         return done.thenApply(all -> lists.put("complete", isComplete));
     }
 
-    private <T> CompletableFuture<Void> read(ListKind kind, Function<RequestOutcome, Stream<T>> reader, List<T> entries) {
-        PendingCommand question = new PendingCommand(call.caller().participant(), PendingCommand.Kind.QUESTION, session -> {
-            listing = listing == null ? session.listing().begin(kind) : listing;
-            return listing.requestPage();
-        });
+    private <T> CompletableFuture<Void> read(
+            ListKind kind, Function<RequestOutcome, Stream<T>> reader, List<T> entries) {
+        PendingCommand question =
+                new PendingCommand(call.caller().participant(), PendingCommand.Kind.QUESTION, session -> {
+                    listing = listing == null ? session.listing().begin(kind) : listing;
+                    return listing.requestPage();
+                });
         return requests.link()
                 .send(question)
                 .thenComposeAsync(

@@ -168,8 +168,8 @@ final class Fields {
         ApiException refusal = refusal(
                 isTooLarge ? "BOUND_REACHED" : "TOO_MANY_DECIMALS",
                 name,
-                ApiException.quote(text(name)) + (isTooLarge ? " is more than " : " is not a multiple of ") + bound + " "
-                        + currency.symbol());
+                ApiException.quote(text(name)) + (isTooLarge ? " is more than " : " is not a multiple of ") + bound
+                        + " " + currency.symbol());
         refusal.body().put("bound", bound).put("currency", currency.symbol());
         throw refusal;
     }

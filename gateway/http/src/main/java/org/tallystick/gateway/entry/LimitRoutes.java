@@ -53,7 +53,8 @@ record LimitRoutes(OrderRequests requests) {
                         page -> page.all(ListedBlockDecoder::new).stream()
                                 .map(Block::of)
                                 .filter(block -> isWanted.test(block.owner())),
-                        block -> market.named(block.owner()).put("status", block.status().name()))
+                        block -> market.named(block.owner())
+                                .put("status", block.status().name()))
                 .answer();
     }
 

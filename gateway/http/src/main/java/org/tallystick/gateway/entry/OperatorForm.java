@@ -140,7 +140,9 @@ final class OperatorForm {
     private void readMoney(CommandParameter parameter) {
         if (currency == null) {
             throw fields.refusal(
-                    RejectReason.UNSUPPORTED.name(), "assetID", asset.ticker() + " is not cleared, so it has no insurance fund");
+                    RejectReason.UNSUPPORTED.name(),
+                    "assetID",
+                    asset.ticker() + " is not cleared, so it has no insurance fund");
         }
         long units = fields.amount(parameter.http(), currency);
         boolean isPayment = CommandApi.movesMoney(command.definition());

@@ -39,10 +39,11 @@ record OperatorRoutes(OrderRequests requests) {
     void addTo(Routes routes) {
         for (CommandDefinition command : CommandApi.commands()) {
             boolean isUncross = command.message().templateId() == UncrossRequestEncoder.TEMPLATE_ID;
-            Route route = routes.post(command.http(), CommandApi.roles(command), CommandApi.scope(command), requests.command(call -> {
-                OperatorForm form = new OperatorForm(requests.market(), call, command, Map.of());
-                return isUncross ? uncross(call, form) : apply(call, form);
-            }));
+            Route route = routes.post(
+                    command.http(), CommandApi.roles(command), CommandApi.scope(command), requests.command(call -> {
+                        OperatorForm form = new OperatorForm(requests.market(), call, command, Map.of());
+                        return isUncross ? uncross(call, form) : apply(call, form);
+                    }));
             if (STOP_TRADING.contains(command.message().name())) {
                 route.cancels();
             }

@@ -55,7 +55,12 @@ record OrderRoutes(OrderRequests requests) {
                 routes.post(orders + REPLACE + id, RouteRole.TRADE, Scope.CLIENT_ID, requests.command(this::replace));
                 routes.post(orders + REDUCE + id, RouteRole.TRADE, Scope.CLIENT_ID, requests.command(this::reduce));
                 for (String method : List.of("POST", "DELETE")) {
-                    routes.add(method, orders + CANCEL + id, RouteRole.TRADE, Scope.CLIENT_ID, requests.command(this::cancel))
+                    routes.add(
+                                    method,
+                                    orders + CANCEL + id,
+                                    RouteRole.TRADE,
+                                    Scope.CLIENT_ID,
+                                    requests.command(this::cancel))
                             .cancels();
                 }
             }

@@ -125,7 +125,8 @@ final class Rejections {
         String sentence = cause == null
                 ? switch (reason) {
                     case NOT_ALLOWED_IN_PHASE ->
-                        "The instrument's current phase does not allow it. Only an auction can be ended, and only a halt resumed.";
+                        "The instrument's current phase does not allow it. Only an auction can be ended,"
+                                + " and only a halt resumed.";
                     case NOT_OWNER -> "The account or session belongs to another participant.";
                     case REQUEST_KEY_REUSED -> "Another command had this reference. A new command needs a new one.";
                     case INSUFFICIENT_FUNDS -> "The amount is more than is available.";

@@ -50,10 +50,20 @@ public final class HistoryRoutes {
     public static void add(Routes routes, MarketState market, HistoryStore store) {
         HistoryRoutes past = new HistoryRoutes(market, store);
         for (String method : List.of("GET", "POST")) {
-            routes.add(method, "/assets/{assetID}/data/priceHistory", RouteRole.PUBLIC, Scope.ONE, past.list(past::candles, true))
+            routes.add(
+                            method,
+                            "/assets/{assetID}/data/priceHistory",
+                            RouteRole.PUBLIC,
+                            Scope.ONE,
+                            past.list(past::candles, true))
                     .csv("candles")
                     .lenient();
-            routes.add(method, "/assets/{assetID}/data/LOBHistory", RouteRole.PUBLIC, Scope.ONE, past.list(past::books, true))
+            routes.add(
+                            method,
+                            "/assets/{assetID}/data/LOBHistory",
+                            RouteRole.PUBLIC,
+                            Scope.ONE,
+                            past.list(past::books, true))
                     .csv("books")
                     .lenient();
         }
@@ -111,8 +121,8 @@ public final class HistoryRoutes {
                 new Changed(history.lastSeq(ChannelKind.BOOK, asset, 0), market.putLevels(asset, present, depth)));
         HistoryPage page = HistoryPage.ofIntervals(call, last.seq);
         for (EventRow level : ask(page, queries -> queries.bookLevels(asset.id(), scale, depth, page.range()))) {
-            ObjectNode book =
-                    books.computeIfAbsent(scale.startNs(level.get(Numeric.SAMPLE_TIME_NS) - 1), HistoryRoutes::emptyBook);
+            ObjectNode book = books.computeIfAbsent(
+                    scale.startNs(level.get(Numeric.SAMPLE_TIME_NS) - 1), HistoryRoutes::emptyBook);
             if (level.get(Numeric.PRICE) != ABSENT) {
                 book.withArrayProperty(level.get(Text.SIDE).equals("BUY") ? "bids" : "asks")
                         .add(Sparse.object()
@@ -159,7 +169,11 @@ public final class HistoryRoutes {
         List<EventRow> trades = ask(
                 page,
                 queries -> queries.tradesOf(
-                        owner.participantId(), owner.accountId(), assetId, orderId, orderId == 0 ? page.kept(store.start()) : page.range()));
+                        owner.participantId(),
+                        owner.accountId(),
+                        assetId,
+                        orderId,
+                        orderId == 0 ? page.kept(store.start()) : page.range()));
         return page.put(
                 Sparse.object(),
                 "fills",
@@ -178,10 +192,12 @@ public final class HistoryRoutes {
     private ObjectNode ended(Call call) {
         AskedAccounts owner = AskedAccounts.of(market, call);
         int assetId = MarketRoutes.askedAssetId(market, call);
-        HistoryPage page = HistoryPage.ofEvents(call, history.lastSeq(ChannelKind.REPORTS, null, owner.participantId()));
+        HistoryPage page =
+                HistoryPage.ofEvents(call, history.lastSeq(ChannelKind.REPORTS, null, owner.participantId()));
         Map<Long, OrderInfo> orders = new HashMap<>();
         List<EventRow> ends = ask(page, queries -> {
-            List<EventRow> rows = queries.ends(owner.participantId(), owner.accountId(), assetId, page.kept(store.start()));
+            List<EventRow> rows =
+                    queries.ends(owner.participantId(), owner.accountId(), assetId, page.kept(store.start()));
             orders.putAll(history.orders(
                     queries,
                     rows.stream().flatMap(row -> endedBy(owner, row)).toList(),
@@ -214,7 +230,8 @@ public final class HistoryRoutes {
     }
 
     private Stream<OwnFill> sides(AskedAccounts owner, EventRow trade) {
-        return OwnFill.of(market.assetOf(trade), trade).stream().filter(fill -> owner.include(fill.participantId(), fill.accountId()));
+        return OwnFill.of(market.assetOf(trade), trade).stream()
+                .filter(fill -> owner.include(fill.participantId(), fill.accountId()));
     }
 
     private ObjectNode why(Call call) {
@@ -232,12 +249,9 @@ public final class HistoryRoutes {
                 Sparse.object().set("order", order.json()),
                 "steps",
                 steps,
-                step -> Stream.of(new Why(
-                                order,
-                                step,
-                                market,
-                                step.table() == ExportTable.TRADES && market.isBusted(step))
-                        .json()));
+                step -> Stream.of(
+                        new Why(order, step, market, step.table() == ExportTable.TRADES && market.isBusted(step))
+                                .json()));
     }
 
     private <T> List<T> ask(HistoryPage page, Function<StoreQueries, List<T>> question) {

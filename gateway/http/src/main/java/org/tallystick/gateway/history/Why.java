@@ -55,7 +55,8 @@ record Why(OrderInfo order, EventRow step, MarketState market, boolean isBusted)
             case "event.stopPx" -> asset.price(step.find(Numeric.STOP_PRICE));
             case "event.qty" -> asset.quantity(step.find(Numeric.QTY));
             case "event.leavesQty" -> asset.quantity(step.find(Numeric.LEAVES_QTY));
-            case "event.previousLeavesQty" -> asset.quantity(step.get(Numeric.LEAVES_QTY) - step.get(Numeric.OPEN_CHANGE));
+            case "event.previousLeavesQty" ->
+                asset.quantity(step.get(Numeric.LEAVES_QTY) - step.get(Numeric.OPEN_CHANGE));
             case "event.cumQty" -> asset.quantity(step.find(Numeric.CUM_QTY));
             case "event.displayedQty" -> asset.quantity(step.find(Numeric.DISPLAYED_QTY));
             case "event.cancelledQty", "event.reducedQty", "event.expiredQty" ->

@@ -41,9 +41,12 @@ record CsvAnswer(JsonPointer rows, boolean isBook, List<Column> columns) {
     /** {@return the CSV that a route declares, or null} */
     static CsvAnswer of(JsonNode api, Route route) {
         String field = route.csvRows();
-        JsonNode answer = OpenApi.resolve(api, OpenApi.operation(api, route).at("/responses/200" + OpenApi.JSON_SCHEMA));
+        JsonNode answer =
+                OpenApi.resolve(api, OpenApi.operation(api, route).at("/responses/200" + OpenApi.JSON_SCHEMA));
         if (field == null) {
-            boolean isList = route.scope().isList() || answer.has(ITEMS) || answer.path(PROPERTIES).has("next");
+            boolean isList = route.scope().isList()
+                    || answer.has(ITEMS)
+                    || answer.path(PROPERTIES).has("next");
             if (isList && !route.isJsonOnly()) {
                 throw new IllegalStateException(route.path() + " is a list: declare it with csv() or jsonOnly()");
             }

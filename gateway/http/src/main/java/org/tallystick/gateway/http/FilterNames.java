@@ -9,16 +9,17 @@ import java.util.stream.Stream;
 /** Recognizes a parameter that is meant to select rows. Ignoring one would return rows that the client has excluded. */
 final class FilterNames {
     /** These shape a response or get past a cache, and set no condition on its rows. */
-    private static final Set<String> NO_FILTERS = Set.of("limit", "size", "order", "format", "depth", "timescale", "partial", "buster");
+    private static final Set<String> NO_FILTERS =
+            Set.of("limit", "size", "order", "format", "depth", "timescale", "partial", "buster");
 
     /** Fields of rows, and the filters of other exchanges. */
-    private static final String SYNONYMS = "symbol ticker instrument market product contract security subaccount portfolio"
-            + " shard status direction liquidity aggressor quantity clientorder timeinforce since filter";
+    private static final String SYNONYMS =
+            "symbol ticker instrument market product contract security subaccount portfolio"
+                    + " shard status direction liquidity aggressor quantity clientorder timeinforce since filter";
 
     /** More of them, whose misspellings are ordinary words: {@code trace}, {@code data}. */
-    private static final Pattern EXACT = Pattern.compile("sym|inst|pair|isin|coin|ccy|base|quote|acct?|owner|user|trader?"
-            + "|firm|session|state|type|kind|phase|reason|price|qty|alert|algo|clord|clientid|tif|start|begin|end|to|till"
-            + "|date|day|asof|seq|min|max|open|active|where|search|query");
+    private static final Pattern EXACT = Pattern.compile(
+            "sym|inst|pair|isin|coin|ccy|base|quote|acct?|owner|user|trader?|firm|session|state|type|kind|phase|reason|price|qty|alert|algo|clord|clientid|tif|start|begin|end|to|till|date|day|asof|seq|min|max|open|active|where|search|query");
 
     /** Filters only as a whole name: {@code traceId} is none. */
     private static final Set<String> ALONE = Set.of("id", "ids", "name", "time", "at", "q");

@@ -73,7 +73,8 @@ public final class OpenApi {
 
     /** {@return the description of a route} */
     public static ObjectNode operation(JsonNode api, Route route) {
-        if (api.get(PATHS).path(route.path()).get(route.method().toLowerCase(Locale.ROOT)) instanceof ObjectNode found) {
+        if (api.get(PATHS).path(route.path()).get(route.method().toLowerCase(Locale.ROOT))
+                instanceof ObjectNode found) {
             return found;
         }
         throw new IllegalStateException("no file in openapi/ describes " + route.method() + " " + route.path());

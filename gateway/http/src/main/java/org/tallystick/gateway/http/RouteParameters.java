@@ -90,7 +90,8 @@ record RouteParameters(Set<String> names, CsvAnswer csv, FilterNames filters) {
                 .limit(MAX_WARNED_NAMES)
                 .map(name -> name.length() > MAX_WARNED_CHARS ? name.substring(0, MAX_WARNED_CHARS) + "..." : name)
                 .map(name -> URLEncoder.encode(name, StandardCharsets.UTF_8))
-                .collect(Collectors.joining(", ", "ignored parameters: ", unknown.size() > MAX_WARNED_NAMES ? ", ..." : ""));
+                .collect(Collectors.joining(
+                        ", ", "ignored parameters: ", unknown.size() > MAX_WARNED_NAMES ? ", ..." : ""));
         call.response().getHeaders().put("Tally-Warning", warning);
     }
 }

@@ -135,7 +135,9 @@ final class Holdings {
     /** Takes out a fill from before the market's history, of which only the bust is known. */
     void onBustOfSettled(OwnFill bust) {
         long quantity = bust.trade().get(Numeric.QTY);
-        traded.get(bust.asset().id()).settled.bust(bust.trade().get(Numeric.PRICE), bust.isBuy() ? quantity : -quantity);
+        traded.get(bust.asset().id())
+                .settled
+                .bust(bust.trade().get(Numeric.PRICE), bust.isBuy() ? quantity : -quantity);
     }
 
     /** Begins with a position of a feed's state. */

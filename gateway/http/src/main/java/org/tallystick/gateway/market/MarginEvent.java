@@ -14,7 +14,8 @@ import org.tallystick.archive.table.TableRows;
 public record MarginEvent(Asset asset, EventRow row) {
     public ObjectNode json() {
         Currency currency = asset.currency();
-        ObjectNode json = Sparse.at(row).put("accountID", row.get(Id.ACCOUNT_ID)).setAll(asset.named());
+        ObjectNode json =
+                Sparse.at(row).put("accountID", row.get(Id.ACCOUNT_ID)).setAll(asset.named());
         json.put("currency", currency.symbol());
         return switch (row.table()) {
             case CLOSE_OUTS ->

@@ -45,41 +45,47 @@ public final class MarketRoutes {
                 .csv()
                 .lenient();
         routes.get(
-                "/assets/{assetID}", RouteRole.PUBLIC, Scope.ONE, call -> read(market, call, data -> new Described(data).json()))
+                        "/assets/{assetID}",
+                        RouteRole.PUBLIC,
+                        Scope.ONE,
+                        call -> read(market, call, data -> new Described(data).json()))
                 .lenient();
         routes.get("/assets/{assetID}/data/LOBSnapshot", RouteRole.PUBLIC, Scope.ONE, call -> {
-            int depth = (int) call.number("depth", 1, MAX_DEPTH, DEFAULT_DEPTH);
-            return read(
-                    market,
-                    call,
-                    data -> data.book.putLevels(ofBook(data).put("checksum", data.book.checksum()), depth));
-        })
+                    int depth = (int) call.number("depth", 1, MAX_DEPTH, DEFAULT_DEPTH);
+                    return read(
+                            market,
+                            call,
+                            data -> data.book.putLevels(ofBook(data).put("checksum", data.book.checksum()), depth));
+                })
                 .csv()
                 .lenient();
         routes.get(
-                "/assets/{assetID}/data/marketPrice",
-                RouteRole.PUBLIC,
-                Scope.ONE,
-                call -> read(market, call, MarketRoutes::price))
+                        "/assets/{assetID}/data/marketPrice",
+                        RouteRole.PUBLIC,
+                        Scope.ONE,
+                        call -> read(market, call, MarketRoutes::price))
                 .lenient();
         routes.get(
-                "/assets/{assetID}/data/BASpread", RouteRole.PUBLIC, Scope.ONE, call -> read(market, call, MarketRoutes::spread))
+                        "/assets/{assetID}/data/BASpread",
+                        RouteRole.PUBLIC,
+                        Scope.ONE,
+                        call -> read(market, call, MarketRoutes::spread))
                 .lenient();
         routes.get(
-                "/calendars",
-                RouteRole.PUBLIC,
-                Scope.DEFINITIONS,
-                call -> market.read(() -> market.model().calendars.all()))
+                        "/calendars",
+                        RouteRole.PUBLIC,
+                        Scope.DEFINITIONS,
+                        call -> market.read(() -> market.model().calendars.all()))
                 .csv();
         routes.get("/calendars/{calendar}", RouteRole.PUBLIC, Scope.FIRST, call -> steps(market, call))
                 .csv("steps");
         routes.get(
-                "/currencies",
-                RouteRole.PUBLIC,
-                Scope.DEFINITIONS,
-                call -> market.read(() -> market.model().money.bySymbol.values().stream()
-                        .map(Currency::json)
-                        .toList()))
+                        "/currencies",
+                        RouteRole.PUBLIC,
+                        Scope.DEFINITIONS,
+                        call -> market.read(() -> market.model().money.bySymbol.values().stream()
+                                .map(Currency::json)
+                                .toList()))
                 .csv();
         routes.get(
                         "/positions",

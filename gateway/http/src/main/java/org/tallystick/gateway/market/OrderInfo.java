@@ -79,7 +79,8 @@ public record OrderInfo(
             return new OrderInfo(asset, entry, change, event, placedSeq, notional.add(amount), trades + 1);
         }
         String restated = event.get(Text.RESTATE_REASON);
-        boolean isPlaced = event.get(Numeric.PRIORITY_KEPT) == 0 || restated != null && !KEEP_THE_PLACE.contains(restated);
+        boolean isPlaced =
+                event.get(Numeric.PRIORITY_KEPT) == 0 || restated != null && !KEEP_THE_PLACE.contains(restated);
         return new OrderInfo(asset, entry, event, event, isPlaced ? event.seq() : placedSeq, notional, trades);
     }
 
@@ -165,7 +166,9 @@ public record OrderInfo(
     /** Its total quantity, with what a cancel or an expiry took. */
     private long quantity() {
         boolean wasEnded = !isLive() && last.table() == ExportTable.ORDER_EVENTS;
-        return isRejected() ? entry.get(Numeric.QTY) : filledQty() + (wasEnded ? -last.get(Numeric.OPEN_CHANGE) : openQty());
+        return isRejected()
+                ? entry.get(Numeric.QTY)
+                : filledQty() + (wasEnded ? -last.get(Numeric.OPEN_CHANGE) : openQty());
     }
 
     @JsonValue

@@ -213,7 +213,8 @@ final class Portfolio {
 
         void onStatus(EventRow row) {
             changedSeq = row.seq();
-            Owner owner = new Owner(row.get(Id.PARTICIPANT_ID), idOrNone(row, Id.ACCOUNT_ID), idOrNone(row, Id.SESSION_ID));
+            Owner owner =
+                    new Owner(row.get(Id.PARTICIPANT_ID), idOrNone(row, Id.ACCOUNT_ID), idOrNone(row, Id.SESSION_ID));
             TraderStatus status = TraderStatus.valueOf(row.get(Text.STATUS));
             statuses.compute(owner, (same, before) -> status == TraderStatus.ACTIVE ? null : status);
         }

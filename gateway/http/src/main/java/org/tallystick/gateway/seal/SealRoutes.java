@@ -68,7 +68,8 @@ public final class SealRoutes implements AutoCloseable {
                         Scope.ONE,
                         call -> answer(() -> seal().checkpoint().text()))
                 .local();
-        routes.get("/seal/consistency", RouteRole.PUBLIC, Scope.ONE, this::consistency).local();
+        routes.get("/seal/consistency", RouteRole.PUBLIC, Scope.ONE, this::consistency)
+                .local();
         routes.get("/fills/{seq}/proof", RouteRole.VIEW, Scope.ONE, this::fill);
     }
 

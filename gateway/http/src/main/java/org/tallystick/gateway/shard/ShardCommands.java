@@ -47,7 +47,9 @@ record ShardCommands(ShardDirectory directory, ShardReplies replies) {
     static Object unite(Call call, List<ShardReply> all) {
         ShardResults<ShardReply> results = ShardReplies.results(all);
         List<ShardReply> done = List.copyOf(results.done().values());
-        List<ShardReply> missed = all.stream().filter(reply -> results.missed().contains(reply.shard())).toList();
+        List<ShardReply> missed = all.stream()
+                .filter(reply -> results.missed().contains(reply.shard()))
+                .toList();
         ShardReply telling = ShardReplies.firstGood(all);
         telling.passHeaders(call);
         if (!results.isComplete() || done.stream().anyMatch(reply -> reply.header(REPEATED) == null)) {

@@ -121,7 +121,10 @@ final class ShardDirectory implements ShardFeeds {
                         .handle((done, failure) -> failure == null ? null : slot.number()))
                 .toList();
         return CompletableFuture.allOf(answers.toArray(CompletableFuture<?>[]::new))
-                .thenApply(done -> answers.stream().map(CompletableFuture::join).filter(Objects::nonNull).toList());
+                .thenApply(done -> answers.stream()
+                        .map(CompletableFuture::join)
+                        .filter(Objects::nonNull)
+                        .toList());
     }
 
     /** A ticker wins, since some are numbers. */
@@ -187,7 +190,8 @@ final class ShardDirectory implements ShardFeeds {
                 .orElseGet(() -> new ApiException(
                         404,
                         UNKNOWN_INSTRUMENT,
-                        "no instrument has the ticker or id " + quoted + "; " + Routes.PREFIX + "/assets/all lists them",
+                        "no instrument has the ticker or id " + quoted + "; " + Routes.PREFIX
+                                + "/assets/all lists them",
                         field));
         away.forEach(
                 slot -> error.body().withArrayProperty(ShardReplies.MISSING).add(slot.number()));

@@ -68,7 +68,8 @@ record ShardOrders(ShardDirectory directory, ShardReplies replies) {
                 .toList();
         if (live.size() > 1) {
             throw ShardDirectory.onSeveral(
-                    "live orders on " + ShardDirectory.numbers(live) + " have this id: name the instrument (asset) or the shard",
+                    "live orders on " + ShardDirectory.numbers(live)
+                            + " have this id: name the instrument (asset) or the shard",
                     CLIENT_ID,
                     live);
         }

@@ -154,7 +154,10 @@ record ShardReplies(ShardDirectory directory, Consumer<String> log) {
 
     static ShardReply mostTelling(List<ShardReply> refusals) {
         int shard = results(refusals).decisiveShard();
-        return refusals.stream().filter(reply -> reply.shard() == shard).findFirst().orElseThrow();
+        return refusals.stream()
+                .filter(reply -> reply.shard() == shard)
+                .findFirst()
+                .orElseThrow();
     }
 
     static ShardResults<ShardReply> results(List<ShardReply> replies) {
@@ -168,7 +171,10 @@ record ShardReplies(ShardDirectory directory, Consumer<String> log) {
                     case 503 -> ShardException.UNAVAILABLE;
                     default -> reply.error().code();
                 };
-                results.failures().put(reply.shard(), new ShardException(code, reply.error().getMessage()));
+                results.failures()
+                        .put(
+                                reply.shard(),
+                                new ShardException(code, reply.error().getMessage()));
             }
         }
         return results;

@@ -78,7 +78,10 @@ public final class ShardRoutes implements Request.Handler, AutoCloseable {
                         call -> directory.all.stream().map(ShardSlot::json).toList())
                 .jsonOnly()
                 .local();
-        return new Table(routes, new Dispatcher(routes, new Passage(), log, api -> ShardApi.describe(api, routes)), !ofCluster.isEmpty());
+        return new Table(
+                routes,
+                new Dispatcher(routes, new Passage(), log, api -> ShardApi.describe(api, routes)),
+                !ofCluster.isEmpty());
     }
 
     public Routes routes() {

@@ -179,7 +179,8 @@ public final class ShardSlot {
         if (shard != null) {
             MarketState market = shard.market();
             market.readLedger(LedgerView::assets).forEach(names.assets()::put);
-            market.readLedger(LedgerView::instruments).forEach(it -> names.putQuoteAsset(it.id(), it.quote().id()));
+            market.readLedger(LedgerView::instruments)
+                    .forEach(it -> names.putQuoteAsset(it.id(), it.quote().id()));
             names.genesis(market.rulesVersion(), Integer.parseInt(market.capacityLimit("maxInstruments")), 0);
         }
         return names;

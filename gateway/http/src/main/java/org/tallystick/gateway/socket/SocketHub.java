@@ -224,15 +224,15 @@ public final class SocketHub implements AutoCloseable {
     }
 
     private void takeLeave() {
-        byte[] notice = ApiJson.bytes(
-                Sparse.object()
-                        .put("type", "notice")
-                        .put("code", leave.name())
-                        .put(
-                                "message",
-                                leave == CloseCode.STOPPING
-                                        ? "this gateway is shutting down: resume at another one"
-                                        : "the exchange's history has diverged: drop all that you have, and subscribe without resume"));
+        byte[] notice = ApiJson.bytes(Sparse.object()
+                .put("type", "notice")
+                .put("code", leave.name())
+                .put(
+                        "message",
+                        leave == CloseCode.STOPPING
+                                ? "this gateway is shutting down: resume at another one"
+                                : "the exchange's history has diverged: drop all that you have, and"
+                                        + " subscribe without resume"));
         long beginNs = System.nanoTime();
         Set<Subscriber> told = new HashSet<>();
         do {

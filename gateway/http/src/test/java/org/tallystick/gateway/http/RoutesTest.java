@@ -18,7 +18,8 @@ class RoutesTest {
     private static String failure(String path, Consumer<Route> declaration) {
         Routes routes = new Routes();
         declaration.accept(routes.get(path, RouteRole.VIEW, Scope.ONE, call -> null));
-        return assertThrows(IllegalStateException.class, () -> RouteParameters.byRoute(routes, OpenApi.document(routes)))
+        return assertThrows(
+                        IllegalStateException.class, () -> RouteParameters.byRoute(routes, OpenApi.document(routes)))
                 .getMessage();
     }
 
@@ -29,7 +30,8 @@ class RoutesTest {
 
         assertEquals(Scope.ALL, routes.named("POST", "/admin/limit").scope());
         assertEquals(Scope.ONE, routes.named("POST", "/admin/deposit").scope());
-        assertEquals(Scope.ONE, routes.named("POST", "/assets/{assetID}/admin/phase").scope());
+        assertEquals(
+                Scope.ONE, routes.named("POST", "/assets/{assetID}/admin/phase").scope());
         assertEquals(Scope.NEW_CURRENCY, routes.named("POST", "/admin/currency").scope());
     }
 }

@@ -80,7 +80,9 @@ class TicketTest extends InBrowser {
         alice.send("qty=500 type=MARKET")
                 .shows("#ask", "The book shows only 100")
                 .click("#ask-no");
-        alice.send("type=STOP stopPrice=9.99").shows("#ask", "triggers immediately").click("#ask-no");
+        alice.send("type=STOP stopPrice=9.99")
+                .shows("#ask", "triggers immediately")
+                .click("#ask-no");
         alice.send("type=LIMIT limit=1").shows("#ask", "90.00% away");
         assertEquals(0L, alice.run("return faults.posts"));
         alice.click("#ask-yes").shows(".grip", "Buy 500 ↓ 1.00");

@@ -187,7 +187,8 @@ final class MarketFromStateTest {
             for (int round = 1; round <= 200; round++) {
                 Files.write(file, Damage.of(bytes, random));
                 assertNull(saved.load(WINDOW));
-                assertTrue(log.size() == round && log.get(round - 1).contains("is rejected and rebuilt"), log::toString);
+                assertTrue(
+                        log.size() == round && log.get(round - 1).contains("is rejected and rebuilt"), log::toString);
             }
 
             saved.save(server.market);

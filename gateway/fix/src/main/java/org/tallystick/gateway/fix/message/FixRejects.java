@@ -117,7 +117,9 @@ public final class FixRejects {
     static String text(Enum<?> reason) {
         String meaning =
                 WireSchema.orderEntry().meaningOf(reason.getDeclaringClass().getSimpleName(), reason.name());
-        return meaning.isEmpty() || BARE_NAMES.matcher(reason.name()).matches() ? reason.name() : reason.name() + ": " + meaning;
+        return meaning.isEmpty() || BARE_NAMES.matcher(reason.name()).matches()
+                ? reason.name()
+                : reason.name() + ": " + meaning;
     }
 
     /**

@@ -28,7 +28,9 @@ public final class ListedReference {
 
     /** In the order of their symbols. */
     public Collection<Tradable> securities() {
-        return names.instruments().all().stream().sorted(Comparator.comparing(Tradable::symbol)).toList();
+        return names.instruments().all().stream()
+                .sorted(Comparator.comparing(Tradable::symbol))
+                .toList();
     }
 
     public Tradable security(int id) {
@@ -82,7 +84,9 @@ public final class ListedReference {
             return own.values().iterator().next().id();
         }
         String owner = names.participantName(participantId);
-        int id = name == null || name.equals(owner) ? Math.max(idOf(own.get(owner)), idOf(own.get(""))) : idOf(own.get(name));
+        int id = name == null || name.equals(owner)
+                ? Math.max(idOf(own.get(owner)), idOf(own.get("")))
+                : idOf(own.get(name));
         if (id == 0) {
             throw new RefusedRequestException(
                     RejectReason.UNKNOWN_ACCOUNT,

@@ -72,8 +72,10 @@ final class NewOrders {
     static boolean isFiller(FieldMap order, int tag, Tradable security) {
         String type = FixFields.get(order, FixFields.ORD_TYPE, "?");
         boolean mayBeFiller = tag == FixFields.MIN_QTY
-                || tag == FixFields.STOP_PX && ("125BK".contains(type) || "P".equals(type) && security.kind() != InstrumentKind.SPREAD)
-                || tag == FixFields.PRICE && ("35K".contains(type) || "1P".contains(type) && security.kind() != InstrumentKind.SPREAD);
+                || tag == FixFields.STOP_PX
+                        && ("125BK".contains(type) || "P".equals(type) && security.kind() != InstrumentKind.SPREAD)
+                || tag == FixFields.PRICE
+                        && ("35K".contains(type) || "1P".contains(type) && security.kind() != InstrumentKind.SPREAD);
         return mayBeFiller && isZero(order, tag);
     }
 

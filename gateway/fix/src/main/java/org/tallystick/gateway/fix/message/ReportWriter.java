@@ -287,7 +287,10 @@ public final class ReportWriter {
         Refusal refusal = refused == null || !Refusal.comesWith(reason) ? null : Refusal.of(refused);
         String text = refusal == null
                 ? FixRejects.text(reason)
-                : reason + ": " + refusal.text(security.priceDecimals(), reference.names.assets().get(refusal.assetId()));
+                : reason + ": "
+                        + refusal.text(
+                                security.priceDecimals(),
+                                reference.names.assets().get(refusal.assetId()));
         String bound = switch (reason) {
             case PRICE_OFF_TICK -> ", " + DecimalText.toString(security.tickSize(), security.priceDecimals());
             case QUANTITY_OFF_LOT -> ", " + DecimalText.toString(security.lotSize(), security.qtyDecimals());

@@ -28,7 +28,8 @@ public final class ExchangeLists {
     public final KeyTable keys = new KeyTable();
     public final TokenTable tokens = new TokenTable();
     public final SharedReading referenceReading = new SharedReading(this::readReference);
-    public final SharedReading keyReading = new SharedReading(() -> ListReader.of(this.client).keys(keys));
+    public final SharedReading keyReading =
+            new SharedReading(() -> ListReader.of(this.client).keys(keys));
 
     public final SharedReading tokenReading = new SharedReading(this::readTokens);
 
@@ -76,7 +77,12 @@ public final class ExchangeLists {
     /** Assets are read after the instruments, or the first fills of a new one could lack their fees. */
     private CompletableFuture<?> readReference() {
         return reference.names.read(
-                ListReader.of(client), ListKind.PARTICIPANTS, ListKind.ACCOUNTS, ListKind.INSTRUMENTS, ListKind.CLEARING, ListKind.ASSETS);
+                ListReader.of(client),
+                ListKind.PARTICIPANTS,
+                ListKind.ACCOUNTS,
+                ListKind.INSTRUMENTS,
+                ListKind.CLEARING,
+                ListKind.ASSETS);
     }
 
     /** Reads only what has changed since the last reading. */

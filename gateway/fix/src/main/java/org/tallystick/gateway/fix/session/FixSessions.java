@@ -122,7 +122,8 @@ public final class FixSessions implements AutoCloseable {
             }
         }
         if (sessions.size() >= (own.size() < FEW_SESSIONS ? maxSessions : maxSessions / 2)) {
-            connection.refuse("the gateway has no capacity for another session of this participant; try another gateway");
+            connection.refuse(
+                    "the gateway has no capacity for another session of this participant; try another gateway");
         } else if (logon.isDropCopy()
                 && own.stream().filter(each -> each.logon.isDropCopy()).count() >= FEW_SESSIONS) {
             connection.refuse("a participant has " + FEW_SESSIONS + " drop copies at a gateway at most");

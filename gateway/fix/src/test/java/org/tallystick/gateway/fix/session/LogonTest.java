@@ -320,7 +320,8 @@ class LogonTest {
         try (RawFixClient only = venue.client("ALICE.only").logOn(gateway);
                 RawFixClient more = venue.client("ALICE.more").connect(gateway)) {
             more.sendLogon();
-            expectLogout(more, "the gateway has no capacity for another session of this participant; try another gateway");
+            expectLogout(
+                    more, "the gateway has no capacity for another session of this participant; try another gateway");
             more.connect(gateway).send("A", "98=0|108=0554=hush|553=" + more.token);
             more.expect("35=5");
             only.sendBytes("8=FIX.4.4|9=5|35=A|554=hush|10=000|");
