@@ -172,8 +172,9 @@ final class ReleasedApiTest {
             assertTrue(client.isOpen());
         }
         int[] instruments = {0};
-        RowSink sink =
-                batch -> instruments[0] += batch.rows(ExportTable.INSTRUMENTS).count();
+        RowSink sink = batch -> {
+            instruments[0] += batch.rows(ExportTable.INSTRUMENTS).count();
+        };
         try (NodeFolder node = NodeFolder.open(folder.resolve("node"));
                 ExportFeed feed = new ExportFeed(ExportOptions.ALL, new Names(), ExportCheckpoint.START, sink);
                 EventReader reader = new EventReader(node, feed)) {

@@ -140,8 +140,13 @@ public final class ShardAdmin implements AutoCloseable {
         try {
             place = rules.place(symbol, quote);
         } catch (ShardException e) {
+            if (e.is(RejectReason.DUPLICATE_ID)) {
+                throw e;
+            }
             // The shard's own failure names the cause, which may be a rejected key.
-            throw e.is(RejectReason.DUPLICATE_ID) ? e : known.failures().get(known.decisiveShard());
+            ShardException failure = known.failures().get(known.decisiveShard());
+            failure.addSuppressed(e);
+            throw failure;
         }
         ShardRules.Defined added =
                 define(rules(known, place.shard()), place.shard(), Definition.instrument(symbol, place.id()), writer);

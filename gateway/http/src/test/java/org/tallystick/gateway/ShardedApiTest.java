@@ -77,7 +77,7 @@ class ShardedApiTest {
     @Test
     void shouldFilterByAccountAndWarnOfIgnoredParameters() {
         fixture.setUp(0, market -> market.participant("FUND", "a", "b"));
-        fixture.setUp(ShardFixture.FAR, market -> market.participant("FUND", "b", "a", "far"));
+        fixture.setUp(FAR, market -> market.participant("FUND", "b", "a", "far"));
         WebClient fund = fixture.user("FUND", gateway, BOTH);
         for (String order : List.of("ABC a", "XYZ b", "XYZ a", "ABC b", "XYZ far")) {
             String[] words = order.split(" ");

@@ -95,11 +95,6 @@ public final class NameDirectory {
         }
     }
 
-    /** Creates an empty directory. */
-    public NameDirectory() {
-        // It is filled by read, or through its indexes.
-    }
-
     /** Whether a text names an account or a session, as NAME or OWNER/NAME. An anonymous one is also "-" or OWNER. */
     public static boolean isName(String text, String owner, String name) {
         return text.equals(name)
