@@ -299,7 +299,8 @@ public final class FileCheck {
                 }
             }
             if (beside != null) {
-                run(file, beside, numbers);
+                numbers.onEnd(reader.rowsRead());
+run(file, beside, numbers);
             }
             reader.accountsWithoutOrders()
                     .forEach(account -> warnings.add(

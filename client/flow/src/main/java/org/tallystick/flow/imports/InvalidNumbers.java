@@ -1,5 +1,7 @@
 package org.tallystick.flow.imports;
 
+import org.agrona.collections.Long2LongHashMap;
+import java.util.List;
 import java.util.EnumSet;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -24,14 +26,22 @@ import org.tallystick.flow.generate.FlowProfile;
 final class InvalidNumbers {
     private static final Set<FlowAction> ORDERS = EnumSet.of(FlowAction.NEW, FlowAction.REPLACE, FlowAction.REDUCE);
 
-    private final Instruments instruments;
+    private static final int SEEDS_TRIED = 128;
+
+/** The time of this row tells seeds apart. */
+private static final int SAMPLE_ROW = 32;
+
+private final Instruments instruments;
 
     /** By the last row of the message, which a rejection names. */
     private final Long2ObjectHashMap<RejectReason> mistakes = new Long2ObjectHashMap<>();
 
-    private final LongHashSet planted = new LongHashSet();
+    private final Long2ObjectHashMap<RejectReason> planted = new Long2ObjectHashMap<>();
+private final Long2LongHashMap plantedRowById = new Long2LongHashMap(0);
     private RejectReason inMessage;
-    private boolean isGenerated;
+    private List<FlowProfile> profiles = List.of();
+private long sampleNs;
+private long lastNs;
     private long highestId;
 
     InvalidNumbers(Instruments instruments) {
@@ -39,12 +49,15 @@ final class InvalidNumbers {
     }
 
     void onRow(FlowRow row) {
-        isGenerated |= row.number == 1 && beginsGeneratedFlow(row);
+        profiles = row.number == 1 ? profilesThatBeginWith(row) : profiles;
+sampleNs = row.number == SAMPLE_ROW ? row.timeNs : sampleNs;
+lastNs = row.timeNs;
+// The generator never refers to an order that it has planted.
+markAsEdited(plantedRowById.get(row.clOrdId));
         RejectReason reason = ORDERS.contains(row.action) && row.instrument >= 0
                 ? reasonOf(row, instruments.get(row.instrument))
                 : null;
-        if (reason != null && isGenerated && looksPlanted(row)) {
-            planted.add(row.number);
+        if (reason != null && !profiles.isEmpty() && looksPlanted(row)) { planted.put(row.number, reason); plantedRowById.put(row.clOrdId, row.number);
         } else if (inMessage == null) {
             inMessage = reason;
         }
@@ -55,13 +68,47 @@ final class InvalidNumbers {
         highestId = row.action == FlowAction.NEW ? Math.max(highestId, row.clOrdId) : highestId;
     }
 
-    /** Why the message that ends with this row is invalid by mistake, or null. It answers once for each. */
+    /** If a small seed gives this flow, generates it again to learn exactly which rows were planted. */
+void onEnd(long rows) {
+for (FlowProfile profile : profiles) {
+for (int seed = 0; seed < SEEDS_TRIED && rows >= profile.minCount() && !planted.isEmpty(); seed++) {
+if (compareWith(new FlowGenerator(profile, rows, seed))) {
+return;
+}
+}
+}
+}
+
+private boolean compareWith(FlowGenerator generator) {
+LongHashSet edited = new LongHashSet();
+FlowRow row = new FlowRow();
+while (generator.next(row)) {
+if (row.number == SAMPLE_ROW && row.timeNs != sampleNs) {
+return false;
+}
+if (isPlanted(row.number) && reasonOf(row, instruments.get(row.instrument)) == null) {
+edited.add(row.number);
+}
+}
+if (row.timeNs == lastNs) {
+edited.forEach(this::markAsEdited);
+}
+return row.timeNs == lastNs;
+}
+
+private void markAsEdited(long row) {
+if (isPlanted(row)) {
+mistakes.put(row, planted.remove(row));
+}
+}
+
+/** Why the message that ends with this row is invalid by mistake, or null. It answers once for each. */
     RejectReason takeMistake(long row) {
         return mistakes.remove(row);
     }
 
     boolean isPlanted(long row) {
-        return planted.contains(row);
+        return planted.containsKey(row);
     }
 
     private static RejectReason reasonOf(FlowRow row, InstrumentSpec instrument) {
@@ -112,15 +159,17 @@ final class InvalidNumbers {
     }
 
     /** A generated file has no label, but its instruments and its first row are the same for every seed. */
-    private boolean beginsGeneratedFlow(FlowRow row) {
+    private List<FlowProfile> profilesThatBeginWith(FlowRow row) {
         FlowRow first = new FlowRow();
         return Stream.of(FlowProfile.values())
                 .filter(profile -> profile.isPlainBook() || profile == FlowProfile.AUCTION_DAY)
-                .map(profile -> new FlowGenerator(profile, profile.minCount(), 0))
-                .anyMatch(generator -> generator.instruments().all().equals(instruments.all())
+                .filter(profile -> {
+FlowGenerator generator = new FlowGenerator(profile, profile.minCount(), 0);
+return generator.instruments().all().equals(instruments.all())
                         && generator.next(first)
                         && first.timeNs == row.timeNs
-                        && first.phase == row.phase);
+                        && first.phase == row.phase;
+}).toList();
     }
 
     /** The generator plants plain day orders. Their ids count up by at most one a row, unless all are random. */
