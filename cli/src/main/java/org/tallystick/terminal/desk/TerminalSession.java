@@ -142,11 +142,11 @@ public final class TerminalSession implements AutoCloseable {
         if (reason == RejectReason.BOUND_REACHED) {
             return new CommandFailure(
                     reason,
-                    "The exchange rejectes a session of " + name + ": " + reason
+                    "The exchange rejects a session of " + name + ": " + reason
                             + ". An operator finds those that use up the capacity with 'tally participant sessions'.");
         }
         if (reason != RejectReason.UNKNOWN_PARTICIPANT) {
-            return new CommandFailure(reason, "The exchange rejectes a session of " + name + ": " + reason + ".");
+            return new CommandFailure(reason, "The exchange rejects a session of " + name + ": " + reason + ".");
         }
         return CommandFailure.unknown(reason, "participant", name, participantNames());
     }

@@ -342,7 +342,7 @@ final class LimitCommands {
     @Command(
             name = "block",
             description = {
-                "Rejectes new orders of a participant, account or session.",
+                "Rejects new orders of a participant, account or session.",
                 "Live orders stay and can trade. Only an operator can release it."
             },
             footer = {"  tally participant block ALICE", "  tally participant block ALICE --account hedge"})

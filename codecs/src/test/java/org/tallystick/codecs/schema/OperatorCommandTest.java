@@ -68,12 +68,12 @@ class OperatorCommandTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
-        SelfTradeDefaultRequest | selfTradePrevention | maybe | 'maybe' is not a self-trade-prevention: expected one of NONE, CANCEL_AGGRESSOR, CANCEL_RESTING, CANCEL_BOTH, DECREMENT
-        UncrossRequest | instrumentId | 0          | '0' is not an instrument-id: expected a whole number from 1 to 2147483647
-        UncrossRequest | instrumentId | 4294967297 | '4294967297' is not an instrument-id: expected a whole number from 1 to 2147483647
-        UncrossRequest | instrumentId | -9223372036854775808 | '-9223372036854775808' is not an instrument-id: expected a whole number from 1 to 2147483647
+        SelfTradeDefaultRequest | selfTradePrevention | maybe | 'maybe' is not a valid self-trade-prevention: expected one of NONE, CANCEL_AGGRESSOR, CANCEL_RESTING, CANCEL_BOTH, DECREMENT
+        UncrossRequest | instrumentId | 0          | '0' is not a valid instrument-id: expected a whole number from 1 to 2147483647
+        UncrossRequest | instrumentId | 4294967297 | '4294967297' is not a valid instrument-id: expected a whole number from 1 to 2147483647
+        UncrossRequest | instrumentId | -9223372036854775808 | '-9223372036854775808' is not a valid instrument-id: expected a whole number from 1 to 2147483647
         UncrossRequest | volume       | 1          | UncrossRequest has no parameter volume
-        AccountDefinition | name | a name of too many characters | 'a name of too many characters' is not a name: expected a text of at most 24 printable ASCII characters
+        AccountDefinition | name | a name of too many characters | 'a name of too many characters' is not a valid name: expected a text of at most 24 printable ASCII characters
         """)
     void shouldRefuseWhatAFieldCannotHold(String message, String field, String typed, String problem) {
         OperatorCommand command = asCommand(message);

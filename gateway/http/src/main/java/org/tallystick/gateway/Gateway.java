@@ -180,7 +180,7 @@ public final class Gateway implements AutoCloseable {
                 return;
             } catch (AccessRefusedException e) {
                 throw new IllegalStateException(
-                        "the exchange's history has diverged, and rejectes the gateway's key: " + e.getMessage(), e);
+                        "the exchange's history has diverged, and rejects the gateway's key: " + e.getMessage(), e);
             } catch (IOException | RuntimeException e) {
                 String why = String.valueOf((e instanceof CompletionException ? e.getCause() : e).getMessage());
                 if (!why.equals(told) && !ended.isDone()) {

@@ -96,7 +96,7 @@ final class ShardKeeper implements AutoCloseable {
             slot.leave(
                     refusal.reason() == RejectReason.WRONG_SHARD
                             ? "its genesis has a different number than the shard file gives it"
-                            : "it rejectes the gateway's key");
+                            : "it rejects the gateway's key");
         }
         tell("the gateway cannot serve it, and tries again: " + failure.getMessage());
         firstTry.complete(refusal);

@@ -199,7 +199,7 @@ public final class TransferAudit implements AutoCloseable {
     private void apply(ShardSession shard, OperatorCommand command) {
         RejectReason reason = await(shard.command(command)).reason();
         if (reason != RejectReason.NONE) {
-            throw new IllegalStateException("Shard " + shard.number() + " rejectes the reset (" + reason + ").");
+            throw new IllegalStateException("Shard " + shard.number() + " rejects the reset (" + reason + ").");
         }
     }
 

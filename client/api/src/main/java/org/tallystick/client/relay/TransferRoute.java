@@ -101,7 +101,7 @@ final class TransferRoute {
                 // Another relay was first.
                 case DUPLICATE_REQUEST, TRANSFER_OUT_OF_ORDER -> holdUp(null);
                 default ->
-                    holdUp("Shard " + shard.number() + " rejectes the relay (" + reason + ")"
+                    holdUp("Shard " + shard.number() + " rejects the relay (" + reason + ")"
                             + (isForbidden ? ": it needs a key of an operator with the role money." : "."));
             }
         });

@@ -71,7 +71,7 @@ public final class ExchangeLists {
         return new IllegalStateException(
                 outcome.reason() == RejectReason.NONE
                         ? "the exchange does not answer"
-                        : "the exchange rejectes the gateway's own session: " + outcome.reason());
+                        : "the exchange rejects the gateway's own session: " + outcome.reason());
     }
 
     /** Assets are read after the instruments, or the first fills of a new one could lack their fees. */

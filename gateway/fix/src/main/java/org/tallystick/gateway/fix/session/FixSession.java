@@ -173,7 +173,7 @@ final class FixSession {
     private void onExchangeLost() {
         Enum<?> reason = attachment.session.endReason();
         if (reason instanceof RejectReason && reason != RejectReason.STALE_ATTACH_ID) {
-            PendingLogon.tell(logon.compId(), "the exchange rejectes the session: " + reason, socket, services);
+            PendingLogon.tell(logon.compId(), "the exchange rejects the session: " + reason, socket, services);
             detach();
         } else if (reason == TerminationReason.SUPERSEDED || reason == RejectReason.STALE_ATTACH_ID) {
             abort("another connection has the session");
