@@ -652,6 +652,19 @@
 
   <profiles>
     <profile>
+      <!-- The driver of DuckDB 2.0 has no library for Intel Macs. -->
+      <id>intel-mac</id>
+      <activation>
+        <os>
+          <family>mac</family>
+          <arch>x86_64</arch>
+        </os>
+      </activation>
+      <properties>
+        <duckdb.version>1.5.6.0</duckdb.version>
+      </properties>
+    </profile>
+    <profile>
       <!-- Leaves out the tests that start a process or take several seconds, the archive and the format check. Campaigns run fewer seeds. -->
       <id>quick</id>
       <properties>
