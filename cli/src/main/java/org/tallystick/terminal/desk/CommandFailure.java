@@ -1,7 +1,9 @@
 package org.tallystick.terminal.desk;
 
+import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
+import java.util.function.Supplier;
 import org.tallystick.admin.ShardException;
 import org.tallystick.client.ContradictingNodesException;
 import org.tallystick.client.access.AccessRefusedException;
@@ -133,5 +135,28 @@ public final class CommandFailure extends RuntimeException {
 
     public boolean is(RejectReason reason) {
         return code.equals(reason.name());
+    }
+
+    static CommandFailure sessionRejected(RejectReason reason, String participant, Supplier<List<String>> known) {
+        String text = "The exchange rejected a session of " + participant + ": " + reason + ".";
+        return switch (reason) {
+            case NO_GENESIS ->
+                new CommandFailure(reason, "The exchange is empty. Begin with 'tally instrument add ABC'.");
+            case BOUND_REACHED ->
+                new CommandFailure(
+                        reason, text + " An operator finds the unused ones with 'tally participant sessions'.");
+            case UNKNOWN_PARTICIPANT -> unknown(reason, "participant", participant, known.get());
+            default -> new CommandFailure(reason, text);
+        };
+    }
+
+    /** The obstacle is why a market feed waits, or null. */
+    static CommandFailure timedOut(Duration timeout, String obstacle) {
+        String within = " within " + timeout.toSeconds() + " s";
+        return unavailable(
+                obstacle == null
+                        ? "The exchange did not answer" + within + ". See 'tally cluster status'."
+                        : "No market data" + within + ": " + obstacle
+                                + ". An operator starts one with 'tally feed'; --feed names its address.");
     }
 }

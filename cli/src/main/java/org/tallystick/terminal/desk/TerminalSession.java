@@ -114,7 +114,7 @@ public final class TerminalSession implements AutoCloseable {
                 refusal = attach(participant);
             }
             if (refusal != null) {
-                throw refused(refusal);
+                throw CommandFailure.sessionRejected(refusal, participant, this::participantNames);
             }
         }
         catchUp();
@@ -132,23 +132,6 @@ public final class TerminalSession implements AutoCloseable {
         requests = new RequestClient(session, SessionConfig.UNLIMITED, SystemNanoClock.INSTANCE);
         read(() -> 0, () -> 0, () -> session.isEstablished() || inbox.refusal != null);
         return session.isEstablished() ? null : inbox.refusal;
-    }
-
-    private CommandFailure refused(RejectReason reason) {
-        String name = participant;
-        if (reason == RejectReason.NO_GENESIS) {
-            return new CommandFailure(reason, "The exchange is empty. Begin with 'tally instrument add ABC'.");
-        }
-        if (reason == RejectReason.BOUND_REACHED) {
-            return new CommandFailure(
-                    reason,
-                    "The exchange rejects a session of " + name + ": " + reason
-                            + ". An operator finds those that use up the capacity with 'tally participant sessions'.");
-        }
-        if (reason != RejectReason.UNKNOWN_PARTICIPANT) {
-            return new CommandFailure(reason, "The exchange rejects a session of " + name + ": " + reason + ".");
-        }
-        return CommandFailure.unknown(reason, "participant", name, participantNames());
     }
 
     /** For a correction; none where the key does not act for the operator. */
@@ -359,7 +342,7 @@ public final class TerminalSession implements AutoCloseable {
                 seen = place.getAsLong();
                 seenNs = System.nanoTime();
             } else if (System.nanoTime() - seenNs >= timeout.toNanos()) {
-                throw timedOut(obstacle.get());
+                throw CommandFailure.timedOut(timeout, obstacle.get());
             }
             try {
                 idle(reader.getAsInt());
@@ -367,15 +350,6 @@ public final class TerminalSession implements AutoCloseable {
                 throw CommandFailure.of(e);
             }
         }
-    }
-
-    private CommandFailure timedOut(String obstacle) {
-        String within = " within " + timeout.toSeconds() + " s";
-        return CommandFailure.unavailable(
-                obstacle == null
-                        ? "The exchange did not answer" + within + ". See 'tally cluster status'."
-                        : "No market data" + within + ": " + obstacle
-                                + ". An operator starts one with 'tally feed'; --feed names its address.");
     }
 
     /** Connects a feed, and reads all events up to this desk's last request. The caller closes the feed. */

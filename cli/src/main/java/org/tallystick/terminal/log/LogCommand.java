@@ -12,7 +12,7 @@ import picocli.CommandLine.Command;
             LogRowCommands.Dump.class,
             LogQueryCommands.Explain.class,
             LogExportCommand.class,
-            LogQueryCommands.Index.class,
+            LogIndexCommand.class,
             LogLsCommand.class,
             LogQueryCommands.Order.class,
             LogReplayCommand.class,
