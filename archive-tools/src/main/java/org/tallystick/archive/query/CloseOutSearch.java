@@ -17,7 +17,7 @@ import org.tallystick.node.storage.StorageException;
 public record CloseOutSearch(NodeSource node, JobProgress progress) {
     /** The numbers of the events of its close-outs, the oldest first; a {@link StorageException} if there is none. */
     public List<Long> of(String account) {
-        return find(account, ClosedOutDecoder.TEMPLATE_ID, "close-out");
+        return find(account, ClosedOutDecoder.TEMPLATE_ID, "liquidation");
     }
 
     /** The same for its deleveragings. */

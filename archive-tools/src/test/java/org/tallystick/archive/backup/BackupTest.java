@@ -169,7 +169,7 @@ final class BackupTest {
         }
 
         assertRefused("is of cluster 5", () -> add(other, new Disk(), SHORT_RUN));
-        assertRefused("has a diverged history", () -> add(forked, new Disk(), SHORT_RUN));
+        assertRefused("that diverged from", () -> add(forked, new Disk(), SHORT_RUN));
         assertEquals(
                 BackupWriter.Outcome.BEHIND, add(early, new Disk(), SHORT_RUN).outcome());
         assertRefused("is not a backup and is not empty", () -> BackupWriter.open(other));

@@ -119,7 +119,7 @@ final class EventTailTest {
 
                 ExecutionException failure =
                         assertThrows(ExecutionException.class, () -> following.get(TIMEOUT_NS, TimeUnit.NANOSECONDS));
-                assertTrue(failure.getMessage().contains("has a diverged history"), failure::getMessage);
+                assertTrue(failure.getMessage().contains("has a history that diverged"), failure::getMessage);
             } finally {
                 tail.stop();
             }

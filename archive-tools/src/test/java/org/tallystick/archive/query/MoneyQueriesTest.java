@@ -85,7 +85,7 @@ final class MoneyQueriesTest {
 
         assertEquals(List.of("CLOSED_OUT FUT cy ", "CLOSED_OUT PERP cy"), lines);
         assertEquals(
-                "scenario has recorded no close-out of FIRM/di",
+                "scenario has recorded no liquidation of FIRM/di",
                 assertThrows(StorageException.class, () -> closeOut("di")).getMessage());
         assertTrue(assertThrows(IllegalArgumentException.class, () -> closeOut("eve"))
                 .getMessage()

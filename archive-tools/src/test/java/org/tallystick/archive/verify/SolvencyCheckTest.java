@@ -60,8 +60,8 @@ final class SolvencyCheckTest {
             BOOKED BUDGET
             BOOKED CLOSE_OUT 7.00 | amount 600 fromBalance 3400 toBalance 600
             BOOKED CLOSE_OUT 7.00
-            MARK OLD 94 UPGRADE & SETTLED OLD 94 .* losses=0.00 & ACCEPTED .* OLD S 10 @ 94 & DELEVERAGED OLD & POSITION OLD gus .* DELEVERAGING & POSITION OLD the liquidation account .* DELEVERAGING & LIQUIDATION_ENDED OLD
-            CLOSED_OUT SWAP ida & POSITION SWAP ida -7 & POSITION SWAP the liquidation account 7 & BOOKED CLOSE_OUT 7.00
+            MARK OLD 94 UPGRADE & SETTLED OLD 94 .* losses=0.00 & ACCEPTED .* OLD S 10 @ 94 & DELEVERAGED OLD & POSITION OLD gus .* DELEVERAGING & POSITION OLD the house .* DELEVERAGING & LIQUIDATION_ENDED OLD
+            CLOSED_OUT SWAP ida & POSITION SWAP ida -7 & POSITION SWAP the house 7 & BOOKED CLOSE_OUT 7.00
             ACCEPTED .* S 6 @ 100 | flags 2
             ACCEPTED .* SWAP B 6 @ 100 | flags 2
             POSITION_REDUCED

@@ -97,7 +97,7 @@ final class BackupCreateCommand extends TallyCommand {
             names = "--interval",
             paramLabel = "TIME",
             converter = Interval.class,
-            description = "With --follow: time between runs; default: 10s.")
+            description = "With --follow: time between increments; default: 10s.")
     private Duration interval;
 
     @Mixin

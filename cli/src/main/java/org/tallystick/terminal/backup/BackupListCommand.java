@@ -132,7 +132,7 @@ final class BackupListCommand extends TallyCommand {
             say("%s", lateBegin);
         }
         TextTable runs = new TextTable(
-                "run", "made", "record up to", "last event", "log position", "bytes", "snapshots", "from");
+                "increment", "made", "record up to", "last event", "log position", "bytes", "snapshots", "from");
         for (Run run : runs(backup)) {
             runs.row(
                     run.run,
@@ -145,7 +145,7 @@ final class BackupListCommand extends TallyCommand {
                     run.source);
         }
         print(runs);
-        TextTable snapshots = new TextTable("snapshot at log position", "last event", "bytes", "run");
+        TextTable snapshots = new TextTable("snapshot at log position", "last event", "bytes", "increment");
         for (Snapshot snapshot : snapshots(backup)) {
             snapshots.row(
                     Text.count(snapshot.logPosition),

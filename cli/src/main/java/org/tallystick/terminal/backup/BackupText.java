@@ -21,7 +21,7 @@ final class BackupText {
                 snapshots == 1 ? "snapshot" : "snapshots",
                 newest.totalBytes(),
                 newest.run(),
-                newest.run() == 1 ? "run" : "runs");
+                newest.run() == 1 ? "increment" : "increments");
     }
 
     /** Says where a backup begins that lacks the start of the record; null for any other. */

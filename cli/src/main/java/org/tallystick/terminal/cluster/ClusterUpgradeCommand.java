@@ -258,7 +258,7 @@ final class ClusterUpgradeCommand extends TallyCommand implements ConnectionList
             case NOT_AUTHORIZED -> "'" + operator + "' is not an operator; name one with --operator";
             case NO_GENESIS -> "the exchange is empty, and will get its rules with its genesis";
             case UNKNOWN_CONNECTION -> "the exchange has no free connection";
-            default -> "the exchange rejected";
+            default -> "the exchange rejected it";
         };
         return "not upgraded: " + why + " (" + answer + ")";
     }

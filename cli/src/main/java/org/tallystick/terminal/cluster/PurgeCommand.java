@@ -28,7 +28,7 @@ import picocli.CommandLine.Option;
         },
         exitCodeList = {
             "0:purged, or there was nothing to purge",
-            "1:a member is down or rejects, or the backup is damaged or not of this cluster",
+            "1:a member is down or declines, or the backup is damaged or not of this cluster",
             "2:usage error"
         },
         footer = {

@@ -94,7 +94,7 @@ final class KeyRegistryCommands {
                 case TOO_MANY_KEYS -> "this client has two live keys; revoke one, or name another --client";
                 case LAST_ADMIN_KEY -> "no admin would be left; first register another admin key for an operator";
                 case UNSUPPORTED_RULES -> "keys need version 2 of the rules: 'tally cluster upgrade'";
-                default -> "the exchange rejected";
+                default -> "the exchange rejected it";
             };
             throw new CommandFailure(answer.reason(), otherwise + ": " + why + " (" + answer.reason() + ")");
         }

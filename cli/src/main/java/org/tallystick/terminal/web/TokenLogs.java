@@ -151,7 +151,7 @@ final class TokenLogs implements AutoCloseable {
                 "the participant has " + MessageLimits.MAX_LIVE_TOKENS + " live tokens; revoke one first";
             case BOUND_REACHED ->
                 "the exchange, or this participant, has reached its limit of tokens; see docs/keys.md";
-            default -> "the exchange rejected";
+            default -> "the exchange rejected it";
         };
         return "token " + token.id() + " of " + token.participant() + ": " + why
                 + (reason == RejectReason.NONE ? "" : " (" + reason + ")");

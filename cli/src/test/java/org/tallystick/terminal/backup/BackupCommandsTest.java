@@ -47,7 +47,7 @@ final class BackupCommandsTest {
         node = folder.resolve("node");
         backup = folder.resolve("backup");
         done("flow run " + flow + " --out " + folder.resolve("out") + " --mode embedded --dir " + node);
-        assertTrue(done("backup create --dir " + node + " --to " + backup).startsWith("run 1: "));
+        assertTrue(done("backup create --dir " + node + " --to " + backup).startsWith("increment 1: "));
     }
 
     @Test

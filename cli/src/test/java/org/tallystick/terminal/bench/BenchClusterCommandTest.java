@@ -189,7 +189,7 @@ final class BenchClusterCommandTest {
         assertEquals(
                 List.of(100L, 100L),
                 run.series().stream().map(BenchRun.Series::answered).toList());
-        assertTrue(run.failures().stream().allMatch(failure -> failure.endsWith("messages per second")), out::toString);
+        assertTrue(run.failures().stream().allMatch(failure -> failure.endsWith("messages a second")), out::toString);
         assertTrue(Files.readString(json).contains("\"readers_unharmed\" : 20"), out::toString);
     }
 
@@ -216,7 +216,7 @@ final class BenchClusterCommandTest {
                         .filter(each -> each.ratePerSecond() > 0)
                         .map(BenchRun.Series::answered)
                         .toList());
-        assertTrue(run.failures().stream().allMatch(failure -> failure.endsWith("messages per second")), out::toString);
+        assertTrue(run.failures().stream().allMatch(failure -> failure.endsWith("messages a second")), out::toString);
         assertTrue(out.toString().matches("(?s).*sessions with fills in a round +500 sessions.*"), out::toString);
     }
 

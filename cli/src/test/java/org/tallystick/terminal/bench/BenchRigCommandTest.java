@@ -99,7 +99,7 @@ final class BenchRigCommandTest {
                 "bench idle --against missing   | missing has no tally.jar",
                 "bench rtt --nodes embedded --against . | --against needs --nodes 1, 3 or 5",
                 "bench defaults --seconds 0     | --seconds must be 1 or more",
-                "bench knee --rates 10,5        | --rates must rise",
+                "bench knee --rates 10,5        | --rates must be ascending",
                 "bench sessions --counts 0      | --counts must be 1 to 10000",
                 "bench soak --hours 0           | --hours must be more than 0",
                 "bench idle --nodes embedded    | --nodes must be one of [1, 3, 5] but was embedded",

@@ -127,7 +127,7 @@ final class BenchSuiteCommandTest {
             value = {
                 "bench replay --commands 0         | --commands must be 1 or more but was 0",
                 "bench replay --mix stocks         | there is no mix 'stocks'",
-                "bench recovery --commands 10,5    | --commands must rise",
+                "bench recovery --commands 10,5    | --commands must be ascending",
                 "bench recovery --nodes 3          | --nodes must be one of [1] but was 3",
                 "bench recovery --orders 5,5       | --orders must differ",
                 "bench full                        | --out",

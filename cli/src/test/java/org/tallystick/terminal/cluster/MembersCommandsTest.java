@@ -63,11 +63,11 @@ final class MembersCommandsTest {
         nodes.expect(DONE, "cluster snapshot ALL ADMIN", "nodes 0, 1, 2 took a snapshot at log position ");
         nodes.expect(DONE, "cluster upgrade ALL ADMIN", "already");
         nodes.expect(DONE, "cluster verify ALL --key @/view.key", "node-2", "the nodes have the same record");
-        nodes.expect(FAILED, "cluster reseed ALL ADMIN --node 1 --folder @/elsewhere", "node 1 runs");
+        nodes.expect(FAILED, "cluster reseed ALL ADMIN --node 1 --folder @/elsewhere", "node 1 is running");
 
         Files.writeString(dir.resolve("right"), "shard.0.members=" + nodes.members());
         Files.writeString(dir.resolve("wrong"), "shard.7.members=" + nodes.members());
-        nodes.expect(DONE, "backup create --shard-file @/right --shard 0 ADMIN --to @/b", "run 1");
+        nodes.expect(DONE, "backup create --shard-file @/right --shard 0 ADMIN --to @/b", "increment 1");
         for (String command :
                 new String[] {"cluster status", "cluster snapshot", "cluster verify", "backup create --to @/c"}) {
             nodes.expect(FAILED, command + " --shard-file @/wrong --shard 7 ADMIN", "WRONG_SHARD");
@@ -99,7 +99,7 @@ final class MembersCommandsTest {
                 () -> nodes.expect(FAILED, "cluster status ALL ADMIN"),
                 said -> said.contains("election") && said.contains("or for member 1."));
         assertTrue(waiting.contains(" waiting "), waiting);
-        nodes.expect(FAILED, "cluster status ALL --key @/view.key", " waiting ", "node 2: tells no more");
+        nodes.expect(FAILED, "cluster status ALL --key @/view.key", " waiting ", "node 2: reveals no more");
         nodes.expect(FAILED, "cluster snapshot ALL ADMIN", "there is no leader");
     }
 

@@ -1,6 +1,5 @@
 package org.tallystick.terminal.flow;
 
-import java.util.stream.IntStream;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -12,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -162,21 +162,28 @@ final class FlowCheckCommandTest {
     }
 
     /** A small seed reveals any edit. With another seed, a later cancel of the order does. */
-@ParameterizedTest
-@CsvSource({"42, false", "20260105, true"})
-void shouldFindAnEditedRowOfAGeneratedFlow(long seed, boolean isCancelled) throws IOException {
-Path generated = folder.resolve("generated.csv");
-new FlowGenerator(FlowProfile.EQUITY, 2_000, seed).write(generated);
-String text = Files.readString(generated);
-List<String> lines = Files.readAllLines(generated);
-int row = IntStream.range(0, lines.size()).filter(i -> lines.get(i).matches(".*,NEW,.*,[BS],(LIMIT)?,(DAY)?,.*")).filter(i -> isCancelled == text.contains(",CANCEL,TALLY," + lines.get(i).split(",")[3] + ",")).findFirst().orElseThrow();
-lines.set(row, lines.get(row).replaceFirst("\\d+$", "0"));
-Files.write(generated, lines);
+    @ParameterizedTest
+    @CsvSource({"42, false", "20260105, true"})
+    void shouldFindAnEditedRowOfAGeneratedFlow(long seed, boolean isCancelled) throws IOException {
+        Path generated = folder.resolve("generated.csv");
+        new FlowGenerator(FlowProfile.EQUITY, 2_000, seed).write(generated);
+        String text = Files.readString(generated);
+        List<String> lines = Files.readAllLines(generated);
+        int row = IntStream.range(0, lines.size())
+                .filter(i -> lines.get(i).matches(".*,NEW,.*,[BS],(LIMIT)?,(DAY)?,.*"))
+                .filter(i -> isCancelled
+                        == text.contains(",CANCEL,TALLY," + lines.get(i).split(",")[3] + ","))
+                .findFirst()
+                .orElseThrow();
+        lines.set(row, lines.get(row).replaceFirst("\\d+$", "0"));
+        Files.write(generated, lines);
 
-assertHas(check(ExitCodes.FAILED, generated), "problem: " + generated + " row " + row + ", QUANTITY_NOT_POSITIVE");
-}
+        assertHas(
+                check(ExitCodes.FAILED, generated),
+                "problem: " + generated + " row " + row + ", QUANTITY_NOT_POSITIVE");
+    }
 
-@Test
+    @Test
     void shouldFindAMistakeAfterTheRowsThatTheGeneratorPlanted() throws IOException {
         Path generated = folder.resolve("generated.csv");
         new FlowGenerator(FlowProfile.EQUITY, 10_000, 1).write(generated);

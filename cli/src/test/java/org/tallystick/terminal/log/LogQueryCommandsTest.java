@@ -154,7 +154,7 @@ final class LogQueryCommandsTest {
         Path index = folder.resolve("index");
 
         assertEquals(ExitCodes.DONE, log("index", "--index", index), err::toString);
-        assertTrue(out.toString().startsWith(index + ": 0 states, 0 bytes, of "), out::toString);
+        assertTrue(out.toString().startsWith(index + ": 0 snapshots, 0 bytes, of "), out::toString);
         assertEquals(ExitCodes.DONE, log("index", "--index", index, "--check"), err::toString);
         assertEquals(ExitCodes.DONE, log("book-at", "--index", index), err::toString);
     }

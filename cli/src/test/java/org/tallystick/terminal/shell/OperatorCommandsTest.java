@@ -73,7 +73,8 @@ final class OperatorCommandsTest {
         assertEquals("48.75", merged.text("/protection/lowerBand"));
         assertTrue(merged.json().at("/protection/staticBand").isNull());
 
-        seat.type("instrument protect KEEP --collar off --dynamic-band 0").fails(USAGE, "'0' is not a dynamic-band");
+        seat.type("instrument protect KEEP --collar off --dynamic-band 0")
+                .fails(USAGE, "'0' is not a valid dynamic-band");
         seat.type("instrument protect KEEP --collar off --reference 1.001").fails(FAILED, "nearest");
         seat.type("instrument protect KEEP").fails(USAGE, "Name a setting");
         seat.type("instrument protect KEEP --off --as ALICE").fails(FAILED, "unchanged", "role");
@@ -144,7 +145,7 @@ final class OperatorCommandsTest {
 
         seat.type("participant limit LIM open-valeu 1").fails(USAGE, "Did you mean open-value?");
         seat.type("participant limit LIM market 5").fails(USAGE, "allowed, forbidden, off");
-        seat.type("participant limit LIM order-value -1").fails(USAGE, "'-1' is not a value");
+        seat.type("participant limit LIM order-value -1").fails(USAGE, "'-1' is not a valid value");
         seat.type("participant limit LIM order-value 1 --account hedg").fails(FAILED, "no account 'hedg'");
         seat.type("participant limit LIM message-rate 99999999999").fails(USAGE, "0 to 1000000000");
         seat.type("participant shares 60 1").fails(FAILED, "reserve-percent", "0 to 50");

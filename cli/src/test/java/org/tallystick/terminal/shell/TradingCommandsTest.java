@@ -144,7 +144,7 @@ final class TradingCommandsTest {
         seat.type("open --as ALCIE").fails(1, "Did you mean ALICE?");
         seat.type("buy 10 TICK").fails(2, "At which price?");
         seat.type("buy TICK 10 at 10").fails(2, "'TICK' is not a quantity");
-        seat.type("buy 10 TICK at 10,05").fails(2, "'10,05' is not a price");
+        seat.type("buy 10 TICK at 10,05").fails(2, "'10,05' is not a valid price");
         seat.type("buy 10 TICK at 10 --price 11").fails(2, "given twice");
         seat.type("buy 10 TICK at 10 ioc gtc").fails(2, "cannot be combined");
         seat.type("buy 10 TICK at 10 take-profit 11 link one-cancels-other").fails(2, "needs both");
@@ -159,7 +159,7 @@ final class TradingCommandsTest {
         seat.type("sell 10 TICK at 11 or at 10 post-only")
                 .fails(1, "sell 10 TICK at 10.00 post-only", "never trades on arrival");
         seat.type("instrument add TICK").fails(1, "already exists");
-        seat.type("instrument add \u00c4").fails(2, "is not a symbol");
+        seat.type("instrument add \u00c4").fails(2, "is not a valid symbol");
         seat.type("instrument phase TICK halted --as BOB").fails(1, "Its roles: trader");
         seat.type("# halt", "instrument phase TICK halted", "buy 10 TICK at 10", "mass-cancel TICK")
                 .fails(1, "phase halted", "line 3 failed");
@@ -325,7 +325,7 @@ final class TradingCommandsTest {
 
     @Test
     void shouldRefuseBadInputToACommandOfTheDictionary() {
-        seat.type("participant self-trade BOB decremnt").fails(2, "is no mode", "Did you mean decrement?");
+        seat.type("participant self-trade BOB decremnt").fails(2, "is not a valid mode", "Did you mean decrement?");
         seat.type("participant self-trade BOB").fails(2, "MODE");
         seat.type("participant self-trade BOBB none").fails(1, "no participant 'BOBB'", "Did you mean BOB?");
         seat.type("participant self-trade BOB none --as ALICE").fails(1, "no participant 'BOB'");

@@ -354,7 +354,7 @@ class EventStreamNodesTest {
     private static void assertStops(MarketFeed feed, byte[] saved) {
         ContradictingNodesException e =
                 assertThrows(ContradictingNodesException.class, () -> feed.pollUntil(() -> false, TIMEOUT));
-        assertTrue(e.getMessage().contains("a diverged history"), e::getMessage);
+        assertTrue(e.getMessage().contains("history has diverged"), e::getMessage);
         assertFalse(feed.isCaughtUp());
         assertArrayEquals(saved, feed.save());
     }

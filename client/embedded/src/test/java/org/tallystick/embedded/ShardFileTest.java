@@ -43,7 +43,7 @@ class ShardFileTest {
             value = {
                 "'' | names no shard",
                 "shard.0.member=a:1 | line 1: expected shard.N.members",
-                "shard.0.members=a:1;shard.0.members=b:1 | line 2: shard.0.members stands twice",
+                "shard.0.members=a:1;shard.0.members=b:1 | line 2: shard.0.members appears twice",
                 "shard.4096.members=a:1 | number is 0 to 4095",
                 "shard.0.feeds=a:1 | shard 0: needs either members or cluster",
                 "shard.0.members=a:1;shard.0.cluster=b | shard 0: needs either members or cluster",

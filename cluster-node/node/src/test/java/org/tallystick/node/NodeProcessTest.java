@@ -75,10 +75,10 @@ class NodeProcessTest {
 
             assertEquals(ExitCode.STOPPED.number(), process.exitValue());
             List<String> lines = Files.readAllLines(stderr);
-            assertTrue(lines.get(lines.size() - 1).endsWith(" node 0 INFO stopped as told"), lines.toString());
+            assertTrue(lines.get(lines.size() - 1).endsWith(" node 0 INFO shut down gracefully"), lines.toString());
             List<String> logged = Files.readAllLines(folder.resolve("data").resolve("node.log"));
             assertTrue(lines.containsAll(logged), () -> logged + " in " + lines);
-            assertTrue(logged.get(logged.size() - 1).endsWith(" node 0 INFO stopped as told"), logged.toString());
+            assertTrue(logged.get(logged.size() - 1).endsWith(" node 0 INFO shut down gracefully"), logged.toString());
         } finally {
             process.destroyForcibly().waitFor();
         }

@@ -146,7 +146,7 @@ class NodeSettingsTest {
                 "heartbeatTimeout=300; expected duration",
                 "stallTimeout=200ms; shorter than the heartbeat timeout",
                 "stallTimeout=1s; must be above 1 s",
-                "logTermLength=100k; no power of two",
+                "logTermLength=100k; not a power of two",
                 "logTermLength=2g; expected bytes, 64k to 1g",
                 "segmentLength=1m; segmentLength 1048576 < logTermLength",
                 "snapshotsKept=1; at least 2 snapshots",

@@ -133,7 +133,7 @@ final class OwnFoldersTest {
 
         two.close();
         two = start("two");
-        assertTrue(log.toString().contains("continuing from the saved snapshot"), log::toString);
+        assertTrue(log.toString().contains("continuing from its snapshot"), log::toString);
         assertEquals(401, left.at(two.address()).get(OPEN).status());
         stays.at(two.address()).get(OPEN).ok();
 

@@ -50,7 +50,7 @@ abstract class TinyRuns {
     static void assertNothingLost(BenchRun run) {
         for (BenchRun.Series series : run.series()) {
             assertTrue(
-                    series.isGood() || series.verdict().matches("FAIL: [0-9,]+ of [0-9,]+ messages per second"),
+                    series.isGood() || series.verdict().matches("FAIL: [0-9,]+ of [0-9,]+ messages a second"),
                     series::toString);
             assertTrue(series.answered() > 0, series::toString);
         }

@@ -67,7 +67,7 @@ final class LoopsTest {
 
         assertEquals(100, result.sent());
         assertFalse(result.isGood());
-        assertTrue(result.verdict().contains("of 1,000 messages per second"), result.verdict());
+        assertTrue(result.verdict().contains("of 1,000 messages a second"), result.verdict());
     }
 
     @Test

@@ -116,19 +116,19 @@ class TradingCalendarTest {
             GOOD / 17:05-17:10 halted | line 4, time: 17:05-17:10 halted does not begin at 17:00
             GOOD / 17:00-25:00 halted | line 4, time: expected a time from 00:00 to 24:00
             GOOD / 5:00 PM - 6:00 PM halted | line 4, phase: expected two times on the 24-hour clock
-            GOOD / 17:00-18:00 continous | line 4, phase: 'continous' is not a phase. Did you mean continuous?
-            GOOD / 17:00-18:00 volatility-auction | line 4, phase: 'volatility-auction' is not a phase
+            GOOD / 17:00-18:00 continous | line 4, phase: 'continous' is not a valid phase. Did you mean continuous?
+            GOOD / 17:00-18:00 volatility-auction | line 4, phase: 'volatility-auction' is not a valid phase
             GOOD / 17:00-18:00 halted random 5s | line 4, random: only pre-open and auctions
             GOOD / 17:00-18:00 pre-open random 0s | line 4, random: expected 1 s to a day
             GOOD / 17:00-18:00 pre-open random 1min / 18:00-18:01 continuous | line 4, random: a random end of 60 s overlaps
-            GOOD / 17:00-18:00 pre-open random 1s / 18:00-19:00 opening-auction | line 4, random: the call continues
+            GOOD / 17:00-18:00 pre-open random 1s / 18:00-19:00 opening-auction | line 4, random: the auction continues
             GOOD / 17:00-08:59 pre-open random 2min | line 3, time: 2027-03-02 09:00 overlaps the phase of line 4
             GOOD / day 2027-03-02: / 22:00-10:00 continuous | line 3, time: 2027-03-03 09:00 overlaps the phase of line 5
             GOOD / day 2027-03-02: / ahead: 1 day | line 4, day: no phases follow
             GOOD / day: / 10:00-11:00 halted | line 4, day: the usual day has its phases in line 2
             GOOD / day Sat: / 10:00-11:00 halted | line 4, day: Saturday is not among the weekdays
             GOOD / day 2027-03-02: / 10:00-11:00 halted / holidays: 2027-03-02 | line 4, day: 2027-03-02 is also a holiday, in line 6
-            GOOD / holidyas: 2027-03-02 | line 4, setting: 'holidyas' is not a setting. Did you mean holidays?
+            GOOD / holidyas: 2027-03-02 | line 4, setting: 'holidyas' is not a valid setting. Did you mean holidays?
             GOOD / holidays: 01/02/2027 | line 4, holidays: expected a date as year-month-day
             GOOD / holidays: 2027-02-29 | line 4, holidays: there is no date 2027-02-29
             GOOD / holidays: 2027-03-05..2027-03-02 | line 4, holidays: the range from 2027-03-05 to 2027-03-02 ends before

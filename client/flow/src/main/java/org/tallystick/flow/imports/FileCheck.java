@@ -300,7 +300,7 @@ public final class FileCheck {
             }
             if (beside != null) {
                 numbers.onEnd(reader.rowsRead());
-run(file, beside, numbers);
+                run(file, beside, numbers);
             }
             reader.accountsWithoutOrders()
                     .forEach(account -> warnings.add(

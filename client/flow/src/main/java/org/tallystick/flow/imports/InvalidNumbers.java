@@ -1,10 +1,10 @@
 package org.tallystick.flow.imports;
 
-import org.agrona.collections.Long2LongHashMap;
-import java.util.List;
 import java.util.EnumSet;
+import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.agrona.collections.Long2LongHashMap;
 import org.agrona.collections.Long2ObjectHashMap;
 import org.agrona.collections.LongHashSet;
 import org.tallystick.codecs.types.InstrumentKind;
@@ -28,20 +28,20 @@ final class InvalidNumbers {
 
     private static final int SEEDS_TRIED = 128;
 
-/** The time of this row tells seeds apart. */
-private static final int SAMPLE_ROW = 32;
+    /** The time of this row tells seeds apart. */
+    private static final int SAMPLE_ROW = 32;
 
-private final Instruments instruments;
+    private final Instruments instruments;
 
     /** By the last row of the message, which a rejection names. */
     private final Long2ObjectHashMap<RejectReason> mistakes = new Long2ObjectHashMap<>();
 
     private final Long2ObjectHashMap<RejectReason> planted = new Long2ObjectHashMap<>();
-private final Long2LongHashMap plantedRowById = new Long2LongHashMap(0);
+    private final Long2LongHashMap plantedRowById = new Long2LongHashMap(0);
     private RejectReason inMessage;
     private List<FlowProfile> profiles = List.of();
-private long sampleNs;
-private long lastNs;
+    private long sampleNs;
+    private long lastNs;
     private long highestId;
 
     InvalidNumbers(Instruments instruments) {
@@ -50,14 +50,16 @@ private long lastNs;
 
     void onRow(FlowRow row) {
         profiles = row.number == 1 ? profilesThatBeginWith(row) : profiles;
-sampleNs = row.number == SAMPLE_ROW ? row.timeNs : sampleNs;
-lastNs = row.timeNs;
-// The generator never refers to an order that it has planted.
-markAsEdited(plantedRowById.get(row.clOrdId));
+        sampleNs = row.number == SAMPLE_ROW ? row.timeNs : sampleNs;
+        lastNs = row.timeNs;
+        // The generator never refers to an order that it has planted.
+        markAsEdited(plantedRowById.get(row.clOrdId));
         RejectReason reason = ORDERS.contains(row.action) && row.instrument >= 0
                 ? reasonOf(row, instruments.get(row.instrument))
                 : null;
-        if (reason != null && !profiles.isEmpty() && looksPlanted(row)) { planted.put(row.number, reason); plantedRowById.put(row.clOrdId, row.number);
+        if (reason != null && !profiles.isEmpty() && looksPlanted(row)) {
+            planted.put(row.number, reason);
+            plantedRowById.put(row.clOrdId, row.number);
         } else if (inMessage == null) {
             inMessage = reason;
         }
@@ -69,40 +71,40 @@ markAsEdited(plantedRowById.get(row.clOrdId));
     }
 
     /** If a small seed gives this flow, generates it again to learn exactly which rows were planted. */
-void onEnd(long rows) {
-for (FlowProfile profile : profiles) {
-for (int seed = 0; seed < SEEDS_TRIED && rows >= profile.minCount() && !planted.isEmpty(); seed++) {
-if (compareWith(new FlowGenerator(profile, rows, seed))) {
-return;
-}
-}
-}
-}
+    void onEnd(long rows) {
+        for (FlowProfile profile : profiles) {
+            for (int seed = 0; seed < SEEDS_TRIED && rows >= profile.minCount() && !planted.isEmpty(); seed++) {
+                if (compareWith(new FlowGenerator(profile, rows, seed))) {
+                    return;
+                }
+            }
+        }
+    }
 
-private boolean compareWith(FlowGenerator generator) {
-LongHashSet edited = new LongHashSet();
-FlowRow row = new FlowRow();
-while (generator.next(row)) {
-if (row.number == SAMPLE_ROW && row.timeNs != sampleNs) {
-return false;
-}
-if (isPlanted(row.number) && reasonOf(row, instruments.get(row.instrument)) == null) {
-edited.add(row.number);
-}
-}
-if (row.timeNs == lastNs) {
-edited.forEach(this::markAsEdited);
-}
-return row.timeNs == lastNs;
-}
+    private boolean compareWith(FlowGenerator generator) {
+        LongHashSet edited = new LongHashSet();
+        FlowRow row = new FlowRow();
+        while (generator.next(row)) {
+            if (row.number == SAMPLE_ROW && row.timeNs != sampleNs) {
+                return false;
+            }
+            if (isPlanted(row.number) && reasonOf(row, instruments.get(row.instrument)) == null) {
+                edited.add(row.number);
+            }
+        }
+        if (row.timeNs == lastNs) {
+            edited.forEach(this::markAsEdited);
+        }
+        return row.timeNs == lastNs;
+    }
 
-private void markAsEdited(long row) {
-if (isPlanted(row)) {
-mistakes.put(row, planted.remove(row));
-}
-}
+    private void markAsEdited(long row) {
+        if (isPlanted(row)) {
+            mistakes.put(row, planted.remove(row));
+        }
+    }
 
-/** Why the message that ends with this row is invalid by mistake, or null. It answers once for each. */
+    /** Why the message that ends with this row is invalid by mistake, or null. It answers once for each. */
     RejectReason takeMistake(long row) {
         return mistakes.remove(row);
     }
@@ -164,12 +166,13 @@ mistakes.put(row, planted.remove(row));
         return Stream.of(FlowProfile.values())
                 .filter(profile -> profile.isPlainBook() || profile == FlowProfile.AUCTION_DAY)
                 .filter(profile -> {
-FlowGenerator generator = new FlowGenerator(profile, profile.minCount(), 0);
-return generator.instruments().all().equals(instruments.all())
-                        && generator.next(first)
-                        && first.timeNs == row.timeNs
-                        && first.phase == row.phase;
-}).toList();
+                    FlowGenerator generator = new FlowGenerator(profile, profile.minCount(), 0);
+                    return generator.instruments().all().equals(instruments.all())
+                            && generator.next(first)
+                            && first.timeNs == row.timeNs
+                            && first.phase == row.phase;
+                })
+                .toList();
     }
 
     /** The generator plants plain day orders. Their ids count up by at most one a row, unless all are random. */

@@ -226,9 +226,9 @@ class OwnViewTest {
         assertTrue(bob.pollUntil(() -> !bob.isCaughtUp(), Venue.TIMEOUT));
         startServer();
         assertIsViewOf(BOB, bob);
-        assertEquals(book, bob.book("ABC"), "what it has handed out continues");
+        assertEquals(book, bob.book("ABC"), "what it has handed out goes on");
         assertEquals(wholeStatement, statement);
-        assertTrue(log.stream().anyMatch(line -> line.startsWith("continuing from the state")), log::toString);
+        assertTrue(log.stream().anyMatch(line -> line.startsWith("continuing from the snapshot")), log::toString);
 
         byte[] saved = bob.save();
         venue.trade(100);
@@ -496,7 +496,7 @@ class OwnViewTest {
         startExchange(3);
         venue.trade(200);
         startServer();
-        assertTrue(log.stream().anyMatch(line -> line.contains("a diverged history")), log::toString);
+        assertTrue(log.stream().anyMatch(line -> line.contains("history has diverged")), log::toString);
         assertHasAllReports();
 
         server.close();

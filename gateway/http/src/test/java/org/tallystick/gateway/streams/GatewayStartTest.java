@@ -127,7 +127,7 @@ final class GatewayStartTest {
         }
         buy();
         try (Gateway second = start(fixture.admin(), folder)) {
-            assertAnswersAsTheSteadyOne(second, folder, "continuing from the saved snapshot");
+            assertAnswersAsTheSteadyOne(second, folder, "continuing from its snapshot");
             assertFalse(log.toString().contains("rebuilt"), log::toString);
         }
 

@@ -96,7 +96,7 @@ class RestoredExchangeTest {
         }
         assertEquals("OTHER_HISTORY", watcher.await("notice").get("code").asText());
         assertEquals("4009 OTHER_HISTORY", watcher.closed());
-        assertTrue(log.toString().contains("a diverged history"), log::toString);
+        assertTrue(log.toString().contains("diverged"), log::toString);
         assertEquals(0, alice.get("/fills").ok().get("fills").size());
         assertEquals(
                 "409 OTHER_HISTORY " + HISTORY,
@@ -118,7 +118,7 @@ class RestoredExchangeTest {
         log.clear();
         exchange.start("node");
         alice = startGateway();
-        assertTrue(log.toString().contains("a diverged history than the one that was served"), log::toString);
+        assertTrue(log.toString().contains("has diverged from the one that was served"), log::toString);
         assertEquals("10.00, 9.00", bids(alice));
         assertEquals(10, alice.get("/fills?limit=10").ok().get("fills").size());
         assertEquals(409, alice.with(HISTORY, history).get("/health").status());
