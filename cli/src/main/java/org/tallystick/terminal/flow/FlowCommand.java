@@ -8,5 +8,5 @@ import picocli.CommandLine.Command;
         name = "flow",
         subcommands = {FlowCheckCommand.class, FlowGenerateCommand.class, FlowImportCommand.class, FlowRunCommand.class
         },
-        description = "Generates, imports and runs order flow: a day of order entry as text.")
+        description = "Makes, imports and runs order flow: a day of order entry as text.")
 public final class FlowCommand extends CommandGroup {}
