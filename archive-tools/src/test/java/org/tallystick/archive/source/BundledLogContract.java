@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.archive.diff.FolderDiff;
@@ -228,6 +229,7 @@ abstract class BundledLogContract {
     }
 
     @Test
+    @Tag("process")
     void shouldVerifyAndCountABundleAsOneEntry() throws IOException {
         assertEquals(findings(alone, "alone"), findings(bundled, "bundled"));
         assertEquals(entries("alone") - alone.orders + bundled.bundles.length, entries("bundled"));

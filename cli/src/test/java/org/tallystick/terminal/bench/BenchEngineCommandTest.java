@@ -55,6 +55,7 @@ final class BenchEngineCommandTest {
     }
 
     @Test
+    @Tag("process")
     void shouldTimeTheThreeRunsInEachRound() {
         assertEquals(ExitCodes.DONE, tally("bench runs --positions 200 --rounds 2"), () -> out + "\n" + err);
 
