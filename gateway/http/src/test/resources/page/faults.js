@@ -3,6 +3,11 @@
 const faults = { sent: [], received: [], posts: 0, alter: undefined, lose: undefined, deaf: false, offline: false };
 window.faults = faults;
 
+// A failed test prints this, because a toast is gone by then.
+faults.trail = [];
+const note = (text) => faults.trail.push(`${Math.round(performance.now())} ms: ${text}`);
+addEventListener("click", ({ target }) => note(`click on ${target.closest("[id]")?.id}`), true);
+
 window.WebSocket = class extends window.WebSocket {
   send(text) {
     faults.sent.push(JSON.parse(text));
@@ -29,6 +34,7 @@ window.fetch = async (url, options) => {
   if (lose === "request") throw new TypeError("the request was lost");
   faults.posts++;
   const response = await realFetch(url, options);
+  note(`${url} ${response.status} ${response.ok ? "" : await response.clone().text()}`);
   if (lose === "answer") throw new TypeError("the answer was lost");
   return response;
 };

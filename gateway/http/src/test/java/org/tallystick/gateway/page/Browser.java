@@ -310,7 +310,9 @@ final class Browser implements AutoCloseable {
         while (!isRight.test(seen)) {
             if (System.nanoTime() - deadlineNs > 0) {
                 fail("expected " + what + ", saw '" + seen + "'\npage: "
-                        + text("#top, #stale, #send, #checks, #own-panel, #toasts, dialog") + "\nconsole: "
+                        + text("#top, #stale, #send, #checks, #own-panel, #toasts, dialog") + "\nrequests and clicks: "
+                        + run("return window.faults?.trail.slice(-20).join('; ')")
+                        + "\nconsole: "
                         + complaints());
             }
             run("return new Promise(requestAnimationFrame)");
