@@ -22,9 +22,10 @@ let ends = [];
 
 export const fillKey = (fill) => `${fill.tradeID} ${fill.side}`;
 
-/** Each shard counts its own events. */
 // Without the Z, times of six and of nine decimals sort as text.
 const digits = ({ time }) => time.slice(0, -1);
+
+/** Each shard counts its own events. */
 const byTime = (a, b) => Number(digits(a) > digits(b)) - Number(digits(a) < digits(b)) || a.seq - b.seq;
 
 export const positionKey = (position) => `${position.assetID} ${position.accountID}`;

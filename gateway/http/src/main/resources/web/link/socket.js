@@ -107,7 +107,7 @@ function onHello({ clusterID: clusterId, history, shards = [] }) {
   const isRestored = state.link.clusterId === clusterId && history > (state.link.history ?? 0);
   const isOther = state.link.clusterId !== clusterId || shards.length !== state.shards.size || shards.some(isAnother);
   state.shards = new Map(
-    shards.map(({ shard, clusterID, state: now }) => [shard, { shard, clusterID, isUnavailable: now === "AWAY" }]),
+    shards.map(({ shard, clusterID, state: now }) => [shard, { shard, clusterID, isAway: now === "AWAY" }]),
   );
   if (isRestored || isOther) {
     Object.assign(state.link, { clusterId, history });

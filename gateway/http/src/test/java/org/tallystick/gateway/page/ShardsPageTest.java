@@ -25,6 +25,9 @@ import org.tallystick.testing.WebClient;
 class ShardsPageTest {
     private static final String BOTH = "SERVING SERVING";
 
+    /** The page then has only the hello to tell it which shards are unavailable. */
+    private static final String DROP_HEARTBEATS = "faults.alter = m => { if (m.type === 'heartbeat') delete m.type; }";
+
     @Test
     void shouldTradeOnAndSayWhatIsAway(@TempDir Path folder) throws IOException {
         assumeTrue(
@@ -37,7 +40,8 @@ class ShardsPageTest {
             prepare(fixture, gateway);
             String cookie =
                     fixture.user("ALICE", gateway, BOTH).post("/session", "").header("Set-Cookie");
-            page.open(gateway.address(), HttpCookie.parse(cookie).get(0), "").shows("#user", "ALICE");
+            HttpCookie session = HttpCookie.parse(cookie).get(0);
+            page.open(gateway.address(), session, "").shows("#user", "ALICE");
             page.select("ABC").shows("#asks", "10.00").send("qty=2 limit=10.00").hasOrders(1);
             page.select("XYZ")
                     .shows("#asks", "20.00")
@@ -51,6 +55,7 @@ class ShardsPageTest {
 
             page.expectFailedRequests();
             fixture.exchange(0).close();
+            fixture.user("ALICE", gateway, "AWAY SERVING");
             page.shows("#away", "Unavailable: ABC.")
                     .shows("#balances", "USD 0, unavailable 100.00")
                     .live()
@@ -62,13 +67,14 @@ class ShardsPageTest {
                     .counts("#send:disabled", 1);
             page.select("XYZ").counts("#send:enabled", 1).shows("#bids", "19.90 4");
             save(page);
-            page.reload()
+            page.open(gateway.address(), session, DROP_HEARTBEATS)
                     .shows("#away", "Unavailable: ABC.")
                     .hasOrders(2)
                     .select("ABC")
                     .shows("#phase", "Unavailable")
                     .live();
 
+            page.run("faults.alter = undefined");
             fixture.restart(0, "node");
             page.counts("#away[hidden]", 1)
                     .shows("#phase", "Continuous")
