@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.client.access.Shard;
+import org.tallystick.testing.Polling;
 import org.tallystick.testing.WebClient;
 
 /** A gateway whose shards stop, come back, are restored, or are not what its file says. */
@@ -63,7 +64,10 @@ class ShardAwayTest {
                 assertEquals(AWAY, order(atLater, "ABC", "buy", "9").error(), "it remembers the symbol");
                 order(atLater, "XYZ", "buy", "9").ok();
 
-                fixture.restart(0, NODE);
+                fixture.exchange(0).startWithoutEvents(NODE);
+                Polling.await("the reconnection", () -> fixture.log.contains("shard 0: reached the exchange again"));
+                assertEquals(ONE_AWAY, column(alice.get("/shards").ok(), "state"), "its book is still stale");
+                fixture.exchange(0).serveEvents();
                 socket.await("type=shard shard=0 state=SERVING");
                 socket.await("type=snapshot channel=book bids/0/0=9.00");
                 fixture.user("ALICE", later, BOTH)

@@ -34,11 +34,26 @@ public final class StoppableExchange implements ExchangeEndpoint, AutoCloseable 
 
     /** Starts from the subfolder of this name. Clients find its media driver through a link, which keeps its name. */
     public void start(String name) throws IOException {
+        startWithoutEvents(name);
+        serveEvents();
+    }
+
+    /** Readers of the event stream have their own link, and find nothing there before {@link #serveEvents}. */
+    public void startWithoutEvents(String name) throws IOException {
+        Files.deleteIfExists(eventDriver());
         exchange = EmbeddedExchange.launch(
                 EmbeddedConfig.defaults().folder(folder.resolve(name)).durability(Durability.MEMORY));
         key = exchange.developmentKey();
         Files.deleteIfExists(driver());
         Files.createSymbolicLink(driver(), Path.of(exchange.eventStreamConfig().aeronFolder()));
+    }
+
+    public void serveEvents() throws IOException {
+        Files.createSymbolicLink(eventDriver(), driver());
+    }
+
+    private Path eventDriver() {
+        return folder.resolve("event-driver");
     }
 
     private Path driver() {
@@ -63,7 +78,7 @@ public final class StoppableExchange implements ExchangeEndpoint, AutoCloseable 
     public EventStreamConfig eventStreamConfig() {
         EventStreamConfig own = exchange.eventStreamConfig();
         return new EventStreamConfig(
-                        driver().toString(),
+                        eventDriver().toString(),
                         own.archives().get(0),
                         own.requestStreamId(),
                         own.responseChannel(),

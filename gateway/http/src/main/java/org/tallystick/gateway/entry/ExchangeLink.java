@@ -82,6 +82,9 @@ public final class ExchangeLink implements RequestAuthenticator.Log, AutoCloseab
     private volatile boolean isLost;
     private volatile boolean isSweeping;
 
+    /** Null while the first connection lasts. */
+    private volatile Long reconnectedNs;
+
     /** {@code onOtherHistory} hears what shows that the exchange has lost events of the market. */
     public ExchangeLink(
             GatewayConfig config,
@@ -123,6 +126,7 @@ public final class ExchangeLink implements RequestAuthenticator.Log, AutoCloseab
 
         @Override
         public void onReconnected(long connectionId) {
+            reconnectedNs = System.nanoTime();
             isLost = false;
             log.accept("reached the exchange again");
             doubtHistory();
@@ -137,6 +141,11 @@ public final class ExchangeLink implements RequestAuthenticator.Log, AutoCloseab
     /** {@return false where it knows that it has no connection} */
     public boolean isConnected() {
         return isRunning && !isLost;
+    }
+
+    /** {@return whether it is connected, and events have resumed} After an outage, they may resume seconds later. */
+    public boolean isInService() {
+        return isConnected() && (reconnectedNs == null || market.hasEventAfter(reconnectedNs));
     }
 
     private void doubtHistory() {

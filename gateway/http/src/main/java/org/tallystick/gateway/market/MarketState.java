@@ -254,6 +254,11 @@ public final class MarketState {
         return System.nanoTime() - appliedNs;
     }
 
+    /** {@return whether an event came after this {@link System#nanoTime}} It does not wait for the market. */
+    public boolean hasEventAfter(long timeNs) {
+        return appliedNs - timeNs > 0;
+    }
+
     /** {@return all assets, by id} */
     public synchronized List<Asset> assets() {
         return model.assets.values().stream().map(market -> market.asset).toList();

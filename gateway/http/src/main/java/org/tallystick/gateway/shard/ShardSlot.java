@@ -130,7 +130,7 @@ public final class ShardSlot {
 
     private boolean isServing(ServedShard shard) {
         return shard != null
-                && shard.orders().link().isConnected()
+                && shard.orders().link().isInService()
                 && shard.market().silenceNs() < silenceNs;
     }
 
