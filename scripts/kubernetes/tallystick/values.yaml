@@ -137,7 +137,7 @@ networkPolicy:
   enabled: true
   # Who reaches order entry, archive and feed, beside pods of this namespace with the label tallystick.org/client=RELEASE.
   clients: []
-  # Who reaches the HTTP and FIX gateways. Empty keeps them foreverybody.
+  # Who reaches the HTTP and FIX gateways. Empty keeps them for everybody.
   users: []
   # Who reads the metrics.
   monitoring:
