@@ -7,6 +7,7 @@ import java.util.List;
 import org.agrona.CloseHelper;
 import org.tallystick.archive.source.JobProgress;
 import org.tallystick.node.NodeConfig;
+import org.tallystick.node.storage.MemberCount;
 import org.tallystick.node.storage.ReseedNote;
 import org.tallystick.node.storage.StorageException;
 
@@ -38,6 +39,7 @@ public final class Restore {
                 copy.begin();
                 // The note of an earlier reseed would keep every member from being elected.
                 ReseedNote.read(copy.path()).settle(Long.MAX_VALUE);
+                MemberCount.remove(copy.path());
             }
             NodeCopy.checkRoom(copies, span);
             for (NodeCopy copy : copies) {

@@ -13,6 +13,7 @@ import picocli.CommandLine.Command;
             ClusterCommands.Stop.class,
             ClusterCommands.Kill.class,
             ClusterCommands.Restart.class,
+            ResizeCommands.Resize.class,
             ClusterCommands.Snapshot.class,
             ClusterUpgradeCommand.class,
             ClusterViewCommands.Logs.class,

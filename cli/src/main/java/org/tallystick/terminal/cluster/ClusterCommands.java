@@ -14,6 +14,7 @@ import org.tallystick.node.Durability;
 import org.tallystick.node.NodeSettings;
 import org.tallystick.node.Threading;
 import org.tallystick.node.access.AccessConfig;
+import org.tallystick.node.local.ClusterResize;
 import org.tallystick.node.local.LocalCluster;
 import org.tallystick.node.local.LocalClusterConfig;
 import org.tallystick.node.local.LocalClusterException;
@@ -71,7 +72,7 @@ final class ClusterCommands {
             description = {
                 "Starts the nodes that are not running.",
                 "Waits until there is a leader and every node takes part. The nodes keep running when this command",
-                "has ended. The first start fixes the number of nodes, their ports, durability and threading. A new",
+                "has ended. The first start fixes the nodes' ports, durability and threading. A new",
                 "exchange is empty: its first client sends the genesis, which sets its clock and its limits. A feed",
                 "process ('tally feed') is started beside the nodes."
             },
@@ -86,7 +87,10 @@ final class ClusterCommands {
                 "  tally cluster start --nodes 1 --durability memory --set snapshotInterval=5m --dir target/c1"
             })
     static final class Start extends WaitingJob {
-        @Option(names = "--nodes", paramLabel = "N", description = "1, 3 or 5; default: 3.")
+        @Option(
+                names = "--nodes",
+                paramLabel = "N",
+                description = "1, 3 or 5; default: 3. 'tally cluster resize' changes it later.")
         private Integer nodes;
 
         @Option(
@@ -173,6 +177,7 @@ final class ClusterCommands {
         @Override
         int run() {
             LocalCluster cluster = prepare(dir());
+            ClusterResize.unfinished(dir()).ifPresent(this::warn);
             List<Integer> started = launched.computeIfAbsent(cluster.folder(), any -> cluster.startMissing());
             if (hasNoFeed) {
                 cluster.feed().leaveOut();

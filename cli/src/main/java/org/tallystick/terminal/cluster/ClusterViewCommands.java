@@ -17,6 +17,7 @@ import java.util.function.ToLongFunction;
 import org.tallystick.archive.internal.TextTable;
 import org.tallystick.archive.source.MemberArchives;
 import org.tallystick.embedded.ShardFile;
+import org.tallystick.node.local.ClusterResize;
 import org.tallystick.node.local.ClusterStatus;
 import org.tallystick.node.local.LocalCluster;
 import org.tallystick.node.local.LocalFeed;
@@ -102,6 +103,9 @@ final class ClusterViewCommands {
         int run() {
             ClusterStatus status = statusOf(cluster());
             show(status, feedOf(cluster()));
+            if (dir() != null) {
+                ClusterResize.unfinished(dir()).ifPresent(this::warn);
+            }
             return exitCode(status);
         }
 

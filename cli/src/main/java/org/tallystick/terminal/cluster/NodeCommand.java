@@ -18,8 +18,15 @@ import picocli.CommandLine.Parameters;
 /** {@code tally node}: one node by itself. */
 @Command(
         name = "node",
-        subcommands = {NodeCommand.Run.class, NodeCommand.ReseedNode.class, NodeCommand.Settings.class},
-        description = "Runs or reseeds one node, and lists the settings of a node.")
+        subcommands = {
+            NodeCommand.Run.class,
+            NodeCommand.ReseedNode.class,
+            ResizeCommands.Seed.class,
+            ResizeCommands.Retire.class,
+            ResizeCommands.Shrink.class,
+            NodeCommand.Settings.class
+        },
+        description = "Runs, reseeds, adds or retires one node, and lists the settings of a node.")
 public final class NodeCommand extends CommandGroup {
 
     /** {@code tally node run}: is a node until it is told to stop. */

@@ -154,6 +154,9 @@ public final class ExchangeNode implements Agent {
             ownAddress = isScratch
                     ? MachineCheck.checkWithoutDisk(config, Path.of(aeronFolder), null)
                     : MachineCheck.check(config, Path.of(aeronFolder), ownAddress);
+            if (!isScratch) {
+                new Membership(config).admit();
+            }
             launchMetrics();
             if (!config.isSharedMemoryAlone()) {
                 statusServer = StatusServer.launch(

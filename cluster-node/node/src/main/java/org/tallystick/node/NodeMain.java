@@ -11,6 +11,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.status.CountersReader;
@@ -28,6 +29,7 @@ import org.tallystick.node.status.OwnStatus;
 import org.tallystick.node.status.StatusReader;
 import org.tallystick.node.status.StatusServer;
 import org.tallystick.node.storage.CopyNote;
+import org.tallystick.node.storage.DataFolder;
 import org.tallystick.node.storage.DiskRoom;
 import org.tallystick.node.storage.Reseed;
 import org.tallystick.node.storage.StorageException;
@@ -135,7 +137,7 @@ public final class NodeMain {
         ExchangeNode node;
         try (StartWait wait = new StartWait(config, log, () -> isStopping)) {
             OwnName name = new OwnName(config);
-            if (!name.await(wait) || !awaitCopy(wait, name.address())) {
+            if (!name.await(wait) || !awaitMembers(wait, name.address()) || !awaitCopy(wait, name.address())) {
                 log.info("shut down gracefully");
                 return ExitCode.STOPPED;
             }
@@ -147,6 +149,23 @@ public final class NodeMain {
         return run(node);
     }
 
+    /** Holds a node whose member list has grown until its peers agree. False where it is told to stop before. */
+    private boolean awaitMembers(StartWait wait, InetAddress address) {
+        Membership membership = new Membership(config);
+        if (!membership.needsAgreement()) {
+            membership.checkUnnoted();
+            return true;
+        }
+        // The market is closed until this node joins.
+        warmUp = Duration.ZERO;
+        DataFolder held = DataFolder.take(config.folder());
+        try (held) {
+            membership.propose();
+            return awaitWithStatus(
+                    wait, address, "asks the other members for their member lists", say -> membership.agree());
+        }
+    }
+
     /** Reseeds a node that has started empty, unless it has a copy to go on with. False where it is told to stop before. */
     private boolean awaitCopy(StartWait wait, InetAddress address) {
         Path folder = config.folder();
@@ -155,17 +174,26 @@ public final class NodeMain {
         }
         hasFailedToCatchUp = false;
         hasCopied = true;
-        AtomicReference<String> reason = new AtomicReference<>("waits for a reseed: asks the other members");
+        return awaitWithStatus(
+                wait, address, "waits for a reseed: asks the other members", say -> copier.copy(config, say));
+    }
+
+    /** Repeats an attempt until it returns no obstacle, and meanwhile answers requests for the status. */
+    private boolean awaitWithStatus(
+            StartWait wait, InetAddress address, String first, Function<Consumer<String>, String> attempt) {
+        AtomicReference<String> reason = new AtomicReference<>(first);
         Consumer<String> say = text -> {
             reason.set(text);
             wait.say(text);
         };
         Gate gate = new Gate(config.access(), config.self(), log::warn);
-        StatusServer server = StatusServer.launch(new OwnStatus(config, gate, null, reason::get), address, log::warn);
+        StatusServer server = config.isSharedMemoryAlone()
+                ? null
+                : StatusServer.launch(new OwnStatus(config, gate, null, reason::get), address, log::warn);
         try {
             return wait.await(reason.get(), () -> {
                 wait.say(reason.get());
-                String obstacle = copier.copy(config, say);
+                String obstacle = attempt.apply(say);
                 if (obstacle != null) {
                     say.accept(obstacle);
                 }

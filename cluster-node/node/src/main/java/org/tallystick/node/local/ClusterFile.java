@@ -23,7 +23,7 @@ import org.tallystick.node.access.AccessConfig;
 import org.tallystick.node.storage.WholeFile;
 
 /**
- * What the folder of a cluster says about it, in {@code cluster.properties}. Program, nodes, hosts, ports, durability and
+ * What the folder of a cluster says about it, in {@code cluster.properties}. Program, hosts, ports, durability and
  * threading are those of the first start; heap, flags and further settings may change, and hold for nodes that are started from then on.
  */
 record ClusterFile(
@@ -88,7 +88,12 @@ record ClusterFile(
     /** The same cluster with what a configuration may change; refuses to change what is fixed. */
     ClusterFile with(LocalClusterConfig config) {
         checkFixed("program", program, config.program());
-        checkFixed("nodes", nodes, config.nodes());
+        if (config.nodes() != null && config.nodes() != nodes) {
+            throw new IllegalArgumentException(
+                    "this cluster was first started with nodes " + nodes + ", or resized to that;" + " you asked for "
+                            + config.nodes() + ". To change it, run 'tally cluster resize --nodes " + config.nodes()
+                            + " --dir " + config.folder() + "'");
+        }
         checkFixed("durability", durability, config.durability());
         checkFixed("threading", threading, config.threading());
         checkFixed("hosts", hosts, config.hosts());
@@ -102,6 +107,13 @@ record ClusterFile(
                 orElse(config.jvmFlags(), jvmFlags),
                 merged(settings, config.settings()),
                 hosts);
+    }
+
+    ClusterFile withNodes(int count) {
+        if (!hosts.isEmpty()) {
+            throw new IllegalArgumentException("a cluster with a host for each node cannot be resized");
+        }
+        return new ClusterFile(program, count, basePort, durability, threading, heap, jvmFlags, settings, hosts);
     }
 
     private static <T> void checkFixed(String name, T fixed, T wanted) {
@@ -234,7 +246,7 @@ record ClusterFile(
             to.setProperty(LAUNCHER_PREFIX + id, String.join(" ", hosts.get(id).launcher()));
             to.setProperty(FLAGS_PREFIX + id, String.join(" ", hosts.get(id).jvmFlags()));
         }
-        store(to, folder.resolve(NAME), "A cluster on this machine; nodes, ports, durability and threading stay");
+        store(to, folder.resolve(NAME), "A cluster on this machine; change nodes only with tally cluster resize");
     }
 
     static void store(Properties properties, Path file, String comment) {

@@ -132,7 +132,7 @@ public final class LocalCluster implements AutoCloseable {
     }
 
     /** The settings are checked as the node will check them, before any process starts. */
-    private void writeSettings(ClusterFile file, LocalNode node) {
+    void writeSettings(ClusterFile file, LocalNode node) {
         Properties properties = file.node(node.id(), node.folder());
         ClusterFile.addKeys(folder, properties);
         try (AtomicFile next = AtomicFile.of(node.settings(), AtomicFile.DRAFT)) {
@@ -213,6 +213,11 @@ public final class LocalCluster implements AutoCloseable {
      * @throws LocalClusterException where another process keeps starting or stopping nodes
      */
     public List<Integer> start(List<Integer> ids) {
+        return start(ids, Map.of());
+    }
+
+    /** The same with environment variables that override the cluster's settings for this start. */
+    List<Integer> start(List<Integer> ids, Map<String, String> overrides) {
         return locking(folder, TIMEOUT, () -> {
             ClusterFile file = ClusterFile.read(folder);
             List<Integer> started = new ArrayList<>();
@@ -221,7 +226,7 @@ public final class LocalCluster implements AutoCloseable {
                 if (!process.isRunning()) {
                     process.clean();
                     writeSettings(file, nodes.get(id));
-                    process.start(file.command(nodes.get(id)), environment(file));
+                    process.start(file.command(nodes.get(id)), environment(file, overrides));
                     started.add(id);
                 }
             }
@@ -405,12 +410,13 @@ public final class LocalCluster implements AutoCloseable {
     }
 
     /** Only the warm-up is inherited from the caller, unless the cluster sets it: a test suite turns it off once. */
-    private Map<String, String> environment(ClusterFile file) {
+    private Map<String, String> environment(ClusterFile file, Map<String, String> overrides) {
         Map<String, String> variables = new HashMap<>(whenEmpty(file));
         NodeSettings.Key key = NodeSettings.Key.WARM_UP;
         if (!file.settings().containsKey(key.text)) {
             variables.computeIfAbsent(key.variable(), System::getenv);
         }
+        variables.putAll(overrides);
         return variables;
     }
 
@@ -448,7 +454,7 @@ public final class LocalCluster implements AutoCloseable {
         }
     }
 
-    private static boolean tryLock(FileChannel channel) {
+    static boolean tryLock(FileChannel channel) {
         try {
             return channel.tryLock() != null;
         } catch (OverlappingFileLockException e) {

@@ -58,7 +58,7 @@ final class PortBlock {
                 + " from " + first + " to " + (first + blocks * LENGTH - 1));
     }
 
-    private static boolean isFree(int first, int count) {
+    static boolean isFree(int first, int count) {
         for (int port = first; port < first + count; port++) {
             InetSocketAddress address = new InetSocketAddress(ClusterFile.LOOPBACK.name(), port);
             try (DatagramSocket udp = new DatagramSocket(address);

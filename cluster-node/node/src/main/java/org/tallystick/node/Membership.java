@@ -1,0 +1,245 @@
+package org.tallystick.node;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import org.tallystick.node.local.NodeStatus;
+import org.tallystick.node.status.PeerView;
+import org.tallystick.node.storage.DataCheck;
+import org.tallystick.node.storage.DataFolder;
+import org.tallystick.node.storage.HighWaterMarkFile;
+import org.tallystick.node.storage.LogEntries;
+import org.tallystick.node.storage.MemberCount;
+import org.tallystick.node.storage.Reseed;
+import org.tallystick.node.storage.StorageException;
+
+/**
+ * The rules by which a node's folder moves to a cluster of another size. A majority of the old size and one of the new need not
+ * overlap, so the old one must be impossible before the new one acts, and the new one must have all that was committed.
+ *
+ * <ul>
+ *   <li><b>Growing.</b> An old member waits until all members report the new size, and the new ones are guarded as empty. Those
+ *       vote only once they have heard of every log, and only for the best.
+ *   <li><b>Shrinking.</b> Members retire for good, and their last logs count as votes. A member stays only if it would win that
+ *       election.
+ * </ul>
+ */
+public final class Membership {
+    private static final String RETIRED = "retired.txt";
+    private static final String MANUAL = "'Changing members' in docs/operations.md";
+
+    private final NodeConfig node;
+    private final Path folder;
+    private final int listed;
+
+    /** Where a member's log ends. As text, it is the receipt of a retired member. */
+    public record LogEnd(int memberId, long term, long position) {
+        /** Reads what {@link #toString} wrote. */
+        public static LogEnd parse(String text) {
+            if (!text.matches("\\d(:\\d{1,18}){2}")) {
+                throw new IllegalArgumentException(
+                        "'" + text + "' is not a receipt of 'tally node retire', such as 2:7:81920");
+            }
+            String[] parts = text.split(":");
+            return new LogEnd(Integer.parseInt(parts[0]), Long.parseLong(parts[1]), Long.parseLong(parts[2]));
+        }
+
+        /** Whether the other member would vote for this one. */
+        public boolean covers(LogEnd other) {
+            return term == other.term ? position >= other.position : term > other.term;
+        }
+
+        @Override
+        public String toString() {
+            return memberId + ":" + term + ":" + position;
+        }
+    }
+
+    public Membership(NodeConfig node) {
+        this.node = node;
+        this.folder = node.folder();
+        this.listed = Math.max(1, node.members().size());
+    }
+
+    /** Refuses a start with another size than the folder's, and notes the size of a new folder. The caller holds the folder. */
+    void admit() {
+        if (needsAgreement()) {
+            throw new StorageException(mismatch() + ". Only 'tally node run' can add members; see " + MANUAL);
+        }
+        if (MemberCount.read(folder).isEmpty()) {
+            MemberCount.of(listed).write(folder);
+        }
+    }
+
+    /** Whether the node must first agree on the size with its peers. Throws if it must not start at all. */
+    boolean needsAgreement() {
+        refuseRetired();
+        if (noted().members() > listed) {
+            throw new StorageException(mismatch() + ": it could split the history. Give it the cluster's current"
+                    + " members. To remove members, see " + MANUAL);
+        }
+        return !noted().equals(MemberCount.of(listed));
+    }
+
+    /** A folder that has noted no size, such as a replaced disk, can only be checked against the running members. */
+    void checkUnnoted() {
+        if (MemberCount.read(folder).isEmpty()) {
+            for (PeerView peer : PeerView.around(node)) {
+                if (peer.isVoting() && peer.members() != listed && node.memberId() < peer.members()) {
+                    throw new StorageException(peer + " runs in a cluster of " + peer.members()
+                            + ", but this node's settings list " + listed + ". Give all nodes the same members");
+                }
+            }
+        }
+    }
+
+    /** Call it before the node reports its size. A peer may act on that report, so going back needs an agreement too. */
+    void propose() {
+        new MemberCount(noted().members(), true).write(folder);
+    }
+
+    /** Notes the new size if all members are ready for it, and returns null. Otherwise returns what is missing. */
+    String agree() {
+        int before = noted().members();
+        Optional<String> missing = PeerView.around(node).stream()
+                .map(peer -> obstacle(peer, before))
+                .filter(Objects::nonNull)
+                .findFirst();
+        if (missing.isEmpty()) {
+            MemberCount.of(listed).write(folder);
+        }
+        return missing.map(text -> "waits to form a cluster of " + listed + ": " + text)
+                .orElse(null);
+    }
+
+    private String obstacle(PeerView peer, int before) {
+        if (peer.state() == NodeStatus.State.UNREACHABLE) {
+            return peer + " does not answer by TCP";
+        }
+        if (peer.members() != listed) {
+            return peer + " runs with a list of " + peer.members() + ". Restart it with the same members";
+        }
+        if (peer.id() < before || peer.state() == NodeStatus.State.WAITING) {
+            return null;
+        }
+        return peer.isVoting()
+                ? peer + " is new, but does not wait for this cluster's log. Stop it, move its folder away, and"
+                        + " start it with whenEmpty=reseed"
+                : peer + " is starting";
+    }
+
+    /**
+     * Keeps a stopped node from ever starting on its folder again, and returns its receipt. It can be repeated.
+     *
+     * @throws IllegalStateException if the node runs, or may lack log that it has acknowledged; nothing changes then
+     */
+    public LogEnd retire() {
+        try (DataFolder taken = take()) {
+            LogEnd end = logEnd(taken);
+            Files.writeString(folder.resolve(RETIRED), "This member has left its cluster. Receipt: " + end + "\n");
+            DataFolder.force(folder);
+            return end;
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot write to " + folder + ": " + e.getMessage(), e);
+        }
+    }
+
+    /** Lets a stopped node start with the shorter member list of its settings. It can be repeated. */
+    public void shrink(List<LogEnd> receipts) {
+        try (DataFolder taken = take()) {
+            refuseRetired();
+            int before = MemberCount.read(folder)
+                    .orElseThrow(() -> new StorageException(folder + " has not noted its cluster's size. Start the"
+                            + " node once with this build and the old members"))
+                    .members();
+            for (LogEnd receipt : receipts) {
+                if (receipt.memberId < listed) {
+                    throw new StorageException("the settings still list member " + receipt.memberId
+                            + ". Remove it from members first; only the last members can leave");
+                }
+            }
+            if (before < listed) {
+                throw new StorageException(mismatch() + ", which is more");
+            }
+            if (before > listed) {
+                checkStays(logEnd(taken), before, listed, receipts);
+                MemberCount.of(listed).write(folder);
+            }
+        }
+    }
+
+    /** Throws unless this stopped node has all that a smaller cluster needs of it. */
+    public void checkStays(int after, List<LogEnd> receipts) {
+        try (DataFolder taken = take()) {
+            checkStays(logEnd(taken), listed, after, receipts);
+        }
+    }
+
+    private static void checkStays(LogEnd own, int before, int after, List<LogEnd> receipts) {
+        int needed = firstToRetire(before, after);
+        List<LogEnd> leaving =
+                receipts.stream().filter(each -> each.memberId < before).toList();
+        if (leaving.stream().map(LogEnd::memberId).distinct().count() < needed) {
+            throw new StorageException("going from " + before + " members to " + after + " needs the receipts of "
+                    + needed + " of the members " + after + " to " + (before - 1));
+        }
+        if (leaving.stream()
+                        .filter(own::covers)
+                        .map(LogEnd::memberId)
+                        .distinct()
+                        .count()
+                < needed) {
+            throw new StorageException("member " + own.memberId + " may lack acknowledged orders: its log ends in term "
+                    + own.term + " at " + own.position + ", before that of a retired member. Run it with the old"
+                    + " members until it has caught up");
+        }
+    }
+
+    /** How many members retire while the others still trade: all that leave, or as many as a majority can spare. */
+    public static int firstToRetire(int before, int after) {
+        return Math.min((before - 1) / 2, before - after);
+    }
+
+    private DataFolder take() {
+        if (!Reseed.hasLog(folder) || !Reseed.mayBeSource(folder)) {
+            throw new StorageException(folder + " does not hold all the log that member " + node.memberId()
+                    + " may have acknowledged. Run it with the old members until it has caught up");
+        }
+        try {
+            return DataFolder.take(folder);
+        } catch (IllegalStateException e) {
+            throw new IllegalStateException("node " + node.memberId() + " is running: stop it first", e);
+        }
+    }
+
+    private LogEnd logEnd(DataFolder taken) {
+        DataCheck check = new DataCheck(
+                taken,
+                node.memberId(),
+                node.storage(),
+                HighWaterMarkFile.read(folder, node.durability() == Durability.DISK));
+        check.run();
+        List<LogEntries.Entry> terms = new LogEntries(taken.cluster()).terms();
+        return new LogEnd(node.memberId(), terms.get(terms.size() - 1).termId(), check.logEnd());
+    }
+
+    private void refuseRetired() {
+        if (Files.exists(folder.resolve(RETIRED))) {
+            throw new StorageException("the folder " + folder + " is that of a retired member. To add this node again,"
+                    + " move the folder away, and see " + MANUAL);
+        }
+    }
+
+    private MemberCount noted() {
+        return MemberCount.read(folder).orElse(MemberCount.of(listed));
+    }
+
+    private String mismatch() {
+        return "the folder " + folder + " belongs to a cluster of " + noted().members()
+                + ", but this node's settings list " + listed;
+    }
+}
