@@ -243,6 +243,7 @@ final class RestoreCommand extends TallyCommand {
     }
 
     private void sayNextSteps(Backup backup, RecordSpan span) {
+        say("an HTTP gateway with a new directory needs --restored-at from now on; with Helm, set gateway.restoredAt");
         say(
                 cluster == null
                         ? "next: restore every other member in the same way, and only then start the nodes"

@@ -24,6 +24,7 @@ import org.tallystick.gateway.door.Sites;
 import org.tallystick.gateway.door.TrustedProxies;
 import org.tallystick.terminal.console.ClusterWait;
 import org.tallystick.terminal.console.ConnectionOptions;
+import org.tallystick.terminal.console.EngineTimeConverter;
 import org.tallystick.terminal.console.ExitCodes;
 import org.tallystick.terminal.console.MetricsPages;
 import org.tallystick.terminal.console.TallyCommand;
@@ -146,6 +147,14 @@ public final class GatewayCommand extends TallyCommand {
     private Path seal;
 
     @Option(
+            names = "--restored-at",
+            paramLabel = "TIME",
+            converter = EngineTimeConverter.class,
+            description = "When the exchange was last restored from a backup, such as 2026-03-01T09:30:00Z."
+                    + " A gateway with a new --data needs it to reject order ids from before.")
+    private long restoredAtNs;
+
+    @Option(
             names = "--wait",
             description = "Wait for a cluster that is not up yet, in place of exit code 1. A shard file implies it.")
     private boolean waits;
@@ -169,6 +178,11 @@ public final class GatewayCommand extends TallyCommand {
         check(
                 seal == null || recorded == null,
                 "--seal is for a live exchange; 'tally seal prove' reads a recorded day");
+        Instant restoredAt = Instant.EPOCH.plusNanos(restoredAtNs);
+        // Clients that had learned a future time would miss the next restore.
+        check(
+                restoredAtNs >= 0 && restoredAt.isBefore(Instant.now()),
+                "--restored-at " + restoredAt + ": expected a time between 1970 and now");
         try (MetricsPages open = pages.open()) {
             if (open.isGiven()) {
                 say("Metrics       %s", open.url());
@@ -233,6 +247,7 @@ public final class GatewayCommand extends TallyCommand {
 
     private Gateway listen() {
         Gateway gateway = Gateway.listen(configure(GatewayConfig.ofRecorded(recorded, data)));
+        gateway.restoredAt(Instant.EPOCH.plusNanos(restoredAtNs));
         pages.metrics(gateway::metrics);
         pages.readiness(gateway::obstacle);
         return gateway;

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
 import java.time.Clock;
+import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -43,6 +44,7 @@ public final class Gateway implements AutoCloseable {
     private WebServer server;
     private URI address;
     private Sites sites;
+    private long restoredMs;
     private volatile MarketService service;
     private volatile ShardedService shards;
     private volatile boolean isRebuildDue;
@@ -75,6 +77,14 @@ public final class Gateway implements AutoCloseable {
         });
     }
 
+    /**
+     * States when the exchange was last restored from a backup, which a gateway with a new folder cannot find out. Requests
+     * that name an earlier history are then rejected, on all shards. Call it before {@link #start}.
+     */
+    public void restoredAt(Instant time) {
+        restoredMs = time.toEpochMilli();
+    }
+
     /** Says at {@code /ready} why it is not started yet. */
     public void notReady(String why) {
         server.probes.notReady(why);
@@ -87,6 +97,7 @@ public final class Gateway implements AutoCloseable {
         return orClose(() -> {
             notReady("the gateway is reading the market");
             sites = new Sites(address, config.peers(), config.folder());
+            ServedHistory.noteRestore(config.folder(), restoredMs);
             serve(null);
             announce(server.jetty().getScheduler(), sites);
             worker.start();
@@ -106,6 +117,9 @@ public final class Gateway implements AutoCloseable {
         allowances = Allowances.of(whole);
         return orClose(() -> {
             sites = new Sites(address, config.peers(), config.folder());
+            for (Shard shard : all) {
+                ServedHistory.noteRestore(ShardKeeper.folderOf(shard, config), restoredMs);
+            }
             ShardedService started =
                     new ShardedService(config, sites, allowances, all, configs, ended::completeExceptionally);
             shards = started;

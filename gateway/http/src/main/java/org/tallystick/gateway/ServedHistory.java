@@ -121,6 +121,13 @@ final class ServedHistory implements EventHandler {
         return lossIn(lossFile.getParent());
     }
 
+    /** Notes a restore that the operator has stated, unless the folder knows of a later one. What it has lost is unknown. */
+    static void noteRestore(Path folder, long timeMs) throws IOException {
+        if (timeMs > lossIn(folder).timeMs()) {
+            store(Files.createDirectories(folder).resolve(LOSS_FILE), timeMs, Long.MAX_VALUE);
+        }
+    }
+
     /** The last loss that a gateway has noted in a folder. */
     static HistoryLoss lossIn(Path folder) {
         long[] numbers = read(folder.resolve(LOSS_FILE));
@@ -139,9 +146,13 @@ final class ServedHistory implements EventHandler {
         }
     }
 
+    private static void store(Path file, long first, long second) throws IOException {
+        AtomicFile.ownerOnly(file).write((first + " " + second + "\n").getBytes(StandardCharsets.US_ASCII));
+    }
+
     private void write(Path file, long first, long second) {
         try {
-            AtomicFile.ownerOnly(file).write((first + " " + second + "\n").getBytes(StandardCharsets.US_ASCII));
+            store(file, first, second);
             hasFailed = false;
         } catch (IOException e) {
             if (!hasFailed) {

@@ -63,9 +63,13 @@ final class ShardKeeper implements AutoCloseable {
 
     ShardKeeper(Shard shard, GatewayConfig config) throws IOException {
         this.shard = shard;
-        folder = Files.createDirectories(config.folder().resolve("shard-" + shard.number()));
+        folder = Files.createDirectories(folderOf(shard, config));
         log = news -> config.log().accept(shard + ": " + news);
         slot = new ShardSlot(shard.number(), folder, config.timeout(), ServedHistory.lossIn(folder));
+    }
+
+    static Path folderOf(Shard shard, GatewayConfig config) {
+        return config.folder().resolve("shard-" + shard.number());
     }
 
     void start(Shared common, Consumer<RuntimeException> onFailure) {

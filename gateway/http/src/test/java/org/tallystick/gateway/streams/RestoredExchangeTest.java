@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.agrona.CloseHelper;
@@ -123,6 +124,16 @@ class RestoredExchangeTest {
         assertEquals(10, alice.get("/fills?limit=10").ok().get("fills").size());
         assertEquals(409, alice.with(HISTORY, history).get("/health").status());
         resumeWithSnapshot(watcher, "bids 1000 1 1", "bids 900 1 1");
+
+        // A gateway with a new folder, as in a new pod, is told of the restore.
+        String latest = alice.get("/health").header(HISTORY);
+        gateway.close();
+        alice = startGateway("new", Instant.ofEpochMilli(Long.parseLong(latest)));
+        assertEquals(
+                409, alice.with(HISTORY, history).post(MAKE, order("buy", 7)).status());
+        assertEquals(latest, alice.get("/health").header(HISTORY));
+        assertEquals("10.00, 9.00", bids(alice.with(HISTORY, latest)));
+        resumeWithSnapshot(watcher, "bids 1000 1 1", "bids 900 1 1");
     }
 
     private Watcher resumeWithSnapshot(Watcher lost, String... book) {
@@ -142,11 +153,18 @@ class RestoredExchangeTest {
     }
 
     private WebClient startGateway() {
-        gateway = Gateway.launch(GatewayConfig.of(exchange, GatewayFixture.OPERATOR, folder.resolve("gateway"))
+        return startGateway("gateway", Instant.EPOCH);
+    }
+
+    private WebClient startGateway(String data, Instant restoredAt) {
+        GatewayConfig config = GatewayConfig.of(exchange, GatewayFixture.OPERATOR, folder.resolve(data))
                 .port(TestPorts.free())
                 .timeout(Duration.ofSeconds(10))
                 .log(log::add)
-                .build());
+                .build();
+        gateway = Gateway.listen(config);
+        gateway.restoredAt(restoredAt);
+        gateway.start(config);
         return new WebClient(gateway.address()).bearing(token);
     }
 }
