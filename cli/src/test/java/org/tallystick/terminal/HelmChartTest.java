@@ -74,5 +74,9 @@ final class HelmChartTest {
         assertEquals(
                 Set.of(version),
                 MonitoringFiles.find("(?m)^ {4}<version>([\\d.]+)", Files.readString(ROOT.resolve("pom.xml"))));
+        String image = Files.readString(ROOT.resolve("Dockerfile"));
+        assertEquals(Set.of(version), MonitoringFiles.find("(?m)^ARG VERSION=(.*)", image));
+        assertEquals(
+                Set.of("${VERSION}"), MonitoringFiles.find("tallystick-([^/.]+)", image), "one archive of several");
     }
 }
