@@ -121,6 +121,8 @@
         <choice name="consumer">2</choice>
         <choice name="auditor">3</choice>
         <choice name="operator">4</choice>
+      <choice name="allTraders" description="With gateway: represents every participant whose only role is trader" sinceVersion="3">5</choice>
+      <choice name="signup" description="May define such participants, and their accounts" sinceVersion="3">6</choice>
     </set>
     <set name="KeyRoles" encodingType="uint16" description="What a key may do, within its participant's rights">
         <choice name="view">0</choice>
@@ -146,6 +148,7 @@
         <validValue name="NOT_ATTACHED" description="The session was not attached to this connection">3</validValue>
         <validValue name="CONNECTION_CLOSED" description="The connection was closed, timed out, or was cut by a key change">4</validValue>
         <validValue name="PROTOCOL_ERROR" description="The client violated the protocol">5</validValue>
+      <validValue name="ACCESS_ENDED" description="Its participant was closed, or the connection may no longer act for it. Do not reattach automatically" sinceVersion="3">6</validValue>
     </enum>
     <enum name="CauseKind" encodingType="uint8" description="What a transaction was caused by">
         <validValue name="COMMAND" description="A message of a session; frames state CONNECTION for it, with the session">1</validValue>
@@ -189,6 +192,8 @@
         <validValue name="DELEVERAGED" description="Its account's position was deleveraged" sinceVersion="3">22</validValue>
         <validValue name="STALE_PRICE" description="It would have added to a position while the index or mark price was stale" sinceVersion="3">23</validValue>
         <validValue name="POSITION_LIMIT" description="It would have exceeded a position limit" sinceVersion="3">24</validValue>
+      <validValue name="AMENDED" description="It does not fit its instrument's new tick size, lot size or maximum quantity" sinceVersion="3">25</validValue>
+      <validValue name="DELISTED" description="Its instrument was delisted" sinceVersion="3">26</validValue>
     </enum>
     <enum name="RejectReason" encodingType="uint8" description="Why something was rejected; one list for all messages">
         <validValue name="NONE" description="Not rejected">0</validValue>
@@ -307,6 +312,14 @@
         <validValue name="REFERENCE_TOO_OLD" description="A payment with this reference was already booked, too long ago to compare its details" sinceVersion="3">161</validValue>
         <validValue name="PRICE_JUMP" description="The index or mark price moves further than the price guard allows" sinceVersion="3">162</validValue>
         <validValue name="NO_HELD_PRICE" description="The price guard holds no price to confirm" sinceVersion="3">163</validValue>
+      <validValue name="FROZEN" description="The money of the account or its participant is frozen" sinceVersion="3">170</validValue>
+      <validValue name="OPEN_ORDERS" description="An account still has live orders" sinceVersion="3">171</validValue>
+      <validValue name="OPEN_POSITIONS" description="There are open positions" sinceVersion="3">172</validValue>
+      <validValue name="HAS_FUNDS" description="An account still has money, or a transfer in flight" sinceVersion="3">173</validValue>
+      <validValue name="ID_RETIRED" description="The id belonged to something that was delisted or closed, and is never reused" sinceVersion="3">174</validValue>
+      <validValue name="OPERATOR_NEEDED" description="The first operator and the sender must stay operators" sinceVersion="3">175</validValue>
+      <validValue name="BELOW_USAGE" description="The capacity limit would be below its usage" sinceVersion="3">176</validValue>
+      <validValue name="INSUFFICIENT_MEMORY" description="A node's heap is too small for the capacity limit" sinceVersion="3">177</validValue>
     </enum>
 
     <type name="ClOrdText" primitiveType="char" length="36" characterEncoding="US-ASCII" description="Text id of an order: printable ASCII, padded with zero bytes; empty where it has none"/>
@@ -397,6 +410,9 @@
         <validValue name="POSITIONS" description="Of its participant's accounts, or of all that it may see" sinceVersion="2">16</validValue>
         <validValue name="SHARDS" description="The linked shards, and the oldest transfer to each; only for requesters that see all accounts" sinceVersion="2">20</validValue>
         <validValue name="SHARD_ASSETS" description="The sums of the transfers to and from them; likewise" sinceVersion="2">21</validValue>
+      <validValue name="FREEZES" description="The frozen participants and accounts that the requester may see" sinceVersion="3">22</validValue>
+      <validValue name="CAPACITY" description="The capacity limits and their usage; only for requesters that see all accounts" sinceVersion="3">23</validValue>
+      <validValue name="DIRECTORY" description="One entry, with the next ids and the revisions of definitions" sinceVersion="3">24</validValue>
     </enum>
     <composite name="alertState" description="A price alert">
         <ref name="alertId" type="Sequence" description="Assigned by the exchange"/>
@@ -570,6 +586,19 @@
     <enum name="OutsidePrice" encodingType="uint8" description="An external price, which is given to the exchange">
         <validValue name="INDEX">1</validValue>
         <validValue name="MARK">2</validValue>
+    </enum>
+    <enum name="CapacityKind" encodingType="uint8" description="A capacity limit of the genesis">
+      <validValue name="OPEN_ORDERS">1</validValue>
+      <validValue name="FILLS_PER_COMMAND">2</validValue>
+      <validValue name="AUCTION_ORDERS">3</validValue>
+      <validValue name="WORK_PER_STEP">4</validValue>
+      <validValue name="RING_BYTES_PER_SESSION">5</validValue>
+      <validValue name="RING_BYTES_TOTAL">6</validValue>
+      <validValue name="INSTRUMENTS">7</validValue>
+      <validValue name="PARTICIPANTS">8</validValue>
+      <validValue name="ACCOUNTS">9</validValue>
+      <validValue name="SESSIONS">10</validValue>
+      <validValue name="CONNECTIONS">11</validValue>
     </enum>
     <enum name="FrameJoining" encodingType="uint8" description="Whether the commands of one CommandRows share a frame">
         <validValue name="ON">1</validValue>

@@ -679,4 +679,50 @@
     <sbe:message name="FrameJoiningSet" id="270" sinceVersion="3" description="Whether later frames may be joined">
         <field name="joining" id="6209" type="FrameJoining"/>
     </sbe:message>
+  <sbe:message name="InstrumentAmended" id="340" sinceVersion="3" description="An instrument has these terms and this symbol from now on">
+    <field name="instrumentId" id="48" type="Id"/>
+    <field name="tickSize" id="969" type="Price"/>
+    <field name="lotSize" id="561" type="Quantity"/>
+    <field name="minQty" id="562" type="Quantity"/>
+    <field name="maxQty" id="1140" type="Quantity"/>
+    <field name="makerFeePpm" id="5812" type="OptionalPpm" description="Absent unless it is cleared"/>
+    <field name="takerFeePpm" id="5813" type="OptionalPpm"/>
+    <field name="markPrice" id="5816" type="OptionalPrice" description="A derivative's mark price on the new tick, like the next three"/>
+    <field name="indexPrice" id="5817" type="OptionalPrice"/>
+    <field name="anchorPrice" id="6004" type="OptionalPrice"/>
+    <field name="heldPrice" id="6006" type="OptionalPrice"/>
+    <field name="symbol" id="55" type="Symbol"/>
+    <field name="previousSymbol" id="6313" type="Symbol"/>
+    <field name="description" id="107" type="Description"/>
+  </sbe:message>
+  <sbe:message name="InstrumentDelisted" id="341" sinceVersion="3" description="An instrument was removed, with its risk limits. Its symbol can be reused, with a new id">
+    <field name="instrumentId" id="48" type="Id"/>
+    <field name="symbol" id="55" type="Symbol"/>
+  </sbe:message>
+  <sbe:message name="ParticipantChanged" id="350" sinceVersion="3" description="A participant has these roles, and represents these participants, from now on">
+    <field name="participantId" id="453" type="Id"/>
+    <field name="roles" id="452" type="Roles"/>
+    <field name="name" id="448" type="Name"/>
+    <group name="represents" id="5050" dimensionType="groupSizeEncoding">
+      <field name="participantId" id="453" type="Id"/>
+    </group>
+  </sbe:message>
+  <sbe:message name="ParticipantClosed" id="351" sinceVersion="3" description="A participant was removed, with its limits, blocks, freeze, fee rates, keys and API tokens. Its name can be reused, with a new id">
+    <field name="participantId" id="453" type="Id"/>
+    <field name="name" id="448" type="Name"/>
+  </sbe:message>
+  <sbe:message name="AccountClosed" id="352" sinceVersion="3" description="An account was removed, with its limits, block and freeze. Its name can be reused, with a new id">
+    <field name="accountId" id="1" type="Id"/>
+    <field name="participantId" id="453" type="Id"/>
+  </sbe:message>
+  <sbe:message name="FreezeChanged" id="353" sinceVersion="3" description="The money of a participant or an account was frozen or released">
+    <field name="participantId" id="453" type="Id"/>
+    <field name="accountId" id="1" type="OptionalId"/>
+    <field name="frozen" id="6314" type="uint8"/>
+  </sbe:message>
+  <sbe:message name="CapacitySet" id="370" sinceVersion="3" description="A capacity limit was changed">
+    <field name="capacity" id="6303" type="Count"/>
+    <field name="previousCapacity" id="6315" type="Count"/>
+    <field name="capacityKind" id="6302" type="CapacityKind"/>
+  </sbe:message>
 </sbe:messageSchema>

@@ -737,6 +737,72 @@
         <field name="header" id="5000" type="commandHeader"/>
         <field name="joining" id="6209" type="FrameJoining" description="Whether frames are joined. Readers of the event stream from before version 4 of the rules stop at a joined frame"/>
     </sbe:message>
+  <sbe:message name="AmendRequest" id="141" sinceVersion="3" description="Change an instrument's terms">
+    <field name="header" id="5000" type="commandHeader"/>
+    <field name="instrumentId" id="48" type="Id"/>
+    <field name="tickSize" id="969" type="OptionalPrice" description="The tick size; default: unchanged"/>
+    <field name="lotSize" id="561" type="OptionalQuantity" description="The lot size; default: unchanged"/>
+    <field name="minQty" id="562" type="OptionalQuantity" description="The minimum quantity; default: adjusted to the lot size"/>
+    <field name="maxQty" id="1140" type="OptionalQuantity" description="The maximum quantity; default: adjusted to the lot size"/>
+    <field name="makerFeePpm" id="5812" type="OptionalPpm" description="The maker fee in parts per million, negative for a rebate; default: unchanged"/>
+    <field name="takerFeePpm" id="5813" type="OptionalPpm" description="The taker fee in parts per million; default: unchanged"/>
+    <field name="description" id="107" type="Description" description="The descriptive name; default: unchanged"/>
+  </sbe:message>
+  <sbe:message name="RenameRequest" id="142" sinceVersion="3" description="Change an instrument's symbol">
+    <field name="header" id="5000" type="commandHeader"/>
+    <field name="instrumentId" id="48" type="Id"/>
+    <field name="newSymbol" id="6300" type="Symbol" description="The new symbol"/>
+  </sbe:message>
+  <sbe:message name="DelistRequest" id="143" sinceVersion="3" description="Remove an instrument">
+    <field name="header" id="5000" type="commandHeader"/>
+    <field name="instrumentId" id="48" type="Id"/>
+    <field name="price" id="44" type="OptionalPrice" description="The final price, which a derivative with open positions needs"/>
+  </sbe:message>
+  <sbe:message name="RolesRequest" id="144" sinceVersion="3" description="Replace a participant's roles">
+    <field name="header" id="5000" type="commandHeader"/>
+    <field name="participantId" id="453" type="Id"/>
+    <field name="roles" id="452" type="Roles" description="All its roles from now on"/>
+  </sbe:message>
+  <sbe:message name="RepresentRequest" id="145" sinceVersion="3" description="Let a gateway represent a participant">
+    <field name="header" id="5000" type="commandHeader"/>
+    <field name="participantId" id="453" type="Id" description="The gateway"/>
+    <field name="representedId" id="6301" type="Id" description="The participant that it represents"/>
+  </sbe:message>
+  <sbe:message name="UnrepresentRequest" id="146" sinceVersion="3" description="Remove a participant from a gateway's list">
+    <field name="header" id="5000" type="commandHeader"/>
+    <field name="participantId" id="453" type="Id" description="The gateway"/>
+    <field name="representedId" id="6301" type="Id" description="The participant that it no longer represents"/>
+  </sbe:message>
+  <sbe:message name="FreezeRequest" id="147" sinceVersion="3" description="Stop the payments and orders of a participant or an account">
+    <field name="header" id="5000" type="commandHeader"/>
+    <field name="participantId" id="453" type="Id"/>
+    <field name="accountId" id="1" type="OptionalId" description="Only this account of the participant"/>
+  </sbe:message>
+  <sbe:message name="UnfreezeRequest" id="148" sinceVersion="3" description="Release frozen money">
+    <field name="header" id="5000" type="commandHeader"/>
+    <field name="participantId" id="453" type="Id"/>
+    <field name="accountId" id="1" type="OptionalId" description="Only this account of the participant"/>
+  </sbe:message>
+  <sbe:message name="AccountClosureRequest" id="149" sinceVersion="3" description="Close an account that is flat and empty">
+    <field name="header" id="5000" type="commandHeader"/>
+    <field name="accountId" id="1" type="Id"/>
+  </sbe:message>
+  <sbe:message name="ParticipantClosureRequest" id="150" sinceVersion="3" description="Close a participant whose accounts are flat and empty">
+    <field name="header" id="5000" type="commandHeader"/>
+    <field name="participantId" id="453" type="Id"/>
+  </sbe:message>
+  <sbe:message name="CapacityRequest" id="151" sinceVersion="3" description="Change a capacity limit">
+    <field name="header" id="5000" type="commandHeader"/>
+    <field name="capacityKind" id="6302" type="CapacityKind" description="The capacity limit"/>
+    <field name="capacity" id="6303" type="Count" description="Its new value"/>
+  </sbe:message>
+  <sbe:message name="MemoryStatement" id="152" sinceVersion="3" description="Node: how far its heap lets each capacity limit rise. Not sequenced, and ignored unless it names the limits in force">
+    <field name="memberCount" id="5133" type="int32" description="Members of the cluster, 1 to 31"/>
+    <group name="capacities" id="6304" dimensionType="groupSizeEncoding">
+      <field name="capacity" id="6303" type="Count" description="The limit in force. There is an entry for each CapacityKind, in order"/>
+      <field name="fitting" id="6305" type="Count" description="The highest value that fits while the other limits stay"/>
+    </group>
+  </sbe:message>
 
     <!-- Reports: sequenced, kept in the session's ring. -->
     <sbe:message name="ExecutionReport" id="60" description="What happened to an order (FIX 8)" semanticType="8">
@@ -1088,6 +1154,27 @@
         <field name="oldestAmount" id="5967" type="Amount" description="Of the oldest transfer in flight if it is in this asset, else 0. Only that one may be booked there already"/>
         <field name="received" id="5965" type="WideAmount"/>
     </sbe:message>
+  <sbe:message name="ListedFreeze" id="97" sinceVersion="3" description="An entry of the list FREEZES">
+    <field name="header" id="5000" type="reportHeader"/>
+    <field name="participantId" id="453" type="Id"/>
+    <field name="accountId" id="1" type="OptionalId"/>
+  </sbe:message>
+  <sbe:message name="ListedCapacity" id="98" sinceVersion="3" description="An entry of the list CAPACITY">
+    <field name="header" id="5000" type="reportHeader"/>
+    <field name="capacity" id="6303" type="Count"/>
+    <field name="usage" id="6306" type="Count"/>
+    <field name="fitting" id="6305" type="OptionalNumber" description="The highest value that every node's heap holds; absent until all have stated it"/>
+    <field name="tightestMember" id="6307" type="OptionalNumber" description="The member with the least room, or one that has not stated it"/>
+    <field name="capacityKind" id="6302" type="CapacityKind"/>
+  </sbe:message>
+  <sbe:message name="ListedDirectory" id="99" sinceVersion="3" description="The entry of the list DIRECTORY">
+    <field name="header" id="5000" type="reportHeader"/>
+    <field name="instrumentRevision" id="6308" type="Count" description="Rises when an instrument is amended, renamed or delisted"/>
+    <field name="ownerRevision" id="6309" type="Count" description="Rises when a participant changes, a participant or an account is closed, or an API token is forgotten"/>
+    <field name="nextInstrumentId" id="6310" type="OptionalId" description="An id that was never used. Absent if none is left, and for requesters that see neither all accounts nor all traders"/>
+    <field name="nextParticipantId" id="6311" type="OptionalId" description="Likewise"/>
+    <field name="nextAccountId" id="6312" type="OptionalId" description="Likewise"/>
+  </sbe:message>
 
     <sbe:message name="ShardTransferReport" id="94" sinceVersion="2" description="A transfer to another shard was sent, has ended, or is listed">
         <field name="header" id="5000" type="reportHeader"/>

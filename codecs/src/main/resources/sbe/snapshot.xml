@@ -227,6 +227,33 @@
     <sbe:message name="FrameJoiningRecord" id="73" sinceVersion="3" description="Only where joining is off">
         <field name="joining" id="6209" type="FrameJoining"/>
     </sbe:message>
+  <sbe:message name="IdRunRecord" id="74" sinceVersion="3" description="Equal words of a set of ids, with a bit for each id">
+    <field name="bits" id="6316" type="int64"/>
+    <field name="firstWord" id="6317" type="int32"/>
+    <field name="words" id="6318" type="int32"/>
+    <field name="idSet" id="6319" type="uint8" description="0: delisted instruments; 1: closed participants; 2: closed accounts; 3: former operators"/>
+  </sbe:message>
+  <sbe:message name="DirectoryRecord" id="75" sinceVersion="3" description="Only where a definition was changed or removed">
+    <field name="instrumentRevision" id="6308" type="Count"/>
+    <field name="ownerRevision" id="6309" type="Count"/>
+    <field name="lastKeyId" id="6320" type="int32"/>
+    <field name="lastTokenChange" id="6321" type="int32"/>
+  </sbe:message>
+  <sbe:message name="TokenHorizonRecord" id="76" sinceVersion="3" description="API tokens created up to this time may have been forgotten, and are not registered">
+    <field name="created" id="5421" type="TimeNs"/>
+    <field name="participantId" id="453" type="int32" description="0 for participants that are yet to be defined"/>
+  </sbe:message>
+  <sbe:message name="FreezeRecord" id="77" sinceVersion="3" description="By participant and account">
+    <field name="participantId" id="453" type="Id"/>
+    <field name="accountId" id="1" type="OptionalId"/>
+  </sbe:message>
+  <sbe:message name="MemoryRecord" id="78" sinceVersion="3" description="The MemoryStatement of an open connection">
+    <field name="connectionId" id="5120" type="int64"/>
+    <field name="memberCount" id="5133" type="int32"/>
+    <group name="capacities" id="6304" dimensionType="groupSizeEncoding">
+      <field name="fitting" id="6305" type="Count"/>
+    </group>
+  </sbe:message>
     <sbe:message name="BlockHashesRecord" id="12" description="Hashes of a block that members stated; in order of block">
         <field name="block" id="1" type="Sequence"/>
         <field name="memberCount" id="2" type="int32"/>

@@ -35,7 +35,7 @@ final class ClientMessages {
             Map.entry("decimals", new ValueRange(0, MAX_DECIMALS)),
             Map.entry("multiplierDecimals", new ValueRange(0, MAX_DECIMALS)),
             Map.entry("Establish.cancelWindowNs", new ValueRange(0, MessageLimits.MAX_CANCEL_WINDOW_NS)),
-            Map.entry("BlockHash.memberCount", from1(MessageLimits.MAX_MEMBERS)),
+            Map.entry("memberCount", from1(MessageLimits.MAX_MEMBERS)),
             Map.entry("Genesis.maxOpenOrders", from1(MessageLimits.MAX_OPEN_ORDERS)),
             Map.entry("Genesis.maxFillsPerCommand", from1(MessageLimits.MAX_FILLS_PER_COMMAND)),
             Map.entry("Genesis.maxAuctionOrders", from1(MessageLimits.MAX_OPEN_ORDERS)),

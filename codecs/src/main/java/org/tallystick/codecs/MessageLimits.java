@@ -97,11 +97,20 @@ public final class MessageLimits {
     /** Ceiling of the instruments, and of an instrument id. */
     public static final int MAX_INSTRUMENTS = (1 << 20) - 1;
 
-    /** Ceiling of the participants, and of a participant id. */
+    /** Ceiling of the participants. Before version 4 of the rules, also of their ids. */
     public static final int MAX_PARTICIPANTS = 65_535;
 
     /** Ceiling of the accounts, and of an account id. */
     public static final int MAX_ACCOUNTS = 1_000_000;
+
+    /** Ceiling of a participant id. */
+    public static final int MAX_PARTICIPANT_ID = MAX_ACCOUNTS;
+
+    /** Expired derivatives that stay listed when another instrument is defined; fixed by version 4 of the rules, like the next. */
+    public static final int MAX_EXPIRED_LISTED = 32;
+
+    /** Most live orders of an instrument that is amended or delisted, which is one transaction. */
+    public static final int MAX_AMENDED_ORDERS = 1 << 20;
 
     /** Ceiling of the sessions. */
     public static final int MAX_SESSIONS = 1_000_000;
@@ -124,7 +133,7 @@ public final class MessageLimits {
     /** Keys of a participant, revoked ones included, beyond which only an operator can register more. */
     public static final int MAX_OWN_KEYS = 256;
 
-    /** API tokens that an exchange can ever have, revoked ones included. */
+    /** API tokens that an exchange keeps, revoked ones included. */
     public static final int MAX_TOKENS = 65_536;
 
     /** API tokens of a participant, revoked ones included, beyond which only an operator's admin can register more. */

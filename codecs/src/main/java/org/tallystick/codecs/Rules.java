@@ -40,7 +40,9 @@ public record Rules(int version) {
         /** The reference of a payment is kept after its answer is forgotten. */
         LASTING_REFERENCES(4),
         /** Plain commands may travel as rows, whose events may share a frame. */
-        ROWS(4);
+        ROWS(4),
+        /** Definitions can be changed and removed. Capacity limits count what exists, and no longer limit ids. */
+        CHANGES(4);
 
         private final int since;
 

@@ -1,5 +1,7 @@
 package org.tallystick.engine;
 
+import java.nio.ByteOrder;
+import java.util.function.LongSupplier;
 import org.agrona.DirectBuffer;
 import org.tallystick.codecs.MessageLimits;
 import org.tallystick.codecs.entry.AccountDefinitionDecoder;
@@ -10,11 +12,13 @@ import org.tallystick.codecs.entry.InstrumentDefinitionDecoder;
 import org.tallystick.codecs.entry.KeyListRequestDecoder;
 import org.tallystick.codecs.entry.KeyRegistrationDecoder;
 import org.tallystick.codecs.entry.KeyRevocationDecoder;
+import org.tallystick.codecs.entry.MessageHeaderDecoder;
 import org.tallystick.codecs.entry.ParticipantDefinitionDecoder;
 import org.tallystick.codecs.entry.SelfTradeDefaultRequestDecoder;
 import org.tallystick.codecs.entry.SessionRemovalRequestDecoder;
 import org.tallystick.codecs.entry.TradingPhaseRequestDecoder;
 import org.tallystick.codecs.entry.UncrossRequestDecoder;
+import org.tallystick.codecs.keys.KeyRole;
 import org.tallystick.codecs.types.FrameJoining;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.engine.event.EventSink;
@@ -47,10 +51,11 @@ final class AdminCommands {
     private final SelfTradeDefaultRequestDecoder selfTradeDefault = new SelfTradeDefaultRequestDecoder();
     private final int[] represented = new int[MessageLimits.MAX_GROUP_ENTRIES];
 
-    AdminCommands(ExchangeEngine engine, TradingVenue venue, KeyCommands keys, EventSink events) {
+    AdminCommands(
+            ExchangeEngine engine, TradingVenue venue, KeyCommands keys, EventSink events, LongSupplier logTimeNs) {
         this.engine = engine;
         this.keys = keys;
-        this.tokens = new TokenCommands(venue.participants(), keys.connections(), events);
+        this.tokens = new TokenCommands(venue.participants(), keys.connections(), events, logTimeNs);
         this.removals = new SessionRemovals(venue);
         this.exchange = venue.exchange();
         this.participants = venue.participants();
@@ -85,12 +90,12 @@ final class AdminCommands {
             case ParticipantDefinitionDecoder.TEMPLATE_ID -> {
                 participantDefinition.wrap(buffer, body, blockLength, version);
                 entityId = participantDefinition.participantId();
-                reason = isAllowed ? defineParticipant() : reason;
+                reason = isAllowed || isSignUp(session, templateId, buffer, body) ? defineParticipant() : reason;
             }
             case AccountDefinitionDecoder.TEMPLATE_ID -> {
                 accountDefinition.wrap(buffer, body, blockLength, version);
                 entityId = accountDefinition.accountId();
-                reason = isAllowed ? defineAccount() : reason;
+                reason = isAllowed || isSignUp(session, templateId, buffer, body) ? defineAccount() : reason;
             }
             case InstrumentDefinitionDecoder.TEMPLATE_ID -> {
                 instrumentDefinition.wrap(buffer, body, blockLength, version);
@@ -145,6 +150,30 @@ final class AdminCommands {
         }
     }
 
+    /** Whether the roles of a session's key allow a valid message. */
+    boolean isAllowedByKey(Session session, int templateId, DirectBuffer buffer, int offset) {
+        int body = offset + MessageHeaderDecoder.ENCODED_LENGTH;
+        return RequiredRoles.allow(session.roles(), templateId, buffer, body)
+                || isSignUp(session, templateId, buffer, body)
+                || removals.isByGateway(
+                        keys.connections().principal(session.connectionId()), session, templateId, buffer, offset);
+    }
+
+    /** Whether a sign-up service defines a customer, or an account of one. Its key needs only the role trade, like a gateway's. */
+    private boolean isSignUp(Session session, int templateId, DirectBuffer buffer, int body) {
+        if (!hasRole(session, Participant.SIGNUP) || (session.roles() & KeyRole.TRADE.bit()) == 0) {
+            return false;
+        }
+        if (templateId == AccountDefinitionDecoder.TEMPLATE_ID) {
+            Participant owner = participants.get(buffer.getInt(
+                    body + AccountDefinitionDecoder.participantIdEncodingOffset(), ByteOrder.LITTLE_ENDIAN));
+            return owner != null && owner.isCustomer();
+        }
+        return templateId == ParticipantDefinitionDecoder.TEMPLATE_ID
+                && buffer.getShort(body + ParticipantDefinitionDecoder.rolesEncodingOffset(), ByteOrder.LITTLE_ENDIAN)
+                        == Participant.TRADER;
+    }
+
     private RejectReason joinFrames(FrameJoiningRequestDecoder request) {
         engine.venue().sessions().joinFrames(request.joining() == FrameJoining.ON);
         events.frameJoiningSet(request.joining());
@@ -166,6 +195,7 @@ final class AdminCommands {
         }
         RejectReason reason = participants.defineParticipant(id, name, roles, represented, count);
         if (reason == RejectReason.NONE) {
+            keys.connections().tokens().onDefined(id);
             events.participantDefined(participants.get(id));
         }
         return reason;

@@ -244,6 +244,10 @@ final class ClearingCommands {
         if (ownerId == 0 || ownerId != sender.participantId() && !isOperator()) {
             return new Problem(ownerId == 0 ? RejectReason.UNKNOWN_ACCOUNT : RejectReason.NOT_OWNER, "accountId");
         }
+        Problem frozen = venue.checkUnfrozen(message.accountId(), "accountId");
+        if (frozen != null) {
+            return frozen;
+        }
         return switch (templateId) {
             case DepositRequestDecoder.TEMPLATE_ID ->
                 clearing.payments().deposit(asset, message.accountId(), message.amount(), reference);
@@ -259,6 +263,10 @@ final class ClearingCommands {
         int receiverId = venue.accounts().ownerOf(message.toAccountId());
         if (receiverId != ownerId) {
             return new Problem(receiverId == 0 ? RejectReason.UNKNOWN_ACCOUNT : RejectReason.NOT_OWNER, TO_ACCOUNT);
+        }
+        Problem frozen = venue.checkUnfrozen(message.toAccountId(), TO_ACCOUNT);
+        if (frozen != null) {
+            return frozen;
         }
         return message.accountId() == message.toAccountId()
                 ? new Problem(RejectReason.BAD_VALUE, TO_ACCOUNT)

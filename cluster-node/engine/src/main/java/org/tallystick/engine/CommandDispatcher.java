@@ -55,6 +55,7 @@ final class CommandDispatcher {
     private final Participants participants;
     private final Accounts accounts;
     private final AdminCommands admin;
+    private final ChangeCommands changes;
     private final ControlCommands controls;
     private final ClearingCommands clearing;
     private final ListPages lists;
@@ -82,11 +83,13 @@ final class CommandDispatcher {
     private final OrderChange change = new OrderChange();
     private final MassCancel massCancel = new MassCancel();
 
-    CommandDispatcher(TradingVenue venue, AdminCommands admin, ListPages lists, FrameEncoder events) {
+    CommandDispatcher(
+            TradingVenue venue, AdminCommands admin, ChangeCommands changes, ListPages lists, FrameEncoder events) {
         this.exchange = venue.exchange();
         this.participants = venue.participants();
         this.accounts = venue.accounts();
         this.admin = admin;
+        this.changes = changes;
         this.controls = new ControlCommands(venue, events);
         this.clearing = new ClearingCommands(venue, events, events.reports());
         this.lists = lists;
@@ -165,6 +168,8 @@ final class CommandDispatcher {
                     controls.dispatch(session, templateId, buffer, body);
                 } else if (ClearingCommands.include(templateId)) {
                     clearing.dispatch(session, templateId, buffer, body);
+                } else if (ChangeCommands.include(templateId)) {
+                    changes.dispatch(session, templateId, buffer, body);
                 } else {
                     admin.dispatch(session, templateId, version, blockLength, buffer, body);
                 }

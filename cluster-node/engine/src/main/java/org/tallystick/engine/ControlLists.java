@@ -6,18 +6,23 @@ import org.agrona.sbe.MessageEncoderFlyweight;
 import org.tallystick.codecs.PriceProtection;
 import org.tallystick.codecs.clearing.ExactNumber;
 import org.tallystick.codecs.entry.ListedBlockEncoder;
+import org.tallystick.codecs.entry.ListedCapacityEncoder;
+import org.tallystick.codecs.entry.ListedDirectoryEncoder;
+import org.tallystick.codecs.entry.ListedFreezeEncoder;
 import org.tallystick.codecs.entry.ListedLimitEncoder;
 import org.tallystick.codecs.entry.ListedProtectionEncoder;
 import org.tallystick.codecs.entry.ListedStepEncoder;
+import org.tallystick.codecs.types.CapacityKind;
 import org.tallystick.codecs.types.LimitKind;
 import org.tallystick.engine.event.ReportEncoder;
+import org.tallystick.engine.index.IdRegistry;
 import org.tallystick.engine.market.Exchange;
 import org.tallystick.engine.market.Instrument;
-import org.tallystick.engine.market.NextPhase;
 import org.tallystick.engine.market.Schedule;
 import org.tallystick.engine.market.TradingCalendar;
 import org.tallystick.engine.request.LimitSetting;
 import org.tallystick.engine.request.NewOrder;
+import org.tallystick.engine.request.NextPhase;
 import org.tallystick.engine.request.Owner;
 import org.tallystick.engine.request.Step;
 import org.tallystick.engine.risk.LimitSet;
@@ -165,5 +170,44 @@ final class ControlLists {
         }
         page.place(0);
         return true;
+    }
+
+    boolean listFreezes(TraderBlocks blocks, int participantId) {
+        for (Owner owner : blocks.freezesFrom(participantId, page.place())) {
+            page.place(Owner.key(owner.scope(), owner.id()));
+            if (!page.offer(reports.wrap(new ListedFreezeEncoder())
+                    .participantId(participantId)
+                    .accountId(owner.accountId()))) {
+                return false;
+            }
+        }
+        page.place(0);
+        return true;
+    }
+
+    boolean listCapacities(Capacities capacities) {
+        for (; page.place() < Genesis.CAPACITIES.size(); page.place(page.place() + 1)) {
+            CapacityKind kind = Genesis.CAPACITIES.get((int) page.place());
+            Capacities.Tightest tightest = capacities.tightest(kind);
+            if (!page.offer(reports.wrap(new ListedCapacityEncoder())
+                    .capacity(capacities.venue().genesis().capacity(kind))
+                    .usage(capacities.usage(kind))
+                    .fitting(tightest.fitting())
+                    .tightestMember(tightest.memberId())
+                    .capacityKind(kind))) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    boolean listDirectory(TradingVenue venue, boolean showsIds) {
+        IdRegistry instruments = venue.exchange().instruments().ids();
+        return page.offer(reports.wrap(new ListedDirectoryEncoder())
+                .instrumentRevision(instruments.revision())
+                .ownerRevision(venue.ownerRevision())
+                .nextInstrumentId(showsIds ? instruments.nextFree() : Owner.NO_ID)
+                .nextParticipantId(showsIds ? venue.participants().ids().nextFree() : Owner.NO_ID)
+                .nextAccountId(showsIds ? venue.accounts().ids().nextFree() : Owner.NO_ID));
     }
 }

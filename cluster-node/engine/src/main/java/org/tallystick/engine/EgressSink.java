@@ -20,7 +20,13 @@ public interface EgressSink {
     /** A key was registered or revoked; said before any report of it, and of every key after a snapshot. */
     default void onKey(RegisteredKey key) {}
 
-    /** The genesis was applied or restored, or its rules were upgraded. */
+    /** A key is no longer in the state. */
+    default void onKeyForgotten(RegisteredKey key) {}
+
+    /** A participant was closed, so its name has no keys any more. */
+    default void onClosed(String participant) {}
+
+    /** The genesis was applied or restored, or its rules or a capacity limit changed. */
     default void onRules(Genesis genesis) {}
 
     /** The commands of a bundle follow. Its sender can read bundles, too. */

@@ -1,6 +1,7 @@
 package org.tallystick.engine;
 
 import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.tallystick.codecs.CommandValidator;
@@ -12,6 +13,7 @@ import org.tallystick.codecs.entry.BlockHashDecoder;
 import org.tallystick.codecs.entry.BundleDecoder;
 import org.tallystick.codecs.entry.CommandRowsDecoder;
 import org.tallystick.codecs.entry.GenesisDecoder;
+import org.tallystick.codecs.entry.MemoryStatementDecoder;
 import org.tallystick.codecs.entry.MessageHeaderDecoder;
 import org.tallystick.codecs.entry.RulesUpgradeDecoder;
 import org.tallystick.codecs.entry.SessionNoteDecoder;
@@ -65,11 +67,12 @@ public final class ExchangeEngine {
     private final SessionNotes notes;
     private final EngineCounts counts = new EngineCounts(this, connections);
 
-    // Made anew by the genesis.
+    // Replaced by the genesis, and when its rules or capacity limits change.
     private CommandValidator validator;
     private TradingVenue venue;
     private SessionCommands sessionCommands;
     private KeyCommands keys;
+    private AdminCommands admin;
     private CommandDispatcher dispatcher;
     private KeyedCommands keyed;
     private RowCommands rowCommands;
@@ -305,7 +308,9 @@ public final class ExchangeEngine {
         if (reason == RejectReason.NONE) {
             reason = validator.validateFields();
             if (reason != RejectReason.NONE
-                    && (ControlCommands.include(templateId) || ClearingCommands.include(templateId))) {
+                    && (ControlCommands.include(templateId)
+                            || ClearingCommands.include(templateId)
+                            || ChangeCommands.include(templateId))) {
                 events.commandRejected(
                         sessionId, templateId, EventSink.NO_ENTITY, new Problem(reason, validator.badField()));
                 return;
@@ -314,10 +319,7 @@ public final class ExchangeEngine {
         Session session = venue.sessions().get(sessionId);
         if (reason == RejectReason.NONE
                 && session.roles() != KeyRole.ALL
-                && !RequiredRoles.allow(
-                        session.roles(), templateId, buffer, offset + MessageHeaderDecoder.ENCODED_LENGTH)
-                && !new SessionRemovals(venue)
-                        .isByGateway(connections.principal(connectionId), session, templateId, buffer, offset)) {
+                && !admin.isAllowedByKey(session, templateId, buffer, offset)) {
             reason = RejectReason.MISSING_ROLE;
         }
         if (reason == RejectReason.NONE) {
@@ -359,6 +361,12 @@ public final class ExchangeEngine {
             reason = RejectReason.NO_GENESIS;
         } else if (reason == RejectReason.NONE && validator.templateId() == BlockHashDecoder.TEMPLATE_ID) {
             reason = cluster.reportBlockHash(connectionId, validator, buffer, offset, blocks);
+        } else if (reason == RejectReason.NONE && validator.templateId() == MemoryStatementDecoder.TEMPLATE_ID) {
+            reason = new Capacities(venue, connections)
+                    .state(
+                            connectionId,
+                            new MemoryStatementDecoder()
+                                    .wrapAndApplyHeader(buffer, offset, new MessageHeaderDecoder()));
         } else if (reason == RejectReason.NONE && validator.templateId() == RulesUpgradeDecoder.TEMPLATE_ID) {
             reason = applyUpgrade(connectionId, buffer, offset);
         } else if (reason == RejectReason.NONE) {
@@ -411,21 +419,32 @@ public final class ExchangeEngine {
         }
         Rules before = venue.genesis().rules();
         ClearingCommands.upgradeReferences(venue, new Rules(version));
-        venue = venue.upgrade(version);
-        followRules();
+        serve(venue.upgrade(version));
         events.rulesUpgraded(version);
         venue.exchange().upgradeFrom(before, engineTimeNs);
         replies.rulesUpgraded(connectionId, version);
         return RejectReason.NONE;
     }
 
-    private void followRules() {
+    /** Puts a venue's rules and capacity limits in force. */
+    private void serve(TradingVenue next) {
+        venue = next;
         Genesis genesis = venue.genesis();
+        connections.bound(genesis.maxConnections());
         egress.onRules(genesis);
         takesBundles = genesis.rules().has(Rules.Feature.BUNDLES);
         takesRows = genesis.rules().has(Rules.Feature.ROWS);
         replies.follow(genesis.rules());
         validator = CommandValidator.ofRules(genesis.rules().version());
+        keys = new KeyCommands(venue.participants(), connections, venue.sessions(), events, replies, egress);
+        sessionCommands = new SessionCommands(venue.sessions());
+        LongSupplier logTimeNs = () -> transaction.logTimeNs;
+        admin = new AdminCommands(this, venue, keys, events, logTimeNs);
+        ChangeCommands changes =
+                new ChangeCommands(venue, keys, events, logTimeNs, limits -> serve(venue.resize(limits, orders)));
+        dispatcher = new CommandDispatcher(venue, admin, changes, new ListPages(this, events), events);
+        keyed = new KeyedCommands(venue, dispatcher, events);
+        rowCommands = new RowCommands(venue, events, egress);
     }
 
     private RejectReason applyGenesis(long connectionId, DirectBuffer buffer, int offset) {
@@ -453,15 +472,7 @@ public final class ExchangeEngine {
     }
 
     private void open(Genesis genesis) {
-        connections.bound(genesis.maxConnections());
-        venue = TradingVenue.of(genesis, connections, orders, indexSeed, events, replies, egress, () -> engineTimeNs);
-        followRules();
-        keys = new KeyCommands(venue.participants(), connections, venue.sessions(), events, replies, egress);
-        sessionCommands = new SessionCommands(venue.sessions());
-        dispatcher = new CommandDispatcher(
-                venue, new AdminCommands(this, venue, keys, events), new ListPages(this, events), events);
-        keyed = new KeyedCommands(venue, dispatcher, events);
-        rowCommands = new RowCommands(venue, events, egress);
+        serve(TradingVenue.of(genesis, connections, orders, indexSeed, events, replies, egress, () -> engineTimeNs));
     }
 
     private void refuse(long connectionId, RejectReason reason) {

@@ -1,15 +1,18 @@
 package org.tallystick.engine;
 
+import java.util.List;
+import java.util.function.ToLongFunction;
 import org.tallystick.codecs.MessageLimits;
 import org.tallystick.codecs.NodePrincipal;
 import org.tallystick.codecs.Rules;
 import org.tallystick.codecs.entry.GenesisDecoder;
 import org.tallystick.codecs.snapshot.SnapshotHeaderDecoder;
+import org.tallystick.codecs.types.CapacityKind;
 import org.tallystick.codecs.types.ClockMode;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.engine.session.RingBudget;
 
-/** What the first command of a log fixes, with the rules in force; {@code order-entry.xml} says what each value means. */
+/** What the first command of a log fixes, with the rules and capacity limits in force; {@code order-entry.xml} says what each value means. */
 public record Genesis(
         long clusterId,
         int shard,
@@ -28,6 +31,10 @@ public record Genesis(
         int maxSessions,
         int maxConnections) {
     private static final long LEAST_RING = 4096;
+
+    /** In the order of their fields. */
+    public static final List<CapacityKind> CAPACITIES =
+            List.of(CapacityKind.values()).subList(0, CapacityKind.NULL_VAL.ordinal());
 
     /** Stands where there is no genesis yet. */
     public static final Genesis NOT_YET =
@@ -59,6 +66,11 @@ public record Genesis(
 
     /** Whether a genesis command could have fixed this: every bound within its limits, and nothing missing. */
     public boolean isPossible() {
+        for (CapacityKind kind : CAPACITIES) {
+            if (capacity(kind) < 1 || capacity(kind) > ceiling(kind)) {
+                return false;
+            }
+        }
         return clusterId != 0
                 && shard >= 0
                 && shard <= MessageLimits.MAX_SHARD
@@ -66,43 +78,71 @@ public record Genesis(
                 && clockMode != ClockMode.NULL_VAL
                 && !operator.isEmpty()
                 && !NodePrincipal.isReserved(operator)
-                && isWithin(maxOpenOrders, MessageLimits.MAX_OPEN_ORDERS)
-                && isWithin(maxFillsPerCommand, MessageLimits.MAX_FILLS_PER_COMMAND)
-                && isWithin(maxAuctionOrders, MessageLimits.MAX_OPEN_ORDERS)
-                && isWithin(maxWorkPerStep, MessageLimits.MAX_WORK_PER_STEP)
-                && isWithin(ringBytesPerSession, MessageLimits.MAX_RING_BYTES_PER_SESSION)
-                && isWithin(ringBytesTotal, MessageLimits.MAX_RING_BYTES_TOTAL)
-                && isWithin(maxInstruments, MessageLimits.MAX_INSTRUMENTS)
-                && isWithin(maxParticipants, MessageLimits.MAX_PARTICIPANTS)
-                && isWithin(maxAccounts, MessageLimits.MAX_ACCOUNTS)
-                && isWithin(maxSessions, MessageLimits.MAX_SESSIONS)
-                && isWithin(maxConnections, MessageLimits.MAX_CONNECTIONS)
                 && RingBudget.isSufficient(ringBytesPerSession, ringBytesTotal, maxSessions);
     }
 
     /** The same after an upgrade of the rules. */
     Genesis withRules(int version) {
+        return with(version, this::capacity);
+    }
+
+    /** The same with another value of one capacity limit, up to its {@link #ceiling}. */
+    public Genesis withCapacity(CapacityKind kind, long value) {
+        return with(rulesVersion, each -> each == kind ? value : capacity(each));
+    }
+
+    private Genesis with(int version, ToLongFunction<CapacityKind> limits) {
         return new Genesis(
                 clusterId,
                 shard,
                 version,
                 clockMode,
                 operator,
-                maxOpenOrders,
-                maxFillsPerCommand,
-                maxAuctionOrders,
-                maxWorkPerStep,
-                ringBytesPerSession,
-                ringBytesTotal,
-                maxInstruments,
-                maxParticipants,
-                maxAccounts,
-                maxSessions,
-                maxConnections);
+                limits.applyAsLong(CapacityKind.OPEN_ORDERS),
+                limits.applyAsLong(CapacityKind.FILLS_PER_COMMAND),
+                limits.applyAsLong(CapacityKind.AUCTION_ORDERS),
+                limits.applyAsLong(CapacityKind.WORK_PER_STEP),
+                limits.applyAsLong(CapacityKind.RING_BYTES_PER_SESSION),
+                limits.applyAsLong(CapacityKind.RING_BYTES_TOTAL),
+                (int) limits.applyAsLong(CapacityKind.INSTRUMENTS),
+                (int) limits.applyAsLong(CapacityKind.PARTICIPANTS),
+                (int) limits.applyAsLong(CapacityKind.ACCOUNTS),
+                (int) limits.applyAsLong(CapacityKind.SESSIONS),
+                (int) limits.applyAsLong(CapacityKind.CONNECTIONS));
     }
 
-    private static boolean isWithin(long bound, long limit) {
-        return bound >= 1 && bound <= limit;
+    public long capacity(CapacityKind kind) {
+        return switch (kind) {
+            case OPEN_ORDERS -> maxOpenOrders;
+            case FILLS_PER_COMMAND -> maxFillsPerCommand;
+            case AUCTION_ORDERS -> maxAuctionOrders;
+            case WORK_PER_STEP -> maxWorkPerStep;
+            case RING_BYTES_PER_SESSION -> ringBytesPerSession;
+            case RING_BYTES_TOTAL -> ringBytesTotal;
+            case INSTRUMENTS -> maxInstruments;
+            case PARTICIPANTS -> maxParticipants;
+            case ACCOUNTS -> maxAccounts;
+            case SESSIONS -> maxSessions;
+            case CONNECTIONS -> maxConnections;
+            case NULL_VAL -> 0;
+        };
+    }
+
+    /** The highest value that the formats allow. */
+    public static long ceiling(CapacityKind kind) {
+        return switch (kind) {
+            case OPEN_ORDERS, AUCTION_ORDERS -> MessageLimits.MAX_OPEN_ORDERS;
+            case FILLS_PER_COMMAND -> MessageLimits.MAX_FILLS_PER_COMMAND;
+            case WORK_PER_STEP -> MessageLimits.MAX_WORK_PER_STEP;
+            case RING_BYTES_PER_SESSION -> MessageLimits.MAX_RING_BYTES_PER_SESSION;
+            case RING_BYTES_TOTAL -> MessageLimits.MAX_RING_BYTES_TOTAL;
+            case INSTRUMENTS -> MessageLimits.MAX_INSTRUMENTS;
+            case PARTICIPANTS -> MessageLimits.MAX_PARTICIPANTS;
+            case ACCOUNTS -> MessageLimits.MAX_ACCOUNTS;
+            case SESSIONS -> MessageLimits.MAX_SESSIONS;
+            case CONNECTIONS -> MessageLimits.MAX_CONNECTIONS;
+            case NULL_VAL -> 0;
+        };
     }
 
     public static Genesis decode(SnapshotHeaderDecoder header) {

@@ -24,6 +24,7 @@ import org.tallystick.engine.alert.Alert;
 import org.tallystick.engine.book.Orders;
 import org.tallystick.engine.event.FrameEncoder;
 import org.tallystick.engine.event.ReportEncoder;
+import org.tallystick.engine.index.IdRegistry;
 import org.tallystick.engine.index.OwnedOrders;
 import org.tallystick.engine.ledger.ClearedInstrument;
 import org.tallystick.engine.market.Clearing;
@@ -103,7 +104,7 @@ final class ListPages implements LedgerLists.Page {
             return RejectReason.UNKNOWN_INSTRUMENT;
         }
         boolean isOfShards = message.list() == ListKind.SHARDS || message.list() == ListKind.SHARD_ASSETS;
-        if (isOfShards && !showsAll()) {
+        if ((isOfShards || message.list() == ListKind.CAPACITY) && !showsAll()) {
             return RejectReason.NOT_AUTHORIZED;
         }
         // Shards are numbered from 0, and all else from 1.
@@ -131,7 +132,12 @@ final class ListPages implements LedgerLists.Page {
                     case SESSION_ORDERS -> listIds(session.id(), session.id());
                     case PARTICIPANT_ORDERS, SESSIONS -> listSessions();
                     case ALERTS -> listAlerts();
-                    case LIMITS, BLOCKS -> listIds(1, venue.participants().lastId());
+                    case CAPACITY -> controls.listCapacities(new Capacities(venue, engine.connections()));
+                    case DIRECTORY ->
+                        controls.listDirectory(
+                                venue, own().has(SEES_ALL | Participant.ALL_TRADERS | Participant.SIGNUP));
+                    case LIMITS, BLOCKS, FREEZES ->
+                        listIds(1, venue.participants().lastId());
                     case PROTECTIONS, SCHEDULE ->
                         message.instrumentId() == ALL
                                 ? listIds(1, venue.exchange().instruments().highestId())
@@ -161,12 +167,23 @@ final class ListPages implements LedgerLists.Page {
 
     /** Like all methods that list, answers false where the page is full before it has finished. */
     private boolean listIds(int first, int last) {
-        for (fromId = Math.max(fromId, first); fromId <= last; fromId++) {
+        for (fromId = Math.max(fromId, first); fromId <= last; fromId = idAfter((int) fromId, last)) {
             if (--visitsLeft < 0 || !listId((int) fromId)) {
                 return false;
             }
         }
         return true;
+    }
+
+    /** Unused ids are skipped, except under older rules, where they have always counted as visits. */
+    private long idAfter(int id, int last) {
+        IdRegistry ids = switch (request.list()) {
+            case INSTRUMENTS, PROTECTIONS, SCHEDULE ->
+                venue.exchange().instruments().ids();
+            case ACCOUNTS -> venue.accounts().ids();
+            default -> venue.participants().ids();
+        };
+        return ids.isSparse() && id < last ? ids.next(id) : id + 1L;
     }
 
     private NavigableMap<Integer, ClearedInstrument> cleared(Clearing clearing) {
@@ -200,8 +217,7 @@ final class ListPages implements LedgerLists.Page {
 
     @Override
     public boolean showsAll() {
-        return request.accountId() == ALL
-                && (venue.participants().get(asker.participantId()).roles() & SEES_ALL) != 0;
+        return request.accountId() == ALL && own().has(SEES_ALL);
     }
 
     @Override
@@ -250,12 +266,13 @@ final class ListPages implements LedgerLists.Page {
                                 request.instrumentId(),
                                 engine.engineTimeNs());
             case BLOCKS -> !maySee(id) || controls.listBlocks(venue.exchange().blocks(), id);
+            case FREEZES -> !maySee(id) || controls.listFreezes(venue.exchange().blocks(), id);
             case PROTECTIONS ->
                 controls.listProtection(venue.exchange().instruments().get(id));
             case SCHEDULE -> controls.listSteps(venue.exchange().instruments().get(id));
-            case PARTICIPANTS -> !maySee(id) || list(venue.participants().get(id));
+            case PARTICIPANTS -> !mayName(id) || list(venue.participants().get(id));
             case ACCOUNTS ->
-                !maySee(venue.accounts().ownerOf(id)) || list(venue.accounts().get(id));
+                !mayName(venue.accounts().ownerOf(id)) || list(venue.accounts().get(id));
             default ->
                 venue.sessions().get(id).participantId() != asker.participantId()
                         || listOrders(venue.sessions().get(id));
@@ -263,9 +280,18 @@ final class ListPages implements LedgerLists.Page {
     }
 
     private boolean maySee(int participantId) {
-        Participant own = venue.participants().get(asker.participantId());
-        return venue.participants().get(participantId) != null
-                && (participantId == own.id() || (own.roles() & SEES_ALL) != 0 || own.represents(participantId));
+        Participant other = venue.participants().get(participantId);
+        return other != null && (participantId == own().id() || own().has(SEES_ALL) || own().represents(other));
+    }
+
+    /** A sign-up service learns the names of customers and their accounts, and nothing else. */
+    private boolean mayName(int participantId) {
+        Participant other = venue.participants().get(participantId);
+        return maySee(participantId) || other != null && other.isCustomer() && own().has(Participant.SIGNUP);
+    }
+
+    private Participant own() {
+        return venue.participants().get(asker.participantId());
     }
 
     private static int sizeOf(int bodyLength) {

@@ -65,8 +65,8 @@ public final class MemoryNeed {
     private static final long SESSION_BYTES = (6 << 10) + 320;
 
     private static final long CONNECTION_BYTES = 1 << 10;
-    private static final long KEY_BYTES = 448;
-    private static final long TOKEN_BYTES = 384;
+    private static final long KEY_BYTES = 528;
+    private static final long TOKEN_BYTES = 640;
     private static final long ALERT_BYTES = 256;
     private static final long REQUEST_KEY_BYTES = 80 + INDEX_BYTES;
     /** With its part of a chunk's header. */

@@ -47,6 +47,10 @@ final class ShardCommands {
         if (receiverId != ownerId) {
             return new Problem(receiverId == 0 ? RejectReason.UNKNOWN_ACCOUNT : RejectReason.NOT_OWNER, "toAccountId");
         }
+        Problem frozen = venue.checkUnfrozen(toAccountId, "toAccountId");
+        if (frozen != null) {
+            return frozen;
+        }
         ShardLink link = links.byShard().get(message.toShard());
         if (link == null) {
             return notLinked(message.toShard(), TO_SHARD);

@@ -115,18 +115,22 @@ public record TradingVenue(
                 new PatienceClock(genesis.clockMode(), engineTimeNs),
                 new Cancels(exchange));
         connections.share(exchange.shares(), participants);
-        exchange.orderIds().sessions().slotMask(sessions.slotMask());
+        exchange.orderIds().sessions().slotMask(sessions.slotMask(), orders::sessionId);
         Accounts accounts = new Accounts(genesis.maxAccounts(), participants, indexSeed);
-        exchange.follow(genesis.rulesVersion(), new Owners(accounts, sessions));
-        long stepBudget = genesis.clockMode() == ClockMode.FLOW ? Long.MAX_VALUE : genesis.maxWorkPerStep();
-        Alerts alerts = new Alerts(exchange.instruments(), exchange.shares(), stepBudget, events::alert);
+        Alerts alerts = new Alerts(exchange.instruments(), exchange.shares(), stepBudget(genesis), events::alert);
+        exchange.listings().beforeDelisting(alerts::forgetInstrument);
         RequestWindow requests = new RequestWindow(
                 MessageLimits.MAX_REQUEST_KEYS_PER_PARTICIPANT,
                 MessageLimits.MAX_REQUEST_KEYS,
                 MessageLimits.REQUEST_KEY_WINDOW_NS,
                 indexSeed);
         PaymentReferences references = references(genesis, participants, exchange, events::referencesForgotten);
-        return new TradingVenue(genesis, participants, accounts, sessions, exchange, alerts, requests, references);
+        return new TradingVenue(genesis, participants, accounts, sessions, exchange, alerts, requests, references)
+                .under(genesis);
+    }
+
+    private static long stepBudget(Genesis genesis) {
+        return genesis.clockMode() == ClockMode.FLOW ? Long.MAX_VALUE : genesis.maxWorkPerStep();
     }
 
     /** Ends a transaction that is not the timer's. */
@@ -158,16 +162,38 @@ public record TradingVenue(
             // Readers of an older release may still follow the event stream.
             sessions.joinFrames(false);
         }
-        exchange.follow(rulesVersion, new Owners(accounts, sessions));
-        return new TradingVenue(
-                genesis.withRules(rulesVersion),
-                participants,
-                accounts,
-                sessions,
-                exchange,
-                alerts,
-                requests,
-                references);
+        return under(genesis.withRules(rulesVersion));
+    }
+
+    /** The same venue under capacity limits that have passed {@link Capacities#check}. */
+    TradingVenue resize(Genesis next, Orders orders) {
+        exchange.bound(next.maxInstruments(), next.maxOpenOrders(), next.maxFillsPerCommand(), next.maxWorkPerStep());
+        exchange.boundAuctions(next.maxAuctionOrders());
+        participants.ids().capacity(next.maxParticipants());
+        accounts.ids().capacity(next.maxAccounts());
+        sessions.bound(next.maxSessions(), next.ringBytesPerSession(), next.ringBytesTotal());
+        exchange.orderIds().sessions().slotMask(sessions.slotMask(), orders::sessionId);
+        alerts.bound(stepBudget(next));
+        return under(next);
+    }
+
+    private TradingVenue under(Genesis next) {
+        exchange.follow(next.rulesVersion(), new Owners(accounts, sessions));
+        participants.ids().follow(next.rules());
+        accounts.ids().follow(next.rules());
+        return new TradingVenue(next, participants, accounts, sessions, exchange, alerts, requests, references);
+    }
+
+    /** Why an account that exists can neither pay nor be paid, or null. */
+    Problem checkUnfrozen(int accountId, String field) {
+        return exchange.blocks().isFrozen(accounts.ownerOf(accountId), accountId)
+                ? new Problem(RejectReason.FROZEN, field)
+                : null;
+    }
+
+    /** Rises when a participant or an account changes or ends, or an API token is forgotten. */
+    public long ownerRevision() {
+        return participants.ids().revision() + accounts.ids().revision();
     }
 
     private record Owners(Accounts accounts, Sessions sessions) implements AccountOwners {

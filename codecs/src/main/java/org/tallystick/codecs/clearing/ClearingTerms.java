@@ -167,4 +167,19 @@ public record ClearingTerms(
         }
         return at;
     }
+
+    /** The same with other fees. */
+    public ClearingTerms withFees(int makerPpm, int takerPpm) {
+        return new ClearingTerms(
+                kind,
+                quoteAssetId,
+                baseAssetId,
+                multiplier,
+                makerPpm,
+                takerPpm,
+                tiers,
+                markIntervalMs,
+                houseRangePpm,
+                maxPositions);
+    }
 }

@@ -95,7 +95,7 @@ public record CommandParameter(
             return switch (kind()) {
                 case ENUM -> valueOf(text);
                 case SET ->
-                    Stream.of(text.split("\\+", -1))
+                    Stream.of(text.split("[+,]", -1))
                             .mapToLong(each -> 1L << valueOf(each))
                             .reduce(0, (a, b) -> a | b);
                 case TIME -> EngineTime.parse(text);

@@ -31,7 +31,7 @@ final class CommandParameters {
         String description = schema.description(field);
         CommandParameter parameter = new CommandParameter(
                 field,
-                schema.isOptional(field) || kind == FieldKind.SET || field.mayBeEmpty(),
+                schema.isOptional(field) || field.mayBeEmpty(),
                 names.getOrDefault("flow", snake),
                 names.getOrDefault("terminal", snake.replace('_', '-')),
                 names.getOrDefault("http", field.name()),

@@ -63,6 +63,7 @@ final class SchemaXml {
             Map.entry("buyOrderId", FieldKind.ORDER),
             Map.entry("sellOrderId", FieldKind.ORDER),
             Map.entry("participantId", FieldKind.PARTICIPANT),
+            Map.entry("representedId", FieldKind.PARTICIPANT),
             Map.entry("orderId", FieldKind.ORDER),
             Map.entry("clOrdId", FieldKind.CL_ORD_ID),
             Map.entry("buyClOrdId", FieldKind.CL_ORD_ID),

@@ -22,7 +22,7 @@ import org.tallystick.engine.risk.Shares;
 public final class Alerts {
     private final ListedInstruments instruments;
     private final BiConsumer<Alert, AlertStatus> events;
-    private final long stepBudget;
+
     private final Shares shares;
     private final List<Alert> pool = new ArrayList<>();
     private final IntArrayList free = new IntArrayList();
@@ -33,6 +33,7 @@ public final class Alerts {
     private final Int2ObjectHashMap<Watch> byInstrument = new Int2ObjectHashMap<>();
     private final Int2ObjectHashMap<List<Alert>> byParticipant = new Int2ObjectHashMap<>();
 
+    private long stepBudget;
     private long lastId;
 
     /** One transaction tells of at most {@code stepBudget} triggered alerts. */
@@ -42,6 +43,10 @@ public final class Alerts {
         this.shares = shares;
         this.stepBudget = stepBudget;
         this.events = events;
+    }
+
+    public void bound(long budget) {
+        stepBudget = budget;
     }
 
     /** The waiting alerts of one instrument, the nearest price first. */
@@ -101,9 +106,12 @@ public final class Alerts {
         Instrument instrument = instruments.get(alert.instrumentId);
         RejectReason refusal = instruments.refusalOf(alert.instrumentId);
         RejectReason reason = refusal == RejectReason.NONE ? instrument.checkPrice(alert.price) : refusal;
-        boolean isFull = pool.size() - free.size() == MessageLimits.MAX_ALERTS
-                || of(alert.participantId).size() == MessageLimits.MAX_ALERTS_PER_PARTICIPANT;
-        return reason == RejectReason.NONE && isFull ? RejectReason.BOUND_REACHED : reason;
+        return reason == RejectReason.NONE && isFull(alert.participantId) ? RejectReason.BOUND_REACHED : reason;
+    }
+
+    private boolean isFull(int participantId) {
+        return count() == MessageLimits.MAX_ALERTS
+                || of(participantId).size() == MessageLimits.MAX_ALERTS_PER_PARTICIPANT;
     }
 
     private void add(Alert state) {
@@ -159,6 +167,36 @@ public final class Alerts {
         }
     }
 
+    /** Ends the alerts of an instrument that is being delisted. */
+    public void forgetInstrument(int instrumentId) {
+        endAll(reached, AlertStatus.TRIGGERED);
+        Watch watch = byInstrument.get(instrumentId);
+        if (watch != null) {
+            endAll(watch.above, AlertStatus.CANCELLED);
+            endAll(watch.below, AlertStatus.CANCELLED);
+            byInstrument.remove(instrumentId);
+        }
+    }
+
+    private void endAll(DueHeap heap, AlertStatus status) {
+        while (heap.isDue(Long.MAX_VALUE)) {
+            end(pool.get(heap.first()), status);
+        }
+        heap.release();
+    }
+
+    /** Ends the alerts of an account that is being closed. */
+    public void forgetAccount(int participantId, int accountId) {
+        for (Alert alert : List.copyOf(of(participantId))) {
+            if (alert.accountId == accountId) {
+                end(alert, alert.isReached() ? AlertStatus.TRIGGERED : AlertStatus.CANCELLED);
+            }
+        }
+        if (of(participantId).isEmpty()) {
+            byParticipant.remove(participantId);
+        }
+    }
+
     private void end(Alert alert, AlertStatus status) {
         heapOf(alert).remove(alert.handle);
         of(alert.participantId).remove(alert);
@@ -201,7 +239,10 @@ public final class Alerts {
     /** Takes the next alert of a snapshot; false where it cannot be. */
     public boolean restore(Alert state) {
         List<Alert> owned = of(state.participantId);
-        boolean canBe = check(state) == RejectReason.NONE
+        // Its instrument may have expired since, or have another tick size.
+        boolean canBe = instruments.get(state.instrumentId) != null
+                && state.price != Instrument.NO_PRICE
+                && !isFull(state.participantId)
                 && state.id > (owned.isEmpty() ? 0 : owned.get(owned.size() - 1).id)
                 && state.id <= lastId
                 && (state.condition == PriceCondition.AT_OR_ABOVE || state.condition == PriceCondition.AT_OR_BELOW);

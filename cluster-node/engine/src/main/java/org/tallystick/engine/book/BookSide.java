@@ -14,7 +14,7 @@ public final class BookSide {
     /** Turned on and off by exclusive or: the order of prices is that of their negations for sells. */
     private final long negation;
 
-    private final long tickSize;
+    private long tickSize;
     private final Levels levels;
     private final Orders orders;
     private final PriceTrie trie;
@@ -144,5 +144,10 @@ public final class BookSide {
                 visitor.accept(order);
             }
         }
+    }
+
+    /** Only while it has no level. */
+    void tickSize(long size) {
+        tickSize = size;
     }
 }

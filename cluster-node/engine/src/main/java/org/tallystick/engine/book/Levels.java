@@ -75,6 +75,10 @@ public final class Levels {
         return hasRoom;
     }
 
+    void releaseRecent(int entries) {
+        recentEntries -= entries;
+    }
+
     private static int at(int level) {
         return level * RECORD_LONGS;
     }

@@ -10,7 +10,7 @@ public final class OrderBook {
     private final Orders orders;
     private final Levels levels;
     private final TrieNodes nodes;
-    private final Divisor tick;
+    private Divisor tick;
     private final BookSide bids;
     private final BookSide asks;
     /** By {@link Orders#sideIndex}: chosen without a branch, which orders of both sides in turn would mislead. */
@@ -36,6 +36,18 @@ public final class OrderBook {
     private void forgetLevels(int capacity) {
         recent = new int[capacity];
         Arrays.fill(recent, Levels.NONE);
+    }
+
+    /** Gives an empty book another tick size, and returns the room that its levels had claimed. */
+    public void reset(long tickSize) {
+        if (levelCount != 0) {
+            throw new IllegalStateException("a book with levels cannot change its tick size");
+        }
+        tick = new Divisor(tickSize);
+        bids.tickSize(tickSize);
+        asks.tickSize(tickSize);
+        levels.releaseRecent(recent.length - LEAST_RECENT);
+        forgetLevels(LEAST_RECENT);
     }
 
     public BookSide bids() {

@@ -31,6 +31,12 @@ public final class TriggerBook {
         queues = new OrderBook(1, orders, levels, nodes);
     }
 
+    /** As {@link OrderBook#reset}. */
+    public void reset(long tickSize) {
+        stops.reset(tickSize);
+        markStops.reset(tickSize);
+    }
+
     /** Puts an order at the back of the place that its standing says. */
     public void add(int order) {
         Standing standing = terms.standing(order);

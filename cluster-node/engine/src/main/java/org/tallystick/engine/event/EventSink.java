@@ -1,6 +1,7 @@
 package org.tallystick.engine.event;
 
 import org.tallystick.codecs.types.AlertStatus;
+import org.tallystick.codecs.types.CapacityKind;
 import org.tallystick.codecs.types.FrameJoining;
 import org.tallystick.codecs.types.SelfTradePrevention;
 import org.tallystick.codecs.types.TraderStatus;
@@ -30,6 +31,8 @@ public interface EventSink extends MarketEvents, SessionEvents, BlockEvents {
     default void traderStatusChanged(Owner owner, TraderStatus status) {}
 
     default void sharesSet(long reservePercent, long guaranteedPercent) {}
+
+    default void capacitySet(CapacityKind kind, long capacity, long previous) {}
 
     default void frameJoiningSet(FrameJoining joining) {}
 

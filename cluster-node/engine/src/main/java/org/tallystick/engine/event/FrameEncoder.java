@@ -1,11 +1,8 @@
 package org.tallystick.engine.event;
 
-import static java.nio.ByteOrder.LITTLE_ENDIAN;
-
 import java.util.function.Consumer;
 import org.agrona.sbe.MessageEncoderFlyweight;
 import org.tallystick.codecs.TaggedTerms;
-import org.tallystick.codecs.events.AccountDefinedEncoder;
 import org.tallystick.codecs.events.AttachRefusedEncoder;
 import org.tallystick.codecs.events.AuctionIndicativeChangedEncoder;
 import org.tallystick.codecs.events.AuctionUncrossedEncoder;
@@ -17,16 +14,12 @@ import org.tallystick.codecs.events.CancelWindowsRestartedEncoder;
 import org.tallystick.codecs.events.CommandRejectedEncoder;
 import org.tallystick.codecs.events.GenesisAppliedEncoder;
 import org.tallystick.codecs.events.HashReportedEncoder;
-import org.tallystick.codecs.events.InstrumentDefinedEncoder;
-import org.tallystick.codecs.events.KeyRegisteredEncoder;
-import org.tallystick.codecs.events.KeyRevokedEncoder;
 import org.tallystick.codecs.events.LoggedOutEncoder;
 import org.tallystick.codecs.events.MassCancelCompletedEncoder;
 import org.tallystick.codecs.events.MassCancelRejectedEncoder;
 import org.tallystick.codecs.events.MessageRefusedEncoder;
 import org.tallystick.codecs.events.NodeAgreedEncoder;
 import org.tallystick.codecs.events.NodeDivergedEncoder;
-import org.tallystick.codecs.events.ParticipantDefinedEncoder;
 import org.tallystick.codecs.events.PhaseChangedEncoder;
 import org.tallystick.codecs.events.RulesUpgradedEncoder;
 import org.tallystick.codecs.events.SelfTradeDefaultSetEncoder;
@@ -36,13 +29,9 @@ import org.tallystick.codecs.events.SessionAttachedEncoder;
 import org.tallystick.codecs.events.SessionCreatedEncoder;
 import org.tallystick.codecs.events.SessionDetachedEncoder;
 import org.tallystick.codecs.events.SessionRemovedEncoder;
-import org.tallystick.codecs.events.TokenRegisteredEncoder;
-import org.tallystick.codecs.events.TokenRevokedEncoder;
-import org.tallystick.codecs.keys.KeyRole;
 import org.tallystick.codecs.types.AlertStatus;
 import org.tallystick.codecs.types.PhaseReason;
 import org.tallystick.codecs.types.RejectReason;
-import org.tallystick.codecs.types.RolesEncoder;
 import org.tallystick.codecs.types.SelfTradePrevention;
 import org.tallystick.codecs.types.Side;
 import org.tallystick.codecs.types.TerminationReason;
@@ -54,15 +43,10 @@ import org.tallystick.engine.Transaction;
 import org.tallystick.engine.alert.Alert;
 import org.tallystick.engine.book.Orders;
 import org.tallystick.engine.market.Instrument;
-import org.tallystick.engine.request.InstrumentDefinition;
 import org.tallystick.engine.request.MassCancel;
 import org.tallystick.engine.request.NewOrder;
 import org.tallystick.engine.request.Problem;
-import org.tallystick.engine.session.Account;
-import org.tallystick.engine.session.Participant;
-import org.tallystick.engine.session.RegisteredKey;
 import org.tallystick.engine.session.Session;
-import org.tallystick.engine.session.Tokens;
 
 /**
  * Encodes everything that happens as the event stream, one event a call, and lets {@link ReportEncoder} tell the sessions
@@ -71,16 +55,13 @@ import org.tallystick.engine.session.Tokens;
  *
  * <p>Allocates nothing. Its number of events and running hash belong to the engine's state: see {@link #restore}.
  */
-public final class FrameEncoder extends LedgerEventEncoder {
+public final class FrameEncoder extends DefinitionEventEncoder {
 
     private final MassCancelCompletedEncoder massCancelCompleted = new MassCancelCompletedEncoder();
     private final MassCancelRejectedEncoder massCancelRejected = new MassCancelRejectedEncoder();
     private final AuctionIndicativeChangedEncoder indicativeChanged = new AuctionIndicativeChangedEncoder();
     private final AuctionUncrossedEncoder auctionUncrossed = new AuctionUncrossedEncoder();
-    private final InstrumentDefinedEncoder instrumentDefined = new InstrumentDefinedEncoder();
     private final PhaseChangedEncoder phaseChanged = new PhaseChangedEncoder();
-    private final ParticipantDefinedEncoder participantDefined = new ParticipantDefinedEncoder();
-    private final AccountDefinedEncoder accountDefined = new AccountDefinedEncoder();
     private final SessionCreatedEncoder sessionCreated = new SessionCreatedEncoder();
     private final SessionAttachedEncoder sessionAttached = new SessionAttachedEncoder();
     private final SessionDetachedEncoder sessionDetached = new SessionDetachedEncoder();
@@ -198,22 +179,6 @@ public final class FrameEncoder extends LedgerEventEncoder {
     }
 
     @Override
-    public void instrumentDefined(Instrument instrument) {
-        InstrumentDefinition definition = instrument.definition();
-        begin(Topic.INSTRUMENTS, instrumentDefined)
-                .tickSize(definition.tickSize())
-                .lotSize(definition.lotSize())
-                .minQty(definition.minQty())
-                .maxQty(definition.maxQty())
-                .instrumentId(definition.id())
-                .priceDecimals((short) definition.priceDecimals())
-                .qtyDecimals((short) definition.qtyDecimals())
-                .kind(definition.kind())
-                .symbol(definition.symbol())
-                .description(definition.description());
-    }
-
-    @Override
     public void phaseChanged(Instrument instrument, TradingPhase previous, PhaseReason reason, long triggerPrice) {
         boolean hasReason = reason != PhaseReason.NULL_VAL;
         begin(Topic.INSTRUMENTS, phaseChanged, hasReason, PhaseChangedEncoder.triggerPriceEncodingOffset())
@@ -231,34 +196,6 @@ public final class FrameEncoder extends LedgerEventEncoder {
         int length = isExtended ? event.sbeBlockLength() : firstLength;
         event.wrap(buffer, writer.claim(topic, event.sbeTemplateId(), version, length, 0));
         return event;
-    }
-
-    @Override
-    public void participantDefined(Participant participant) {
-        int count = participant.represented().length;
-        int groupLength = ParticipantDefinedEncoder.RepresentsEncoder.sbeHeaderSize()
-                + count * ParticipantDefinedEncoder.RepresentsEncoder.sbeBlockLength();
-        int body = writer.claim(
-                Topic.ACCOUNTS,
-                ParticipantDefinedEncoder.TEMPLATE_ID,
-                0,
-                ParticipantDefinedEncoder.BLOCK_LENGTH,
-                groupLength);
-        participantDefined.wrap(buffer, body).participantId(participant.id()).name(participant.name());
-        RolesEncoder roles = participantDefined.roles();
-        buffer.putShort(roles.offset(), (short) participant.roles(), LITTLE_ENDIAN);
-        ParticipantDefinedEncoder.RepresentsEncoder represents = participantDefined.representsCount(count);
-        for (int id : participant.represented()) {
-            represents.next().participantId(id);
-        }
-    }
-
-    @Override
-    public void accountDefined(Account account) {
-        begin(Topic.ACCOUNTS, accountDefined)
-                .accountId(account.id())
-                .participantId(account.participantId())
-                .name(account.name());
     }
 
     @Override
@@ -379,56 +316,6 @@ public final class FrameEncoder extends LedgerEventEncoder {
     @Override
     public void selfTradeDefaultSet(int participantId, SelfTradePrevention mode) {
         begin(Topic.ACCOUNTS, selfTradeDefaultSet).participantId(participantId).selfTradePrevention(mode);
-    }
-
-    @Override
-    public void keyChanged(RegisteredKey key) {
-        if (key.isRevoked()) {
-            KeyRevokedEncoder event = begin(Topic.ACCOUNTS, new KeyRevokedEncoder());
-            event.keyId(key.id())
-                    .participantId(key.ownerId())
-                    .owner(key.ownerName())
-                    .client(key.client());
-            KeyRole.encode(key.roles(), event.publicKey(key.publicKey()).roles());
-        } else {
-            KeyRegisteredEncoder event = begin(Topic.ACCOUNTS, new KeyRegisteredEncoder());
-            event.keyId(key.id())
-                    .participantId(key.ownerId())
-                    .owner(key.ownerName())
-                    .client(key.client());
-            KeyRole.encode(key.roles(), event.publicKey(key.publicKey()).roles());
-        }
-    }
-
-    @Override
-    public void keyListed(int sessionId, RegisteredKey key) {
-        reports.keyListed(sessionId, key);
-    }
-
-    @Override
-    public void tokenChanged(Tokens.Token token) {
-        KeyRole.encode(
-                token.roles(),
-                token.isRevoked()
-                        ? begin(Topic.ACCOUNTS, new TokenRevokedEncoder())
-                                .created(token.createdNs())
-                                .participantId(token.owner().id())
-                                .owner(token.owner().name())
-                                .sha256(token.sha256())
-                                .label(token.label())
-                                .roles()
-                        : begin(Topic.ACCOUNTS, new TokenRegisteredEncoder())
-                                .created(token.createdNs())
-                                .participantId(token.owner().id())
-                                .owner(token.owner().name())
-                                .sha256(token.sha256())
-                                .label(token.label())
-                                .roles());
-    }
-
-    @Override
-    public void tokenListed(int sessionId, Tokens.Token token) {
-        reports.tokenListed(sessionId, token);
     }
 
     @Override

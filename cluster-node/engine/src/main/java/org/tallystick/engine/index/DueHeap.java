@@ -76,6 +76,11 @@ public final class DueHeap {
         }
     }
 
+    /** Returns the room of an empty heap . */
+    public void release() {
+        resize(1);
+    }
+
     int capacity() {
         return entries.length / ENTRY_LONGS;
     }

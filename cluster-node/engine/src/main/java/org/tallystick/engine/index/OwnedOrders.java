@@ -1,6 +1,7 @@
 package org.tallystick.engine.index;
 
 import java.util.Arrays;
+import java.util.function.IntUnaryOperator;
 import org.tallystick.engine.book.Orders;
 
 /**
@@ -52,9 +53,21 @@ public final class OwnedOrders {
             Arrays.fill(tails, Orders.NONE);
         }
 
-        /** Owners differ in these bits of their ids, so no more room is kept for them. Comes before the first order. */
-        public void slotMask(int mask) {
+        /** Owners differ in these bits of their ids, so no more room is kept for them. The function gives an order's owner. */
+        public void slotMask(int mask, IntUnaryOperator ownerOf) {
+            int[] oldHeads = heads.clone();
+            int[] oldTails = tails.clone();
+            Arrays.fill(heads, Orders.NONE);
+            Arrays.fill(tails, Orders.NONE);
             slotMask = mask;
+            for (int old = 0; old < oldHeads.length; old++) {
+                if (oldHeads[old] != Orders.NONE) {
+                    int slot = ownerOf.applyAsInt(oldHeads[old]) & mask;
+                    ensureOwner(slot);
+                    heads[slot] = oldHeads[old];
+                    tails[slot] = oldTails[old];
+                }
+            }
         }
 
         /** Adds an order that is younger than all of its owner. */

@@ -94,6 +94,17 @@ public final class RecentTrades {
         fees(trade.fees[0], trade.fees[1]);
     }
 
+    /** A snapshot leaves out the trades that can no longer be busted. Those before this id keep their rows, without an instrument. */
+    public void skipTo(long tradeId) {
+        if (count > 0 && (tradeId <= lastId || tradeId - firstId() > capacity)) {
+            throw new IllegalStateException("trade " + tradeId + " is out of order");
+        }
+        while (count > 0 && lastId + 1 < tradeId) {
+            table.set(claim(lastId + 1), IDS, 0);
+            fees(0, 0);
+        }
+    }
+
     /** Notes the fees of the trade that was just added. Every trade needs it, because its row was that of another. */
     public void fees(long buyFee, long sellFee) {
         if ((feeRows | buyFee | sellFee) != 0) {

@@ -113,6 +113,16 @@ public final class RequestWindow {
         }
     }
 
+    /** A participant was closed. */
+    public void forget(int participantId) {
+        Share share = shares.get(participantId);
+        while (share != null && share.size > 0) {
+            forgetOldestOf(participantId);
+        }
+        shares.remove(participantId);
+        bySize.remove(participantId);
+    }
+
     private void forgetOldestOf(int participantId) {
         Share share = shares.get(participantId);
         int row = share.oldest;

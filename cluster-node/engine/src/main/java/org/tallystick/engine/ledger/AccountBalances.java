@@ -89,6 +89,11 @@ final class AccountBalances {
         count += change;
     }
 
+    /** The first of an account's balances, or {@link ExactTable#NONE}. */
+    int firstOf(int accountId) {
+        return accountId < firstOfAccount.length ? firstOfAccount[accountId] : NONE;
+    }
+
     /** A position or a transfer in flight has ended. */
     void release(int balance) {
         table.addUsers(balance, -1);
@@ -136,7 +141,7 @@ final class AccountBalances {
     }
 
     /** A spot order needs the balance that its fill would pay into. Waiting for all holds to end saves counting its orders. */
-    private void endEmpty(int accountId) {
+    void endEmpty(int accountId) {
         boolean hasEmpty = false;
         int holder = NONE;
         for (int each = firstOfAccount[accountId]; each != NONE; each = table.next(each)) {

@@ -72,4 +72,9 @@ public final class Asset {
         pools.put(instrumentId, pool);
         poolList = pools.values().toArray(poolList);
     }
+
+    void removePool(int instrumentId) {
+        pools.remove(instrumentId);
+        poolList = pools.values().toArray(new Balance[0]);
+    }
 }

@@ -15,7 +15,7 @@ public final class Balance {
         this.row = row;
     }
 
-    /** Begins a balance of the exchange, which never ends. */
+    /** Begins a balance of the exchange. */
     static Balance ofExchange(Balances table, int assetId, LedgerAccount kind) {
         return new Balance(table, table.begin(assetId, Owner.NO_ID, kind));
     }

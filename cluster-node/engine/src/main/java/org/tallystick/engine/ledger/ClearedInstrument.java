@@ -13,6 +13,9 @@ import static org.tallystick.engine.ledger.Positions.SETTLED_VALUE;
 import static org.tallystick.engine.ledger.Positions.STRESS;
 import static org.tallystick.engine.ledger.Positions.UNSETTLED_LOSS;
 
+import java.math.BigInteger;
+import java.util.function.LongUnaryOperator;
+import java.util.function.Predicate;
 import org.tallystick.codecs.MessageLimits;
 import org.tallystick.codecs.clearing.ClearingTerms;
 import org.tallystick.codecs.clearing.Contract;
@@ -24,7 +27,9 @@ import org.tallystick.codecs.types.Scope;
 import org.tallystick.engine.book.Divisor;
 import org.tallystick.engine.book.Orders;
 import org.tallystick.engine.index.DueHeap;
+import org.tallystick.engine.request.Amendment;
 import org.tallystick.engine.request.EngineClock;
+import org.tallystick.engine.request.InstrumentDefinition;
 import org.tallystick.engine.request.NewOrder;
 import org.tallystick.engine.request.Owner;
 import org.tallystick.engine.risk.Amounts;
@@ -66,8 +71,6 @@ public final class ClearedInstrument {
     /** By side, its balances. A derivative has none here. */
     private final RowIndex[] holders;
 
-    private final Divisor tick;
-    private final Divisor lot;
     private final Balance pool;
     private final Position house;
     private final ByAccount<Position> byAccount;
@@ -81,6 +84,8 @@ public final class ClearedInstrument {
     private final PriceGuard guard;
     private final LiquidationBudget budget = new LiquidationBudget();
     private Contract contract;
+    private Divisor tick;
+    private Divisor lot;
     private long step;
     private boolean keepsCover;
     private boolean isTrading;
@@ -230,6 +235,45 @@ public final class ClearedInstrument {
     public void replaceTerms(MarginTerms terms) {
         contract = new Contract(terms.applyTo(contract.terms()), contract.units());
         guard.maxAgeMs = terms.maxPriceAgeMs();
+    }
+
+    /** Whether the quantity of any account's position passes a test. */
+    public boolean hasPosition(Predicate<BigInteger> test) {
+        int each = byAccount.nextId(Contract.HOUSE);
+        while (each != 0
+                && !test.test(positions
+                        .get(byAccount.row(each), LOTS, scratch)
+                        .multiply(contract.units().lotSize())
+                        .toBigInteger())) {
+            each = byAccount.nextId(each);
+        }
+        return each != 0;
+    }
+
+    /** The contract after an amendment that has passed the {@link ContractRules}. */
+    public Contract amended(InstrumentDefinition next, Amendment amendment) {
+        return new Contract(amendment.applyTo(contract.terms()), ContractRules.units(next, quote, base));
+    }
+
+    /** Converts its ticks and lots. Where they change, its orders must be converted too, and a settlement cycle must follow. */
+    public void amend(InstrumentDefinition next, Contract amended) {
+        accruePremium();
+        Contract.Units old = contract.units();
+        LongUnaryOperator convert =
+                ticks -> ticks == NO_TICKS ? ticks : next.nearestPrice(ticks * old.tickSize()) / next.tickSize();
+        prices.mark = convert.applyAsLong(prices.mark);
+        prices.index = convert.applyAsLong(prices.index);
+        prices.lastTrade = convert.applyAsLong(prices.lastTrade);
+        guard.anchor = convert.applyAsLong(guard.anchor);
+        guard.held = convert.applyAsLong(guard.held);
+        prices.premium.multiply(old.tickSize()).divide(next.tickSize());
+        prices.bookPremium.multiply(old.tickSize()).divide(next.tickSize());
+        for (int each = byAccount.nextId(Contract.HOUSE); each != 0; each = byAccount.nextId(each)) {
+            positions.convert(byAccount.row(each), old.lotSize(), next.lotSize(), scratch);
+        }
+        contract = amended;
+        tick = new Divisor(next.tickSize());
+        lot = new Divisor(next.lotSize());
     }
 
     /** What a house without a position will cost the pool in the next run. */

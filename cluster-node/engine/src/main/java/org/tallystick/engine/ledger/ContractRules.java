@@ -4,12 +4,14 @@ import static org.tallystick.codecs.clearing.ClearingTerms.ABSENT;
 import static org.tallystick.codecs.clearing.Contract.MILLION;
 
 import java.math.BigDecimal;
+import java.math.BigInteger;
 import java.util.List;
 import java.util.Map;
 import org.tallystick.codecs.MessageLimits;
 import org.tallystick.codecs.clearing.ClearingTerms;
 import org.tallystick.codecs.clearing.Contract;
 import org.tallystick.codecs.types.RejectReason;
+import org.tallystick.engine.request.Amendment;
 import org.tallystick.engine.request.InstrumentDefinition;
 import org.tallystick.engine.request.Problem;
 
@@ -41,6 +43,29 @@ public final class ContractRules {
         Contract.Units units = units(definition, quote, base);
         problem = checkWhole(units.tickValue(terms.multiplier()), "tickSize");
         return problem == null && base != null ? checkWhole(units.lotAmount(), "lotSize") : problem;
+    }
+
+    /** The new definition has passed the checks of every instrument. */
+    public static Problem checkAmendment(
+            ClearedInstrument instrument, InstrumentDefinition next, Amendment amendment, Map<Integer, Asset> assets) {
+        Problem problem = check(next, amendment.applyTo(instrument.contract().terms()), assets);
+        if (problem != null || !instrument.hasPosition(quantity -> quantity.signum() != 0)) {
+            return problem;
+        }
+        if (instrument.hasPosition(
+                quantity -> quantity.mod(BigInteger.valueOf(next.lotSize())).signum() != 0)) {
+            return new Problem(RejectReason.QUANTITY_OFF_LOT, "lotSize");
+        }
+        long mark = instrument.price(instrument.prices().mark);
+        long ticks = next.nearestPrice(mark) / next.tickSize();
+        if (instrument.isProtected()) {
+            long anchor = next.nearestPrice(instrument.price(instrument.guard().anchor)) / next.tickSize();
+            ticks = PriceGuard.within(ticks, anchor, instrument.contract().band(anchor));
+        }
+        // Every account can pay for one step. A mistyped tick size must not liquidate the market.
+        boolean isNear = Math.abs(ticks * next.tickSize() - mark)
+                <= instrument.step() * instrument.contract().units().tickSize();
+        return isNear ? null : new Problem(RejectReason.PRICE_JUMP, "tickSize");
     }
 
     static Contract.Units units(InstrumentDefinition of, Asset quote, Asset base) {

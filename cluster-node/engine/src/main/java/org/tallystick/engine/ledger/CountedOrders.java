@@ -55,6 +55,14 @@ public final class CountedOrders {
         }
     }
 
+    /** Restates an order in the new ticks and lots of its instrument. */
+    public void convert(ClearedInstrument instrument, int order) {
+        if (of(order) != 0) {
+            counted[order] = instrument.lots(orders.leavesQty(order));
+            limits[order] = instrument.ticks(limitOf(orders, order));
+        }
+    }
+
     static long limitOf(Orders orders, int order) {
         return orders.hasTerms(order) && orders.ordType(order) == OrdType.PEGGED
                 ? orders.terms().get(order, Term.PEG_LIMIT)

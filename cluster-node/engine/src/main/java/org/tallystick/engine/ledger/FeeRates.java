@@ -31,6 +31,12 @@ public final class FeeRates {
         return null;
     }
 
+    public void forget(int participantId) {
+        if (of(participantId) != null) {
+            byParticipant[participantId] = null;
+        }
+    }
+
     /** Whether no participant ever had rates of its own. */
     boolean isEmpty() {
         return byParticipant.length == 0;

@@ -2,6 +2,10 @@ package org.tallystick.engine.ledger;
 
 import static org.tallystick.engine.ledger.ExactTable.NONE;
 
+import java.util.function.IntConsumer;
+import org.agrona.collections.Int2ObjectHashMap;
+import org.tallystick.codecs.clearing.Contract;
+import org.tallystick.codecs.clearing.ExactNumber;
 import org.tallystick.engine.book.Orders;
 
 /** Keeps the holds in step with the orders of spot instruments. Every such order passes here, so the steps are few. */
@@ -72,6 +76,45 @@ public final class Holds {
     /** The same for an order that was filled, and has its hold in this balance. */
     void onFill(ClearedInstrument instrument, int order, int balance) {
         set(instrument, order, balance, holdOf(instrument, order));
+    }
+
+    /**
+     * Cancels orders whose hold rises under a new contract, the newest first, until each account can fund the rest. The orders
+     * come oldest first; those that are live fit the contract's units.
+     */
+    public void cancelUnfunded(ClearedInstrument instrument, Contract next, int[] byAge, IntConsumer cancel) {
+        // By account; looked up, and never walked through.
+        Int2ObjectHashMap<ExactNumber> needs = new Int2ObjectHashMap<>();
+        ExactNumber rise = new ExactNumber();
+        for (int order : byAge) {
+            if (findRise(next, order, rise)) {
+                needs.computeIfAbsent(orders.accountId(order), id -> new ExactNumber())
+                        .add(rise);
+            }
+        }
+        for (int i = byAge.length - 1; i >= 0; i--) {
+            int accountId = orders.accountId(byAge[i]);
+            if (findRise(next, byAge[i], rise)
+                    && needs.get(accountId)
+                            .isAbove(balances.free(instrument.holders(0).row(accountId)))) {
+                needs.get(accountId).subtract(rise);
+                cancel.accept(byAge[i]);
+            }
+        }
+    }
+
+    private boolean findRise(Contract next, int order, ExactNumber into) {
+        return of(order) > 0
+                && orders.isBuy(order)
+                && next.hold(
+                                        into.set(orders.leavesQty(order)
+                                                / next.units().lotSize()),
+                                        true,
+                                        CountedOrders.limitOf(orders, order)
+                                                / next.units().tickSize())
+                                .add(-of(order))
+                                .signum()
+                        > 0;
     }
 
     /** Counts an order of a snapshot, without an event. */

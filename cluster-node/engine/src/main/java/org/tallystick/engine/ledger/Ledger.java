@@ -149,6 +149,57 @@ public final class Ledger {
         return instrument;
     }
 
+    void mergePool(ClearedInstrument instrument) {
+        transfer(
+                instrument.pool().row,
+                instrument.quote().commonPool().row,
+                instrument.pool().cash(),
+                TransferKind.POOL_MERGE,
+                new LedgerEvents.Cause().set(instrument.id(), NewOrder.ABSENT));
+    }
+
+    /** Removes a closed instrument without orders and positions. */
+    public void remove(ClearedInstrument instrument) {
+        mergePool(instrument);
+        instrument.quote().removePool(instrument.id());
+        balances.remove(instrument.pool().row);
+        positions.remove(instrument.house().row);
+        instruments.remove(instrument.id());
+    }
+
+    /** Whether an account has a position, an unsettled amount or a counted order in any derivative. */
+    public boolean hasPosition(int accountId) {
+        if (hasFunds(accountId)) {
+            for (ClearedInstrument each : instruments.values()) {
+                if (each.positions().has(accountId)) {
+                    return true;
+                }
+            }
+        }
+        return false;
+    }
+
+    /** Whether an account has money, a position, or a transfer in flight. */
+    public boolean hasFunds(int accountId) {
+        int each = ofAccounts.firstOf(accountId);
+        while (each != NONE && balances.isEmpty(each)) {
+            each = balances.next(each);
+        }
+        return each != NONE;
+    }
+
+    /** An account without funds is being closed. */
+    public void forget(int accountId) {
+        if (ofAccounts.firstOf(accountId) != NONE) {
+            ofAccounts.endEmpty(accountId);
+        }
+        assets.values().forEach(asset -> asset.balances().retire(accountId));
+        for (ClearedInstrument each : instruments.values()) {
+            each.positions().retire(accountId);
+            each.holdings.retire(participants.applyAsInt(accountId));
+        }
+    }
+
     /** Whether an account has, or can get, a balance in an asset and in a second one, which may be null. */
     boolean hasRoom(int accountId, Asset asset, Asset second) {
         return ofAccounts.hasRoom(accountId, lacks(accountId, asset) + lacks(accountId, second));

@@ -104,6 +104,32 @@ public final class PaymentReferences {
         put(participantId, reference, reference, bookedNs);
     }
 
+    /** Whether a participant's ranges fit among those of operators, or of traders. */
+    public boolean fitAmong(int participantId, boolean ofOperators) {
+        return ofOperators == isOperator.test(participantId)
+                || (ofOperators ? operators : traders).ranges
+                                + setOf(participantId).size()
+                        <= capacity;
+    }
+
+    /** Runs a change of a participant's roles, and moves its ranges to its new group. */
+    public void regroup(int participantId, Runnable change) {
+        groupOf(participantId).ranges -= setOf(participantId).size();
+        groupOf(participantId).bySize.remove(participantId);
+        change.run();
+        resized(participantId, setOf(participantId).size());
+    }
+
+    /** A participant is being closed. */
+    public void forget(int participantId) {
+        RangeSet set = setOf(participantId);
+        int size = set.size();
+        for (int i = 0; i < size; i++) {
+            set.removeOldest((first, last, usedNs) -> {});
+        }
+        resized(participantId, -size);
+    }
+
     /** Adds the next range of a snapshot; false if no engine can have written it. */
     public boolean restore(int participantId, long first, long last, long lastUsedNs) {
         RangeSet set = setOf(participantId);

@@ -97,6 +97,16 @@ public final class Positions extends ExactTable {
         return (int) (cells[position + OPENING] >> side * Integer.SIZE) > 0;
     }
 
+    /** Restates its lots and those of its orders in another lot size, which divides their quantities. */
+    void convert(int position, long oldLotSize, long lotSize, ExactNumber scratch) {
+        for (int column = LOTS; column <= SELLS; column++) {
+            set(
+                    position,
+                    column,
+                    get(position, column, scratch).multiply(oldLotSize).divide(lotSize));
+        }
+    }
+
     /** 1 for a long, -1 for a short, else 0. */
     int direction(int position) {
         return signum(position, LOTS);

@@ -60,6 +60,13 @@ public class RowIndex {
         count--;
     }
 
+    /** Gives back the page of an id that will not return, if it is empty. */
+    final void retire(int id) {
+        if (id >>> PAGE_BITS < used.length && used[id >>> PAGE_BITS] == 0) {
+            pages[id >>> PAGE_BITS] = null;
+        }
+    }
+
     /** Gives back the memory of an index that is empty for good. */
     final void release() {
         pages = new int[0][];

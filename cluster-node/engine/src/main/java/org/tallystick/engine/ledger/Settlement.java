@@ -141,12 +141,7 @@ public final class Settlement {
         }
         index.release();
         instrument.holdings.release();
-        ledger.transfer(
-                instrument.pool().row,
-                instrument.quote().commonPool().row,
-                instrument.pool().cash(),
-                TransferKind.POOL_MERGE,
-                cause);
+        ledger.mergePool(instrument);
         instrument.prices().isExpired = true;
     }
 

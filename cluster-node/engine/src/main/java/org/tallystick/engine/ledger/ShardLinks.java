@@ -1,5 +1,6 @@
 package org.tallystick.engine.ledger;
 
+import java.util.BitSet;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 import org.tallystick.codecs.MessageLimits;
@@ -35,6 +36,13 @@ public final class ShardLinks {
     /** For reading only. */
     public NavigableMap<Integer, ShardLink> byShard() {
         return links;
+    }
+
+    /** The accounts that transfers in flight will credit. */
+    public BitSet receivers() {
+        BitSet accounts = new BitSet();
+        links.values().forEach(link -> link.underWay().forEach(transfer -> accounts.set(transfer.toAccountId())));
+        return accounts;
     }
 
     /** Links a shard that is not linked yet. */

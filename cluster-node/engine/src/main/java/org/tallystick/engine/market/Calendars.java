@@ -55,8 +55,7 @@ public final class Calendars {
         List<Instrument> followers = followersOf(calendar);
         forgetPast(steps, followers);
         boolean isOneMore = !byName.containsKey(name) && !steps.isEmpty();
-        if (stepCount - before.size() + steps.size() > MessageLimits.MAX_CALENDAR_STEPS
-                || isOneMore && byName.size() == MessageLimits.MAX_CALENDARS) {
+        if (!makeRoom(name, isOneMore ? 1 : 0, steps.size() - before.size())) {
             return Problem.of(RejectReason.BOUND_REACHED);
         }
         stepCount += steps.size() - before.size();
@@ -67,6 +66,38 @@ public final class Calendars {
         followers.forEach(timetable::update);
         due.takeDue();
         return null;
+    }
+
+    /** Removes the other calendars that have ended and that no instrument follows, if that is needed and enough. */
+    private boolean makeRoom(String name, int moreCalendars, int moreSteps) {
+        if (hasRoom(moreCalendars, moreSteps) || !instruments.ids().isSparse()) {
+            return hasRoom(moreCalendars, moreSteps);
+        }
+        NavigableMap<String, TradingCalendar> ended = new TreeMap<>(byName);
+        ended.remove(name);
+        instruments.forEach(each ->
+                ended.remove(each.calendar() == null ? name : each.calendar().name()));
+        ended.values()
+                .removeIf(each -> TradingCalendar.countUpTo(each.steps(), timetable.nowNs())
+                        < each.steps().size());
+        int freed = 0;
+        for (TradingCalendar each : ended.values()) {
+            freed += each.steps().size();
+        }
+        if (!hasRoom(moreCalendars - ended.size(), moreSteps - freed)) {
+            return false;
+        }
+        stepCount -= freed;
+        for (String each : ended.keySet()) {
+            byName.remove(each);
+            events.calendarSet(each, ABSENT, List.of());
+        }
+        return true;
+    }
+
+    private boolean hasRoom(int moreCalendars, int moreSteps) {
+        return byName.size() + moreCalendars <= MessageLimits.MAX_CALENDARS
+                && stepCount + moreSteps <= MessageLimits.MAX_CALENDAR_STEPS;
     }
 
     private static Problem append(List<Step> steps, List<Step> added, long fromNs) {

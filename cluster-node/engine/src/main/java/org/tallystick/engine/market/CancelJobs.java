@@ -115,6 +115,16 @@ public final class CancelJobs {
         return false;
     }
 
+    /** Whether a job names a participant, or one of its accounts or sessions. */
+    public boolean concern(int participantId) {
+        return !byTarget.getOrDefault(participantId, List.of()).isEmpty();
+    }
+
+    /** A participant without jobs was closed. */
+    public void forget(int participantId) {
+        byTarget.remove(participantId);
+    }
+
     boolean involves(int sessionId) {
         for (CancelJob job : turns) {
             if (job.filter.sessionId == sessionId || job.filter.targetSessionId == sessionId) {

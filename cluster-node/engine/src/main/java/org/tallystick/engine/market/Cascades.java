@@ -1,16 +1,16 @@
 package org.tallystick.engine.market;
 
-import java.util.BitSet;
 import org.tallystick.codecs.types.RestateReason;
 import org.tallystick.codecs.types.Standing;
 import org.tallystick.codecs.types.TradingPhase;
 import org.tallystick.engine.book.Orders;
+import org.tallystick.engine.index.IdSet;
 
 /** The end of a transaction: pegs follow, stops are elected and run, trailing stops move; all within the step's budgets. */
 final class Cascades {
     private final LiveOrders live;
     private final ListedInstruments instruments;
-    private final BitSet unsettled;
+    private final IdSet unsettled;
     private final Executions executions;
     private final LinkedOrders links;
     private final Pegs pegs;
@@ -50,9 +50,9 @@ final class Cascades {
     }
 
     void onTimer() {
-        for (int id = 1; id <= instruments.highestId(); id++) {
-            if (instruments.get(id) != null && instruments.get(id).special() != null) {
-                unsettled.set(id);
+        for (int id = instruments.next(0); id != 0; id = instruments.next(id)) {
+            if (instruments.get(id).special() != null) {
+                unsettled.add(id);
             }
         }
         settle(true);
@@ -62,9 +62,9 @@ final class Cascades {
         executions.followPositions();
         workBefore = executions.work();
         electionsLeft = budget;
-        for (int id = unsettled.nextSetBit(0); id >= 0; id = unsettled.nextSetBit(id + 1)) {
+        for (int id = unsettled.next(0); id != 0; id = unsettled.next(id)) {
             Instrument instrument = instruments.get(id);
-            if (!instrument.hasDueOrders()) {
+            if (instrument != null && !instrument.hasDueOrders()) {
                 settle(instrument, isTimer || !instrument.hasCascade());
             }
         }

@@ -29,12 +29,14 @@ public final class Clearing {
     private final ShardLinks shardLinks;
     private final FeeRates feeRates;
     private final Runs runs;
+    private final Listings listings;
     private final MarketEvents events;
 
     /** The handle whose hold is checked next. It is no part of the state. */
     private int nextOrder;
 
-    Clearing(LiveOrders live, FeeRates feeRates, Runs runs, MarketEvents events) {
+    Clearing(LiveOrders live, FeeRates feeRates, Runs runs, Listings listings, MarketEvents events) {
+        this.listings = listings;
         this.live = live;
         this.feeRates = feeRates;
         this.runs = runs;
@@ -78,6 +80,8 @@ public final class Clearing {
     public Problem defineAsset(int id, String symbol, int decimals) {
         Problem problem = Problem.of(instruments.checkNames(id, symbol));
         if (problem == null) {
+            listings.makeRoom(symbol);
+            instruments.ids().add(id);
             events.assetDefined(ledger.addAsset(id, symbol, decimals));
         }
         return problem;
@@ -90,6 +94,7 @@ public final class Clearing {
             problem = ContractRules.check(definition, terms, ledger.assets());
         }
         if (problem == null) {
+            listings.makeRoom(definition.symbol());
             Instrument instrument = instruments.define(definition);
             instrument.cleared(ledger.addInstrument(definition, terms));
             events.instrumentDefined(instrument);
@@ -130,6 +135,7 @@ public final class Clearing {
         if (instruments.checkNames(id, symbol) != RejectReason.NONE || decimals > Instrument.MAX_DECIMALS) {
             throw new IllegalStateException("bad asset " + id);
         }
+        instruments.ids().add(id);
         return ledger.addAsset(id, symbol, decimals);
     }
 
@@ -152,6 +158,9 @@ public final class Clearing {
         for (ClearedInstrument cleared : ledger.instruments().values()) {
             Instrument instrument = instruments.get(cleared.id());
             cleared.restorePhase(instrument.phase() == TradingPhase.CONTINUOUS);
+            if (cleared.prices().isExpired) {
+                instruments.expired().add(instrument);
+            }
             ObjIntConsumer<ClearedInstrument> count =
                     cleared.isDerivative() ? live.counted()::recount : live.holds()::restore;
             instrument.sides().forEach(side -> side.forEachOrder(order -> count.accept(cleared, order)));

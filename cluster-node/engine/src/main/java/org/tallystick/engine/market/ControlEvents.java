@@ -3,7 +3,9 @@ package org.tallystick.engine.market;
 import java.util.List;
 import org.tallystick.codecs.PriceProtection;
 import org.tallystick.engine.request.MassQuote;
+import org.tallystick.engine.request.NextPhase;
 import org.tallystick.engine.request.OrderFilter;
+import org.tallystick.engine.request.Owner;
 import org.tallystick.engine.request.RecentTrade;
 import org.tallystick.engine.request.Step;
 
@@ -43,4 +45,10 @@ public interface ControlEvents {
     default void stepOverridden(Instrument instrument, Step step, long movedToNs) {}
 
     default void nextPhaseSet(Instrument instrument, NextPhase next) {}
+
+    default void instrumentAmended(Instrument instrument, String previousSymbol) {}
+
+    default void instrumentDelisted(Instrument instrument) {}
+
+    default void freezeChanged(Owner owner, boolean isFrozen) {}
 }

@@ -1,8 +1,10 @@
 package org.tallystick.engine.market;
 
 import org.tallystick.codecs.PriceProtection;
+import org.tallystick.codecs.clearing.Contract;
 import org.tallystick.codecs.types.CancelReason;
 import org.tallystick.codecs.types.RejectReason;
+import org.tallystick.codecs.types.Scope;
 import org.tallystick.codecs.types.TraderStatus;
 import org.tallystick.engine.ledger.ClearedInstrument;
 import org.tallystick.engine.request.LimitSetting;
@@ -68,6 +70,25 @@ public final class Controls {
         return null;
     }
 
+    /** Its orders end too: a trade at a bad price would move the money to an accomplice. */
+    public void freeze(Owner owner, int sessionId, int askerId) {
+        blocks.freeze(owner, true);
+        events.freezeChanged(owner, true);
+        cancelAllOf(owner, sessionId, askerId);
+    }
+
+    public Problem unfreeze(Owner owner) {
+        if (jobs.isKilling(owner)) {
+            return Problem.of(RejectReason.WORK_PENDING);
+        }
+        if (owner.scope() == Scope.ACCOUNT && blocks.isFrozen(owner.participantId(), Owner.NO_ID)) {
+            return new Problem(RejectReason.FROZEN, "participantId");
+        }
+        blocks.freeze(owner, false);
+        events.freezeChanged(owner, false);
+        return null;
+    }
+
     public void protect(Instrument instrument, PriceProtection.Settings settings) {
         if (settings.equals(PriceProtection.Settings.NONE)) {
             instrument.unprotect();
@@ -89,11 +110,19 @@ public final class Controls {
 
     public Problem bust(Instrument instrument, long tradeId) {
         RecentTrade trade = new RecentTrade();
-        boolean isKnown = effects.recent().find(tradeId, trade) && trade.instrumentId == instrument.id();
+        boolean isKnown = effects.recent().find(tradeId, trade)
+                && trade.instrumentId == instrument.id()
+                && isOpen(trade.accountIds[0])
+                && isOpen(trade.accountIds[1]);
         if (!isKnown || trade.isBusted) {
             return new Problem(isKnown ? RejectReason.ALREADY_BUSTED : RejectReason.UNKNOWN_TRADE, "tradeId");
         }
         ClearedInstrument cleared = instrument.cleared();
+        if (cleared != null && !(instrument.isOnTick(trade.price) && instrument.isOnLot(trade.quantity))) {
+            return new Problem(
+                    instrument.isOnTick(trade.price) ? RejectReason.QUANTITY_OFF_LOT : RejectReason.PRICE_OFF_TICK,
+                    "tradeId");
+        }
         Problem problem = cleared == null ? null : effects.bookings().checkBust(cleared, trade);
         if (problem != null) {
             return problem;
@@ -106,6 +135,10 @@ public final class Controls {
             effects.bust(cleared, trade);
         }
         return null;
+    }
+
+    private boolean isOpen(int accountId) {
+        return accountId == Contract.HOUSE || live.participantOfAccount(accountId) != 0;
     }
 
     /** Trades busted since the engine was made. It is no part of the state. */

@@ -131,8 +131,8 @@ final class EquilibriumPrice {
             long askPrice = ask == Levels.NONE ? Long.MAX_VALUE : asks.price(ask);
             long bidPrice = bid == Levels.NONE ? Long.MAX_VALUE : bids.price(bid);
             long candidate = Math.min(askPrice, bidPrice);
-            if (isLastPriceAhead && instrument.lastPrice() <= candidate) {
-                candidate = instrument.lastPrice();
+            if (isLastPriceAhead && instrument.lastPriceOnTick() <= candidate) {
+                candidate = instrument.lastPriceOnTick();
                 isLastPriceAhead = false;
             }
             if (ask != Levels.NONE && askPrice == candidate) {

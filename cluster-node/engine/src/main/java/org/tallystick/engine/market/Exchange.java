@@ -20,6 +20,7 @@ import org.tallystick.engine.request.MassCancel;
 import org.tallystick.engine.request.MassQuote;
 import org.tallystick.engine.request.NewOrder;
 import org.tallystick.engine.request.OrderChange;
+import org.tallystick.engine.request.Owner;
 import org.tallystick.engine.request.Problem;
 import org.tallystick.engine.risk.AccountOwners;
 import org.tallystick.engine.risk.Limits;
@@ -59,6 +60,7 @@ public final class Exchange {
     private final Calendars calendars;
     private final Controls controls;
     private final Runs runs;
+    private final Listings listings;
     private final Clearing clearing;
     private final Prefetch prefetch;
     private long stepBudget;
@@ -96,7 +98,8 @@ public final class Exchange {
         controls = new Controls(live, blocks, jobs, effects, events);
         DistressedOrders distressed = new DistressedOrders(live, cancellations, checks.funds(), events);
         runs = new Runs(live, distressed, frequent, phases, calendars, cascades, cancellations.links(), events);
-        clearing = new Clearing(live, effects.bookings().rates(), runs, events);
+        listings = new Listings(live, cancellations, runs, work, timetable, events);
+        clearing = new Clearing(live, effects.bookings().rates(), runs, listings, events);
     }
 
     /** Fixes what a genesis fixes; in clock mode {@code FLOW}, long work is finished within its command. */
@@ -107,17 +110,23 @@ public final class Exchange {
             long maxOpenOrders,
             long maxFillsPerCommand,
             long maxWorkPerStep) {
-        live.begin(shard, maxOpenOrders);
-        instruments.begin(maxInstruments);
+        live.ids().begin(shard);
         effects.tradeIds().begin(shard);
-        executions.begin(maxFillsPerCommand);
         isTimerClock = clockMode != ClockMode.FLOW;
+        timetable.begin(isTimerClock);
+        bound(maxInstruments, maxOpenOrders, maxFillsPerCommand, maxWorkPerStep);
+    }
+
+    /** Sets capacity limits, none of them below its usage. */
+    public void bound(int maxInstruments, long maxOpenOrders, long maxFillsPerCommand, long maxWorkPerStep) {
+        live.shares().bound(maxOpenOrders);
+        listings.bound(maxInstruments);
+        executions.begin(maxFillsPerCommand);
         stepBudget = isTimerClock ? maxWorkPerStep : Long.MAX_VALUE;
         work.bound(stepBudget);
         cascades.bound(stepBudget);
         jobs.bound(stepBudget);
         steps.bound(stepBudget);
-        timetable.begin(isTimerClock);
         newOrders.maxFollowers = maxWorkPerStep;
         phases.begin(maxWorkPerStep);
     }
@@ -224,6 +233,10 @@ public final class Exchange {
         return clearing;
     }
 
+    public Listings listings() {
+        return listings;
+    }
+
     public TradingPhases phases() {
         return phases;
     }
@@ -246,6 +259,10 @@ public final class Exchange {
         return live.sessions().first(sessionId) != Orders.NONE || work.involves(sessionId) || jobs.involves(sessionId);
     }
 
+    public boolean isMassCancelPending(int accountId) {
+        return work.isMassCancelPending(accountId);
+    }
+
     /** Whether a session has limits or a block of its own. */
     public boolean isSessionRestricted(int sessionId) {
         return limits().hasSession(sessionId) || blocks.statusOf(Scope.SESSION, sessionId) != TraderStatus.ACTIVE;
@@ -253,7 +270,7 @@ public final class Exchange {
 
     /** A session is removed, and its limits and its block with it. */
     public void forgetSession(int sessionId) {
-        limits().forgetSession(sessionId);
+        limits().forget(new Owner(Owner.NO_ID, Owner.NO_ID, sessionId));
         blocks.forgetSession(sessionId);
     }
 
@@ -369,6 +386,7 @@ public final class Exchange {
     public RejectReason defineInstrument(InstrumentDefinition definition) {
         RejectReason reason = instruments.check(definition);
         if (reason == NONE) {
+            listings.makeRoom(definition.symbol());
             events.instrumentDefined(instruments.define(definition));
         }
         return reason;
@@ -426,6 +444,11 @@ public final class Exchange {
 
     public int openOrders() {
         return live.orders().liveCount();
+    }
+
+    /** What counts against {@code maxOpenOrders}: live orders, and their earlier ids. */
+    public long orderUsage() {
+        return (long) openOrders() + live.oldIds();
     }
 
     /** Number of the client order ids that live orders have given up. */

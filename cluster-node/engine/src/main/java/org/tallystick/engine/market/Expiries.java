@@ -76,4 +76,11 @@ final class Expiries {
             update(instrument);
         }
     }
+
+    void forget(Instrument delisted) {
+        postponed.removeInt(delisted.id());
+        if (delisted.special() != null) {
+            delisted.special().expiries.release();
+        }
+    }
 }

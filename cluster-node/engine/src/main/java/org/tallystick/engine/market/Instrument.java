@@ -1,7 +1,6 @@
 package org.tallystick.engine.market;
 
 import java.util.ArrayList;
-import java.util.BitSet;
 import java.util.List;
 import java.util.function.LongConsumer;
 import org.tallystick.codecs.CallPhases;
@@ -15,24 +14,25 @@ import org.tallystick.engine.book.Divisor;
 import org.tallystick.engine.book.Levels;
 import org.tallystick.engine.book.OrderBook;
 import org.tallystick.engine.book.Orders;
+import org.tallystick.engine.index.IdSet;
 import org.tallystick.engine.ledger.ClearedInstrument;
 import org.tallystick.engine.request.InstrumentDefinition;
 import org.tallystick.engine.risk.Amounts;
 
-/** An instrument: its definition, which never changes, its trading state, and its book. */
+/** An instrument: its definition, its trading state, and its book. */
 public final class Instrument {
     /** No price: a market order's limit, the last price before the first trade, an auction that would trade nothing. */
     public static final long NO_PRICE = Orders.NO_PRICE;
 
     public static final int MAX_DECIMALS = 18;
 
-    private final InstrumentDefinition definition;
-    private final Divisor tick;
-    private final Divisor lot;
     private final int id;
-    private final long mostTicks;
-    private final long leastLots;
-    private final long mostLots;
+    private InstrumentDefinition definition;
+    private Divisor tick;
+    private Divisor lot;
+    private long mostTicks;
+    private long leastLots;
+    private long mostLots;
 
     private TradingPhase phase = TradingPhase.CLOSED;
     private long lastPrice = NO_PRICE;
@@ -66,18 +66,23 @@ public final class Instrument {
     private final List<BookSide> sides = new ArrayList<>();
 
     /** Ids of the instruments that this transaction has to settle. */
-    private final BitSet unsettled;
+    private final IdSet unsettled;
 
-    Instrument(InstrumentDefinition definition, OrderBook book, BitSet unsettled) {
+    Instrument(InstrumentDefinition definition, OrderBook book, IdSet unsettled) {
         this.unsettled = unsettled;
         sides.add(book.bids());
         sides.add(book.asks());
-        this.definition = definition;
-        this.tick = new Divisor(definition.tickSize());
-        this.lot = new Divisor(definition.lotSize());
         this.book = book;
         id = definition.id();
         amounts = new Amounts(definition.priceDecimals(), definition.qtyDecimals());
+        define(definition);
+    }
+
+    /** The id and the decimals stay. */
+    void define(InstrumentDefinition terms) {
+        definition = terms;
+        tick = new Divisor(terms.tickSize());
+        lot = new Divisor(terms.lotSize());
         mostTicks = Long.MAX_VALUE / definition.tickSize();
         leastLots = definition.minQty() / definition.lotSize();
         mostLots = definition.maxQty() / definition.lotSize();
@@ -116,6 +121,11 @@ public final class Instrument {
 
     public long lastPrice() {
         return lastPrice;
+    }
+
+    /** The last trade may be from before a new tick size. */
+    long lastPriceOnTick() {
+        return definition.nearestPrice(lastPrice);
     }
 
     OrderBook book() {
@@ -188,7 +198,7 @@ public final class Instrument {
     public PriceProtection openProtection() {
         if (protection == null) {
             protection = new PriceProtection(definition.tickSize());
-            protection.references(lastPrice, lastPrice);
+            protection.references(lastPriceOnTick(), lastPriceOnTick());
         }
         return protection;
     }
@@ -257,7 +267,7 @@ public final class Instrument {
         auctionChanged = true;
         if (special != null) {
             special.isBookChanged = true;
-            unsettled.set(id());
+            unsettled.add(id());
         }
     }
 

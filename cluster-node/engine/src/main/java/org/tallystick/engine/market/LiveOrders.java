@@ -65,11 +65,6 @@ final class LiveOrders {
         this.indexSeed = indexSeed;
     }
 
-    void begin(int shard, long maxOpenOrders) {
-        ids.begin(shard);
-        shares.bound(maxOpenOrders);
-    }
-
     /** Sets who must hear of live orders that end. */
     void departures(PendingWork departures) {
         this.departures = departures;
@@ -85,6 +80,7 @@ final class LiveOrders {
         shares.shares().follow(rules);
         shares.update();
         ledger.follow(rules);
+        instruments.ids().follow(rules);
     }
 
     EngineClock clock() {

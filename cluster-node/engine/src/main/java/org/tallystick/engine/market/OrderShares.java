@@ -138,6 +138,11 @@ final class OrderShares {
         return counts;
     }
 
+    void forget(Instrument delisted) {
+        byInstrument.remove(delisted.id());
+        isCounting = !byInstrument.isEmpty();
+    }
+
     /** An order has begun or ended. */
     void countOrder(int order, int change) {
         if (isCounting) {

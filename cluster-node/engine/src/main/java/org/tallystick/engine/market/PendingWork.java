@@ -134,6 +134,13 @@ final class PendingWork {
         }
     }
 
+    /** The instrument has no orders left. */
+    void forget(Instrument delisted) {
+        if (delisted.isExpiring()) {
+            queue.removeIf(work -> work instanceof DayOrderExpiry && work.scope.instrumentId == delisted.id());
+        }
+    }
+
     boolean involves(int sessionId) {
         for (LongWork work : queue) {
             if (work.scope.sessionId == sessionId) {

@@ -77,7 +77,7 @@ public final class PreTradeChecks {
     private boolean hasChecks(Instrument instrument) {
         return instrument.cleared() != null
                 || checks.length > 0
-                || blocks.count() > 0
+                || !blocks.isEmpty()
                 || !limits.isEmpty()
                 || instrument.protection() != null;
     }
@@ -145,7 +145,7 @@ public final class PreTradeChecks {
     private boolean isUnhindered(int accountId, Instrument instrument, int side, long price) {
         PriceProtection protection = instrument.protection();
         return checks.length == 0
-                && (blocks.count() == 0 || !blocks.concern(live.participantOfAccount(accountId)))
+                && (blocks.isEmpty() || !blocks.concern(live.participantOfAccount(accountId)))
                 && (protection == null || protection.isInCollar(side == 0, price));
     }
 
@@ -210,7 +210,7 @@ public final class PreTradeChecks {
         Instrument instrument = live.instruments().of(order);
         candidate.price = price;
         candidate.quantity = quantity;
-        if (checks.length == 0 && blocks.count() == 0 && instrument.cleared() == null) {
+        if (checks.length == 0 && blocks.isEmpty() && instrument.cleared() == null) {
             return null;
         }
         describeLive(order, orders.sessionId(order));

@@ -1,6 +1,5 @@
 package org.tallystick.engine.market;
 
-import java.util.BitSet;
 import org.tallystick.codecs.clearing.Contract;
 import org.tallystick.codecs.clearing.ExactNumber;
 import org.tallystick.codecs.clearing.MarginTerms;
@@ -13,6 +12,7 @@ import org.tallystick.codecs.types.TimeInForce;
 import org.tallystick.codecs.types.TradingPhase;
 import org.tallystick.engine.book.OrderBook;
 import org.tallystick.engine.index.DueHeap;
+import org.tallystick.engine.index.IdSet;
 import org.tallystick.engine.ledger.ClearedInstrument;
 import org.tallystick.engine.ledger.ContractRules;
 import org.tallystick.engine.ledger.Liquidations;
@@ -40,7 +40,7 @@ public final class Runs {
     private final Cascades cascades;
     private final MarketEvents events;
     private final NewOrder[] houseOrders = NewOrder.bySide();
-    private final BitSet due = new BitSet();
+    private final IdSet due = new IdSet();
     private final ExactNumber scratch = new ExactNumber();
     private long count;
     private long closeOuts;
@@ -146,10 +146,16 @@ public final class Runs {
         }
         cleared.replaceTerms(terms);
         events.marginTermsSet(cleared);
+        applyTerms(instrument);
+        return null;
+    }
+
+    /** Brings margins and stresses up to date with a new contract. */
+    void applyTerms(Instrument instrument) {
+        ClearedInstrument cleared = instrument.cleared();
         if (cleared.hasMark()) {
             run(instrument, cleared.withinBand(cleared.prices().mark), MarkKind.TERMS, NewOrder.ABSENT);
         }
-        return null;
     }
 
     /** The first step of the upgrade that brings cover. All derivatives take it before any order or balance changes. */
@@ -193,7 +199,7 @@ public final class Runs {
         return null;
     }
 
-    private static Problem checkPrice(Instrument instrument, long price) {
+    static Problem checkPrice(Instrument instrument, long price) {
         RejectReason reason = instrument.checkPrice(price);
         if (reason == RejectReason.PRICE_OFF_TICK) {
             return new Problem(reason, PRICE, instrument.definition().tickSize());
@@ -215,10 +221,10 @@ public final class Runs {
 
     void takeTimedMarks(long nowNs) {
         while (timedMarks.isDue(nowNs)) {
-            due.set(timedMarks.first());
+            due.add(timedMarks.first());
             timedMarks.remove(timedMarks.first());
         }
-        for (int id = due.nextSetBit(0); id >= 0; id = due.nextSetBit(id + 1)) {
+        for (int id = due.next(0); id != 0; id = due.next(id)) {
             Instrument instrument = live.instruments().get(id);
             if (instrument.hasDueOrders() || instrument.phase() != TradingPhase.CONTINUOUS) {
                 instrument.cleared().scheduleMark();
@@ -314,12 +320,18 @@ public final class Runs {
         settlement.settle(cleared);
         settlement.expire(cleared);
         count++;
+        live.instruments().expired().add(instrument);
+        close(instrument);
+        return null;
+    }
+
+    /** Closes an instrument without orders, so that no schedule opens it again. */
+    void close(Instrument instrument) {
         if (instrument.calendar() != null) {
             calendars.follow(instrument, "");
         }
         if (instrument.phase() != TradingPhase.CLOSED) {
             phases.override(instrument, TradingPhase.CLOSED);
         }
-        return null;
     }
 }

@@ -5,6 +5,7 @@ import static org.tallystick.engine.request.NewOrder.ABSENT;
 import org.tallystick.codecs.CallPhases;
 import org.tallystick.codecs.types.PhaseReason;
 import org.tallystick.codecs.types.TradingPhase;
+import org.tallystick.engine.request.NextPhase;
 import org.tallystick.engine.request.Owner;
 import org.tallystick.engine.request.Step;
 

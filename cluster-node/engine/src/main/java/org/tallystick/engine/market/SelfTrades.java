@@ -35,7 +35,11 @@ public final class SelfTrades {
     }
 
     public void defaultOf(int participantId, SelfTradePrevention mode) {
-        defaults.put(participantId, mode);
+        if (mode == AT_FIRST) {
+            defaults.remove(participantId);
+        } else {
+            defaults.put(participantId, mode);
+        }
     }
 
     boolean haveOneOwner(int order, int other) {

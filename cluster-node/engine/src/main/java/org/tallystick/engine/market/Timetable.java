@@ -3,6 +3,7 @@ package org.tallystick.engine.market;
 import java.util.BitSet;
 import org.tallystick.engine.index.DueHeap;
 import org.tallystick.engine.request.EngineClock;
+import org.tallystick.engine.request.NextPhase;
 import org.tallystick.engine.request.Step;
 
 /** Knows which instrument's {@link Schedule} is due next, and tells when a schedule changes. */
@@ -89,6 +90,10 @@ final class Timetable {
     void setAside(Instrument instrument) {
         due.remove(instrument.id());
         waiting.set(instrument.id());
+    }
+
+    void forget(Instrument delisted) {
+        waiting.clear(delisted.id());
     }
 
     void resume() {

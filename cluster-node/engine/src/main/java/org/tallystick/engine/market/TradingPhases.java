@@ -265,10 +265,11 @@ public final class TradingPhases {
             return;
         }
         long budget = indicativeBudget;
-        int first = (int) (firing % highest);
-        for (int i = 0; i < highest && budget > 0; i++) {
-            Instrument instrument = instruments.get((first + i) % highest + 1);
-            if (instrument != null && instrument.auctionChanged() && instrument.isCall()) {
+        int id = instruments.turnOf(firing);
+        for (int left = instruments.count(); left > 0 && budget > 0; left--) {
+            id = instruments.next(id == highest ? 0 : id);
+            Instrument instrument = instruments.get(id);
+            if (instrument.auctionChanged() && instrument.isCall()) {
                 auction.find(instrument);
                 budget -= auction.cost();
                 if (instrument.indicative(auction.price, auction.volume, auction.surplus)) {

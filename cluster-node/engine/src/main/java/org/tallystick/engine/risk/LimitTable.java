@@ -13,6 +13,7 @@ import org.tallystick.engine.request.Owner;
 /** Finds the {@link LimitSet}s of participants, accounts and sessions. */
 final class LimitTable {
     private static final int INSTRUMENT_BITS = 20;
+    private static final int OWNER_BITS = 33;
 
     /** The sets of one owner. */
     static final class Sets {
@@ -40,6 +41,10 @@ final class LimitTable {
     private Sets[] participants = {};
     private Sets[] accounts = {};
     private final Int2ObjectHashMap<Sets> sessions = new Int2ObjectHashMap<>();
+
+    /** The sets that name an instrument, by that and then by owner. */
+    private final NavigableMap<Long, LimitSet> byInstrument = new TreeMap<>();
+
     private int count;
 
     /** Orders the sets of one participant by scope, owner and instrument. */
@@ -111,6 +116,7 @@ final class LimitTable {
         } else {
             sets.byInstrument = sets.byInstrument == null ? new Int2ObjectHashMap<>() : sets.byInstrument;
             sets.byInstrument.put(instrumentId, set);
+            byInstrument.put(placeOf(set), set);
         }
         count++;
         return set;
@@ -124,6 +130,7 @@ final class LimitTable {
         } else {
             sets.byInstrument.remove(set.instrumentId());
             sets.byInstrument.compact();
+            byInstrument.remove(placeOf(set));
             sets.byInstrument = sets.byInstrument.isEmpty() ? null : sets.byInstrument;
         }
         if (sets.isEmpty() && owner.scope() != Scope.PARTICIPANT) {
@@ -137,10 +144,20 @@ final class LimitTable {
         count--;
     }
 
-    /** The sets of one session. */
-    List<LimitSet> ofSession(int sessionId) {
+    private static long placeOf(LimitSet set) {
+        return (long) set.instrumentId() << OWNER_BITS
+                | Owner.key(set.owner().scope(), set.owner().id());
+    }
+
+    List<LimitSet> ofInstrument(long id) {
+        return new ArrayList<>(
+                byInstrument.subMap(id << OWNER_BITS, id + 1 << OWNER_BITS).values());
+    }
+
+    /** An owner's own sets. */
+    List<LimitSet> ofOwner(Owner owner) {
         List<LimitSet> found = new ArrayList<>();
-        Sets sets = session(sessionId);
+        Sets sets = setsOf(owner);
         if (sets != null && sets.general != null) {
             found.add(sets.general);
         }

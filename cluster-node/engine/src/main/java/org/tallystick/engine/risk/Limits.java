@@ -1,6 +1,7 @@
 package org.tallystick.engine.risk;
 
 import java.util.Arrays;
+import java.util.List;
 import java.util.NavigableMap;
 import java.util.function.IntConsumer;
 import org.tallystick.codecs.MessageLimits;
@@ -168,8 +169,16 @@ public final class Limits implements OrderCheck {
         return table.session(sessionId) != null;
     }
 
-    public void forgetSession(int sessionId) {
-        for (LimitSet set : table.ofSession(sessionId)) {
+    public void forget(Owner owner) {
+        remove(table.ofOwner(owner));
+    }
+
+    public void forgetInstrument(int instrumentId) {
+        remove(table.ofInstrument(instrumentId));
+    }
+
+    private void remove(List<LimitSet> sets) {
+        for (LimitSet set : sets) {
             table.settle(set.owner().participantId());
             table.remove(set);
         }

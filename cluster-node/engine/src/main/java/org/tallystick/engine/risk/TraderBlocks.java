@@ -11,9 +11,10 @@ import org.tallystick.codecs.types.Scope;
 import org.tallystick.codecs.types.TraderStatus;
 import org.tallystick.engine.request.Owner;
 
-/** Who is blocked or killed, and the check that follows from it. */
+/** Who is blocked, killed or frozen, and the check that follows from it. */
 public final class TraderBlocks implements OrderCheck {
     private static final Refusal BLOCKED = new Refusal(RejectReason.BLOCKED, CancelReason.KILLED);
+    private static final Refusal FROZEN = new Refusal(RejectReason.FROZEN, CancelReason.KILLED);
     private static final int OWNER_BITS = 33;
 
     public record Block(Owner owner, TraderStatus status) {}
@@ -27,13 +28,23 @@ public final class TraderBlocks implements OrderCheck {
     /** The participants that have any, so that the orders of all others pass at once. */
     private final BitSet participants = new BitSet();
 
+    /** In the same order as the blocks. */
+    private final NavigableMap<Long, Owner> freezes = new TreeMap<>();
+
+    private final BitSet frozenParticipants = new BitSet();
+    private final BitSet frozenAccounts = new BitSet();
+
     private int killed;
+
+    public boolean isEmpty() {
+        return participants.isEmpty();
+    }
 
     public int count() {
         return byOwner.size();
     }
 
-    /** Whether a participant, or one of its accounts or sessions, is blocked. */
+    /** Whether a participant, or one of its accounts or sessions, is blocked or frozen. */
     public boolean concern(int participantId) {
         return participants.get(participantId);
     }
@@ -61,8 +72,37 @@ public final class TraderBlocks implements OrderCheck {
             byOwner.put(key, block);
             inOrder.put(place, block);
         }
+        review(owner.participantId());
+    }
+
+    private void review(int participantId) {
         participants.set(
-                owner.participantId(), from(owner.participantId(), 0).iterator().hasNext());
+                participantId,
+                !from(participantId, 0).isEmpty()
+                        || !freezesFrom(participantId, 0).isEmpty());
+    }
+
+    /** The owner is a participant or an account. A freeze is independent of any block. */
+    public void freeze(Owner owner, boolean isFrozen) {
+        freezes.compute(
+                placeOf(owner.participantId()) + Owner.key(owner.scope(), owner.id()),
+                (place, before) -> isFrozen ? owner : null);
+        (owner.scope() == Scope.ACCOUNT ? frozenAccounts : frozenParticipants).set(owner.id(), isFrozen);
+        review(owner.participantId());
+    }
+
+    /** The account may be absent. */
+    public boolean isFrozen(int participantId, int accountId) {
+        return frozenParticipants.get(participantId) || accountId > 0 && frozenAccounts.get(accountId);
+    }
+
+    public Collection<Owner> freezes() {
+        return freezes.values();
+    }
+
+    /** As {@link #from}. */
+    public Collection<Owner> freezesFrom(int participantId, long key) {
+        return part(freezes, participantId, key);
     }
 
     private static long placeOf(int participantId) {
@@ -71,8 +111,12 @@ public final class TraderBlocks implements OrderCheck {
 
     /** The blocks of a participant, its accounts and its sessions, from an {@link Owner#key} on. */
     public Collection<Block> from(int participantId, long key) {
+        return part(inOrder, participantId, key);
+    }
+
+    private static <T> Collection<T> part(NavigableMap<Long, T> all, int participantId, long key) {
         long first = placeOf(participantId) + Math.min(key, placeOf(1));
-        return inOrder.subMap(first, placeOf(participantId + 1)).values();
+        return all.subMap(first, placeOf(participantId + 1)).values();
     }
 
     public Collection<Block> all() {
@@ -89,6 +133,10 @@ public final class TraderBlocks implements OrderCheck {
     /** A request is refused by any block. An order that the exchange moves is cancelled only by a kill. */
     @Override
     public Refusal check(OrderCandidate order) {
+        if (isFrozen(order.participantId, order.accountId)) {
+            order.breach.clear();
+            return FROZEN;
+        }
         boolean isRefused = concern(order.participantId)
                 && (refuses(Scope.PARTICIPANT, order.participantId, order)
                         || refuses(Scope.ACCOUNT, order.accountId, order)

@@ -4,15 +4,17 @@ import java.util.Arrays;
 import java.util.function.Function;
 import org.agrona.collections.Int2ObjectHashMap;
 import org.agrona.collections.IntArrayList;
+import org.tallystick.codecs.MessageLimits;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.engine.book.HandleTable;
 import org.tallystick.engine.book.Rows;
 import org.tallystick.engine.book.SideTable;
+import org.tallystick.engine.index.IdRegistry;
 import org.tallystick.engine.index.SortedRows;
 
 /**
- * The accounts of all participants. The operator chooses the numbers; an account is defined once and stays as it is.
- * Its name is unique among those of its participant; the anonymous account's is empty.
+ * The accounts of all participants. The operator chooses the numbers.
+ * A name is unique among those of its participant; the anonymous account's is empty.
  */
 public final class Accounts {
     private static final int FIRST_CAPACITY = 16;
@@ -25,7 +27,7 @@ public final class Accounts {
 
     private static final int COLUMNS = NAME + NameRules.MAX_LENGTH / Long.BYTES;
 
-    private final int bound;
+    private final IdRegistry ids;
     private final Participants participants;
     private final SideTable table = new SideTable(COLUMNS);
     private final HandleTable rowsByName;
@@ -37,8 +39,8 @@ public final class Accounts {
     private int[] rows = new int[FIRST_CAPACITY];
     private int[] owners = new int[FIRST_CAPACITY];
 
-    private int count;
-    private int lastId;
+    /** Rows that were ever in use. A free one has no participant. */
+    private int rowCount;
 
     /** Reads accounts by ascending id. */
     static final class Cursor {
@@ -56,7 +58,10 @@ public final class Accounts {
         /** Sorts a little; false once {@link #next} may be called. */
         boolean sort() {
             if (sorted == null) {
-                sorted = new SortedRows(count, row -> SortedRows.key(0, (int) rows.get(row, IDS)));
+                sorted = new SortedRows(
+                        count,
+                        row -> SortedRows.key(
+                                0, rows.get(row, IDS) >> Integer.SIZE > 0 ? (int) rows.get(row, IDS) : -1));
             }
             return sorted.scan();
         }
@@ -80,9 +85,9 @@ public final class Accounts {
         }
     }
 
-    /** Creates a registry without accounts; no account has a number above the bound. No result depends on the seed. */
+    /** Creates a registry without accounts. No result depends on the seed. */
     public Accounts(int bound, Participants participants, long indexSeed) {
-        this.bound = bound;
+        ids = new IdRegistry(bound, MessageLimits.MAX_ACCOUNTS);
         this.participants = participants;
         rowsByName = new HandleTable(indexSeed);
     }
@@ -95,7 +100,7 @@ public final class Accounts {
         if (!NameRules.isNameOrEmpty(name)) {
             return RejectReason.BAD_TEXT;
         }
-        if (id > bound) {
+        if (ids.isTooHigh(id)) {
             return RejectReason.BOUND_REACHED;
         }
         if (participants.get(participantId) == null) {
@@ -104,13 +109,33 @@ public final class Accounts {
         if (has(id) || find(participantId, name) != 0) {
             return RejectReason.DUPLICATE_ID;
         }
-        add(id, participantId, name);
-        return RejectReason.NONE;
+        RejectReason reason = ids.checkRoom(id, 0);
+        if (reason == RejectReason.NONE) {
+            add(id, participantId, name);
+        }
+        return reason;
+    }
+
+    public IdRegistry ids() {
+        return ids;
+    }
+
+    /** Removes an account to which nothing else in the state refers. */
+    public void remove(int id) {
+        IntArrayList own = byParticipant.get(owners[id]);
+        own.removeAt(placeAfter(own, id) - 1);
+        if (own.isEmpty()) {
+            byParticipant.remove(owners[id]);
+        }
+        rowsByName.remove(rows[id]);
+        table.free(rows[id]);
+        owners[id] = 0;
+        ids.retire(id);
     }
 
     private void add(int id, int participantId, String name) {
         if (id >= rows.length) {
-            int capacity = (int) Math.min(Math.max(rows.length * 2L, id + 1L), bound + 1L);
+            int capacity = 2 * Integer.highestOneBit(id);
             rows = Arrays.copyOf(rows, capacity);
             owners = Arrays.copyOf(owners, capacity);
         }
@@ -124,8 +149,8 @@ public final class Accounts {
         rowsByName.insert(hash(participantId, name), row);
         IntArrayList own = byParticipant.computeIfAbsent(participantId, key -> new IntArrayList());
         own.addInt(placeAfter(own, id), id);
-        count++;
-        lastId = Math.max(lastId, id);
+        ids.add(id);
+        rowCount = Math.max(rowCount, row + 1);
     }
 
     private static long word(String name, int column) {
@@ -198,7 +223,7 @@ public final class Accounts {
 
     /** Reads the accounts as they are now from the copy that a function makes of their table. */
     Cursor cursor(Function<SideTable, Rows> copier) {
-        return new Cursor(copier.apply(table), count);
+        return new Cursor(copier.apply(table), rowCount);
     }
 
     /** Bytes that such a copy takes. */
@@ -214,11 +239,7 @@ public final class Accounts {
     /** The next greater id among the accounts of a participant, or of all for 0; 0 where there is none. */
     public int next(int participantId, int accountId) {
         if (participantId == 0) {
-            int id = accountId + 1;
-            while (id <= lastId && owners[id] == 0) {
-                id++;
-            }
-            return id <= lastId ? id : 0;
+            return ids.next(accountId);
         }
         IntArrayList own = byParticipant.get(participantId);
         int place = own == null ? 0 : placeAfter(own, accountId);
@@ -240,11 +261,11 @@ public final class Accounts {
     }
 
     public int count() {
-        return count;
+        return ids.count();
     }
 
     /** No account has a number above this one, the greatest defined. */
     public int lastId() {
-        return lastId;
+        return ids.last();
     }
 }

@@ -86,6 +86,10 @@ record Attachments(
         if (!NameRules.isName(participantName) || !NameRules.isName(sessionName)) {
             return RejectReason.BAD_TEXT;
         }
+        return checkAccess(connection, participantName);
+    }
+
+    private RejectReason checkAccess(Connection connection, String participantName) {
         Participant participant = participants.byName(participantName);
         if (connection.proof == null && connections.keys().countOf(participantName) > 0) {
             return RejectReason.KEY_REQUIRED;
@@ -94,9 +98,7 @@ record Attachments(
             return participant == null ? RejectReason.UNKNOWN_PARTICIPANT : RejectReason.NONE;
         }
         Participant gateway = participants.byName(connection.principal());
-        return gateway != null && participant != null && gateway.represents(participant.id())
-                ? RejectReason.NONE
-                : RejectReason.NOT_AUTHORIZED;
+        return gateway != null && gateway.represents(participant) ? RejectReason.NONE : RejectReason.NOT_AUTHORIZED;
     }
 
     private static boolean mayNegotiate(Session session, long connectionId, long attachId, long token) {
@@ -213,6 +215,30 @@ record Attachments(
         detach(session, TerminationReason.FINISHED);
         replies.terminate(connectionId, session.id(), TerminationReason.FINISHED);
         windows.onTerminated(session);
+    }
+
+    /** Takes a session from the connections that may no longer act for its participant, or from all. */
+    void review(Session session, boolean endsAll) {
+        long attached = session.connectionId();
+        if (session.isAttached() && (endsAll || !mayAct(attached, session))) {
+            detach(session, TerminationReason.ACCESS_ENDED);
+            replies.terminate(attached, session.id(), TerminationReason.ACCESS_ENDED);
+            if (!endsAll) {
+                windows.onConnectionLost(session);
+            }
+        }
+        long negotiated = session.negotiatedConnectionId;
+        if (negotiated != Session.NO_CONNECTION && (endsAll || !mayAct(negotiated, session))) {
+            session.negotiatedConnectionId = Session.NO_CONNECTION;
+            unlinkUnlessOn(session, negotiated);
+        }
+    }
+
+    private boolean mayAct(long connectionId, Session session) {
+        return checkAccess(
+                        connections.get(connectionId),
+                        participants.get(session.participantId()).name())
+                == RejectReason.NONE;
     }
 
     void onClose(long connectionId) {

@@ -25,6 +25,9 @@ final class Connection {
     /** Whether its key may act for any participant. */
     boolean isOperatorAdmin;
 
+    /** What its node has stated for the capacity limits in force, or null. */
+    NodeMemory memory;
+
     Connection(long id, String principal) {
         this.id = id;
         this.principal = principal;

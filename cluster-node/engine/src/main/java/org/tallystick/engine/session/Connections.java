@@ -1,7 +1,9 @@
 package org.tallystick.engine.session;
 
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.List;
 import java.util.function.Predicate;
 import org.agrona.DirectBuffer;
 import org.tallystick.codecs.MessageLimits;
@@ -183,6 +185,37 @@ public final class Connections {
             }
         }
         return ready.cardinality() >= members;
+    }
+
+    /** Keeps a statement for as long as its connection is open, which is a node's. */
+    public void state(NodeMemory memory) {
+        get(memory.connectionId()).memory = memory;
+    }
+
+    /** The statements in force, oldest connection first. */
+    public List<NodeMemory> memories() {
+        List<NodeMemory> stated = new ArrayList<>();
+        for (int i = 0; i < count; i++) {
+            if (inOrder[i].memory != null) {
+                stated.add(inOrder[i].memory);
+            }
+        }
+        return stated;
+    }
+
+    /** The statement on a member's newest connection, or null. An older one may be from before a restart. */
+    public NodeMemory memoryOf(int memberId) {
+        int i = count - 1;
+        while (i >= 0 && inOrder[i].memberId() != memberId) {
+            i--;
+        }
+        return i < 0 ? null : inOrder[i].memory;
+    }
+
+    public void forgetMemories() {
+        for (int i = 0; i < count; i++) {
+            inOrder[i].memory = null;
+        }
     }
 
     /** How many of the connections that are known have such a principal. */

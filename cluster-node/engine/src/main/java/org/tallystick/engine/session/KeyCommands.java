@@ -1,5 +1,6 @@
 package org.tallystick.engine.session;
 
+import java.util.Iterator;
 import org.agrona.DirectBuffer;
 import org.tallystick.codecs.MessageLimits;
 import org.tallystick.codecs.Rules;
@@ -58,7 +59,7 @@ public record KeyCommands(
     public void register(Session session, KeyRegistrationDecoder message) {
         Participant owner = participants.byName(message.participant());
         RegisteredKey known = keys().find(message.publicKey());
-        int id = known == null ? keys().count() + 1 : known.id();
+        int id = known == null ? keys().nextId() : known.id();
         RegisteredKey key = new RegisteredKey(
                 id,
                 owner,
@@ -91,12 +92,13 @@ public record KeyCommands(
         if (known != null) {
             return known.equals(key) ? RejectReason.NONE : RejectReason.DUPLICATE_ID;
         }
-        if (!sender.isOperatorAdmin && !hasRoomFor(key.ownerName())) {
+        if (!hasRoom(sender, key) && findForgettable(sender, key) == null) {
             return RejectReason.BOUND_REACHED;
         }
-        int live = keys().count(other -> !other.isRevoked()
-                && other.owner() == key.owner()
-                && other.client().equals(key.client()));
+        int live = keys().select(other -> !other.isRevoked()
+                        && other.owner() == key.owner()
+                        && other.client().equals(key.client()))
+                .size();
         return live < MessageLimits.MAX_LIVE_KEYS_PER_CLIENT ? RejectReason.NONE : RejectReason.TOO_MANY_KEYS;
     }
 
@@ -105,17 +107,46 @@ public record KeyCommands(
         return sender.has(KeyRole.TRADE) || sender.has(KeyRole.VIEW) ? sender.roles | KeyRole.READ.bit() : sender.roles;
     }
 
-    private boolean hasRoomFor(String owner) {
-        int own = keys().countOf(owner);
-        return own < MessageLimits.MAX_OWN_KEYS
-                && connections.shares().allows(MessageLimits.MAX_KEYS, keys().count(), own, 1);
+    private boolean hasRoom(Connection sender, RegisteredKey key) {
+        int own = keys().countOf(key.ownerName());
+        return sender.isOperatorAdmin
+                ? keys().count() < MessageLimits.MAX_KEYS
+                : own < MessageLimits.MAX_OWN_KEYS
+                        && connections.shares().allows(MessageLimits.MAX_KEYS, keys().count(), own, 1);
+    }
+
+    /** The revoked key that makes room for a new one, or null. A participant's last key stays, because it keeps its bare name out. */
+    private RegisteredKey findForgettable(Connection sender, RegisteredKey added) {
+        if (!participants.ids().isSparse()) {
+            return null;
+        }
+        boolean mustBeOwn = !sender.isOperatorAdmin && keys().countOf(added.ownerName()) >= MessageLimits.MAX_OWN_KEYS;
+        RegisteredKey lastResort = null;
+        for (RegisteredKey key : keys().from(1)) {
+            if (key.isRevoked()
+                    && (!mustBeOwn || key.ownerId() == added.ownerId())
+                    && keys().countOf(key.ownerName()) != 1) {
+                if (!mayBeBootstrap(key)) {
+                    return key;
+                }
+                lastResort = key;
+            }
+        }
+        return sender.isOperatorAdmin ? lastResort : null;
+    }
+
+    /** A node that still trusts a bootstrap key would accept it again once the state forgets it. */
+    boolean mayBeBootstrap(RegisteredKey key) {
+        return key.owner() == null
+                || key.owner().has(Participant.OPERATOR)
+                || participants.formerOperators().get(key.ownerId());
     }
 
     /** A key that the state does not have, such as a bootstrap key, enters it as revoked. */
     public void revoke(Session session, KeyRevocationDecoder message) {
         RegisteredKey known = keys().find(message.publicKey());
         RegisteredKey key = known == null
-                ? new RegisteredKey(keys().count() + 1, null, "", message.publicKey(), 0, true)
+                ? new RegisteredKey(keys().nextId(), null, "", message.publicKey(), 0, true)
                 : known.revoked();
         conclude(session, message.sbeTemplateId(), key, checkSender(connections.get(session.connectionId()), key));
     }
@@ -128,7 +159,9 @@ public record KeyCommands(
         if (!VerifyingKey.isKey(key.publicKey())) {
             return RejectReason.BAD_TEXT;
         }
-        if (key.id() > MessageLimits.MAX_KEYS) {
+        if (keys().get(key.id()) == null
+                && keys().count() == MessageLimits.MAX_KEYS
+                && findForgettable(sender, key) == null) {
             return RejectReason.BOUND_REACHED;
         }
         if (!sender.isOperatorAdmin) {
@@ -140,13 +173,18 @@ public record KeyCommands(
     }
 
     private boolean hasAdminBesides(String publicKey) {
-        return keys().count(key -> key.isOperatorAdmin() && !key.publicKey().equals(publicKey)) > 0;
+        return !keys().select(key -> key.isOperatorAdmin() && !key.publicKey().equals(publicKey))
+                .isEmpty();
     }
 
     private void conclude(Session session, int templateId, RegisteredKey key, RejectReason reason) {
         if (reason != RejectReason.NONE) {
             events.commandRejected(session.id(), templateId, SessionEvents.NO_ENTITY, reason);
             return;
+        }
+        Connection sender = connections.get(session.connectionId());
+        if (keys().get(key.id()) == null && !hasRoom(sender, key)) {
+            forget(findForgettable(sender, key));
         }
         if (!key.equals(keys().find(key.publicKey()))) {
             keys().put(key);
@@ -164,6 +202,11 @@ public record KeyCommands(
         }
     }
 
+    void forget(RegisteredKey key) {
+        keys().remove(key);
+        egress.onKeyForgotten(key);
+    }
+
     private RejectReason judge(Connection connection, RegisteredKey changed) {
         for (int i = 0; connection.proof == null && i < connection.sessionCount(); i++) {
             if (sessions.get(connection.sessionId(i)).participantId() == changed.ownerId()) {
@@ -177,22 +220,24 @@ public record KeyCommands(
     public void list(Session session, KeyListRequestDecoder message) {
         Participant asker = participants.get(session.participantId());
         boolean seesAll = (asker.roles() & (Participant.OPERATOR | Participant.AUDITOR)) != 0;
-        int id = message.fromKeyId();
-        for (int listed = 0; id <= keys().count() && listed < PAGE; id++) {
-            RegisteredKey key = keys().get(id);
-            if (seesAll || key.owner() == asker || asker.represents(key.ownerId())) {
+        Iterator<RegisteredKey> rest = keys().from(message.fromKeyId()).iterator();
+        int listed = 0;
+        while (rest.hasNext() && listed < PAGE) {
+            RegisteredKey key = rest.next();
+            if (seesAll || key.owner() == asker || asker.represents(key.owner())) {
                 events.keyListed(session.id(), key);
                 listed++;
             }
         }
-        events.adminApplied(session.id(), message.sbeTemplateId(), id <= keys().count() ? id : SessionEvents.NO_ENTITY);
+        events.adminApplied(
+                session.id(),
+                message.sbeTemplateId(),
+                rest.hasNext() ? rest.next().id() : SessionEvents.NO_ENTITY);
     }
 
     /** After a snapshot: tells the node every key. */
     public void publish() {
-        for (int id = 1; id <= keys().count(); id++) {
-            egress.onKey(keys().get(id));
-        }
+        keys().from(1).forEach(egress::onKey);
     }
 
     private KeyRing keys() {

@@ -23,9 +23,11 @@ public record KeySnapshot(Participants participants, Connections connections, Se
         UnsafeBuffer buffer = new UnsafeBuffer(new byte[HEADER + KeyRecordEncoder.BLOCK_LENGTH]);
         MessageHeaderEncoder header = new MessageHeaderEncoder();
         KeyRecordEncoder record = new KeyRecordEncoder().wrapAndApplyHeader(buffer, 0, header);
-        for (int id = 1; id <= connections.keys().count(); id++) {
-            RegisteredKey key = connections.keys().get(id);
-            record.keyId(id).participantId(key.ownerId()).client(key.client()).publicKey(key.publicKey());
+        for (RegisteredKey key : connections.keys().from(1)) {
+            record.keyId(key.id())
+                    .participantId(key.ownerId())
+                    .client(key.client())
+                    .publicKey(key.publicKey());
             KeyRole.encode(
                     key.roles(),
                     record.revoked((short) (key.isRevoked() ? 1 : 0)).roles());
@@ -62,7 +64,7 @@ public record KeySnapshot(Participants participants, Connections connections, Se
                 from.publicKey(),
                 from.roles().getRaw(),
                 from.revoked() != 0);
-        require(key.id() == keys.count() + 1 && key.id() <= MessageLimits.MAX_KEYS, "the next key");
+        require(key.id() > keys.lastId() && keys.count() < MessageLimits.MAX_KEYS, "the next key");
         require(VerifyingKey.isKey(key.publicKey()) && keys.find(key.publicKey()) == null, "a new public key");
         require(key.owner() != null || key.isRevoked(), "the participant of a live key");
         require((key.roles() & ~KeyRole.KNOWN) == 0, "known roles");

@@ -1,25 +1,42 @@
 package org.tallystick.engine.session;
 
 import java.util.Arrays;
+import java.util.BitSet;
 import org.agrona.collections.Object2IntHashMap;
+import org.tallystick.codecs.MessageLimits;
 import org.tallystick.codecs.NodePrincipal;
 import org.tallystick.codecs.types.RejectReason;
+import org.tallystick.engine.index.IdRegistry;
 
-/** The participants of the exchange. The operator chooses their numbers; one is defined once and stays as it is. */
+/** The participants of the exchange. The operator chooses their numbers. */
 public final class Participants {
     public static final int MAX_REPRESENTED = 1000;
     public static final int OPERATOR_ID = 1;
     private static final int FIRST_CAPACITY = 16;
     private static final int[] NOBODY = {};
 
-    private final int bound;
+    private final IdRegistry ids;
+    private final BitSet formerOperators = new BitSet();
     private final Object2IntHashMap<String> idByName = new Object2IntHashMap<>(0);
     private Participant[] byId = new Participant[FIRST_CAPACITY];
-    private int count;
-    private int lastId;
 
     public Participants(int bound) {
-        this.bound = bound;
+        ids = new IdRegistry(bound, MessageLimits.MAX_PARTICIPANT_ID);
+    }
+
+    public IdRegistry ids() {
+        return ids;
+    }
+
+    /** Those that have lost the role, but may still have keys from that time. Only a snapshot changes it. */
+    public BitSet formerOperators() {
+        return formerOperators;
+    }
+
+    /** Whether one participant can have all of these role bits. */
+    public static boolean areRoles(int roles) {
+        return (roles & ~Participant.ALL_ROLES) == 0
+                && (roles & (Participant.GATEWAY | Participant.ALL_TRADERS)) != Participant.ALL_TRADERS;
     }
 
     /** Defines participant {@value #OPERATOR_ID}, operator and trader; answers as {@link #defineParticipant}. */
@@ -43,7 +60,7 @@ public final class Participants {
     }
 
     RejectReason check(int id, String name, int roles, int representedCount) {
-        if (id < 1 || (roles & ~Participant.ALL_ROLES) != 0) {
+        if (id < 1 || !areRoles(roles)) {
             return RejectReason.BAD_VALUE;
         }
         if (representedCount > 0 && (roles & Participant.GATEWAY) == 0) {
@@ -55,10 +72,10 @@ public final class Participants {
         if (NodePrincipal.isReserved(name)) {
             return RejectReason.RESERVED_NAME;
         }
-        if (id > bound || representedCount > MAX_REPRESENTED) {
+        if (ids.isTooHigh(id) || representedCount > MAX_REPRESENTED) {
             return RejectReason.BOUND_REACHED;
         }
-        return get(id) != null || idByName.containsKey(name) ? RejectReason.DUPLICATE_ID : RejectReason.NONE;
+        return get(id) != null || idByName.containsKey(name) ? RejectReason.DUPLICATE_ID : ids.checkRoom(id, 0);
     }
 
     RejectReason checkRepresented(int[] sorted) {
@@ -76,12 +93,32 @@ public final class Participants {
     void add(Participant participant) {
         int id = participant.id();
         if (id >= byId.length) {
-            byId = Arrays.copyOf(byId, (int) Math.min(Math.max(byId.length * 2L, id + 1L), bound + 1L));
+            byId = Arrays.copyOf(byId, 2 * Integer.highestOneBit(id));
         }
         byId[id] = participant;
         idByName.put(participant.name(), id);
-        count++;
-        lastId = Math.max(lastId, id);
+        ids.add(id);
+    }
+
+    /** Its id and name stay. */
+    void replace(Participant participant) {
+        if (hasRole(participant.id(), Participant.OPERATOR) && !participant.has(Participant.OPERATOR)) {
+            formerOperators.set(participant.id());
+        }
+        byId[participant.id()] = participant;
+        ids.revise(1);
+    }
+
+    void remove(Participant participant) {
+        byId[participant.id()] = null;
+        idByName.removeKey(participant.name());
+        formerOperators.clear(participant.id());
+        ids.retire(participant.id());
+    }
+
+    /** The next greater id of a participant, or 0. */
+    public int next(int id) {
+        return ids.next(id);
     }
 
     public Participant get(int id) {
@@ -99,11 +136,11 @@ public final class Participants {
     }
 
     public int count() {
-        return count;
+        return ids.count();
     }
 
     /** No participant has a number above this one, the greatest defined. */
     public int lastId() {
-        return lastId;
+        return ids.last();
     }
 }

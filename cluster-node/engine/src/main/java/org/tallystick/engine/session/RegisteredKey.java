@@ -37,6 +37,10 @@ public record RegisteredKey(int id, Participant owner, String client, String pub
         return owner == null ? "" : owner.name();
     }
 
+    RegisteredKey ownedBy(Participant participant) {
+        return new RegisteredKey(id, participant, client, publicKey, roles, isRevoked);
+    }
+
     RegisteredKey revoked() {
         return new RegisteredKey(id, owner, client, publicKey, roles, true);
     }

@@ -31,7 +31,7 @@ public final class ReportRing {
 
     private final RingBudget budget;
     private final int ownerId;
-    private final int greatestCapacity;
+    private int greatestCapacity;
 
     /** A record that wraps around lies in one piece all the same, and ends behind the capacity. */
     private byte[] bytes = {};
@@ -71,6 +71,10 @@ public final class ReportRing {
         this.budget = budget;
         this.ownerId = ownerId;
         this.greatestCapacity = budget.greatestCapacity();
+    }
+
+    void followBudget() {
+        greatestCapacity = budget.greatestCapacity();
     }
 
     /** Gives its room back. The ring is not used again. */

@@ -15,10 +15,9 @@ public final class RingBudget {
 
     public static final int MAX_CAPACITY = (int) MessageLimits.MAX_RING_BYTES_PER_SESSION;
 
-    private final int capacityPerSession;
-
     private final Shares shares;
-    private final long growthBound;
+    private int capacityPerSession;
+    private long growthBound;
 
     /** What the rings of each participant have beyond their first capacity; looked up, and never walked through. */
     private final Long2LongCounterMap growthByOwner = new Long2LongCounterMap(0);
@@ -33,12 +32,17 @@ public final class RingBudget {
 
     /** Takes the bounds of the genesis, for which {@link #isSufficient} says yes. */
     public RingBudget(long bytesPerSession, long bytesTotal, int maxSessions, Shares shares) {
+        this.shares = shares;
+        bound(bytesPerSession, bytesTotal, maxSessions);
+    }
+
+    void bound(long bytesPerSession, long bytesTotal, int maxSessions) {
         if (!isSufficient(bytesPerSession, bytesTotal, maxSessions)) {
             throw new IllegalArgumentException("ring bytes " + bytesPerSession + " a session and " + bytesTotal
                     + " in all do not serve " + maxSessions + " sessions");
         }
         this.capacityPerSession = (int) bytesPerSession & -ReportRing.ALIGNMENT;
-        this.shares = shares;
+
         this.growthBound = bytesTotal - (long) maxSessions * MIN_CAPACITY;
     }
 
@@ -99,15 +103,19 @@ public final class RingBudget {
 
     /** Takes the room that a restored ring had; false where no ring can have it or it is not there. */
     boolean claim(int ownerId, long capacity) {
-        int reachable = MIN_CAPACITY;
-        while (reachable < capacity && reachable < capacityPerSession) {
-            reachable = next(reachable);
-        }
-        if (reachable != capacity || growthOf(reachable) > growthBound - growth) {
+        if (capacity < MIN_CAPACITY
+                || capacity > capacityPerSession
+                || capacity % ReportRing.ALIGNMENT != 0
+                || growthOf((int) capacity) > growthBound - growth) {
             return false;
         }
-        resize(ownerId, 0, reachable);
+        resize(ownerId, 0, (int) capacity);
         return true;
+    }
+
+    /** What the rings have taken, and what is kept for so many sessions. */
+    public long committed(long maxSessions) {
+        return growth + maxSessions * MIN_CAPACITY;
     }
 
     public long bytes() {

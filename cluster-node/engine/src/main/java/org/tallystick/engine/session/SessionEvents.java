@@ -15,6 +15,12 @@ public interface SessionEvents {
 
     default void accountDefined(Account account) {}
 
+    default void participantChanged(Participant participant) {}
+
+    default void participantClosed(Participant participant) {}
+
+    default void accountClosed(int accountId, int participantId) {}
+
     default void sessionCreated(Session session) {}
 
     default void sessionRemoved(Session session) {}

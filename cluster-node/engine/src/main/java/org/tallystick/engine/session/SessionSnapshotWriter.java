@@ -46,10 +46,8 @@ public final class SessionSnapshotWriter {
 
     /** The first part. */
     public void writeParticipants(Participants participants, SnapshotSink sink) {
-        for (int id = 1; id <= participants.lastId(); id++) {
-            if (participants.get(id) != null) {
-                write(participants.get(id), sink);
-            }
+        for (int id = participants.next(0); id != 0; id = participants.next(id)) {
+            write(participants.get(id), sink);
         }
     }
 

@@ -2,6 +2,7 @@ package org.tallystick.engine.session;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.Collections;
 import java.util.List;
 import org.agrona.collections.Int2IntCounterMap;
@@ -20,8 +21,6 @@ final class SessionTable {
 
     private static final int MOST_SLOTS = 1 << 20;
 
-    private final int bound;
-    private final int slotMask;
     private final RingBudget budget;
     private final Shares shares;
     private final Object2IntHashMap<String> idByName = new Object2IntHashMap<>(0);
@@ -29,14 +28,50 @@ final class SessionTable {
     private final Int2IntHashMap highestByParticipant = new Int2IntHashMap(0);
     private final List<Session> inOrder = new ArrayList<>();
     private Session[] bySlot = new Session[16];
+    private int bound;
+    private int slotMask;
     private int lastId;
 
     SessionTable(int bound, RingBudget budget, Shares shares) {
-        this.bound = bound;
+
         this.budget = budget;
         this.shares = shares;
-        // At least half of the slots stay free, where the format allows it, so that few ids are passed over.
-        slotMask = Math.min(MOST_SLOTS, Integer.highestOneBit(bound + ROOM_FOR_OPERATORS) * 4) - 1;
+        bound(bound);
+    }
+
+    /** At least half of the slots stay free, where the format allows it, so that few ids are passed over. */
+    private static int maskOf(int bound) {
+        return Math.min(MOST_SLOTS, Integer.highestOneBit(bound + ROOM_FOR_OPERATORS) * 4) - 1;
+    }
+
+    void bound(int maxSessions) {
+        bound = maxSessions;
+        slotMask = maskOf(bound);
+        Arrays.fill(bySlot, null);
+        inOrder.forEach(this::putInSlot);
+    }
+
+    /** With fewer slots, two ids may share one. */
+    int leastBound() {
+        int least = Math.max(1, count());
+        while (!haveOwnSlots(maskOf(least))) {
+            least = 2 * Integer.highestOneBit(least + ROOM_FOR_OPERATORS) - ROOM_FOR_OPERATORS;
+        }
+        return least;
+    }
+
+    private boolean haveOwnSlots(int mask) {
+        BitSet slots = new BitSet();
+        inOrder.forEach(session -> slots.set(session.id() & mask));
+        return !slots.get(0) && slots.cardinality() == count();
+    }
+
+    private void putInSlot(Session session) {
+        int slot = session.id() & slotMask;
+        if (slot >= bySlot.length) {
+            bySlot = Arrays.copyOf(bySlot, Integer.highestOneBit(slot) * 2);
+        }
+        bySlot[slot] = session;
     }
 
     int slotMask() {
@@ -93,12 +128,8 @@ final class SessionTable {
 
     /** Adds a session under an id that {@link #isFree}. */
     Session add(int id, int participantId, String name) {
-        int slot = id & slotMask;
-        if (slot >= bySlot.length) {
-            bySlot = Arrays.copyOf(bySlot, Integer.highestOneBit(slot) * 2);
-        }
         Session session = new Session(id, participantId, name, budget);
-        bySlot[slot] = session;
+        putInSlot(session);
         inOrder.add(placeOf(id), session);
         idByName.put(Accounts.key(participantId, name), id);
         countByParticipant.incrementAndGet(participantId);

@@ -1,5 +1,6 @@
 package org.tallystick.engine.session;
 
+import java.util.ArrayList;
 import java.util.List;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.tallystick.codecs.entry.RetransmitRequestDecoder;
@@ -339,6 +340,46 @@ public final class Sessions {
         }
         table.remove(session);
         events.sessionRemoved(session);
+    }
+
+    /** A participant's sessions, by id. */
+    public List<Session> of(int participantId) {
+        List<Session> own = new ArrayList<>(table.all());
+        own.removeIf(session -> session.participantId() != participantId);
+        return own;
+    }
+
+    /** Detaches and removes a session of a participant that is being closed. */
+    void end(Session session) {
+        attachments.review(session, true);
+        windows.onAttached(session);
+        remove(session);
+    }
+
+    /** Rights have changed: detaches every session whose connection may no longer act for it. */
+    void review() {
+        table.all().forEach(session -> attachments.review(session, false));
+        windows.beginCancels();
+    }
+
+    /** The lowest capacity limit under which all sessions can stay. */
+    public int leastBound() {
+        return table.leastBound();
+    }
+
+    /** Sets capacity limits, none of them below its usage. */
+    public void bound(int maxSessions, long ringBytesPerSession, long ringBytesTotal) {
+        table.bound(maxSessions);
+        budget.bound(ringBytesPerSession, ringBytesTotal, maxSessions);
+        table.all().forEach(session -> session.reports.followBudget());
+    }
+
+    public int largestRing() {
+        int bytes = RingBudget.MIN_CAPACITY;
+        for (Session session : table.all()) {
+            bytes = Math.max(bytes, session.reports.capacity());
+        }
+        return bytes;
     }
 
     public int count() {

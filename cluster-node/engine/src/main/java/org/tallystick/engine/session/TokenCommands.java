@@ -1,5 +1,7 @@
 package org.tallystick.engine.session;
 
+import java.util.Map;
+import java.util.function.LongSupplier;
 import org.agrona.DirectBuffer;
 import org.tallystick.codecs.MessageLimits;
 import org.tallystick.codecs.entry.LogOutDecoder;
@@ -11,7 +13,8 @@ import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.engine.session.Tokens.Token;
 
 /** Registers, revokes and lists the API tokens of gateways, and passes log-outs on. Only gateways check a token. */
-public record TokenCommands(Participants participants, Connections connections, SessionEvents events) {
+public record TokenCommands(
+        Participants participants, Connections connections, SessionEvents events, LongSupplier logTimeNs) {
     public static boolean include(int templateId) {
         return templateId == TokenRegistrationDecoder.TEMPLATE_ID
                 || templateId == TokenRevocationDecoder.TEMPLATE_ID
@@ -69,7 +72,12 @@ public record TokenCommands(Participants participants, Connections connections, 
             events.commandRejected(session.id(), templateId, SessionEvents.NO_ENTITY, reason);
             return;
         }
+        if (known == null && !hasRoom(sender, token)) {
+            tokens().forget(findForgettable(sender, token), logTimeNs.getAsLong());
+            participants.ids().revise(1);
+        }
         if (known == null || known.isRevoked() != token.isRevoked()) {
+            participants.ids().revise(tokens().renumber() ? 1 : 0);
             tokens().put(tokens().lastChange() + 1, token);
             events.tokenChanged(token);
         }
@@ -85,13 +93,10 @@ public record TokenCommands(Participants participants, Connections connections, 
             return token.owner() == null ? RejectReason.UNKNOWN_PARTICIPANT : RejectReason.NONE;
         }
         Participant holder = participants.byName(sender.principal());
-        if (token.owner() == null
-                || !holder.equals(token.owner())
-                        && !holder.represents(token.owner().id())) {
+        if (token.owner() == null || !holder.equals(token.owner()) && !holder.represents(token.owner())) {
             return RejectReason.NOT_AUTHORIZED;
         }
-        boolean mayManage =
-                sender.has(KeyRole.ADMIN) || holder.represents(token.owner().id());
+        boolean mayManage = sender.has(KeyRole.ADMIN) || holder.represents(token.owner());
         // At a gateway, view and read show only the participant's own things.
         int reading = KeyRole.VIEW.bit() | KeyRole.READ.bit();
         int usable = (sender.roles & (reading | KeyRole.TRADE.bit())) == 0 ? sender.roles : sender.roles | reading;
@@ -102,17 +107,29 @@ public record TokenCommands(Participants participants, Connections connections, 
         if (!token.isRevoked() && token.roles() == 0) {
             return RejectReason.BAD_VALUE;
         }
-        int own = tokens().countOf(token.owner());
-        boolean hasRoom = sender.isOperatorAdmin
-                ? tokens().count() < MessageLimits.MAX_TOKENS
-                : own < MessageLimits.MAX_OWN_TOKENS
-                        && connections.shares().allows(MessageLimits.MAX_TOKENS, tokens().count(), own, 1);
-        if (!hasRoom) {
+        if (tokens().mayBeForgotten(token)) {
+            return RejectReason.TOKEN_REVOKED;
+        }
+        if (!hasRoom(sender, token) && findForgettable(sender, token) == null) {
             return RejectReason.BOUND_REACHED;
         }
         return token.isRevoked() || tokens().liveOf(token.owner()) < MessageLimits.MAX_LIVE_TOKENS
                 ? RejectReason.NONE
                 : RejectReason.TOO_MANY_TOKENS;
+    }
+
+    private boolean hasRoom(Connection sender, Token token) {
+        int own = tokens().countOf(token.owner());
+        return sender.isOperatorAdmin
+                ? tokens().count() < MessageLimits.MAX_TOKENS
+                : own < MessageLimits.MAX_OWN_TOKENS
+                        && connections.shares().allows(MessageLimits.MAX_TOKENS, tokens().count(), own, 1);
+    }
+
+    /** The revoked token that makes room for a new one, or null. */
+    private Token findForgettable(Connection sender, Token added) {
+        boolean mustBeOwn = !sender.isOperatorAdmin && tokens().countOf(added.owner()) >= MessageLimits.MAX_OWN_TOKENS;
+        return participants.ids().isSparse() ? tokens().firstRevoked(mustBeOwn ? added.owner() : null) : null;
     }
 
     /** Label and time are notes, so a repetition may have others. */
@@ -133,15 +150,18 @@ public record TokenCommands(Participants participants, Connections connections, 
         Participant asker = participants.get(session.participantId());
         boolean seesAll = (asker.roles() & (Participant.OPERATOR | Participant.AUDITOR)) != 0
                 || connections.get(session.connectionId()).isOperatorAdmin;
-        int change = fromChange;
-        for (int listed = 0; change <= tokens().lastChange() && listed < MessageLimits.TOKENS_PER_PAGE; change++) {
-            Token token = tokens().changedBy(change);
-            if (token != null
-                    && (seesAll
-                            || asker.equals(token.owner())
-                            || asker.represents(token.owner().id()))) {
+        int change = Math.max(fromChange, tokens().lastChange() + 1);
+        int listed = 0;
+        for (Map.Entry<Integer, Token> each :
+                tokens().byChange().tailMap(fromChange).entrySet()) {
+            Token token = each.getValue();
+            if (seesAll || asker.equals(token.owner()) || asker.represents(token.owner())) {
                 events.tokenListed(session.id(), token);
                 listed++;
+            }
+            if (listed == MessageLimits.TOKENS_PER_PAGE) {
+                change = each.getKey() + 1;
+                break;
             }
         }
         events.adminApplied(session.id(), TokenListRequestDecoder.TEMPLATE_ID, change);

@@ -2,14 +2,19 @@ package org.tallystick.engine.session;
 
 import java.util.ArrayList;
 import java.util.List;
-import org.agrona.collections.Int2IntHashMap;
+import java.util.NavigableMap;
+import java.util.NavigableSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.agrona.collections.Int2IntCounterMap;
 import org.agrona.collections.Long2LongHashMap;
 import org.tallystick.codecs.MessageLimits;
 import org.tallystick.codecs.entry.TokenRegistrationDecoder;
 
 /**
- * The hashes of all API tokens that were ever registered or revoked. None is forgotten, so none can return. Each change has
- * the next number, so that a reader can ask for what is new.
+ * The hashes of the API tokens that were registered or revoked. Each change has the next number, so that a reader can ask for
+ * what is new. A revoked token stays until its room is needed or its participant is closed. After that a <em>horizon</em> keeps
+ * it from returning with an old copy of a gateway's folder.
  */
 public final class Tokens {
     /** A token's role bits are those of keys. One that was revoked without being registered has none. */
@@ -19,12 +24,20 @@ public final class Tokens {
         }
     }
 
-    /** Null where a revocation has replaced a registration. */
-    private final List<Token> byChange = new ArrayList<>();
+    /** Its horizon is that of every participant that is defined later. */
+    private static final int FUTURE_OWNERS = 0;
 
+    private final NavigableMap<Integer, Token> byChange = new TreeMap<>();
+    private final NavigableSet<Integer> revoked = new TreeSet<>();
+
+    /** The owner's id, and in the low half the change. */
+    private final NavigableSet<Long> byOwner = new TreeSet<>();
+
+    private final NavigableMap<Integer, Long> horizons = new TreeMap<>();
     private final Long2LongHashMap changeById = new Long2LongHashMap(0);
-    private final Int2IntHashMap countByOwner = new Int2IntHashMap(0);
-    private final Int2IntHashMap liveByOwner = new Int2IntHashMap(-1);
+    private final Int2IntCounterMap countByOwner = new Int2IntCounterMap(0);
+    private final Int2IntCounterMap liveByOwner = new Int2IntCounterMap(0);
+    private int lastChange;
 
     public static boolean isHash(String text) {
         boolean isHash = text.length() == TokenRegistrationDecoder.sha256Length();
@@ -43,18 +56,27 @@ public final class Tokens {
     }
 
     public int lastChange() {
-        return byChange.size();
+        return lastChange;
     }
 
-    /** The token whose last change has this number, from 1; else null. */
-    public Token changedBy(int change) {
-        return byChange.get(change - 1);
+    public void restoreLastChange(int change) {
+        lastChange = change;
+    }
+
+    /** By the number of their last change. For reading only. */
+    public NavigableMap<Integer, Token> byChange() {
+        return byChange;
+    }
+
+    /** By participant: tokens created up to this time are not registered. Only a snapshot changes it. */
+    public NavigableMap<Integer, Long> horizons() {
+        return horizons;
     }
 
     /** The token with the id of this hash, whose other digits may differ; null for none. */
     public Token findById(String sha256) {
         int change = (int) changeById.get(idOf(sha256));
-        return change == 0 ? null : changedBy(change);
+        return byChange.get(change);
     }
 
     int countOf(Participant owner) {
@@ -62,23 +84,103 @@ public final class Tokens {
     }
 
     int liveOf(Participant owner) {
-        return liveByOwner.getOrDefault(owner.id(), 0);
+        return liveByOwner.get(owner.id());
     }
 
     /** Adds a token, or revokes a live one, with a number above all earlier ones. */
     public void put(int change, Token token) {
-        while (byChange.size() < change - 1) {
-            byChange.add(null);
+        Token earlier = findById(token.sha256);
+        if (earlier != null) {
+            remove(earlier);
         }
-        byChange.add(token);
-        int earlier = (int) changeById.put(idOf(token.sha256), change);
-        Participant owner = token.owner;
-        if (earlier == 0) {
-            countByOwner.put(owner.id(), countOf(owner) + 1);
-            liveByOwner.put(owner.id(), liveOf(owner) + (token.isRevoked ? 0 : 1));
-        } else {
-            byChange.set(earlier - 1, null);
-            liveByOwner.put(owner.id(), liveOf(owner) - 1);
+        byChange.put(change, token);
+        changeById.put(idOf(token.sha256), change);
+        byOwner.add(placeOf(token.owner) + change);
+        if (token.isRevoked) {
+            revoked.add(change);
         }
+        count(token, 1);
+        lastChange = change;
+    }
+
+    private void remove(Token token) {
+        int change = (int) changeById.remove(idOf(token.sha256));
+        byChange.remove(change);
+        byOwner.remove(placeOf(token.owner) + change);
+        revoked.remove(change);
+        count(token, -1);
+    }
+
+    private void count(Token token, int change) {
+        countByOwner.addAndGet(token.owner.id(), change);
+        if (!token.isRevoked) {
+            liveByOwner.addAndGet(token.owner.id(), change);
+        }
+    }
+
+    private static long placeOf(Participant owner) {
+        return (long) owner.id() << Integer.SIZE;
+    }
+
+    /** In the order of their last changes. */
+    List<Token> of(Participant owner) {
+        List<Token> found = new ArrayList<>();
+        byOwner.subSet(placeOf(owner), placeOf(owner) + Integer.MAX_VALUE)
+                .forEach(place -> found.add(byChange.get(place.intValue())));
+        return found;
+    }
+
+    /** The token that was revoked first, of a participant or, for null, of all; null if there is none. */
+    Token firstRevoked(Participant owner) {
+        if (owner == null) {
+            return revoked.isEmpty() ? null : byChange.get(revoked.first());
+        }
+        for (Token token : of(owner)) {
+            if (token.isRevoked) {
+                return token;
+            }
+        }
+        return null;
+    }
+
+    /** A creation time that is unknown or in the future counts as now, so that it keeps no new token out. */
+    void forget(Token token, long nowNs) {
+        remove(token);
+        horizons.merge(token.owner.id(), token.roles == 0 ? nowNs : Math.min(token.createdNs, nowNs), Math::max);
+    }
+
+    boolean mayBeForgotten(Token token) {
+        return token.createdNs > 0 && token.createdNs <= horizons.getOrDefault(token.owner.id(), 0L);
+    }
+
+    /** A new participant may have the name of a closed one, and folders know tokens by that name. */
+    public void onDefined(int participantId) {
+        horizons.compute(participantId, (id, none) -> horizons.get(FUTURE_OWNERS));
+    }
+
+    void onClosed(Participant owner, long nowNs) {
+        of(owner).forEach(token -> forget(token, nowNs));
+        Long horizon = horizons.remove(owner.id());
+        if (horizon != null) {
+            horizons.merge(FUTURE_OWNERS, horizon, Math::max);
+        }
+    }
+
+    void onChanged(Participant owner) {
+        for (Token old : of(owner)) {
+            byChange.put(
+                    (int) changeById.get(idOf(old.sha256)),
+                    new Token(old.sha256, owner, old.roles, old.label, old.createdNs, old.isRevoked));
+        }
+    }
+
+    /** Numbers the changes from 1 again if their numbers are running out, and returns whether it did. */
+    boolean renumber() {
+        if (lastChange < Integer.MAX_VALUE - 2) {
+            return false;
+        }
+        lastChange = 0;
+        List.copyOf(byChange.values()).forEach(token -> put(lastChange + 1, token));
+        return true;
     }
 }

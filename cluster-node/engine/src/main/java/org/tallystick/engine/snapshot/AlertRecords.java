@@ -36,7 +36,9 @@ final class AlertRecords implements SnapshotPart {
                             .lastAlertId(venue.alerts().lastId()),
                     sink);
             AlertRecordEncoder record = new AlertRecordEncoder().wrapAndApplyHeader(buffer, 0, head);
-            for (int id = 1; id <= venue.participants().lastId(); id++) {
+            for (int id = venue.participants().next(0);
+                    id != 0;
+                    id = venue.participants().next(id)) {
                 for (Alert alert : venue.alerts().of(id)) {
                     AlertEncoder.write(alert, record.alert());
                     SnapshotParts.emit(record, sink);

@@ -198,7 +198,9 @@ final class LedgerWriter {
     }
 
     private void writeFeeRates(SnapshotSink sink) {
-        for (int id = 1; id <= venue.participants().lastId(); id++) {
+        for (int id = venue.participants().next(0);
+                id != 0;
+                id = venue.participants().next(id)) {
             FeeRates.Own own = venue.exchange().clearing().feeRates().of(id);
             if (own != null) {
                 SnapshotParts.emit(

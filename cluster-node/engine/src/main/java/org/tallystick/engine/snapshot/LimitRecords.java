@@ -75,7 +75,9 @@ final class LimitRecords implements SnapshotPart {
 
     private void writeLimits(SnapshotSink sink) {
         Limits limits = exchange.limits();
-        for (int id = 1; id <= venue.participants().lastId(); id++) {
+        for (int id = venue.participants().next(0);
+                id != 0;
+                id = venue.participants().next(id)) {
             limits.allOf(id).values().forEach(set -> write(set, sink));
         }
         ValuePriceRecordEncoder record = new ValuePriceRecordEncoder().wrapAndApplyHeader(buffer, 0, header);

@@ -28,7 +28,7 @@ final class SelfTradeRecords implements SnapshotPart {
                 new byte[MessageHeaderEncoder.ENCODED_LENGTH + SelfTradeDefaultRecordEncoder.BLOCK_LENGTH]);
         SelfTradeDefaultRecordEncoder record =
                 new SelfTradeDefaultRecordEncoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder());
-        for (int id = 1; id <= participants.lastId(); id++) {
+        for (int id = participants.next(0); id != 0; id = participants.next(id)) {
             SelfTradePrevention mode = selfTrades.defaultOf(id);
             if (mode != SelfTrades.AT_FIRST) {
                 SnapshotParts.emit(record.participantId(id).selfTradePrevention(mode), sink);

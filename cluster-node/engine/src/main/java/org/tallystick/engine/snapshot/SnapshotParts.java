@@ -34,7 +34,8 @@ final class SnapshotParts {
                 new TokenRecords(venue.participants(), connections.tokens()),
                 new ShardLinkRecords(venue),
                 new PaymentReferenceRecords(venue),
-                new FrameJoiningRecords(venue.sessions()));
+                new FrameJoiningRecords(venue.sessions()),
+                new ChangeRecords(venue, connections));
     }
 
     /** Hands over a record whose header was written in front of it. */

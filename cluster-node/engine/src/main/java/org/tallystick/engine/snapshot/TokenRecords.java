@@ -20,20 +20,17 @@ record TokenRecords(Participants participants, Tokens tokens) implements Snapsho
         UnsafeBuffer buffer =
                 new UnsafeBuffer(new byte[MessageHeaderEncoder.ENCODED_LENGTH + TokenRecordEncoder.BLOCK_LENGTH]);
         TokenRecordEncoder record = new TokenRecordEncoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder());
-        for (int change = 1; change <= tokens.lastChange(); change++) {
-            Token token = tokens.changedBy(change);
-            if (token != null) {
-                record.created(token.createdNs())
-                        .change(change)
-                        .participantId(token.owner().id())
-                        .sha256(token.sha256())
-                        .label(token.label());
-                KeyRole.encode(
-                        token.roles(),
-                        record.revoked((short) (token.isRevoked() ? 1 : 0)).roles());
-                SnapshotParts.emit(record, sink);
-            }
-        }
+        tokens.byChange().forEach((change, token) -> {
+            record.created(token.createdNs())
+                    .change(change)
+                    .participantId(token.owner().id())
+                    .sha256(token.sha256())
+                    .label(token.label());
+            KeyRole.encode(
+                    token.roles(),
+                    record.revoked((short) (token.isRevoked() ? 1 : 0)).roles());
+            SnapshotParts.emit(record, sink);
+        });
     }
 
     @Override
@@ -51,7 +48,7 @@ record TokenRecords(Participants participants, Tokens tokens) implements Snapsho
                 record.created(),
                 record.revoked() != 0);
         if (record.change() <= tokens.lastChange()
-                || record.change() > 2 * MessageLimits.MAX_TOKENS
+                || record.change() == Integer.MAX_VALUE
                 || tokens.count() == MessageLimits.MAX_TOKENS
                 || token.owner() == null
                 || (token.roles() & ~KeyRole.KNOWN) != 0

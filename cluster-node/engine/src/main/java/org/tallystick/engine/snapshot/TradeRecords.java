@@ -1,10 +1,12 @@
 package org.tallystick.engine.snapshot;
 
+import java.util.BitSet;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
 import org.agrona.MutableDirectBuffer;
+import org.agrona.collections.MutableInteger;
 import org.tallystick.codecs.snapshot.MessageHeaderDecoder;
 import org.tallystick.codecs.snapshot.MessageHeaderEncoder;
 import org.tallystick.codecs.snapshot.TradeChunkDecoder;
@@ -26,7 +28,6 @@ final class TradeRecords implements SnapshotPart {
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();
     private final TradeChunkEncoder chunk = new TradeChunkEncoder();
     private final RecentTrade trade = new RecentTrade();
-    private int unwritten;
 
     TradeRecords(TradingVenue venue) {
         this.venue = venue;
@@ -45,21 +46,28 @@ final class TradeRecords implements SnapshotPart {
 
     private Remainder chunksOf(Function<SideTable, Rows> copier) {
         Predicate<RecentTrade> cursor = recent.cursor(copier);
-        unwritten = recent.count();
+        BitSet delisted =
+                (BitSet) venue.exchange().instruments().ids().retired().clone();
+        BitSet closed = (BitSet) venue.accounts().ids().retired().clone();
+        delisted.set(0);
+        MutableInteger unread = new MutableInteger(recent.count());
+        Predicate<RecentTrade> bustable = next -> unread.getAndDecrement() > 0
+                && cursor.test(next)
+                && !delisted.get(next.instrumentId)
+                && !closed.get(next.accountIds[0])
+                && !closed.get(next.accountIds[1]);
         return sink -> {
-            int count = Math.min(unwritten, TRADES_PER_CHUNK);
-            if (count > 0) {
-                write(cursor, count, sink);
-            }
-            unwritten -= count;
-            return count > 0;
+            write(bustable, sink);
+            return unread.get() > 0;
         };
     }
 
-    private void write(Predicate<RecentTrade> cursor, int count, SnapshotSink sink) {
+    /** A chunk has consecutive trades, so it ends at one of a delisted instrument or a closed account. */
+    private void write(Predicate<RecentTrade> cursor, SnapshotSink sink) {
         TradeChunkEncoder.TradesEncoder group =
-                chunk.wrapAndApplyHeader(buffer, 0, header).tradesCount(count);
-        for (int i = 0; i < count && cursor.test(trade); i++) {
+                chunk.wrapAndApplyHeader(buffer, 0, header).tradesCount(TRADES_PER_CHUNK);
+        for (int i = 0; i < TRADES_PER_CHUNK && cursor.test(trade); i++) {
+            chunk.firstTradeId(trade.tradeId - i);
             group.next()
                     .price(trade.price)
                     .quantity(trade.isBusted ? -trade.quantity : trade.quantity)
@@ -75,7 +83,9 @@ final class TradeRecords implements SnapshotPart {
                     .sellFee(trade.fees[1])
                     .instrumentId(trade.instrumentId);
         }
-        SnapshotParts.emit(chunk.firstTradeId(trade.tradeId - count + 1), sink);
+        if (group.resetCountToIndex() > 0) {
+            SnapshotParts.emit(chunk, sink);
+        }
     }
 
     @Override
@@ -85,6 +95,7 @@ final class TradeRecords implements SnapshotPart {
         }
         TradeChunkDecoder record = new TradeChunkDecoder().wrapAndApplyHeader(from, offset, new MessageHeaderDecoder());
         trade.tradeId = record.firstTradeId();
+        recent.skipTo(trade.tradeId);
         for (TradeChunkDecoder.TradesDecoder each : record.trades()) {
             trade.price = each.price();
             trade.quantity = Math.abs(each.quantity());
@@ -111,9 +122,6 @@ final class TradeRecords implements SnapshotPart {
 
     @Override
     public void finish() {
-        if (recent.count() > 0
-                && recent.firstId() + recent.count() != venue.exchange().nextTradeId()) {
-            throw new SnapshotException("the recent trades do not end with the newest");
-        }
+        recent.skipTo(venue.exchange().nextTradeId());
     }
 }

@@ -76,8 +76,8 @@ class RegistriesTest {
         assertEquals(RejectReason.NONE, define(1, "gate", Participant.GATEWAY, 9, 5));
         Participant gate = participants.get(1);
         assertArrayEquals(new int[] {5, 9}, gate.represented());
-        assertTrue(gate.represents(9));
-        assertFalse(gate.represents(1));
+        assertTrue(gate.lists(9));
+        assertFalse(gate.lists(1));
     }
 
     @Test

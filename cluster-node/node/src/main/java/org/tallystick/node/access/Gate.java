@@ -91,6 +91,15 @@ public final class Gate {
         sweepSoon();
     }
 
+    public void onKeyForgotten(RegisteredKey key) {
+        keys.remove(key.publicKey());
+        sweepSoon();
+    }
+
+    public void onClosed(String participant) {
+        owners.remove(participant);
+    }
+
     public void onRules(Genesis inForce) {
         genesis = inForce;
         throttle.onRules(inForce);

@@ -95,6 +95,16 @@ final class Egress implements EgressSink {
     }
 
     @Override
+    public void onKeyForgotten(RegisteredKey key) {
+        gate.onKeyForgotten(key);
+    }
+
+    @Override
+    public void onClosed(String participant) {
+        gate.onClosed(participant);
+    }
+
+    @Override
     public void onRules(Genesis genesis) {
         gate.onRules(genesis);
     }

@@ -1,15 +1,14 @@
-package org.tallystick.engine.market;
+package org.tallystick.engine.request;
 
 import org.tallystick.codecs.types.PhaseReason;
 import org.tallystick.codecs.types.TradingPhase;
-import org.tallystick.engine.request.NewOrder;
 
 /** What the exchange will do next with the phase of an instrument; {@code NextPhaseSet} has the same fields. */
 public record NextPhase(long timeNs, long latestNs, TradingPhase phase, PhaseReason reason) {
     public static final NextPhase NONE =
             new NextPhase(NewOrder.ABSENT, NewOrder.ABSENT, TradingPhase.NULL_VAL, PhaseReason.NULL_VAL);
 
-    boolean isNone() {
+    public boolean isNone() {
         return timeNs == NewOrder.ABSENT;
     }
 }

@@ -1,0 +1,279 @@
+package org.tallystick.engine.market;
+
+import java.util.Arrays;
+import java.util.function.IntConsumer;
+import org.agrona.collections.IntArrayList;
+import org.tallystick.codecs.MessageLimits;
+import org.tallystick.codecs.PriceProtection;
+import org.tallystick.codecs.clearing.Contract;
+import org.tallystick.codecs.types.CancelReason;
+import org.tallystick.codecs.types.OrdType;
+import org.tallystick.codecs.types.RejectReason;
+import org.tallystick.codecs.types.Standing;
+import org.tallystick.codecs.types.TrailUnit;
+import org.tallystick.engine.book.OrderTerms;
+import org.tallystick.engine.book.Orders;
+import org.tallystick.engine.book.Term;
+import org.tallystick.engine.index.RadixOrder;
+import org.tallystick.engine.ledger.ClearedInstrument;
+import org.tallystick.engine.ledger.ContractRules;
+import org.tallystick.engine.request.Amendment;
+import org.tallystick.engine.request.InstrumentDefinition;
+import org.tallystick.engine.request.NewOrder;
+import org.tallystick.engine.request.Problem;
+
+/** Amends and delists instruments, as {@code docs/changes.md} specifies. A method that rejects returns the problem, otherwise null. */
+public final class Listings {
+    private static final String PRICE = "price";
+
+    private final LiveOrders live;
+    private final Orders orders;
+    private final ListedInstruments instruments;
+    private final Cancellations cancellations;
+    private final Runs runs;
+    private final PendingWork work;
+    private final Timetable timetable;
+    private final MarketEvents events;
+    private IntConsumer beforeDelisting = instrumentId -> {};
+
+    Listings(
+            LiveOrders live,
+            Cancellations cancellations,
+            Runs runs,
+            PendingWork work,
+            Timetable timetable,
+            MarketEvents events) {
+        this.live = live;
+        this.cancellations = cancellations;
+        this.runs = runs;
+        this.work = work;
+        this.timetable = timetable;
+        this.events = events;
+        orders = live.orders();
+        instruments = live.instruments();
+    }
+
+    /** For state outside the market that names an instrument. */
+    public void beforeDelisting(IntConsumer listener) {
+        beforeDelisting = listener;
+    }
+
+    /** The instrument has not expired. */
+    public Problem amend(Instrument instrument, Amendment amendment) {
+        InstrumentDefinition old = instrument.definition();
+        InstrumentDefinition next = amendment.applyTo(old);
+        Problem problem = check(instrument, amendment, next);
+        if (problem != null) {
+            return problem;
+        }
+        if (!next.symbol().equals(old.symbol())) {
+            freeSymbol(next.symbol());
+        }
+        ClearedInstrument cleared = instrument.cleared();
+        Contract contract = cleared == null ? null : cleared.amended(next, amendment);
+        boolean changesUnits = next.tickSize() != old.tickSize() || next.lotSize() != old.lotSize();
+        boolean changesHolds = cleared != null && !cleared.isDerivative() && !contract.equals(cleared.contract());
+        int[] byAge = changesUnits || changesHolds || next.maxQty() < old.maxQty() ? byAge(instrument) : new int[0];
+        forEachLive(byAge, order -> {
+            if (!fits(order, old, next)) {
+                cancellations.withdraw(order, CancelReason.AMENDED);
+            }
+        });
+        if (changesHolds) {
+            live.holds()
+                    .cancelUnfunded(
+                            cleared,
+                            contract,
+                            byAge,
+                            order -> cancellations.withdraw(order, CancelReason.INSUFFICIENT_FUNDS));
+        }
+        instruments.redefine(instrument, next);
+        if (cleared != null) {
+            cleared.amend(next, contract);
+        }
+        events.instrumentAmended(instrument, old.symbol());
+        if (next.tickSize() != old.tickSize()) {
+            rebuildBook(instrument);
+            rebuildProtection(instrument);
+        }
+        if (changesHolds) {
+            forEachLive(byAge, order -> live.recount(instrument, order));
+        } else if (changesUnits && instrument.isDerivative()) {
+            forEachLive(byAge, order -> live.counted().convert(cleared, order));
+            runs.applyTerms(instrument);
+        }
+        return null;
+    }
+
+    private Problem check(Instrument instrument, Amendment amendment, InstrumentDefinition next) {
+        if (amendment.equals(Amendment.ofSymbol(""))) {
+            return Problem.of(RejectReason.MISSING_FIELD);
+        }
+        if (!next.symbol().equals(instrument.symbol()) && instruments.isTaken(next.symbol())) {
+            return new Problem(RejectReason.DUPLICATE_ID, "newSymbol");
+        }
+        Problem problem = ListedInstruments.checkSizes(next);
+        if (problem == null && instrument.cleared() != null) {
+            problem = ContractRules.checkAmendment(
+                    instrument.cleared(), next, amendment, live.ledger().assets());
+        } else if (problem == null && amendment.statedFee() != null) {
+            problem = new Problem(RejectReason.FIELD_NOT_ALLOWED, amendment.statedFee());
+        }
+        return problem == null ? checkOrderCount(instrument) : problem;
+    }
+
+    private static Problem checkOrderCount(Instrument instrument) {
+        int waiting =
+                instrument.special() == null ? 0 : instrument.special().waiting.orderCount();
+        return instrument.book().orderCount() + waiting > MessageLimits.MAX_AMENDED_ORDERS
+                ? Problem.of(RejectReason.BOUND_REACHED)
+                : null;
+    }
+
+    private boolean fits(int order, InstrumentDefinition old, InstrumentDefinition next) {
+        OrderTerms terms = orders.terms();
+        long tick = next.tickSize();
+        long lot = next.lotSize();
+        // Their distances are counted in ticks, and would change their meaning.
+        boolean follows = orders.ordType(order) == OrdType.PEGGED
+                || orders.ordType(order) == OrdType.TRAILING_STOP
+                        && terms.get(order, Term.TRAIL_UNIT) != TrailUnit.BASIS_POINTS.value();
+        return (!follows || tick == old.tickSize())
+                && divides(tick, orders.price(order))
+                && divides(tick, terms.get(order, Term.STOP_PRICE))
+                && divides(lot, orders.leavesQty(order))
+                && divides(lot, orders.cumQty(order))
+                && divides(lot, terms.get(order, Term.DISPLAY_QTY))
+                && divides(lot, terms.get(order, Term.DISPLAYED_QTY))
+                && divides(lot, terms.get(order, Term.MIN_QTY))
+                && (next.maxQty() >= old.maxQty() || orders.leavesQty(order) + orders.cumQty(order) <= next.maxQty());
+    }
+
+    private static boolean divides(long unit, long value) {
+        return value == NewOrder.ABSENT || value % unit == 0;
+    }
+
+    /** Levels are ranked in ticks. The orders return in their old sequence, so pending work need not know. */
+    private void rebuildBook(Instrument instrument) {
+        int[] all = byPriority(instrument);
+        for (int order : all) {
+            if (orders.terms().standing(order) == Standing.ACTIVE) {
+                instrument.book().remove(order);
+            } else {
+                instrument.special().waiting.remove(order);
+            }
+        }
+        instrument.book().reset(instrument.definition().tickSize());
+        if (instrument.special() != null) {
+            instrument.special().waiting.reset(instrument.definition().tickSize());
+            instrument.special().trailAnew();
+        }
+        forEachLive(all, order -> live.rest(instrument, order));
+        instrument.touched();
+    }
+
+    private void rebuildProtection(Instrument instrument) {
+        PriceProtection old = instrument.protection();
+        if (old != null) {
+            InstrumentDefinition next = instrument.definition();
+            instrument.unprotect();
+            instrument.openProtection().set(old.settings());
+            instrument
+                    .protection()
+                    .references(next.nearestPrice(old.reference()), next.nearestPrice(old.staticReference()));
+            events.protectionSet(instrument, instrument.protection());
+        }
+    }
+
+    /** The final price may be absent. */
+    public Problem delist(Instrument instrument, long finalPrice) {
+        ClearedInstrument cleared = instrument.cleared();
+        boolean settles = instrument.isDerivative() && !cleared.prices().isExpired;
+        Problem problem = checkOrderCount(instrument);
+        if (problem == null && finalPrice != NewOrder.ABSENT) {
+            problem = settles
+                    ? Runs.checkPrice(instrument, finalPrice)
+                    : new Problem(RejectReason.FIELD_NOT_ALLOWED, PRICE);
+        } else if (problem == null && settles && cleared.hasPosition(quantity -> quantity.signum() != 0)) {
+            problem = new Problem(RejectReason.OPEN_POSITIONS, PRICE);
+        }
+        if (problem != null) {
+            return problem;
+        }
+        forEachLive(byAge(instrument), order -> cancellations.withdraw(order, CancelReason.DELISTED));
+        if (settles && (finalPrice != NewOrder.ABSENT || cleared.hasMark())) {
+            // Flat accounts may have unsettled amounts, which are the same at any price.
+            runs.expire(instrument, finalPrice == NewOrder.ABSENT ? cleared.price(cleared.prices().mark) : finalPrice);
+        }
+        remove(instrument);
+        return null;
+    }
+
+    private void remove(Instrument instrument) {
+        runs.close(instrument);
+        beforeDelisting.accept(instrument.id());
+        if (instrument.cleared() != null) {
+            live.ledger().remove(instrument.cleared());
+        }
+        rebuildBook(instrument);
+        work.forget(instrument);
+        timetable.forget(instrument);
+        live.expiries().forget(instrument);
+        live.shares().forget(instrument);
+        live.limits().forgetInstrument(instrument.id());
+        instruments.remove(instrument);
+        events.instrumentDelisted(instrument);
+    }
+
+    /** Delists expired derivatives for a definition that has passed its checks. */
+    void makeRoom(String symbol) {
+        freeSymbol(symbol);
+        shrinkTo(instruments.ids().capacity() - 1);
+        // Older tools choose the lowest id that is not listed, so no id is retired until one has to be.
+        while (!instruments.ids().retired().isEmpty()
+                && instruments.expired().size() > MessageLimits.MAX_EXPIRED_LISTED) {
+            remove(instruments.expired().first());
+        }
+    }
+
+    void bound(int maxInstruments) {
+        shrinkTo(maxInstruments);
+        instruments.ids().capacity(maxInstruments);
+    }
+
+    private void shrinkTo(int count) {
+        while (instruments.ids().count() > count) {
+            remove(instruments.expired().first());
+        }
+    }
+
+    private void freeSymbol(String symbol) {
+        if (instruments.find(symbol) != null) {
+            remove(instruments.find(symbol));
+        }
+    }
+
+    private static int[] byPriority(Instrument instrument) {
+        IntArrayList all = new IntArrayList();
+        instrument.sides().forEach(side -> side.forEachOrder(all::addInt));
+        return all.toIntArray();
+    }
+
+    private int[] byAge(Instrument instrument) {
+        int[] all = byPriority(instrument);
+        long[] ids = new long[all.length];
+        Arrays.setAll(ids, i -> orders.orderId(all[i]));
+        int[] sorted = RadixOrder.sort(ids);
+        Arrays.setAll(sorted, i -> all[sorted[i]]);
+        return sorted;
+    }
+
+    /** The end of one order may end another. */
+    private void forEachLive(int[] handles, IntConsumer visitor) {
+        for (int order : handles) {
+            if (orders.isLive(order)) {
+                visitor.accept(order);
+            }
+        }
+    }
+}

@@ -1,0 +1,56 @@
+package org.tallystick.engine.request;
+
+import org.tallystick.codecs.clearing.ClearingTerms;
+
+/** New terms of an instrument. What is absent or empty stays as it is. */
+public record Amendment(
+        String symbol,
+        String description,
+        long tickSize,
+        long lotSize,
+        long minQty,
+        long maxQty,
+        int makerFeePpm,
+        int takerFeePpm) {
+    private static final long ABSENT = NewOrder.ABSENT;
+
+    public static Amendment ofSymbol(String symbol) {
+        return new Amendment(symbol, "", ABSENT, ABSENT, ABSENT, ABSENT, ClearingTerms.ABSENT, ClearingTerms.ABSENT);
+    }
+
+    /** A minimum of one lot stays one lot. Other limits that are not stated are rounded inward. */
+    public InstrumentDefinition applyTo(InstrumentDefinition old) {
+        long lot = or(lotSize, old.lotSize());
+        long step = Math.max(1, lot);
+        long leastLots = old.minQty() == old.lotSize() ? 1 : (old.minQty() - 1) / step + 1;
+        return new InstrumentDefinition(
+                old.id(),
+                symbol.isEmpty() ? old.symbol() : symbol,
+                description.isEmpty() ? old.description() : description,
+                old.kind(),
+                old.priceDecimals(),
+                old.qtyDecimals(),
+                or(tickSize, old.tickSize()),
+                lot,
+                or(minQty, leastLots * step),
+                or(maxQty, old.maxQty() / step * step));
+    }
+
+    public ClearingTerms applyTo(ClearingTerms old) {
+        return old.withFees(
+                makerFeePpm == ClearingTerms.ABSENT ? old.makerFeePpm() : makerFeePpm,
+                takerFeePpm == ClearingTerms.ABSENT ? old.takerFeePpm() : takerFeePpm);
+    }
+
+    /** The name of a fee that it states, or null. */
+    public String statedFee() {
+        if (makerFeePpm != ClearingTerms.ABSENT) {
+            return "makerFeePpm";
+        }
+        return takerFeePpm == ClearingTerms.ABSENT ? null : "takerFeePpm";
+    }
+
+    private static long or(long stated, long otherwise) {
+        return stated == ABSENT ? otherwise : stated;
+    }
+}
