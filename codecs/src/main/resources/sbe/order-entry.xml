@@ -746,7 +746,7 @@
     <field name="maxQty" id="1140" type="OptionalQuantity" description="The maximum quantity; default: adjusted to the lot size"/>
     <field name="makerFeePpm" id="5812" type="OptionalPpm" description="The maker fee in parts per million, negative for a rebate; default: unchanged"/>
     <field name="takerFeePpm" id="5813" type="OptionalPpm" description="The taker fee in parts per million; default: unchanged"/>
-    <field name="description" id="107" type="Description" description="The descriptive name; default: unchanged"/>
+    <field name="description" id="107" type="Description" description="The descriptive name. May be empty, which leaves it unchanged"/>
   </sbe:message>
   <sbe:message name="RenameRequest" id="142" sinceVersion="3" description="Change an instrument's symbol">
     <field name="header" id="5000" type="commandHeader"/>
@@ -802,6 +802,11 @@
       <field name="capacity" id="6303" type="Count" description="The limit in force. There is an entry for each CapacityKind, in order"/>
       <field name="fitting" id="6305" type="Count" description="The highest value that fits while the other limits stay"/>
     </group>
+  </sbe:message>
+  <sbe:message name="ClosureCheck" id="153" sinceVersion="3" description="Ask whether a closure would be applied, before it is sent to any of several shards">
+    <field name="header" id="5000" type="commandHeader"/>
+    <field name="participantId" id="453" type="Id"/>
+    <field name="accountId" id="1" type="OptionalId" description="Only this account of the participant"/>
   </sbe:message>
 
     <!-- Reports: sequenced, kept in the session's ring. -->

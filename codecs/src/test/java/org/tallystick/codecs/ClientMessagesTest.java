@@ -19,6 +19,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.tallystick.codecs.entry.RequestKeyDecoder;
 import org.tallystick.codecs.entry.SessionNoteEncoder;
+import org.tallystick.codecs.types.CapacityKind;
 
 /** The layouts say what the schema says. */
 final class ClientMessagesTest {
@@ -26,6 +27,7 @@ final class ClientMessagesTest {
 
     /** Texts that may be empty, although the schema knows no optional texts. */
     private static final Set<String> MAY_BE_EMPTY = Set.of(
+            "AmendRequest.description",
             "ShardDelivery.accountName",
             "AccountDefinition.name",
             "InstrumentDefinition.description",
@@ -112,6 +114,7 @@ final class ClientMessagesTest {
                     case "taggedTerms" -> 3 * MessageLimits.MAX_TAGGED_TERMS;
                     case "quotes" -> MessageLimits.MAX_QUOTES;
                     case "parts" -> MessageLimits.MAX_NOTE_LENGTH / SessionNoteEncoder.PartsEncoder.partLength();
+                    case "capacities" -> CapacityKind.NULL_VAL.ordinal();
                     case "tiers" -> MessageLimits.MAX_TIERS;
                     case "steps" -> MessageLimits.MAX_STEPS_PER_MESSAGE;
                     default -> MessageLimits.MAX_GROUP_ENTRIES;

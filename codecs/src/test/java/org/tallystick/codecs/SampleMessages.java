@@ -27,6 +27,7 @@ import org.tallystick.codecs.entry.LogOutEncoder;
 import org.tallystick.codecs.entry.MarginTermsRequestEncoder;
 import org.tallystick.codecs.entry.MassCancelRequestEncoder;
 import org.tallystick.codecs.entry.MassQuoteEncoder;
+import org.tallystick.codecs.entry.MemoryStatementEncoder;
 import org.tallystick.codecs.entry.MessageHeaderEncoder;
 import org.tallystick.codecs.entry.NegotiateEncoder;
 import org.tallystick.codecs.entry.NewAlertEncoder;
@@ -133,6 +134,27 @@ final class SampleMessages {
                 command("PriceGuardRequest", "instrumentId=3 maxJump=12.5"),
                 command("PriceConfirmationRequest", "instrumentId=3 price=64"),
                 command("FrameJoiningRequest", "joining=off"),
+                command("AmendRequest", "instrumentId=3 tickSize=5 lotSize=2 takerFeePpm=100 description=Gold"),
+                command("RenameRequest", "instrumentId=3 newSymbol=XAU"),
+                command("DelistRequest", "instrumentId=3 price=64"),
+                command("RolesRequest", "participantId=2 roles=gateway+all-traders"),
+                command("RepresentRequest", "participantId=2 representedId=3"),
+                command("UnrepresentRequest", "participantId=2 representedId=3"),
+                command("FreezeRequest", "participantId=2 accountId=3"),
+                command("UnfreezeRequest", "participantId=2"),
+                command("AccountClosureRequest", "accountId=3"),
+                command("ParticipantClosureRequest", "participantId=2"),
+                command("ClosureCheck", "participantId=2"),
+                command("CapacityRequest", "capacityKind=instruments capacity=5000"),
+                sample(
+                        "MemoryStatement",
+                        new MemoryStatementEncoder(),
+                        (m, b) -> m.wrapAndApplyHeader(b, 0, HEADER)
+                                .memberCount(3)
+                                .capacitiesCount(1)
+                                .next()
+                                .capacity(10)
+                                .fitting(20)),
                 sample("MarginTermsRequest", new MarginTermsRequestEncoder(), (m, b) -> {
                     header(m.wrapAndApplyHeader(b, 0, HEADER).header());
                     m.instrumentId(3).houseRangePpm(20_000).maxPriceAgeMs(5000);

@@ -78,6 +78,7 @@ public final class DeskDirectory {
     /** The instruments whose trades move money, by id, with their present marks. */
     public Map<Integer, ClearedInstrument> cleared() {
         if (desk.hasClearing()) {
+            cleared.clear();
             desk.ledger(LedgerListing::ofDefinitions).instruments().forEach(each -> cleared.put(each.id(), each));
         }
         return Map.copyOf(cleared);
@@ -105,7 +106,7 @@ public final class DeskDirectory {
         if (feed.names().instrument(instrumentId) != Name.UNKNOWN
                 && !feed.names().isAsset(instrumentId)) {
             names.instruments().put(ListsFromEvents.instrument(feed.market().book(instrumentId)));
-            cleared.computeIfAbsent(instrumentId, feed.ledger()::instrument);
+            cleared.compute(instrumentId, (id, old) -> feed.ledger().instrument(id));
         }
     }
 

@@ -19,6 +19,10 @@ public record RefusalNews(Refusal refusal, int priceDecimals, Asset asset) {
         Asset asset = null;
         if (refusal.shortfall() != Refusal.ABSENT) {
             ClearedInstrument instrument = directory.cleared(instrumentId);
+            if (instrument == null) {
+                // It was delisted since.
+                return null;
+            }
             asset = refusal.assetId() == instrument.quote().id() ? instrument.quote() : instrument.base();
         }
         return new RefusalNews(refusal, directory.instrument(instrumentId).priceDecimals(), asset);

@@ -18,6 +18,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.tallystick.admin.Definition;
+import org.tallystick.admin.InstrumentMove;
 import org.tallystick.admin.ShardException;
 import org.tallystick.admin.ShardResults;
 import org.tallystick.admin.ShardRules;
@@ -204,6 +205,30 @@ public final class ShardSearch {
             }
             throw e;
         }
+    }
+
+    /** The shard of an instrument, if no other has its new symbol. */
+    public int ofRenamed(String symbol, String newSymbol) {
+        int shard = options.shard() == null ? ofSymbol(symbol) : options.shard();
+        ShardAnswers.rules(askAll(desk -> desk.directory().read(Definition.Kind.ASSET.lists())), null)
+                .checkRename(shard, newSymbol);
+        return shard;
+    }
+
+    /** Prepares the move of an instrument, which needs all shards. */
+    public InstrumentMove move(String symbol, int target) {
+        ShardAnswers<NameDirectory> all = askAll(desk -> desk.directory().read(Definition.Kind.INSTRUMENT.lists()));
+        all.requireAll(symbol + " was not moved.");
+        return new InstrumentMove(
+                all.values(),
+                shard -> writer -> {
+                    TerminalSession desk = desk(shard);
+                    return desk.request(
+                            () -> writer.applyAsLong(desk.session()),
+                            () -> "instrument move " + symbol + " --to " + target);
+                },
+                symbol,
+                target);
     }
 
     /** The shard that has an instrument. */

@@ -26,6 +26,7 @@ import picocli.CommandLine.Parameters;
             MoneyCommand.AddAsset.class,
             MoneyCommand.ListAssets.class,
             BooksCommand.class,
+            FreezesCommand.class,
             FeedCommand.class,
             MoneyCommand.Mark.class,
             SafeguardCommands.Terms.class,

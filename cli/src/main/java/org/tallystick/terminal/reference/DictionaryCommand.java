@@ -112,10 +112,21 @@ public final class DictionaryCommand extends DeskCommand {
     /** Money is on one shard, and so is an instrument. What is left concerns participants, whom all shards have. */
     @Override
     protected ShardScope scope() {
+        if (definition.terminal().endsWith(" close")) {
+            CommandParameter closed = definition.parameters().get(0);
+            return ShardScope.change(shards ->
+                    Closures.check(shards, arguments.get(closed).getValue(), closed.kind() == FieldKind.ACCOUNT));
+        }
         CommandParameter instrument = definition.first(FieldKind.INSTRUMENT);
         String symbol = instrument == null || OperatorRequest.isAsset(instrument)
                 ? null
                 : arguments.get(instrument).getValue();
+        if ("instrument rename".equals(definition.terminal())) {
+            return ShardScope.one(shards -> shards.ofRenamed(
+                            symbol,
+                            arguments.get(definition.parameter("newSymbol")).getValue()))
+                    .alsoWithShardOption();
+        }
         if (definition.first(FieldKind.AMOUNT) == null) {
             return ShardScope.ofSymbolOr(symbol, ShardScope.CHANGE);
         }

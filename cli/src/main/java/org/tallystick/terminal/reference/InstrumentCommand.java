@@ -9,7 +9,6 @@ import org.tallystick.admin.Definition;
 import org.tallystick.admin.ShardRules;
 import org.tallystick.archive.internal.TextTable;
 import org.tallystick.client.ExchangeCommands;
-import org.tallystick.client.ExchangeSession;
 import org.tallystick.client.clearing.ClearedInstrument;
 import org.tallystick.client.trading.Tradable;
 import org.tallystick.codecs.DecimalText;
@@ -41,6 +40,8 @@ import picocli.CommandLine.Parameters;
             InstrumentCommand.Add.class,
             InstrumentCommand.ListAll.class,
             InstrumentCommand.Show.class,
+            ListingCommands.Amend.class,
+            ListingCommands.Move.class,
             PhaseCommand.class,
             PhaseCommand.EndAuction.class,
             ProtectCommand.class,
@@ -72,7 +73,7 @@ public final class InstrumentCommand extends CommandGroup {
             name = "add",
             description = {
                 "Adds an instrument, and opens it for trading.",
-                "Prices have the decimals of the tick, and quantities those of the lot. With --quote, its trades move money. None of this can be changed later, but 'tally money terms' replaces margins."
+                "Prices have the decimals of the tick, and quantities those of the lot. With --quote, its trades move money. Decimals and assets cannot be amended: --tick 0.0100 leaves room for a finer tick."
             },
             footer = {
                 "  tally instrument add ABC",
@@ -182,7 +183,11 @@ public final class InstrumentCommand extends CommandGroup {
             checkControls(planned.apply(0));
             ClearingTerms terms = clearing.isCleared() ? clearing.terms(directory(), planned.apply(0)) : null;
             Definition wanted = Definition.instrument(symbol, shards() == null ? 0 : place.id());
-            ShardRules.Defined added = directory().add(null, wanted, free -> define(planned.apply(free), terms));
+            ShardRules.Defined added = directory()
+                    .add(
+                            null,
+                            wanted,
+                            free -> Definition.send(desk().session(), free, symbol, planned.apply(free), terms));
             if (!added.isNew()) {
                 throw new CommandFailure(
                         RejectReason.DUPLICATE_ID,
@@ -192,33 +197,6 @@ public final class InstrumentCommand extends CommandGroup {
                                 : symbol + " already exists. See 'tally instrument show " + symbol + "'.");
             }
             return open(planned.apply(added.id()));
-        }
-
-        private long define(Tradable it, ClearingTerms terms) {
-            ExchangeSession session = desk().session();
-            return terms == null
-                    ? session.defineInstrument(
-                            it.id(),
-                            symbol,
-                            description,
-                            it.kind(),
-                            it.priceDecimals(),
-                            it.tickSize(),
-                            it.qtyDecimals(),
-                            it.lotSize(),
-                            it.minQty(),
-                            it.maxQty())
-                    : session.defineClearedInstrument(
-                            it.id(),
-                            symbol,
-                            description,
-                            it.priceDecimals(),
-                            it.tickSize(),
-                            it.qtyDecimals(),
-                            it.lotSize(),
-                            it.minQty(),
-                            it.maxQty(),
-                            terms);
         }
 
         private TradingPhase firstPhase() {
@@ -231,7 +209,7 @@ public final class InstrumentCommand extends CommandGroup {
             return TradingPhase.CLOSED;
         }
 
-        /** An instrument cannot be removed, so what could fail afterwards is checked first. */
+        /** What could fail after the definition is checked first. */
         private void checkControls(Tradable planned) {
             if (reference != null) {
                 check(

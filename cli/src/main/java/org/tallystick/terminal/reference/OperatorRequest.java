@@ -69,6 +69,12 @@ public final class OperatorRequest {
         return this;
     }
 
+    /** Sets a number that was already checked, or leaves it out. */
+    OperatorRequest units(String field, long number) {
+        command.set(field, number);
+        return this;
+    }
+
     public OperatorRequest set(String field, String typed) {
         return set(command.definition().parameter(field), typed);
     }
@@ -116,6 +122,9 @@ public final class OperatorRequest {
                     answer.reason(),
                     lead + " In the last 24 hours, this reference was used for a booking with other values.");
         }
+        if ("accountId".equals(answer.badField()) && answer.badFieldBound() > 0) {
+            throw new CommandFailure(answer.reason(), lead + " " + Closures.obstacle(desk, answer));
+        }
         if (!isRepeated) {
             checkWithBound(instrument == null ? facts : facts.of(instrument), answer, lead);
         }
@@ -129,7 +138,9 @@ public final class OperatorRequest {
     private void checkWithBound(ReasonFacts facts, RequestOutcome answer, String lead) {
         long units = answer.badFieldBound();
         String bound = null;
-        if (units != OperatorCommand.ABSENT && (asset != null || instrument != null)) {
+        if (units != OperatorCommand.ABSENT && answer.badField().endsWith("Ppm")) {
+            facts.with("event.badFieldBound", units);
+        } else if (units != OperatorCommand.ABSENT && (asset != null || instrument != null)) {
             bound = asset == null
                     ? instrument.priceText(units)
                     : asset.amount(units).toPlainString();
@@ -142,6 +153,7 @@ public final class OperatorRequest {
                 e.bounded(answer.badField(), bound);
             }
             if (e.is(RejectReason.PRICE_JUMP)
+                    && bound != null
                     && !"money confirm".equals(command.definition().terminal())) {
                 e.remediedBy(
                         "money",
@@ -181,7 +193,7 @@ public final class OperatorRequest {
                 && command.definition()
                         .terminal()
                         .matches(
-                                "instrument (phase|end-auction|halt|resume|protect|reference|schedule|step)|money (budget|guard|confirm)");
+                                "instrument (amend|phase|end-auction|halt|resume|protect|reference|schedule|step)|money (budget|guard|confirm)");
         return isShown
                 ? "instrument show " + instrument.symbol()
                 : "watch --topic " + (asset == null ? "all" : "money") + " --once --from-seq " + firstSeq;
@@ -196,10 +208,16 @@ public final class OperatorRequest {
             case INSTRUMENT -> lookUpSymbol(desk.directory(), parameter, typed);
             case AMOUNT -> Amounts.money(asset, typed);
             case PARTICIPANT -> desk.directory().participant(typed).id();
-            case ACCOUNT -> desk.directory().anyAccount(typed).id();
+            case ACCOUNT -> lookUpAccount(desk.directory(), typed);
             case PRICE -> Amounts.price(instrument, typed);
             default -> Amounts.quantity(instrument, typed);
         };
+    }
+
+    private int lookUpAccount(DeskDirectory directory, String name) {
+        String owner = namesAndAmounts.get(command.definition().first(FieldKind.PARTICIPANT));
+        return (owner == null ? directory.anyAccount(name) : directory.account(directory.participant(owner), name))
+                .id();
     }
 
     /** Whether a parameter takes an asset as well as an instrument: it names a pool. */

@@ -2,11 +2,14 @@ package org.tallystick.terminal.reference;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 import org.tallystick.admin.Definition;
 import org.tallystick.admin.ShardRules;
 import org.tallystick.archive.internal.TextTable;
 import org.tallystick.client.trading.NameDirectory;
 import org.tallystick.codecs.MessageLimits;
+import org.tallystick.codecs.schema.DataDictionary;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.terminal.console.CommandGroup;
 import org.tallystick.terminal.desk.CommandFailure;
@@ -49,7 +52,8 @@ public final class ParticipantCommand extends CommandGroup {
             },
             footer = {
                 "  tally participant add ALICE",
-                "  tally participant add HUB --roles gateway --represents ALICE,BOB"
+                "  tally participant add HUB --roles gateway --represents ALICE,BOB",
+                "  tally participant add GW --roles gateway,all-traders"
             })
     static final class Add extends DeskCommand {
         @Parameters(paramLabel = "NAME", description = "Up to 24 characters.")
@@ -59,7 +63,7 @@ public final class ParticipantCommand extends CommandGroup {
                 names = "--roles",
                 paramLabel = "ROLE",
                 split = ",",
-                description = "trader, gateway, consumer, auditor, operator; default: trader.")
+                description = "trader, gateway, consumer, auditor, operator, all-traders, signup; default: trader.")
         private List<String> roleNames;
 
         @Option(
@@ -89,10 +93,14 @@ public final class ParticipantCommand extends CommandGroup {
                     .stream()
                             .map(role -> Wording.value(NameDirectory.Role.class, "role", role))
                             .toList());
-            check(
-                    represented.isEmpty()
-                            || new NameDirectory.Participant(0, name, roles).has(NameDirectory.Role.GATEWAY),
-                    "--represents needs --roles gateway");
+            NameDirectory.Participant planned = new NameDirectory.Participant(0, name, roles);
+            boolean isGateway = planned.has(NameDirectory.Role.GATEWAY);
+            check(represented.isEmpty() || isGateway, "--represents needs --roles gateway");
+            check(isGateway || !planned.has(NameDirectory.Role.ALL_TRADERS), "all-traders needs the role gateway too");
+            if (planned.has(NameDirectory.Role.ALL_TRADERS) || planned.has(NameDirectory.Role.SIGNUP)) {
+                desk().requireRules(
+                                DataDictionary.operatorCommand("RolesRequest").rules());
+            }
             check(
                     represented.size() <= MessageLimits.MAX_GROUP_ENTRIES,
                     "--represents: expected at most " + MessageLimits.MAX_GROUP_ENTRIES + " participants");
@@ -100,7 +108,7 @@ public final class ParticipantCommand extends CommandGroup {
                     .distinct()
                     .mapToInt(other -> directory().participant(other).id())
                     .toArray();
-            Definition wanted = Definition.participant(new NameDirectory.Participant(0, name, roles), represented);
+            Definition wanted = Definition.participant(planned, represented);
             ShardRules.Defined added = directory()
                     .add(shardRules(), wanted, id -> desk().session().defineParticipant(id, name, roles, others));
             if (!added.isNew() && shardRules() == null) {
@@ -143,16 +151,28 @@ public final class ParticipantCommand extends CommandGroup {
         @Override
         protected int run() {
             List<NameDirectory.Participant> all = orNone(() -> directory().participants());
-            if (isJson()) {
-                return print(new JsonFields()
-                        .put(
-                                "participants",
-                                all.stream().map(ParticipantCommand::json).toList()));
-            }
+            Map<Integer, String> names = all.stream()
+                    .collect(Collectors.toMap(NameDirectory.Participant::id, NameDirectory.Participant::name));
+            List<JsonFields> rows = new ArrayList<>();
             TextTable table = new TextTable("number", "participant", "roles");
-            all.forEach(
-                    firm -> table.row(Integer.toString(firm.id()), firm.name(), String.join(", ", firm.roleNames())));
-            return print(table, "no participants; add one with 'tally participant add ALICE'", "participant", "roles");
+            for (NameDirectory.Participant firm : all) {
+                List<String> listed = firm.represented().stream()
+                        .map(id -> names.getOrDefault(id, id.toString()))
+                        .toList();
+                rows.add(json(firm).optional("represents", listed.isEmpty() ? null : listed));
+                table.row(
+                        Integer.toString(firm.id()),
+                        firm.name(),
+                        String.join(", ", firm.roleNames())
+                                + (listed.isEmpty() ? "" : " (for " + String.join(", ", listed) + ")"));
+            }
+            return isJson()
+                    ? print(new JsonFields().put("participants", rows))
+                    : print(
+                            table,
+                            "no participants; add one with 'tally participant add ALICE'",
+                            "participant",
+                            "roles");
         }
     }
 }

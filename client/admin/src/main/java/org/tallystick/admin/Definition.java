@@ -6,8 +6,11 @@ import java.util.Map;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.tallystick.client.ExchangeSession;
 import org.tallystick.client.trading.NameDirectory;
 import org.tallystick.client.trading.NameDirectory.Participant;
+import org.tallystick.client.trading.Tradable;
+import org.tallystick.codecs.clearing.ClearingTerms;
 import org.tallystick.codecs.types.ListKind;
 
 /**
@@ -32,10 +35,19 @@ public record Definition(Kind kind, String name, int id, String attributes) {
         /** {@return the lists that a directory must have read before one is defined} */
         public ListKind[] lists() {
             return switch (this) {
-                case PARTICIPANT -> new ListKind[] {ListKind.PARTICIPANTS};
-                case ACCOUNT -> new ListKind[] {ListKind.ACCOUNTS, ListKind.PARTICIPANTS};
-                case ASSET -> new ListKind[] {ListKind.INSTRUMENTS, ListKind.ASSETS};
-                case INSTRUMENT -> new ListKind[] {ListKind.INSTRUMENTS, ListKind.CLEARING, ListKind.ASSETS};
+                case PARTICIPANT -> new ListKind[] {ListKind.PARTICIPANTS, ListKind.DIRECTORY};
+                case ACCOUNT -> new ListKind[] {ListKind.ACCOUNTS, ListKind.PARTICIPANTS, ListKind.DIRECTORY};
+                case ASSET -> new ListKind[] {ListKind.INSTRUMENTS, ListKind.ASSETS, ListKind.DIRECTORY};
+                case INSTRUMENT ->
+                    new ListKind[] {ListKind.INSTRUMENTS, ListKind.CLEARING, ListKind.ASSETS, ListKind.DIRECTORY};
+            };
+        }
+
+        int nextId(NameDirectory shard) {
+            return switch (this) {
+                case PARTICIPANT -> shard.nextIds().participant();
+                case ACCOUNT -> shard.nextIds().account();
+                case ASSET, INSTRUMENT -> shard.nextIds().instrument();
             };
         }
 
@@ -92,5 +104,32 @@ public record Definition(Kind kind, String name, int id, String attributes) {
     /** An instrument. It gets another id if this one is taken. */
     public static Definition instrument(String symbol, int id) {
         return new Definition(Kind.INSTRUMENT, symbol, id, "");
+    }
+
+    /** Sends the definition of an instrument like this one, under an id and a symbol. The terms are null unless it is cleared. */
+    public static long send(ExchangeSession session, int id, String symbol, Tradable like, ClearingTerms terms) {
+        return terms == null
+                ? session.defineInstrument(
+                        id,
+                        symbol,
+                        like.description(),
+                        like.kind(),
+                        like.priceDecimals(),
+                        like.tickSize(),
+                        like.qtyDecimals(),
+                        like.lotSize(),
+                        like.minQty(),
+                        like.maxQty())
+                : session.defineClearedInstrument(
+                        id,
+                        symbol,
+                        like.description(),
+                        like.priceDecimals(),
+                        like.tickSize(),
+                        like.qtyDecimals(),
+                        like.lotSize(),
+                        like.minQty(),
+                        like.maxQty(),
+                        terms);
     }
 }

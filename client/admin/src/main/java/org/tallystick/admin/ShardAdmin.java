@@ -4,6 +4,7 @@ import io.aeron.exceptions.AeronException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -27,6 +28,7 @@ import org.tallystick.client.trading.NameDirectory.Participant;
 import org.tallystick.client.trading.NameDirectory.Role;
 import org.tallystick.codecs.DecimalText;
 import org.tallystick.codecs.MessageLimits;
+import org.tallystick.codecs.schema.OperatorCommand;
 import org.tallystick.codecs.types.InstrumentKind;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.codecs.types.TradingPhase;
@@ -154,6 +156,63 @@ public final class ShardAdmin implements AutoCloseable {
             throw new ShardException(RejectReason.DUPLICATE_ID.name(), symbol + " was just added by another client.");
         }
         return new ShardRules.Placement(place.shard(), added.id(), place.reason());
+    }
+
+    /** Moves an instrument, as {@link InstrumentMove} does. The final price may be {@link OperatorCommand#ABSENT}. */
+    public InstrumentMove.Moved moveInstrument(String symbol, int toShard, long finalPrice) {
+        ShardResults<NameDirectory> known = read(Kind.INSTRUMENT);
+        known.orThrow();
+        return new InstrumentMove(known.done(), shard -> writer -> send(shard, writer), symbol, toShard)
+                .run(any -> finalPrice);
+    }
+
+    /**
+     * Closes a participant on the shards that have it.
+     *
+     * @throws ShardException if any shard is unavailable or would reject that. Nothing has changed then
+     */
+    public ShardResults<RequestOutcome> closeParticipant(String name) {
+        return closeOnAll(name, null);
+    }
+
+    /** The same for an account. An empty name is the anonymous account. */
+    public ShardResults<RequestOutcome> closeAccount(String participant, String name) {
+        return closeOnAll(participant, Objects.requireNonNull(name));
+    }
+
+    private ShardResults<RequestOutcome> closeOnAll(String participant, String account) {
+        ShardResults<NameDirectory> known = read(Kind.ACCOUNT);
+        known.orThrow();
+        Map<Integer, OperatorCommand> closures = new TreeMap<>();
+        known.done().forEach((shard, names) -> {
+            Participant owner = names.participants().get(participant);
+            if (owner != null
+                    && (account == null || names.accountsOf(owner.id()).containsKey(account))) {
+                long accountId = account == null
+                        ? OperatorCommand.ABSENT
+                        : names.accountsOf(owner.id()).get(account).id();
+                send(
+                        shard,
+                        session -> session.command(OperatorCommand.of("ClosureCheck")
+                                .set("participantId", owner.id())
+                                .set("accountId", accountId)));
+                closures.put(
+                        shard,
+                        account == null
+                                ? OperatorCommand.of("ParticipantClosureRequest")
+                                        .set("participantId", owner.id())
+                                : OperatorCommand.of("AccountClosureRequest").set("accountId", accountId));
+            }
+        });
+        if (closures.isEmpty()) {
+            throw new ShardException(
+                    (account == null ? RejectReason.UNKNOWN_PARTICIPANT : RejectReason.UNKNOWN_ACCOUNT).name(),
+                    "no shard has " + participant + (account == null ? "" : "/" + account));
+        }
+        ShardResults<RequestOutcome> results = new ShardResults<>();
+        closures.forEach((shard, closure) ->
+                collect(results, shard, () -> send(shard, session -> session.command(closure))));
+        return results;
     }
 
     /** Sends a command, such as a kill or a limit, to all shards. One that is unavailable delays no other. */

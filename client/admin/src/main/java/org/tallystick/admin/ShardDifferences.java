@@ -49,6 +49,7 @@ public final class ShardDifferences {
         all.compareKeys();
         all.compareTokens();
         all.compareBlocks();
+        all.compareFreezes();
         return all.found;
     }
 
@@ -241,6 +242,22 @@ public final class ShardDifferences {
                         "tally participant " + (holders.containsValue(TraderStatus.KILLED) ? "kill " : "block ")
                                 + words,
                         "If it was to be released: tally participant release " + words);
+            }
+        });
+    }
+
+    private void compareFreezes() {
+        byName(state -> state.freezes).forEach((owner, holders) -> {
+            Map<String, List<Integer>> versions = versions(holders, word -> word, "not frozen");
+            String words =
+                    quoted(owner.get(0)) + (owner.size() == 1 ? "" : " --account " + quoted(String.join("/", owner)));
+            if (versions.size() > 1) {
+                add(
+                        "freeze",
+                        String.join("/", owner),
+                        versions,
+                        "tally money freeze " + words,
+                        "If it was to be released: tally money unfreeze " + words);
             }
         });
     }

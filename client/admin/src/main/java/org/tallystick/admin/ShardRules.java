@@ -19,6 +19,7 @@ import org.tallystick.admin.Definition.Kind;
 import org.tallystick.client.RequestOutcome;
 import org.tallystick.client.clearing.Asset;
 import org.tallystick.client.trading.NameDirectory;
+import org.tallystick.codecs.Rules;
 import org.tallystick.codecs.types.RejectReason;
 
 /**
@@ -73,6 +74,15 @@ public final class ShardRules {
      */
     public Placement place(String symbol, String quote) {
         List<Integer> holders = where(shard -> shard.instruments().get(symbol) != null);
+        if (holders.size() == 1 && shards.get(holders.get(0)).givesWay(symbol)) {
+            int holder = holders.get(0);
+            if (chosen != null && chosen != holder) {
+                throw duplicate(
+                        symbol + " has expired on shard " + holder + ". Delist it before you list it on another.");
+            }
+            return new Placement(
+                    holder, freeId(holder, Definition.instrument(symbol, 0)), ", in place of the expired one");
+        }
         if (!holders.isEmpty()) {
             throw duplicate(symbol + " already exists, on " + ShardResults.named(holders) + ".");
         }
@@ -100,6 +110,25 @@ public final class ShardRules {
         return new Placement(shard, freeId(shard, Definition.instrument(symbol, 0)), chosen == null ? reason : "");
     }
 
+    /**
+     * Checks the new symbol of an instrument on one shard against the others.
+     *
+     * @throws ShardException if another has it, or is unavailable and so may have it
+     */
+    public void checkRename(int shard, String symbol) {
+        List<Integer> others = where(each -> Kind.INSTRUMENT.in(each).containsKey(symbol)).stream()
+                .filter(each -> each != shard)
+                .toList();
+        if (!others.isEmpty()) {
+            throw duplicate(symbol + " already exists, on " + ShardResults.named(others) + ".");
+        }
+        if (!unavailable.isEmpty()) {
+            throw new ShardException(
+                    ShardException.UNAVAILABLE,
+                    "Nothing was renamed, because a shard that cannot be asked may have the symbol " + symbol + ".");
+        }
+    }
+
     private List<Integer> where(Predicate<NameDirectory> test) {
         return shards.keySet().stream()
                 .filter(shard -> test.test(shards.get(shard)))
@@ -108,7 +137,11 @@ public final class ShardRules {
 
     /** Whether a shard has a definition's name. */
     public boolean has(int shard, Definition wanted) {
-        return wanted.kind().in(shards.get(shard)).containsKey(wanted.name());
+        return wanted.kind().in(shards.get(shard)).containsKey(wanted.name()) && !givesWay(shards.get(shard), wanted);
+    }
+
+    private static boolean givesWay(NameDirectory shard, Definition wanted) {
+        return wanted.kind() == Kind.INSTRUMENT && shard.givesWay(wanted.name());
     }
 
     /**
@@ -158,7 +191,8 @@ public final class ShardRules {
             if (outcome.status() == RequestOutcome.Status.APPLIED) {
                 assigned.put(wanted.kind() + wanted.name(), id);
             }
-            if (id == tried || outcome.reason() != RejectReason.DUPLICATE_ID) {
+            if (id == tried
+                    || outcome.reason() != RejectReason.DUPLICATE_ID && outcome.reason() != RejectReason.ID_RETIRED) {
                 return new Defined(id, outcome);
             }
             tried = id;
@@ -171,7 +205,7 @@ public final class ShardRules {
         int id = assigned.getOrDefault(wanted.kind() + wanted.name(), 0);
         for (Map.Entry<Integer, NameDirectory> shard : shards.entrySet()) {
             Definition there = wanted.kind().in(shard.getValue()).get(wanted.name());
-            if (there == null) {
+            if (there == null || givesWay(shard.getValue(), wanted)) {
                 continue;
             }
             String exists =
@@ -194,11 +228,16 @@ public final class ShardRules {
         return id;
     }
 
-    private int freeId(int shard, Definition wanted) {
+    int freeId(int shard, Definition wanted) {
         BitSet taken = taken(wanted.kind(), shards.values());
+        if (wanted.kind() != Kind.ASSET || wanted.id() == 0) {
+            shards.values()
+                    .forEach(each -> taken.set(0, Math.max(0, wanted.kind().nextId(each))));
+        }
+        boolean isSparse = shards.get(shard).rules().has(Rules.Feature.CHANGES);
         if (wanted.kind() == Kind.INSTRUMENT) {
             int id = taken.nextClearBit(Math.max(1, wanted.id()));
-            return id <= shards.get(shard).maxInstruments()
+            return isSparse || id <= shards.get(shard).maxInstruments()
                     ? id
                     : taken(Kind.INSTRUMENT, List.of(shards.get(shard))).nextClearBit(1);
         }
@@ -223,10 +262,10 @@ public final class ShardRules {
                 .orElse(0);
         int below = unavailable.isEmpty() ? 0 : taken.previousClearBit(Math.min(limit, proven));
         int id = below > 0 ? below : taken.previousClearBit(limit);
-        if (id < 1) {
+        if (id < 1 && !isSparse) {
             throw new ShardException(RejectReason.BOUND_REACHED.name(), "No id for an asset is free on all shards.");
         }
-        return id;
+        return id < 1 ? taken.nextClearBit(1) : id;
     }
 
     private static BitSet taken(Kind kind, Collection<NameDirectory> directories) {

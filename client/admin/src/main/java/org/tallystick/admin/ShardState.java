@@ -12,6 +12,7 @@ import org.tallystick.client.protection.Block;
 import org.tallystick.client.trading.NameDirectory;
 import org.tallystick.codecs.Rules;
 import org.tallystick.codecs.entry.ListedBlockDecoder;
+import org.tallystick.codecs.entry.ListedFreezeDecoder;
 import org.tallystick.codecs.types.ListKind;
 import org.tallystick.codecs.types.Scope;
 import org.tallystick.codecs.types.TraderStatus;
@@ -28,6 +29,9 @@ public final class ShardState {
 
     /** By the name of a participant, or by that and an account's. */
     final Map<List<String>, TraderStatus> blocks = new LinkedHashMap<>();
+
+    /** Likewise. */
+    final Map<List<String>, String> freezes = new LinkedHashMap<>();
 
     private ShardState(NameDirectory names, int rulesVersion) {
         this.names = names;
@@ -60,6 +64,14 @@ public final class ShardState {
         if (names.rules().has(Rules.Feature.CONTROLS)) {
             ListReader.resultOf(lists.all(ListKind.BLOCKS, ListedBlockDecoder::new))
                     .forEach(each -> state.add(Block.of(each)));
+        }
+        if (names.rules().has(Rules.Feature.CHANGES)) {
+            for (ListedFreezeDecoder each :
+                    ListReader.resultOf(lists.all(ListKind.FREEZES, ListedFreezeDecoder::new))) {
+                String firm = names.participantName(each.participantId());
+                NameDirectory.Account account = names.account(each.accountId());
+                state.freezes.put(account == null ? List.of(firm) : List.of(firm, account.label()), "frozen");
+            }
         }
         return state;
     }

@@ -8,6 +8,7 @@ import org.agrona.sbe.MessageDecoderFlyweight;
 import org.tallystick.codecs.entry.AccountClosureRequestDecoder;
 import org.tallystick.codecs.entry.AmendRequestDecoder;
 import org.tallystick.codecs.entry.CapacityRequestDecoder;
+import org.tallystick.codecs.entry.ClosureCheckDecoder;
 import org.tallystick.codecs.entry.CommandHeaderDecoder;
 import org.tallystick.codecs.entry.DelistRequestDecoder;
 import org.tallystick.codecs.entry.FinalPriceRequestDecoder;
@@ -57,7 +58,8 @@ final class ChangeCommands {
     }
 
     static boolean include(int templateId) {
-        return templateId >= AmendRequestDecoder.TEMPLATE_ID && templateId <= CapacityRequestDecoder.TEMPLATE_ID;
+        return templateId >= AmendRequestDecoder.TEMPLATE_ID && templateId <= CapacityRequestDecoder.TEMPLATE_ID
+                || templateId == ClosureCheckDecoder.TEMPLATE_ID;
     }
 
     void dispatch(Session session, int templateId, DirectBuffer from, int offset) {
@@ -155,8 +157,16 @@ final class ChangeCommands {
                                 wrap(new FreezeRequestDecoder()).accountId(),
                                 Owner.NO_ID),
                         templateId == FreezeRequestDecoder.TEMPLATE_ID);
+            case ClosureCheckDecoder.TEMPLATE_ID ->
+                checkClosure(participant, wrap(new ClosureCheckDecoder()).accountId());
             default -> customers.close(sender, participant, logTimeNs.getAsLong());
         };
+    }
+
+    private Problem checkClosure(Participant participant, int accountId) {
+        return accountId == Owner.NO_ID
+                ? customers.checkClosure(sender, participant)
+                : customers.checkClosure(accountId);
     }
 
     private Problem freeze(Owner owner, boolean isFrozen) {

@@ -1,6 +1,5 @@
 package org.tallystick.engine;
 
-import java.util.List;
 import java.util.function.IntFunction;
 import org.tallystick.codecs.MessageLimits;
 import org.tallystick.codecs.types.RejectReason;
@@ -70,6 +69,14 @@ record CustomerChanges(TradingVenue venue, AccessChanges access, EventSink event
     }
 
     Problem closeAccount(int accountId) {
+        Problem problem = checkClosure(accountId);
+        if (problem == null) {
+            remove(venue.accounts().ownerOf(accountId), accountId);
+        }
+        return problem;
+    }
+
+    Problem checkClosure(int accountId) {
         int ownerId = venue.accounts().ownerOf(accountId);
         if (ownerId == 0) {
             return new Problem(RejectReason.UNKNOWN_ACCOUNT, ACCOUNT);
@@ -81,35 +88,32 @@ record CustomerChanges(TradingVenue venue, AccessChanges access, EventSink event
         if (venue.exchange().clearing().shardLinks().receivers().get(accountId)) {
             return new Problem(RejectReason.HAS_FUNDS, ACCOUNT, accountId);
         }
-        if (venue.exchange().cancelJobs().concern(ownerId)) {
-            return WORK_PENDING;
+        return venue.exchange().cancelJobs().concern(ownerId) ? WORK_PENDING : null;
+    }
+
+    Problem checkClosure(Session sender, Participant participant) {
+        Problem problem =
+                isNeeded(sender, participant) ? OPERATOR_NEEDED : checkAccounts(participant, this::checkEmpty);
+        boolean isBusy = venue.exchange().cancelJobs().concern(participant.id());
+        for (Session session : venue.sessions().of(participant.id())) {
+            isBusy |= venue.exchange().isSessionInUse(session.id());
         }
-        remove(ownerId, accountId);
-        return null;
+        return problem == null && isBusy ? WORK_PENDING : problem;
     }
 
     Problem close(Session sender, Participant participant, long logTimeNs) {
-        Problem problem =
-                isNeeded(sender, participant) ? OPERATOR_NEEDED : checkAccounts(participant, this::checkEmpty);
+        Problem problem = checkClosure(sender, participant);
         if (problem != null) {
             return problem;
         }
         int id = participant.id();
         Exchange exchange = venue.exchange();
-        List<Session> sessions = venue.sessions().of(id);
-        boolean isBusy = exchange.cancelJobs().concern(id);
-        for (Session session : sessions) {
-            isBusy |= exchange.isSessionInUse(session.id());
-        }
-        if (isBusy) {
-            return WORK_PENDING;
-        }
         for (int each = venue.accounts().next(id, 0);
                 each != 0;
                 each = venue.accounts().next(id, each)) {
             remove(id, each);
         }
-        sessions.forEach(session -> exchange.forgetSession(session.id()));
+        venue.sessions().of(id).forEach(session -> exchange.forgetSession(session.id()));
         forgetControls(new Owner(id, Owner.NO_ID, Owner.NO_ID));
         exchange.cancelJobs().forget(id);
         exchange.selfTrades().defaultOf(id, SelfTrades.AT_FIRST);

@@ -179,8 +179,8 @@ public record TradingVenue(
 
     private TradingVenue under(Genesis next) {
         exchange.follow(next.rulesVersion(), new Owners(accounts, sessions));
-        participants.ids().follow(next.rules());
-        accounts.ids().follow(next.rules());
+        participants.ids().sparse(next.rules().has(Rules.Feature.CHANGES));
+        accounts.ids().sparse(next.rules().has(Rules.Feature.CHANGES));
         return new TradingVenue(next, participants, accounts, sessions, exchange, alerts, requests, references);
     }
 

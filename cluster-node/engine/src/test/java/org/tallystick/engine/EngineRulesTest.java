@@ -35,6 +35,7 @@ import org.tallystick.codecs.keys.VerifyingKey;
 import org.tallystick.engine.book.HandleTable;
 import org.tallystick.engine.book.Rows;
 import org.tallystick.engine.book.SideTable;
+import org.tallystick.engine.index.IdRegistry;
 import org.tallystick.engine.index.SortedRows;
 
 /** What may not be in the engine, because replicas would part, and which way its packages may look. */
@@ -256,7 +257,12 @@ final class EngineRulesTest {
                                 .or(equivalentTo(Transaction.class))
                                 .or(equivalentTo(Genesis.class))
                                 .or(equivalentTo(SnapshotSink.class))
-                                .or(belongToAnyOf(SideTable.class, Rows.class, HandleTable.class, SortedRows.class))
+                                .or(belongToAnyOf(
+                                        SideTable.class,
+                                        Rows.class,
+                                        HandleTable.class,
+                                        SortedRows.class,
+                                        IdRegistry.class))
                                 .or(equivalentTo(org.tallystick.engine.risk.Shares.class))
                                 .or(equivalentTo(org.tallystick.engine.event.ReportSink.class)))
                         .as("the sessions know no market, and of the events only where reports go"),

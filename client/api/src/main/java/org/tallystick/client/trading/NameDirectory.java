@@ -25,6 +25,7 @@ import org.tallystick.codecs.entry.ListEndDecoder;
 import org.tallystick.codecs.entry.ListedAccountDecoder;
 import org.tallystick.codecs.entry.ListedAssetDecoder;
 import org.tallystick.codecs.entry.ListedClearingDecoder;
+import org.tallystick.codecs.entry.ListedDirectoryDecoder;
 import org.tallystick.codecs.entry.ListedInstrumentDecoder;
 import org.tallystick.codecs.entry.ListedParticipantDecoder;
 import org.tallystick.codecs.types.ListKind;
@@ -41,9 +42,14 @@ public final class NameDirectory {
     private final Int2ObjectHashMap<Map<String, Account>> accountsOfOwners = new Int2ObjectHashMap<>();
     private final Int2IntHashMap quoteAssets = new Int2IntHashMap(0);
     private final IntHashSet unprotected = new IntHashSet();
+    private final IntHashSet expired = new IntHashSet();
     private Rules rules = Rules.NEWEST;
     private int maxInstruments = MessageLimits.MAX_INSTRUMENTS;
     private int maxAccounts;
+    private NextIds nextIds = new NextIds(0, 0, 0);
+
+    /** Ids that were never used. Lower ones may be retired. Each is below 1 if it is unknown. */
+    public record NextIds(int instrument, int participant, int account) {}
 
     /** The roles of a participant, in the order of the bits of the schema's {@code Roles}. */
     public enum Role {
@@ -51,7 +57,9 @@ public final class NameDirectory {
         GATEWAY,
         CONSUMER,
         AUDITOR,
-        OPERATOR;
+        OPERATOR,
+        ALL_TRADERS,
+        SIGNUP;
 
         /** The bit set of some roles. */
         public static int bits(Collection<Role> roles) {
@@ -82,7 +90,7 @@ public final class NameDirectory {
         public List<String> roleNames() {
             return Stream.of(Role.values())
                     .filter(this::has)
-                    .map(role -> role.name().toLowerCase(Locale.ROOT))
+                    .map(role -> role.name().toLowerCase(Locale.ROOT).replace('_', '-'))
                     .toList();
         }
     }
@@ -103,8 +111,9 @@ public final class NameDirectory {
     }
 
     /**
-     * Reads some of {@code PARTICIPANTS}, {@code ACCOUNTS}, {@code INSTRUMENTS}, {@code CLEARING} and {@code ASSETS}. They
-     * replace their earlier versions together, once the last page has arrived. Rules without money skip the last two.
+     * Reads some of {@code PARTICIPANTS}, {@code ACCOUNTS}, {@code INSTRUMENTS}, {@code CLEARING}, {@code ASSETS} and
+     * {@code DIRECTORY}. They replace their earlier versions together, once the last page has arrived. A list that the rules
+     * lack is skipped, so one of the first three must come first.
      */
     public CompletableFuture<NameDirectory> read(ListReader lists, ListKind... kinds) {
         List<RequestOutcome> pages = new ArrayList<>();
@@ -112,6 +121,7 @@ public final class NameDirectory {
         for (ListKind kind : kinds) {
             boolean isOfMoney = kind == ListKind.CLEARING || kind == ListKind.ASSETS;
             done = done.thenCompose(before -> isOfMoney && !rules.has(Rules.Feature.CONTROLS)
+                            || kind == ListKind.DIRECTORY && !rules.has(Rules.Feature.CHANGES)
                     ? CompletableFuture.completedFuture(null)
                     : lists.pages(kind, page -> {
                         ListEndDecoder end = page.first(ListEndDecoder::new);
@@ -136,20 +146,29 @@ public final class NameDirectory {
                 assets.replace(entries(pages, ListedAssetDecoder::new)
                         .map(it -> new Asset(it.assetId(), it.symbol(), it.decimals())));
             case ACCOUNTS -> {
-                accounts.replace(Stream.empty());
+                accounts.replace(entries(pages, ListedAccountDecoder::new)
+                        .map(it -> new Account(it.accountId(), it.participantId(), it.name())));
                 accountsOfOwners.clear();
-                entries(pages, ListedAccountDecoder::new)
-                        .forEach(it -> put(new Account(it.accountId(), it.participantId(), it.name())));
+                accounts().forEach(this::put);
             }
             case CLEARING -> {
                 unprotected.clear();
+                expired.clear();
+                quoteAssets.keySet().removeIf(id -> instruments.get(id) == null);
                 entries(pages, ListedClearingDecoder::new).forEach(it -> {
                     putQuoteAsset(it.instrumentId(), it.clearing().quoteAssetId());
+                    if (it.expired() != 0) {
+                        putExpired(it.instrumentId());
+                    }
                     if (ClearedInstrument.isUnprotected(it)) {
                         unprotected.add(it.instrumentId());
                     }
                 });
             }
+            case DIRECTORY ->
+                entries(pages, ListedDirectoryDecoder::new)
+                        .forEach(it -> nextIds =
+                                new NextIds(it.nextInstrumentId(), it.nextParticipantId(), it.nextAccountId()));
             default -> throw new IllegalArgumentException(kind + " is not a list of names");
         }
     }
@@ -158,11 +177,21 @@ public final class NameDirectory {
         return pages.stream().flatMap(page -> page.all(type).stream());
     }
 
-    /** Sets the version of the rules and the highest ids, for a caller that does not read lists. */
+    /** Sets the version of the rules and two capacity limits, for a caller that does not read lists. */
     public void genesis(int rulesVersion, int instrumentLimit, int accountLimit) {
         rules = new Rules(rulesVersion);
         maxInstruments = instrumentLimit;
         maxAccounts = accountLimit;
+    }
+
+    /** {@return where the search for a free id begins} */
+    public NextIds nextIds() {
+        return nextIds;
+    }
+
+    /** Sets that, for a caller that does not read lists. */
+    public void nextIds(NextIds ids) {
+        nextIds = ids;
     }
 
     /** Adds an account. */
@@ -176,6 +205,18 @@ public final class NameDirectory {
     /** Records that an instrument is cleared in an asset. */
     public void putQuoteAsset(int instrumentId, int assetId) {
         quoteAssets.put(instrumentId, assetId);
+    }
+
+    /** Records that a derivative has expired. */
+    public void putExpired(int instrumentId) {
+        expired.add(instrumentId);
+    }
+
+    /** Whether this is the symbol of an expired derivative, which the exchange delists for a new definition. */
+    public boolean givesWay(String symbol) {
+        return rules.has(Rules.Feature.CHANGES)
+                && instruments.get(symbol) != null
+                && expired.contains(instruments.get(symbol).id());
     }
 
     /** {@return the instruments} */
@@ -236,12 +277,12 @@ public final class NameDirectory {
         return rules;
     }
 
-    /** {@return the highest id of an instrument or asset} */
+    /** {@return the capacity limit on instruments and assets} */
     public int maxInstruments() {
         return maxInstruments;
     }
 
-    /** {@return the highest id of an account; 0 if it is unknown} */
+    /** {@return the capacity limit on accounts; 0 if it is unknown} */
     public int maxAccounts() {
         return maxAccounts;
     }

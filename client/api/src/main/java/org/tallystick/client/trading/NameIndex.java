@@ -1,6 +1,8 @@
 package org.tallystick.client.trading;
 
+import java.util.ArrayDeque;
 import java.util.Collections;
+import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -11,14 +13,17 @@ import java.util.stream.Stream;
 import org.agrona.collections.Int2ObjectHashMap;
 
 /**
- * The entries of one list, by id and by name. An entry that has left the list frees its name. Its id still resolves until
- * another entry takes it, because late reports may refer to it. For one thread; lookups allocate nothing.
+ * The entries of one list, by id and by name. An entry that has left the list frees its name. Its id still resolves for
+ * a while, because late reports may refer to it. For one thread; lookups allocate nothing.
  *
  * @param <T> an entry
  */
 public final class NameIndex<T> {
+    private static final int MAX_DEPARTED = 256;
+
     private final Int2ObjectHashMap<T> byId = new Int2ObjectHashMap<>();
     private final Map<String, T> byName = new LinkedHashMap<>();
+    private final Deque<T> departed = new ArrayDeque<>();
     private final ToIntFunction<T> idOf;
     private final Function<T, String> nameOf;
 
@@ -33,12 +38,39 @@ public final class NameIndex<T> {
         if (old != null && !nameOf.apply(old).equals(nameOf.apply(entry))) {
             byName.remove(nameOf.apply(old), old);
         }
-        return byName.put(nameOf.apply(entry), entry) == null;
+        T namesake = byName.put(nameOf.apply(entry), entry);
+        if (namesake != null && idOf.applyAsInt(namesake) != idOf.applyAsInt(entry)) {
+            depart(namesake);
+        }
+        return namesake == null;
     }
 
     void replace(Stream<T> entries) {
+        List<T> before = all();
         byName.clear();
         entries.forEach(this::put);
+        before.stream().filter(old -> !isListed(idOf.applyAsInt(old))).forEach(this::depart);
+    }
+
+    /** Takes the entry with this id off the list, if it is there. */
+    public void remove(int id) {
+        if (isListed(id)) {
+            depart(byName.remove(nameOf.apply(get(id))));
+        }
+    }
+
+    private boolean isListed(int id) {
+        return get(id) != null && get(id).equals(byName.get(nameOf.apply(get(id))));
+    }
+
+    private void depart(T entry) {
+        departed.add(entry);
+        if (departed.size() > MAX_DEPARTED) {
+            int id = idOf.applyAsInt(departed.remove());
+            if (!isListed(id)) {
+                byId.remove(id);
+            }
+        }
     }
 
     /** The entry with this id, or null. */

@@ -1,7 +1,6 @@
 package org.tallystick.engine.index;
 
 import java.util.BitSet;
-import org.tallystick.codecs.Rules;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.engine.request.Owner;
 
@@ -22,8 +21,8 @@ public final class IdRegistry {
         this.ceiling = ceiling;
     }
 
-    public void follow(Rules rules) {
-        isSparse = rules.has(Rules.Feature.CHANGES);
+    public void sparse(boolean isAllowed) {
+        isSparse = isAllowed;
     }
 
     public boolean isSparse() {

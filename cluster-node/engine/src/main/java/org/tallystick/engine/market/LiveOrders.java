@@ -80,7 +80,7 @@ final class LiveOrders {
         shares.shares().follow(rules);
         shares.update();
         ledger.follow(rules);
-        instruments.ids().follow(rules);
+        instruments.ids().sparse(rules.has(Rules.Feature.CHANGES));
     }
 
     EngineClock clock() {

@@ -1,0 +1,273 @@
+package org.tallystick.admin;
+
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.IntFunction;
+import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
+import org.agrona.sbe.MessageDecoderFlyweight;
+import org.tallystick.client.RequestOutcome;
+import org.tallystick.client.clearing.Asset;
+import org.tallystick.client.trading.NameDirectory;
+import org.tallystick.client.trading.Tradable;
+import org.tallystick.codecs.Rules;
+import org.tallystick.codecs.Xxh64;
+import org.tallystick.codecs.clearing.ClearingTerms;
+import org.tallystick.codecs.clearing.ExactNumber;
+import org.tallystick.codecs.clearing.MarginTerms;
+import org.tallystick.codecs.entry.ListedClearingDecoder;
+import org.tallystick.codecs.entry.ListedLimitDecoder;
+import org.tallystick.codecs.entry.ListedPositionDecoder;
+import org.tallystick.codecs.entry.ListedProtectionDecoder;
+import org.tallystick.codecs.schema.CommandParameter;
+import org.tallystick.codecs.schema.OperatorCommand;
+import org.tallystick.codecs.schema.Reasons;
+import org.tallystick.codecs.schema.WireField;
+import org.tallystick.codecs.schema.WireSchema;
+import org.tallystick.codecs.types.ListKind;
+import org.tallystick.codecs.types.RejectReason;
+import org.tallystick.codecs.types.TradingPhase;
+
+/**
+ * Moves an instrument to another shard. Shards share no transaction, so it first builds a halted copy there under a temporary
+ * symbol, then delists the original, and then renames the copy. No symbol is ever on two shards, and no failure loses the
+ * terms: repeating an interrupted move completes it.
+ */
+public final class InstrumentMove {
+    private static final String INSTRUMENT = "instrumentId";
+    private static final String PRICE = "price";
+
+    private final Map<Integer, NameDirectory> shards;
+    private final IntFunction<ShardChannel> channels;
+    private final String symbol;
+    private final String temporary;
+    private final int target;
+    private final List<String> notes = new ArrayList<>();
+    private int id;
+
+    /** The instrument's id on its new shard, and sentences on what is left for the operator to do. */
+    public record Moved(int id, List<String> notes) {}
+
+    /**
+     * Plans one move.
+     *
+     * @param shards   the directories of all shards, with the {@linkplain Definition.Kind#lists lists} for an instrument
+     * @param channels to each of them
+     * @param symbol   of the instrument
+     * @param target   its new shard
+     */
+    public InstrumentMove(
+            Map<Integer, NameDirectory> shards, IntFunction<ShardChannel> channels, String symbol, int target) {
+        if (!shards.containsKey(target)) {
+            throw new IllegalArgumentException("The exchange has no shard " + target + ", only " + shards.keySet());
+        }
+        this.shards = shards;
+        this.channels = channels;
+        this.symbol = symbol;
+        this.target = target;
+        byte[] bytes = symbol.getBytes(StandardCharsets.UTF_8);
+        temporary = "moving-" + Long.toHexString(Xxh64.hash(bytes, 0, bytes.length, 0));
+    }
+
+    /**
+     * Carries it out. The key needs the role market, for a derivative also money, and for risk limits also risk.
+     *
+     * @param finalPrice gives the price at which open positions are settled, or {@link OperatorCommand#ABSENT}
+     * @throws ShardException if a shard rejects a step
+     */
+    public Moved run(ToLongFunction<Tradable> finalPrice) {
+        List<Integer> holders = shards.keySet().stream()
+                .filter(shard -> shards.get(shard).instruments().get(symbol) != null)
+                .toList();
+        Tradable leftover = shards.get(target).instruments().get(temporary);
+        if (holders.isEmpty() && leftover != null) {
+            id = leftover.id();
+            rename();
+            return new Moved(
+                    id, List.of("An interrupted move was completed. " + symbol + " is halted until you resume it."));
+        }
+        if (holders.isEmpty()) {
+            throw new ShardException(
+                    RejectReason.UNKNOWN_INSTRUMENT.name(), "No shard has the instrument '" + symbol + "'.");
+        }
+        if (holders.size() > 1 || holders.contains(target)) {
+            throw new ShardException(
+                    RejectReason.DUPLICATE_ID.name(), symbol + " is already on " + ShardResults.named(holders) + ".");
+        }
+        int source = holders.get(0);
+        if (!Stream.of(source, target)
+                .allMatch(shard -> shards.get(shard).rules().has(Rules.Feature.CHANGES))) {
+            throw new ShardException(
+                    RejectReason.UNSUPPORTED_RULES.name(), "A move needs version 4 of the rules on both shards.");
+        }
+        Tradable original = shards.get(source).instruments().get(symbol);
+        long price = finalPrice.applyAsLong(original);
+        if (leftover != null) {
+            send(target, delisting(leftover.id()));
+        }
+        replace(source, original, price);
+        rename();
+        boolean endsByItself = original.phase() == TradingPhase.VOLATILITY_AUCTION
+                || original.phase() == TradingPhase.REOPENING_AUCTION;
+        send(
+                target,
+                endsByItself
+                        ? command("ResumeRequest")
+                        : command("TradingPhaseRequest")
+                                .set("phase", original.phase().name()));
+        return new Moved(id, List.copyOf(notes));
+    }
+
+    private void replace(int source, Tradable original, long price) {
+        ShardChannel from = channels.apply(source);
+        ListedClearingDecoder clearing =
+                from.list(ListKind.CLEARING, original.id(), ListedClearingDecoder::new).stream()
+                        .findFirst()
+                        .orElse(null);
+        ClearingTerms terms = clearing == null ? null : ClearingTerms.read(clearing.clearing(), clearing.limit());
+        if (clearing != null) {
+            checkClearing(source, clearing, terms, price);
+        }
+        id = new ShardRules(shards, List.of(), target).freeId(target, Definition.instrument(temporary, 0));
+        check(
+                target,
+                "InstrumentDefinition",
+                channels.apply(target).request(session -> Definition.send(session, id, temporary, original, terms)));
+        try {
+            send(target, command("HaltRequest"));
+            from.list(ListKind.PROTECTIONS, original.id(), ListedProtectionDecoder::new)
+                    .forEach(this::copyProtection);
+            from.list(ListKind.LIMITS, original.id(), ListedLimitDecoder::new).stream()
+                    .filter(limit -> limit.instrumentId() == original.id())
+                    .forEach(this::copyLimit);
+            if (terms != null && terms.isDerivative()) {
+                copySafeguards(clearing, terms, price);
+            }
+            send(source, delisting(original.id()).set(PRICE, price));
+        } catch (ShardException e) {
+            // Unless the original is certainly still listed, the copy is all that is left of it.
+            if (!ShardException.OUTCOME_UNKNOWN.equals(e.code()) && !ShardException.UNAVAILABLE.equals(e.code())) {
+                send(target, delisting(id));
+            }
+            throw e;
+        }
+    }
+
+    private void checkClearing(int source, ListedClearingDecoder clearing, ClearingTerms terms, long price) {
+        if (clearing.expired() != 0) {
+            throw new ShardException(RejectReason.EXPIRED.name(), symbol + " has expired.");
+        }
+        if (clearing.stale() == 1) {
+            throw new ShardException(
+                    RejectReason.STALE_PRICE.name(),
+                    "The price of " + symbol + " is stale, and would count as new on another shard.");
+        }
+        for (int assetId : new int[] {terms.quoteAssetId(), terms.baseAssetId()}) {
+            Asset asset = shards.get(source).assets().get(assetId);
+            if (asset != null && !asset.equals(shards.get(target).assets().get(assetId))) {
+                throw new ShardException(
+                        RejectReason.UNKNOWN_ASSET.name(),
+                        "Shard " + target + " does not have the same " + asset.symbol()
+                                + ". See 'tally shards check'.");
+            }
+        }
+        if (price == OperatorCommand.ABSENT
+                && channels
+                        .apply(source)
+                        .list(ListKind.POSITIONS, clearing.instrumentId(), ListedPositionDecoder::new)
+                        .stream()
+                        .anyMatch(it -> new ExactNumber()
+                                        .read(it.buffer(), it.offset() + ListedPositionDecoder.positionEncodingOffset())
+                                        .signum()
+                                != 0)) {
+            throw new ShardException(
+                    RejectReason.OPEN_POSITIONS.name(),
+                    symbol + " has open positions, which cannot move. Give a final price to settle them.");
+        }
+        notes.add("Traders' money stays on shard " + source + " until they send it.");
+        if (clearing.pool() > 0) {
+            notes.add("The insurance fund has joined the common fund of shard " + source + ". The new one is empty.");
+        }
+    }
+
+    private void copyProtection(ListedProtectionDecoder listed) {
+        send(target, copy("ProtectionRequest", listed));
+        sendPrice("ReferencePriceRequest", listed.referencePrice());
+        if (!listed.calendar().isEmpty()) {
+            send(target, command("ScheduleRequest").set("calendar", listed.calendar()));
+        }
+    }
+
+    private void copyLimit(ListedLimitDecoder listed) {
+        if (listed.targetSessionId() == ListedLimitDecoder.targetSessionIdNullValue()) {
+            send(target, copy("LimitRequest", listed));
+        } else {
+            notes.add("The limit " + listed.limitKind() + " of session " + listed.targetSessionId()
+                    + " has ended: sessions belong to one shard.");
+        }
+    }
+
+    private void copySafeguards(ListedClearingDecoder listed, ClearingTerms terms, long finalPrice) {
+        check(
+                target,
+                "MarginTermsRequest",
+                channels.apply(target)
+                        .request(session -> session.marginTerms(id, MarginTerms.of(terms, listed.maxPriceAgeMs()))));
+        sendPrice("MarkRequest", finalPrice == OperatorCommand.ABSENT ? listed.markPrice() : finalPrice);
+        sendPrice("IndexRequest", listed.indexPrice());
+        send(target, copy("PriceGuardRequest", listed));
+        send(target, command("LiquidationBudgetRequest").set("amount", listed.budget()));
+    }
+
+    /** A command whose parameters are the fields of the same names in a list's entry. */
+    private OperatorCommand copy(String message, MessageDecoderFlyweight entry) {
+        OperatorCommand command = OperatorCommand.of(message);
+        for (CommandParameter parameter : command.definition().parameters()) {
+            WireField field = WireSchema.orderEntry()
+                    .message(entry.sbeTemplateId())
+                    .field(parameter.wire().name());
+            long value = field.number(entry.buffer(), entry.offset());
+            command.set(parameter, field.isAbsent(value) ? OperatorCommand.ABSENT : value);
+        }
+        return command.set(INSTRUMENT, id);
+    }
+
+    private void sendPrice(String message, long price) {
+        if (price != OperatorCommand.ABSENT) {
+            send(target, command(message).set(PRICE, price));
+        }
+    }
+
+    private void rename() {
+        send(target, command("RenameRequest").set("newSymbol", symbol));
+    }
+
+    private static OperatorCommand delisting(int instrumentId) {
+        return OperatorCommand.of("DelistRequest").set(INSTRUMENT, instrumentId);
+    }
+
+    private OperatorCommand command(String message) {
+        return OperatorCommand.of(message).set(INSTRUMENT, id);
+    }
+
+    private void send(int shard, OperatorCommand command) {
+        check(
+                shard,
+                command.definition().message().name(),
+                channels.apply(shard).request(session -> session.command(command)));
+    }
+
+    private void check(int shard, String message, RequestOutcome outcome) {
+        if (outcome.status() != RequestOutcome.Status.APPLIED) {
+            throw new ShardException(
+                    outcome.status() == RequestOutcome.Status.REFUSED
+                            ? outcome.reason().name()
+                            : ShardException.OUTCOME_UNKNOWN,
+                    "The move of " + symbol + " stopped at its " + message + " on shard " + shard + ". "
+                            + Reasons.of("CommandRejected", outcome.reason().name())
+                                    .text(fact -> null));
+        }
+    }
+}
