@@ -1,10 +1,11 @@
 package org.tallystick.archive.feed;
 
-import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
+import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.TreeMap;
 import org.agrona.DirectBuffer;
+import org.agrona.collections.IntArrayList;
 import org.agrona.collections.Long2LongHashMap;
 import org.tallystick.archive.table.ExportCheckpoint;
 import org.tallystick.archive.table.ExportOptions;
@@ -14,7 +15,13 @@ import org.tallystick.client.market.MarketFeed;
 import org.tallystick.client.market.ReplicaBook;
 import org.tallystick.client.market.ReplicaLevel;
 import org.tallystick.codecs.events.FrameHeaderDecoder;
+import org.tallystick.codecs.events.InstrumentAmendedDecoder;
+import org.tallystick.codecs.events.InstrumentDefinedDecoder;
+import org.tallystick.codecs.events.InstrumentDelistedDecoder;
+import org.tallystick.codecs.events.MessageHeaderDecoder;
 import org.tallystick.codecs.schema.Names;
+import org.tallystick.codecs.schema.WireField;
+import org.tallystick.codecs.schema.WireSchema;
 
 /** Samples the books that have changed, at multiples of an interval, as the transactions before that time left them. */
 final class BookSampler {
@@ -26,7 +33,13 @@ final class BookSampler {
     private final RowMaker rows;
 
     private final Long2LongHashMap sampledChanges = new Long2LongHashMap(0);
-    private List<ReplicaBook> byNumber = List.of();
+
+    /** The books by id. One that was delisted since its last sample is null, and gets a last, empty sample. */
+    private final NavigableMap<Integer, ReplicaBook> books = new TreeMap<>();
+
+    /** The instruments that the present transaction lists, amends or delists. */
+    private final IntArrayList redefined = new IntArrayList();
+
     private long sampleAtNs = Long.MAX_VALUE;
     private MarketFeed market = new MarketFeed();
     private boolean hasSampled;
@@ -41,25 +54,37 @@ final class BookSampler {
     void onBegin(FrameHeaderDecoder frame) {
         hasSampled = frame.engineTime() >= sampleAtNs && rows.isWanted(ExportTable.BOOK_LEVELS);
         if (hasSampled) {
-            byInstrument().forEach(this::sample);
+            books.forEach(this::sample);
         }
         market.input().onBegin(frame);
     }
 
     void onEvent(long seq, int topic, int templateId, DirectBuffer buffer, int offset, int length) {
         market.input().onEvent(seq, topic, templateId, buffer, offset, length);
+        if (templateId == InstrumentDefinedDecoder.TEMPLATE_ID
+                || templateId == InstrumentAmendedDecoder.TEMPLATE_ID
+                || templateId == InstrumentDelistedDecoder.TEMPLATE_ID) {
+            WireField id = WireSchema.events().message(templateId).field("instrumentId");
+            redefined.addInt((int) id.number(buffer, offset + MessageHeaderDecoder.ENCODED_LENGTH));
+        }
     }
 
     /** Only here does its state change, so it can be saved while a transaction is unfinished. */
     void onCommit(FrameHeaderDecoder frame) {
         if (hasSampled) {
-            for (ReplicaBook book : byInstrument()) {
-                if (book.changes() > 0) {
+            books.forEach((id, book) -> {
+                if (book == null) {
+                    sampledChanges.remove(id.longValue());
+                } else if (book.changes() > 0) {
                     sampledChanges.put(book.instrumentId(), book.changes());
                 }
-            }
+            });
+            books.values().removeIf(Objects::isNull);
         }
         market.input().onCommit(frame);
+        while (!redefined.isEmpty()) {
+            track(redefined.popInt());
+        }
         sampleAfter(frame.engineTime());
     }
 
@@ -75,43 +100,46 @@ final class BookSampler {
     Names restore(SavedBooks saved) {
         market = MarketFeed.restore(saved.feed());
         sampledChanges.putAll(saved.sampledChanges());
+        saved.sampledChanges().keySet().forEach(id -> track(id.intValue()));
+        market.market().books().forEach(book -> track(book.instrumentId()));
         sampleAfter(saved.at().engineTimeNs());
         return market.names();
     }
 
-    private List<ReplicaBook> byInstrument() {
-        if (byNumber.size() != market.market().books().size()) {
-            byNumber = new ArrayList<>(market.market().books());
-            byNumber.sort(Comparator.comparingInt(ReplicaBook::instrumentId));
-        }
-        return byNumber;
-    }
-
-    private void sample(ReplicaBook book) {
-        if (sampledChanges.get(book.instrumentId()) != book.changes()) {
-            sample(book, BUY, book.bidsFromBest());
-            sample(book, SELL, book.asksFromBest());
+    private void track(int id) {
+        ReplicaBook book = market.market().book(id);
+        if (book != null || sampledChanges.containsKey(id)) {
+            books.put(id, book);
+        } else {
+            books.remove(id);
         }
     }
 
-    private void sample(ReplicaBook book, int side, Iterable<ReplicaLevel> fromBest) {
+    private void sample(int id, ReplicaBook book) {
+        if (book == null || sampledChanges.get(id) != book.changes()) {
+            sample(id, BUY, book == null ? List.of() : book.bidsFromBest());
+            sample(id, SELL, book == null ? List.of() : book.asksFromBest());
+        }
+    }
+
+    private void sample(int id, int side, Iterable<ReplicaLevel> fromBest) {
         int number = 0;
         for (ReplicaLevel level : fromBest) {
             if (++number > depth) {
                 return;
             }
             long quantity = level.fitsLong() ? level.quantity() : TableRows.ABSENT;
-            add(book, side, number, level.price(), quantity, level.count());
+            add(id, side, number, level.price(), quantity, level.count());
         }
         if (number == 0) {
-            add(book, side, 1, TableRows.ABSENT, 0, 0);
+            add(id, side, 1, TableRows.ABSENT, 0, 0);
         }
     }
 
-    private void add(ReplicaBook book, int side, int level, long price, long quantity, int orders) {
+    private void add(int id, int side, int level, long price, long quantity, int orders) {
         rows.begin(ExportTable.BOOK_LEVELS)
                 .number(sampleAtNs)
-                .number(book.instrumentId())
+                .number(id)
                 .number(side)
                 .number(level)
                 .number(price)

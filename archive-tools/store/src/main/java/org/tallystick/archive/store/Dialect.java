@@ -62,12 +62,12 @@ public enum Dialect {
     }
 
     /**
-     * The statements that create or replace the views and functions: its own, then the shared ones. In those, a line that
+     * The statements that create or replace the views and functions, each after those that it uses. In shared files, a line that
      * begins with {@code duckdb:} or {@code postgres:} is for that dialect alone.
      */
     List<String> views() {
         String own = name().toLowerCase(Locale.ROOT);
-        String all = Stream.of(own, "trading", "money")
+        String all = Stream.of("names", own, "trading", "money")
                 .map(part ->
                         Resources.text(Dialect.class, "views-" + part + ".sql").strip())
                 .collect(Collectors.joining("\n\n"))

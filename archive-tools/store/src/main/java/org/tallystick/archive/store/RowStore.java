@@ -429,18 +429,21 @@ public abstract class RowStore implements RowSink, AutoCloseable {
         }
     }
 
-    /** What a reader of the events knows at the checkpoint. Like that reader, it forgets sessions that were removed long ago. */
+    /** What a reader of the events knows at the checkpoint. It leaves out closed accounts, and sessions that were removed long ago. */
     public final Names owners() {
+        String open = filledTables().contains(ExportTable.CLOSURES)
+                ? "WHERE NOT EXISTS (SELECT 1 FROM closures c WHERE c.account_id = accounts.account_id)"
+                : "";
         String query = """
                 WITH removals AS (
                     SELECT session_id, row_number() OVER (ORDER BY seq DESC) AS age
                     FROM session_events WHERE kind = 'REMOVED')
-                SELECT 1, account_id, participant_id, NULL, 0 AS age FROM accounts
+                SELECT 1, account_id, participant_id, NULL, 0 AS age FROM accounts %s
                 UNION ALL SELECT 2, session_id, participant_id, NULL, coalesce(age, 0)
                     FROM sessions LEFT JOIN removals USING (session_id) WHERE coalesce(age, 0) <= %s
                 UNION ALL SELECT 3, 0, 0, cluster_id, 0 FROM controls WHERE kind = 'GENESIS'
                 ORDER BY age DESC
-                """.formatted(Names.MOST_REMOVED_SESSIONS);
+                """.formatted(open, Names.MOST_REMOVED_SESSIONS);
         Names names = new Names();
         working(() -> {
             try (Statement statement = connection.createStatement();

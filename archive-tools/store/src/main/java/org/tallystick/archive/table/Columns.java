@@ -61,6 +61,10 @@ final class Columns {
         return add(ColumnKind.FLAG, name, true, meaning);
     }
 
+    Columns flag(String name, String meaning) {
+        return add(ColumnKind.FLAG, name, false, meaning);
+    }
+
     private Columns add(ColumnKind wanted, String name, boolean isOptional, String meaning, String... fields) {
         WireField any = cells.keySet().stream()
                 .map(event -> field(event, name, fields))

@@ -24,6 +24,8 @@ final class EventTables {
             Map.entry("alerts", "Alert(Set|Cancelled|Triggered)"),
             Map.entry("auctions", "Auction(IndicativeChanged|Uncrossed)"),
             Map.entry("instruments", "InstrumentDefined"),
+            Map.entry("amendments", "InstrumentAmended"),
+            Map.entry("delistings", "InstrumentDelisted"),
             Map.entry("phases", "PhaseChanged"),
             Map.entry("protections", "(Protection|ReferencePrice)Set"),
             Map.entry("schedules", "(Calendar|Schedule|NextPhase)Set|StepOverridden"),
@@ -31,6 +33,9 @@ final class EventTables {
             Map.entry("trader_statuses", "TraderStatusChanged"),
             Map.entry("participants", "ParticipantDefined"),
             Map.entry("accounts", "AccountDefined"),
+            Map.entry("participant_changes", "ParticipantChanged"),
+            Map.entry("freezes", "FreezeChanged"),
+            Map.entry("closures", "(Account|Participant)Closed"),
             Map.entry("sessions", "SessionCreated"),
             Map.entry(
                     "session_events",

@@ -192,20 +192,7 @@ public enum ExportTable {
                     .optional("surplus", "what buys have more than sells at the price; indicative only")
                     .optional("trade_count", "trades of an uncross")
                     .searchedByTimeAnd("instrument_id")),
-    INSTRUMENTS(
-            "every instrument; its definition never changes",
-            Columns.of("instruments")
-                    .column("instrument_id", "instrument (FIX 48)")
-                    .column("symbol", "symbol (FIX 55)")
-                    .column("description", "free text, may be empty")
-                    .column("instrument_kind", "kind (FIX 167)", "kind")
-                    .column("price_decimals", "decimals of its prices: 1 unit is 10^-price_decimals")
-                    .column("qty_decimals", "decimals of its quantities")
-                    .column("tick_size", "prices are multiples of it (FIX 969)")
-                    .column("lot_size", "quantities are multiples of it (FIX 561)")
-                    .column("min_qty", "minimum quantity of an order (FIX 562)")
-                    .column("max_qty", "maximum quantity of an order (FIX 1140)")
-                    .foundBy("instrument_id")),
+    INSTRUMENTS("every instrument as it was listed; later terms are in amendments", DefinitionColumns.instruments()),
     PHASES(
             "every change of an instrument's trading phase",
             Columns.of("phases")
@@ -258,21 +245,8 @@ public enum ExportTable {
     TRADER_STATUSES(
             "every block, kill and release",
             Columns.of("trader_statuses").trader().column("status", "status from now on; ACTIVE after a release")),
-    PARTICIPANTS(
-            "every participant",
-            Columns.of("participants")
-                    .column("participant_id", "participant (FIX 453)")
-                    .column("name", "its name")
-                    .optional("roles", "what it may do, separated by spaces")
-                    .optional("represents", "participants that a gateway acts for, their numbers separated by spaces")
-                    .foundBy("participant_id")),
-    ACCOUNTS(
-            "every account",
-            Columns.of("accounts")
-                    .column("account_id", "account (FIX 1)")
-                    .column("participant_id", "participant whose account it is")
-                    .column("name", "its name; empty for the anonymous one")
-                    .foundBy("account_id")),
+    PARTICIPANTS("every participant as it was defined", DefinitionColumns.participants()),
+    ACCOUNTS("every account", DefinitionColumns.accounts()),
     SESSIONS(
             "every session",
             Columns.of("sessions")
@@ -298,7 +272,7 @@ public enum ExportTable {
                     .searchedByTimeAnd("session_id")),
     CONTROLS(
             "the genesis, upgrades, self-trade defaults, own fee rates, keys, API tokens, logouts,"
-                    + " quotas, and hashes of the state that were asked for",
+                    + " quotas, capacity limits, and hashes of the state that were asked for",
             Columns.of("controls")
                     .kind("what happened")
                     .optional("cluster_id", "id of the cluster, hexadecimal")
@@ -341,7 +315,7 @@ public enum ExportTable {
                     .optional("member_count", "members of the cluster")),
     ASSETS("every asset; its definition never changes", ClearingColumns.assets()),
     CLEARING_TERMS(
-            "the terms that every cleared instrument was defined with; later margins are in margin_terms",
+            "the terms that every cleared instrument was defined with; later ones are in margin_terms and amendments",
             ClearingColumns.terms()),
     TRANSFERS("every movement of money, with both balances after it", ClearingColumns.transfers()),
     MARKS("every mark, funding and final price; each starts a settlement cycle", ClearingColumns.marks()),
@@ -369,6 +343,14 @@ public enum ExportTable {
     PRICE_GUARDS("every change of a derivative's price guard", ClearingColumns.priceGuards()),
     HELD_PRICES("index prices and marks that the price guard rejected", ClearingColumns.heldPrices()),
     FORGOTTEN_REFERENCES("payment references that would be booked again", ClearingColumns.forgottenReferences()),
+    AMENDMENTS(
+            "every amendment and rename of an instrument, with all its terms afterwards",
+            DefinitionColumns.amendments()),
+    DELISTINGS("every instrument that was delisted", DefinitionColumns.delistings()),
+    PARTICIPANT_CHANGES(
+            "every change of a participant's roles, or of whom it represents", DefinitionColumns.participantChanges()),
+    FREEZES("every freeze and release of money", DefinitionColumns.freezes()),
+    CLOSURES("every account and participant that was closed", DefinitionColumns.closures()),
     BOOK_LEVELS(
             "levels of the books at intervals, only of books that changed; seq is the last event before the sample",
             Columns.of("book_levels")
@@ -397,14 +379,26 @@ public enum ExportTable {
      * Version of all tables together; raised with a new table, or with new columns, which are optional and at the end. Each
      * tagged term raises it by one, so that stores are migrated for it.
      */
-    public static final int VERSION = 7
+    public static final int VERSION = 8
             + (int) DataDictionary.taggedFields().stream()
                     .filter(field -> field.export() != null)
                     .count();
 
     /** Tables that say what numbers in other tables stand for; every export has them. */
-    public static final Set<ExportTable> REFERENCE = Set.copyOf(
-            EnumSet.of(INSTRUMENTS, PARTICIPANTS, ACCOUNTS, SESSIONS, CONTROLS, ASSETS, CLEARING_TERMS, MARGIN_TERMS));
+    public static final Set<ExportTable> REFERENCE = Set.copyOf(EnumSet.of(
+            INSTRUMENTS,
+            PARTICIPANTS,
+            ACCOUNTS,
+            SESSIONS,
+            CONTROLS,
+            ASSETS,
+            CLEARING_TERMS,
+            MARGIN_TERMS,
+            AMENDMENTS,
+            DELISTINGS,
+            PARTICIPANT_CHANGES,
+            FREEZES,
+            CLOSURES));
 
     /** Tables that together have every event once. */
     public static final Set<ExportTable> OF_EVENTS = Set.copyOf(EnumSet.complementOf(EnumSet.of(BOOK_LEVELS)));
@@ -450,6 +444,7 @@ public enum ExportTable {
                     PRICE_GUARDS,
                     HELD_PRICES,
                     FORGOTTEN_REFERENCES -> 9;
+            case AMENDMENTS, DELISTINGS, PARTICIPANT_CHANGES, FREEZES, CLOSURES -> 10;
             default -> compareTo(ASSETS) >= 0 && compareTo(MARGIN_CALLS) <= 0 ? 8 : 1;
         };
     }

@@ -5,7 +5,7 @@ SELECT instrument_id, symbol, price_decimals, qty_decimals,
         ELSE error('the views were made for prices of fewer decimals: open the store with tally log export') END AS price_unit,
     CASE WHEN qty_decimals <= ${qty_scale} THEN CAST('1e-' || qty_decimals AS DECIMAL(19, 18))
         ELSE error('the views were made for quantities of fewer decimals: open the store with tally log export') END AS qty_unit
-FROM instruments
+FROM instrument_states
 
 -- A whole number divided by a power of ten, and rounded.
 CREATE OR REPLACE MACRO rounded(number, divisor) AS
@@ -26,7 +26,7 @@ FROM (
             ELSE error('the views were made for prices of fewer decimals: open the store with tally log export') END AS price_decimals,
         CASE WHEN qty_decimals <= ${qty_scale} THEN qty_decimals
             ELSE error('the views were made for quantities of fewer decimals: open the store with tally log export') END AS qty_decimals
-    FROM instruments
+    FROM instrument_states
 ) i
 
 -- What one unit of an asset is worth.
@@ -38,7 +38,7 @@ FROM assets
 
 -- The units of a cleared instrument and of its quote asset.
 CREATE OR REPLACE VIEW contract_units AS
-SELECT c.instrument_id, i.symbol, a.asset_id, a.asset, a.decimals, a.amount_unit, i.qty_decimals,
+SELECT c.instrument_id, f.symbol, a.asset_id, a.asset, a.decimals, a.amount_unit, i.qty_decimals,
     f.price_factor AS price_unit, f.qty_factor AS qty_unit
 FROM clearing_terms c
 JOIN instruments i ON i.instrument_id = c.instrument_id

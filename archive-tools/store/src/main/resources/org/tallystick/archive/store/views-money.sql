@@ -33,10 +33,10 @@ FROM (
 ) e
 JOIN asset_units a ON a.asset_id = e.asset_id
 LEFT JOIN account_names n ON n.account_id = e.account_id
-LEFT JOIN instruments i ON i.instrument_id = e.instrument_id
+LEFT JOIN instrument_states i ON i.instrument_id = e.instrument_id
 WHERE e.kind NOT IN ('HOLD', 'RELEASE')
 
--- What every account has now.
+-- What every open account has now.
 CREATE OR REPLACE VIEW current_balances AS
 SELECT b.account_id, n.participant, n.name AS account, a.asset,
     scaled(b.balance_units, a.amount_unit) AS balance, scaled(b.hold_units, a.amount_unit) AS hold, b.seq AS changed_seq
@@ -49,6 +49,7 @@ FROM (
 ) b
 JOIN asset_units a ON a.asset_id = b.asset_id
 LEFT JOIN account_names n ON n.account_id = b.account_id
+WHERE NOT EXISTS (SELECT 1 FROM closures c WHERE c.account_id = b.account_id)
 
 -- Where the money of each asset is. The balances of an asset sum to 0, and each equals what was booked.
 CREATE OR REPLACE VIEW trial_balance AS
@@ -76,11 +77,11 @@ FROM (
             CAST('1' || repeat('0', i.price_decimals + i.qty_decimals + c.multiplier_decimals - a.decimals) AS ${whole}))) AS value_units
     FROM position_changes p
     JOIN marks m ON m.instrument_id = p.instrument_id
-    JOIN instruments i ON i.instrument_id = p.instrument_id
+    JOIN instrument_states i ON i.instrument_id = p.instrument_id
     JOIN clearing_terms c ON c.instrument_id = p.instrument_id
     JOIN assets a ON a.asset_id = c.quote_asset_id
     WHERE p.seq IN (SELECT max(seq) FROM position_changes GROUP BY instrument_id, account_id)
-        AND m.seq IN (SELECT max(seq) FROM marks GROUP BY instrument_id)
+        AND m.seq IN (SELECT max(seq) FROM marks GROUP BY instrument_id) AND i.delisted_seq IS NULL
 ) p
 JOIN contract_units u ON u.instrument_id = p.instrument_id
 LEFT JOIN account_names n ON n.account_id = p.account_id
@@ -155,15 +156,17 @@ SELECT l.seq, l.engine_time, l.log_position, u.symbol, scaled(l.position_units, 
 FROM liquidations l
 JOIN contract_units u ON u.instrument_id = l.instrument_id
 
--- The margin terms that each derivative has now: the last that were set, or else those of its definition.
+-- The margin terms that each listed derivative has now: the last that were set, or else those of its definition.
 CREATE OR REPLACE VIEW current_margin_terms AS
 SELECT instrument_id, house_range_ppm, max_price_age_ms, tiers, seq AS changed_seq
-FROM margin_terms
+FROM margin_terms m
 WHERE seq IN (SELECT max(seq) FROM margin_terms GROUP BY instrument_id)
+    AND NOT EXISTS (SELECT 1 FROM delistings d WHERE d.instrument_id = m.instrument_id)
 UNION ALL
 SELECT instrument_id, house_range_ppm, NULL, tiers, seq
-FROM clearing_terms
+FROM clearing_terms c
 WHERE clearing_kind <> 'SPOT' AND instrument_id NOT IN (SELECT instrument_id FROM margin_terms)
+    AND NOT EXISTS (SELECT 1 FROM delistings d WHERE d.instrument_id = c.instrument_id)
 
 -- The margin tiers that each derivative has now.
 CREATE OR REPLACE VIEW margin_tiers AS
@@ -172,18 +175,23 @@ FROM current_margin_terms m
 JOIN contract_units c ON c.instrument_id = m.instrument_id
 CROSS JOIN LATERAL ${tiers}
 
--- Prices and safeguards of each derivative now. Each array is the latest row, since it begins with seq.
+-- Prices and safeguards of each derivative now. Each array is the latest row, since it begins with seq. A later amendment has rounded its price.
 CREATE OR REPLACE VIEW current_derivatives AS
 SELECT t.instrument_id, u.symbol, c.clearing_kind, u.asset, coalesce(m.expired, false) AS expired,
     NOT coalesce(m.expired, false) AND (i.latest IS NULL OR (SELECT max(rules_version) FROM controls) < 4) AS unprotected,
-    scaled(m.latest[2], u.price_unit) AS mark, scaled(i.latest[2], u.price_unit) AS index_price,
-    scaled((greatest(i.latest, m.given))[2], u.price_unit) AS anchor, (greatest(i.latest, m.given))[3] AS anchor_time_ns,
+    scaled(m.latest[2], u.price_unit) AS mark,
+    scaled(CASE WHEN a.seq > i.latest[1] THEN a.index_price_units ELSE i.latest[2] END, u.price_unit) AS index_price,
+    scaled(CASE WHEN a.seq > (greatest(i.latest, m.given))[1] THEN a.anchor_price_units ELSE (greatest(i.latest, m.given))[2] END, u.price_unit) AS anchor,
+    (greatest(i.latest, m.given))[3] AS anchor_time_ns,
     t.house_range_ppm, t.max_price_age_ms, g.max_jump,
-    CASE WHEN h.latest > greatest(i.latest, m.given) AND NOT m.expired THEN scaled(h.latest[2], u.price_unit) END AS held_price,
+    CASE WHEN h.latest > greatest(i.latest, m.given) AND NOT m.expired
+        THEN scaled(CASE WHEN a.seq > h.latest[1] THEN a.held_price_units ELSE h.latest[2] END, u.price_unit) END AS held_price,
     scaled(coalesce(b.latest[2], 0), u.amount_unit) AS budget
 FROM current_margin_terms t
 JOIN clearing_terms c ON c.instrument_id = t.instrument_id
 JOIN contract_units u ON u.instrument_id = t.instrument_id
+JOIN instrument_states s ON s.instrument_id = t.instrument_id
+LEFT JOIN amendments a ON a.seq = s.amended_seq
 LEFT JOIN (
     SELECT instrument_id, bool_or(kind = 'FINAL') AS expired, max(ARRAY[seq, price_units]) AS latest,
         max(ARRAY[seq, price_units, engine_time_ns]) FILTER (WHERE kind IN ('GIVEN', 'UPGRADE')) AS given

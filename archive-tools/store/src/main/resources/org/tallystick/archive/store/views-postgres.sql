@@ -3,7 +3,7 @@ CREATE OR REPLACE VIEW instrument_units AS
 SELECT instrument_id, symbol, price_decimals, qty_decimals,
     CAST('1e-' || price_decimals AS NUMERIC) AS price_unit,
     CAST('1e-' || qty_decimals AS NUMERIC) AS qty_unit
-FROM instruments
+FROM instrument_states
 
 -- What one unit of an asset is worth.
 CREATE OR REPLACE VIEW asset_units AS

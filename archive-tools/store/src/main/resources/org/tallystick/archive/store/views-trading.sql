@@ -1,10 +1,17 @@
--- Every account with its participant, and the house.
-CREATE OR REPLACE VIEW account_names AS
-SELECT a.account_id, a.name, a.participant_id, p.name AS participant
-FROM accounts a
-LEFT JOIN participants p ON p.participant_id = a.participant_id
-UNION ALL
-SELECT 0, 'the house', NULL, NULL
+-- The instruments that are listed now, with their latest terms.
+CREATE OR REPLACE VIEW current_instruments AS
+SELECT s.instrument_id, s.symbol, s.description, s.instrument_kind, c.clearing_kind,
+    ${price s.tick_size_units} AS tick_size,
+    ${qty s.lot_size_units} AS lot_size,
+    ${qty s.min_qty_units} AS min_qty,
+    ${qty s.max_qty_units} AS max_qty,
+    coalesce(a.maker_fee_ppm, c.maker_fee_ppm) AS maker_fee_ppm, coalesce(a.taker_fee_ppm, c.taker_fee_ppm) AS taker_fee_ppm,
+    coalesce(s.amended_seq, s.listed_seq) AS changed_seq
+FROM instrument_states s
+JOIN ${units} i ON i.instrument_id = s.instrument_id
+LEFT JOIN clearing_terms c ON c.instrument_id = s.instrument_id
+LEFT JOIN amendments a ON a.seq = s.amended_seq
+WHERE s.delisted_seq IS NULL
 
 -- The trades that were not busted.
 CREATE OR REPLACE VIEW standing_trades AS
@@ -29,8 +36,8 @@ LEFT JOIN trade_busts b ON b.trade_id = t.trade_id
 JOIN ${units} i ON i.instrument_id = t.instrument_id
 LEFT JOIN account_names ba ON ba.account_id = t.buy_account_id
 LEFT JOIN account_names sa ON sa.account_id = t.sell_account_id
-LEFT JOIN participants bp ON bp.participant_id = t.buy_participant_id
-LEFT JOIN participants sp ON sp.participant_id = t.sell_participant_id
+LEFT JOIN participant_names bp ON bp.participant_id = t.buy_participant_id
+LEFT JOIN participant_names sp ON sp.participant_id = t.sell_participant_id
 
 -- Everything that happened to orders, in units: what order_life and order_status are made of.
 CREATE OR REPLACE VIEW order_steps AS
@@ -100,7 +107,7 @@ FROM orders o
 JOIN order_last l ON l.order_id = o.order_id
 JOIN ${units} i ON i.instrument_id = o.instrument_id
 LEFT JOIN account_names a ON a.account_id = o.account_id
-LEFT JOIN participants p ON p.participant_id = o.participant_id
+LEFT JOIN participant_names p ON p.participant_id = o.participant_id
 
 -- Open, high, low, close and volume of every interval with trades; the interval in seconds.
 duckdb:   CREATE OR REPLACE MACRO candles(seconds) AS TABLE
@@ -168,7 +175,7 @@ FROM (
     ) steps
     GROUP BY 1, 2, 3, 4, 5
 ) c
-LEFT JOIN participants p ON p.participant_id = c.participant_id
+LEFT JOIN participant_names p ON p.participant_id = c.participant_id
 LEFT JOIN account_names a ON a.account_id = c.account_id
 LEFT JOIN sessions s ON s.session_id = c.session_id
 LEFT JOIN ${units} i ON i.instrument_id = c.instrument_id
@@ -216,38 +223,40 @@ SELECT b.sample_time, b.sample_time_ns, i.symbol, b.side, b.level,
 FROM book_levels b
 JOIN ${units} i ON i.instrument_id = b.instrument_id
 
--- The limits that hold now, with names. Those of a session end with it.
+-- The limits that hold now, with names. They end with their session, account, participant or instrument.
 CREATE OR REPLACE VIEW current_limits AS
 SELECT l.participant_id, p.name AS participant, l.account_id, a.name AS account, l.session_id, s.name AS session,
     l.instrument_id, i.symbol, l.limit_kind, l.limit_value, l.permission, l.engine_time AS changed_at, l.seq AS changed_seq
 FROM limits l
-LEFT JOIN participants p ON p.participant_id = l.participant_id
+LEFT JOIN participant_names p ON p.participant_id = l.participant_id
 LEFT JOIN accounts a ON a.account_id = l.account_id
 LEFT JOIN sessions s ON s.session_id = l.session_id
-LEFT JOIN instruments i ON i.instrument_id = l.instrument_id
+LEFT JOIN instrument_states i ON i.instrument_id = l.instrument_id
 WHERE l.seq IN (SELECT max(seq) FROM limits GROUP BY participant_id, account_id, session_id, instrument_id, limit_kind)
-    AND (l.limit_value IS NOT NULL OR l.permission IS NOT NULL)
+    AND (l.limit_value IS NOT NULL OR l.permission IS NOT NULL) AND i.delisted_seq IS NULL
     AND NOT EXISTS (SELECT 1 FROM session_events e WHERE e.kind = 'REMOVED' AND e.session_id = l.session_id)
+    AND p.closed_seq IS NULL AND NOT EXISTS (SELECT 1 FROM closures c WHERE c.account_id = l.account_id)
 
 -- Who is blocked or killed now.
 CREATE OR REPLACE VIEW blocked_traders AS
 SELECT l.participant_id, p.name AS participant, l.account_id, a.name AS account, l.session_id, s.name AS session,
     l.status, l.engine_time AS changed_at, l.seq AS changed_seq
 FROM trader_statuses l
-LEFT JOIN participants p ON p.participant_id = l.participant_id
+LEFT JOIN participant_names p ON p.participant_id = l.participant_id
 LEFT JOIN accounts a ON a.account_id = l.account_id
 LEFT JOIN sessions s ON s.session_id = l.session_id
 WHERE l.seq IN (SELECT max(seq) FROM trader_statuses GROUP BY participant_id, account_id, session_id) AND l.status <> 'ACTIVE'
     AND NOT EXISTS (SELECT 1 FROM session_events e WHERE e.kind = 'REMOVED' AND e.session_id = l.session_id)
+    AND p.closed_seq IS NULL AND NOT EXISTS (SELECT 1 FROM closures c WHERE c.account_id = l.account_id)
 
 -- Collar and bands of the instruments that have any now.
 CREATE OR REPLACE VIEW current_protections AS
 SELECT l.instrument_id, i.symbol, l.collar, l.dynamic_band, l.static_band, l.min_ticks, l.auction_seconds, l.random_end_seconds,
     l.engine_time AS changed_at, l.seq AS changed_seq
 FROM protections l
-JOIN instruments i ON i.instrument_id = l.instrument_id
+JOIN instrument_states i ON i.instrument_id = l.instrument_id
 WHERE l.seq IN (SELECT max(seq) FROM protections WHERE kind = 'PROTECTION_SET' GROUP BY instrument_id)
-    AND coalesce(l.collar, l.dynamic_band, l.static_band) IS NOT NULL
+    AND coalesce(l.collar, l.dynamic_band, l.static_band) IS NOT NULL AND i.delisted_seq IS NULL
 
 -- The steps of every calendar that were not replaced later, past ones included.
 CREATE OR REPLACE VIEW calendar_steps AS
