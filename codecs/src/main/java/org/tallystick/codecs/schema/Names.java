@@ -1,16 +1,24 @@
 package org.tallystick.codecs.schema;
 
+import java.util.ArrayList;
 import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.agrona.DirectBuffer;
 import org.agrona.collections.Int2IntHashMap;
 import org.agrona.collections.Int2ObjectHashMap;
 import org.agrona.collections.IntArrayQueue;
 import org.tallystick.codecs.clearing.Contract;
+import org.tallystick.codecs.events.AccountClosedDecoder;
+import org.tallystick.codecs.events.InstrumentAmendedDecoder;
+import org.tallystick.codecs.events.InstrumentDelistedDecoder;
 import org.tallystick.codecs.events.MessageHeaderDecoder;
+import org.tallystick.codecs.events.ParticipantClosedDecoder;
 import org.tallystick.codecs.events.SessionRemovedDecoder;
 import org.tallystick.codecs.types.ClockMode;
 
@@ -18,6 +26,9 @@ import org.tallystick.codecs.types.ClockMode;
 public final class Names {
     /** So many removed sessions keep their names in {@link #follow}. */
     public static final int MOST_REMOVED_SESSIONS = 1 << 16;
+
+    /** So many delisted instruments, and as many closed accounts and participants, keep their names in {@link #follow}. */
+    public static final int MOST_ENDED = 256;
 
     private static final String CLOCK = "clockMode";
     private static final String QUOTE_ASSET = "quoteAssetId";
@@ -55,11 +66,20 @@ public final class Names {
     /** Sessions that were removed and are still known, the oldest first. */
     private final IntArrayQueue removedSessions = new IntArrayQueue();
 
+    /** What was delisted or closed, the oldest first. */
+    private final Map<FieldKind, Set<Integer>> ended = new EnumMap<>(FieldKind.class);
+
+    /** New symbols of instruments that were defined before its first event, for {@link #add}. */
+    private final Map<Integer, String> unknownRenames = new HashMap<>();
+
+    private boolean hasNewlyEnded;
+
     private boolean isLogClock;
     private long clusterId;
 
     public Names() {
         DEFINING.values().forEach(kind -> names.put(kind, new Int2ObjectHashMap<>()));
+        DEFINING.values().forEach(kind -> ended.put(kind, new LinkedHashSet<>()));
     }
 
     private static boolean[] definitions() {
@@ -77,21 +97,83 @@ public final class Names {
         return templateId >= 0 && templateId < IS_DEFINITION.length && IS_DEFINITION[templateId];
     }
 
-    /** Learns what an event defines, if it defines anything. Its SBE header is at the offset. */
+    /** Whether events of this template amend, rename, delist or close what a {@linkplain #isDefinition definition} has defined. */
+    public static boolean isChange(int templateId) {
+        return templateId == InstrumentAmendedDecoder.TEMPLATE_ID
+                || templateId == InstrumentDelistedDecoder.TEMPLATE_ID
+                || templateId == AccountClosedDecoder.TEMPLATE_ID
+                || templateId == ParticipantClosedDecoder.TEMPLATE_ID;
+    }
+
+    /** Learns what an event defines or changes. What has ended keeps its name. The event's SBE header is at the offset. */
     public void learn(int templateId, DirectBuffer buffer, int offset) {
-        if (isDefinition(templateId)) {
+        if (isDefinition(templateId) || isChange(templateId)) {
             learn(WireSchema.events().message(templateId), buffer, offset);
         }
     }
 
-    /** As {@link #learn}, for a reader that follows a live exchange: it forgets sessions that were removed long ago. */
+    /** As {@link #learn}, for a reader that follows a live exchange: it forgets what was removed long ago. */
     public void follow(int templateId, DirectBuffer buffer, int offset) {
         learn(templateId, buffer, offset);
+        forgetEnded();
         if (templateId == SessionRemovedDecoder.TEMPLATE_ID) {
             onSessionRemoved(new SessionRemovedDecoder()
                     .wrapAndApplyHeader(buffer, offset, new MessageHeaderDecoder())
                     .sessionId());
         }
+    }
+
+    /** Forgets what was delisted or closed, except for the last {@link #MOST_ENDED} of each kind. */
+    public void forgetEnded() {
+        if (hasNewlyEnded) {
+            hasNewlyEnded = false;
+            ended.forEach((kind, ids) -> {
+                while (ids.size() > MOST_ENDED) {
+                    forget(kind, ids.iterator().next());
+                }
+            });
+        }
+    }
+
+    private void forget(FieldKind kind, int id) {
+        ended.get(kind).remove(id);
+        names.get(kind).remove(id);
+        if (kind == FieldKind.INSTRUMENT) {
+            assets.remove(id);
+            unknownRenames.remove(id);
+        } else if (kind == FieldKind.PARTICIPANT) {
+            Int2ObjectHashMap<Name> sessions = names.get(FieldKind.SESSION);
+            sessionsOf(id).forEach(sessions::remove);
+            for (int left = removedSessions.size(); left > 0; left--) {
+                int sessionId = removedSessions.pollInt();
+                if (sessions.containsKey(sessionId)) {
+                    removedSessions.addInt(sessionId);
+                }
+            }
+        }
+    }
+
+    /** The ids of a participant's sessions, including the removed ones that are still known. */
+    public List<Integer> sessionsOf(int participantId) {
+        List<Integer> found = new ArrayList<>();
+        names.get(FieldKind.SESSION).forEachInt((id, name) -> {
+            if (name.participantId() == participantId) {
+                found.add(id);
+            }
+        });
+        return found;
+    }
+
+    /** Learns that an instrument was delisted, or that an account or a participant was closed. */
+    public void end(FieldKind kind, int id) {
+        hasNewlyEnded |= ended.get(kind).add(id);
+    }
+
+    /** Whether it is known to be delisted or closed, so that its name may now belong to another. A session ends with its participant. */
+    public boolean hasEnded(FieldKind kind, int id) {
+        return kind == FieldKind.SESSION
+                ? hasEnded(FieldKind.PARTICIPANT, session(id).participantId())
+                : ended.get(kind).contains(id);
     }
 
     /** Forgets the session that was removed {@link #MOST_REMOVED_SESSIONS} before this one. */
@@ -135,6 +217,34 @@ public final class Names {
         } else if (message.field(CLOCK) != null) {
             isLogClock = number(message, CLOCK, buffer, body) == ClockMode.LOG.value();
             clusterId = message.field("clusterId").number(buffer, body);
+        } else {
+            learnChange(message, buffer, body);
+        }
+    }
+
+    private void learnChange(WireMessage message, DirectBuffer buffer, int body) {
+        switch (message.name()) {
+            case "InstrumentAmended" ->
+                rename(
+                        number(message, "instrumentId", buffer, body),
+                        message.field("symbol").text(buffer, body));
+            case "InstrumentDelisted" -> end(FieldKind.INSTRUMENT, number(message, "instrumentId", buffer, body));
+            case "AccountClosed" -> end(FieldKind.ACCOUNT, number(message, "accountId", buffer, body));
+            case "ParticipantClosed" -> end(FieldKind.PARTICIPANT, number(message, "participantId", buffer, body));
+            default -> {
+                // Not about names.
+            }
+        }
+    }
+
+    /** Learns an instrument's new symbol. */
+    public void rename(int instrumentId, String symbol) {
+        Name old = names.get(FieldKind.INSTRUMENT).get(instrumentId);
+        if (old == null) {
+            unknownRenames.put(instrumentId, symbol);
+        } else if (!symbol.equals(old.text())) {
+            names.get(FieldKind.INSTRUMENT)
+                    .put(instrumentId, Name.instrument(symbol, old.priceDecimals(), old.qtyDecimals()));
         }
     }
 
@@ -146,6 +256,8 @@ public final class Names {
     public void add(Names others) {
         others.names.forEach((kind, known) -> names.get(kind).putAll(known));
         assets.putAll(others.assets);
+        others.unknownRenames.forEach(this::rename);
+        others.ended.forEach((kind, ids) -> ids.forEach(id -> end(kind, id)));
         isLogClock |= others.isLogClock;
         clusterId = others.clusterId == 0 ? clusterId : others.clusterId;
     }
@@ -242,12 +354,16 @@ public final class Names {
         return name == Name.UNKNOWN ? kind.label() + id : name.text();
     }
 
-    /** The one that a user calls so; an {@link IllegalArgumentException} if there is none, or several are called so. */
+    /**
+     * The one that a user calls so; an {@link IllegalArgumentException} if there is none, or several are called so. A name that was
+     * reused means its present holder.
+     */
     public int one(FieldKind kind, String text) {
         List<Integer> found =
                 all(kind).stream().filter(id -> isCalled(kind, id, text)).toList();
-        if (found.size() == 1) {
-            return found.get(0);
+        List<Integer> present = found.stream().filter(id -> !hasEnded(kind, id)).toList();
+        if (found.size() == 1 || present.size() == 1) {
+            return (present.isEmpty() ? found : present).get(0);
         }
         String what = kind.name().toLowerCase(Locale.ROOT);
         throw new IllegalArgumentException(
@@ -256,13 +372,15 @@ public final class Names {
                         : "there are several " + what + "s " + text + ": " + list(kind, found) + numbers(kind, found));
     }
 
-    /** The name of a removed session may have begun anew, and then only the numbers differ. */
+    /** A name may have been reused, and then only the numbers differ. */
     private String numbers(FieldKind kind, List<Integer> ids) {
         boolean isNameRepeated = kind == FieldKind.SESSION
-                && ids.stream().map(this::sessionName).distinct().count() < ids.size();
+                ? ids.stream().map(this::sessionName).distinct().count() < ids.size()
+                : ids.stream().anyMatch(id -> hasEnded(kind, id));
+        String label = kind == FieldKind.INSTRUMENT ? kind.label() : "";
         return isNameRepeated
                 ? "; give one of their numbers: "
-                        + ids.stream().limit(MOST_LISTED).map(String::valueOf).collect(Collectors.joining(", "))
+                        + ids.stream().limit(MOST_LISTED).map(id -> label + id).collect(Collectors.joining(", "))
                 : "";
     }
 
@@ -279,7 +397,7 @@ public final class Names {
         return ids.isEmpty() ? "none" : ids.size() > MOST_LISTED ? some + " and others" : some;
     }
 
-    /** Whether a user means this by its number, its name or {@code PARTICIPANT/NAME}; see {@link #ownedAccount}. */
+    /** Whether a user means this by its number ({@code instrument:7} for an instrument), its name or {@code PARTICIPANT/NAME}; see {@link #ownedAccount}. */
     public boolean isCalled(FieldKind kind, int id, String text) {
         Name name = of(kind, id);
         if (name == Name.UNKNOWN) {
@@ -293,6 +411,8 @@ public final class Names {
                 && text.endsWith(name.text());
         return isOwned
                 || text.equals(name.text().isEmpty() ? owner : name.text())
-                || kind != FieldKind.INSTRUMENT && text.equals(Integer.toString(id));
+                || (kind == FieldKind.INSTRUMENT
+                        ? text.startsWith(kind.label()) && text.equals(kind.label() + id)
+                        : text.equals(Integer.toString(id)));
     }
 }

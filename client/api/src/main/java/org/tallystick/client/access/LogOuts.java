@@ -12,6 +12,7 @@ import org.tallystick.codecs.InternalApi;
 import org.tallystick.codecs.events.FrameHeaderDecoder;
 import org.tallystick.codecs.events.LoggedOutDecoder;
 import org.tallystick.codecs.events.MessageHeaderDecoder;
+import org.tallystick.codecs.events.ParticipantClosedDecoder;
 
 /**
  * The log-ins at gateways that have ended early, from an exchange's events. It keeps the last 1,024 of each participant, and
@@ -46,19 +47,30 @@ public final class LogOuts implements EventHandler {
 
     @Override
     public void onEvent(long seq, int topic, int templateId, DirectBuffer buffer, int offset, int length) {
+        if (templateId == ParticipantClosedDecoder.TEMPLATE_ID) {
+            Queue<Ended> own = byParticipant.remove(new ParticipantClosedDecoder()
+                    .wrapAndApplyHeader(buffer, offset, new MessageHeaderDecoder())
+                    .participantId());
+            if (own != null) {
+                own.forEach(this::drop);
+            }
+        }
         if (templateId != LoggedOutDecoder.TEMPLATE_ID) {
             return;
         }
         LoggedOutDecoder event = new LoggedOutDecoder().wrapAndApplyHeader(buffer, offset, new MessageHeaderDecoder());
         Queue<Ended> own = byParticipant.computeIfAbsent(event.participantId(), id -> new ArrayDeque<>());
         while (!own.isEmpty() && (own.size() >= MOST_OF_A_PARTICIPANT || own.peek().expiresNs < logTimeNs)) {
-            Ended oldest = own.remove();
-            ended.remove(oldest.logIn, oldest);
-            onDropped.accept(oldest.seq);
+            drop(own.remove());
         }
         Ended next = new Ended(new LogIn(event.participantId(), event.logInId()), event.expires(), seq);
         own.add(next);
         ended.put(next.logIn, next);
+    }
+
+    private void drop(Ended old) {
+        ended.remove(old.logIn, old);
+        onDropped.accept(old.seq);
     }
 
     /**

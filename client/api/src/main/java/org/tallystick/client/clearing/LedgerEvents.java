@@ -7,15 +7,19 @@ import org.tallystick.codecs.Rules;
 import org.tallystick.codecs.clearing.ClearingTerms;
 import org.tallystick.codecs.clearing.Contract;
 import org.tallystick.codecs.clearing.MarginTerms;
+import org.tallystick.codecs.events.AccountClosedDecoder;
 import org.tallystick.codecs.events.AccountDefinedDecoder;
 import org.tallystick.codecs.events.AssetDefinedDecoder;
 import org.tallystick.codecs.events.ClearingSetDecoder;
 import org.tallystick.codecs.events.ClosedOutDecoder;
 import org.tallystick.codecs.events.DeleveragedDecoder;
 import org.tallystick.codecs.events.FeeRatesSetDecoder;
+import org.tallystick.codecs.events.FreezeChangedDecoder;
 import org.tallystick.codecs.events.GenesisAppliedDecoder;
 import org.tallystick.codecs.events.IndexSetDecoder;
+import org.tallystick.codecs.events.InstrumentAmendedDecoder;
 import org.tallystick.codecs.events.InstrumentDefinedDecoder;
+import org.tallystick.codecs.events.InstrumentDelistedDecoder;
 import org.tallystick.codecs.events.LiquidationBudgetSetDecoder;
 import org.tallystick.codecs.events.LiquidationEndedDecoder;
 import org.tallystick.codecs.events.MarginTermsSetDecoder;
@@ -28,6 +32,7 @@ import org.tallystick.codecs.events.OrderReducedDecoder;
 import org.tallystick.codecs.events.OrderReplacedDecoder;
 import org.tallystick.codecs.events.OrderRestatedDecoder;
 import org.tallystick.codecs.events.OrderStateDecoder;
+import org.tallystick.codecs.events.ParticipantClosedDecoder;
 import org.tallystick.codecs.events.PositionChangedDecoder;
 import org.tallystick.codecs.events.PriceGuardSetDecoder;
 import org.tallystick.codecs.events.PriceHeldDecoder;
@@ -173,6 +178,39 @@ final class LedgerEvents {
                 DeleveragedDecoder event = new DeleveragedDecoder().wrapAndApplyHeader(buffer, offset, header);
                 update(event.instrumentId(), each -> state.liquidations.add(Liquidation.of(event, each.symbol)));
             }
+            default -> redefine(templateId, buffer, offset);
+        }
+    }
+
+    private void redefine(int templateId, DirectBuffer buffer, int offset) {
+        switch (templateId) {
+            case InstrumentAmendedDecoder.TEMPLATE_ID -> {
+                InstrumentAmendedDecoder event =
+                        new InstrumentAmendedDecoder().wrapAndApplyHeader(buffer, offset, header);
+                ReplicaInstrument instrument = state.instruments.get(event.instrumentId());
+                if (instrument != null) {
+                    state.amend(instrument, event);
+                }
+            }
+            case InstrumentDelistedDecoder.TEMPLATE_ID -> {
+                int id = new InstrumentDelistedDecoder()
+                        .wrapAndApplyHeader(buffer, offset, header)
+                        .instrumentId();
+                definitions.remove(id);
+                state.delist(id);
+            }
+            case AccountClosedDecoder.TEMPLATE_ID ->
+                state.closeAccount(new AccountClosedDecoder()
+                        .wrapAndApplyHeader(buffer, offset, header)
+                        .accountId());
+            case ParticipantClosedDecoder.TEMPLATE_ID ->
+                state.closeParticipant(new ParticipantClosedDecoder()
+                        .wrapAndApplyHeader(buffer, offset, header)
+                        .participantId());
+            case FreezeChangedDecoder.TEMPLATE_ID -> {
+                FreezeChangedDecoder event = new FreezeChangedDecoder().wrapAndApplyHeader(buffer, offset, header);
+                state.freeze(event.participantId(), Math.max(0, event.accountId()), event.frozen() != 0);
+            }
             default -> {
                 // Not about money.
             }
@@ -202,6 +240,11 @@ final class LedgerEvents {
     private void onClearing(ClearingSetDecoder event) {
         ClearingTerms terms = ClearingTerms.read(event.clearing(), event.limit());
         int id = event.instrumentId();
+        if (state.instruments.containsKey(id)) {
+            // A later snapshot repeats the definition with the present fees.
+            changed(id).setFees(terms.makerFeePpm(), terms.takerFeePpm());
+            return;
+        }
         Definition definition = definitions.remove(id);
         Asset quote = state.assets.get(terms.quoteAssetId());
         Asset base = state.assets.get(terms.baseAssetId());

@@ -30,4 +30,27 @@ public interface LedgerListener {
      * @param liquidation whose, how much, and what was left
      */
     default void onLiquidation(Liquidation liquidation) {}
+
+    /**
+     * A cleared instrument was delisted. The ledger no longer has it.
+     *
+     * @param instrumentId of the instrument, which is never reused
+     */
+    default void onDelisted(int instrumentId) {}
+
+    /**
+     * An account was closed. The ledger no longer has it.
+     *
+     * @param accountId of the account, which is never reused
+     */
+    default void onAccountClosed(int accountId) {}
+
+    /**
+     * Money was frozen or released. {@link LedgerReplica#isFrozen} combines the freezes of an account and its participant.
+     *
+     * @param participantId whose it is
+     * @param accountId     0 for the whole participant
+     * @param isFrozen      false for a release
+     */
+    default void onFreeze(int participantId, int accountId, boolean isFrozen) {}
 }

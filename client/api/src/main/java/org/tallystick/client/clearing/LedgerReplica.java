@@ -107,6 +107,16 @@ public final class LedgerReplica implements LedgerView, EventHandler {
         return state.hasSafeguards;
     }
 
+    /**
+     * {@return whether the money of an account is frozen, by itself or with its participant}
+     *
+     * @param accountId number of the account
+     */
+    public boolean isFrozen(int accountId) {
+        return state.frozenAccounts.contains(accountId)
+                || state.frozenParticipants.contains(state.owners.get(accountId));
+    }
+
     /** {@return whether no event has been about money} */
     public boolean isEmpty() {
         return state.isComplete && state.assets.isEmpty() && state.makerFeesPpm.isEmpty();
@@ -139,7 +149,8 @@ public final class LedgerReplica implements LedgerView, EventHandler {
     }
 
     /**
-     * Goes on where another one was saved. This one must have had that one's {@linkplain Names#isDefinition definitions}.
+     * Goes on where another one was saved. This one must have had that one's {@linkplain Names#isDefinition definitions},
+     * their {@linkplain Names#isChange changes}, and the freezes.
      *
      * @param saved at the first byte that {@link #save} wrote; it is left behind the last
      */

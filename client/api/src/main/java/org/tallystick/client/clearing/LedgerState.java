@@ -4,12 +4,14 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.function.Consumer;
 import org.agrona.collections.Int2IntHashMap;
 import org.agrona.collections.Int2ObjectHashMap;
 import org.agrona.collections.IntHashSet;
 import org.agrona.collections.Long2LongHashMap;
 import org.agrona.collections.Long2ObjectHashMap;
 import org.tallystick.codecs.clearing.ExactNumber;
+import org.tallystick.codecs.events.InstrumentAmendedDecoder;
 
 /** What a {@link LedgerReplica} knows, and what the transaction under way has changed of it. */
 final class LedgerState {
@@ -26,6 +28,9 @@ final class LedgerState {
     final Long2LongHashMap makerFeesPpm = new Long2LongHashMap(Long.MIN_VALUE);
     final Long2LongHashMap takerFeesPpm = new Long2LongHashMap(Long.MIN_VALUE);
 
+    final IntHashSet frozenAccounts = new IntHashSet();
+    final IntHashSet frozenParticipants = new IntHashSet();
+
     final IntHashSet changedAssets = new IntHashSet();
     final IntHashSet changedInstruments = new IntHashSet();
 
@@ -39,6 +44,7 @@ final class LedgerState {
     private final Deque<ReplicaPosition.CountedOrder> unusedOrders = new ArrayDeque<>();
     private final Deque<ReplicaPosition> unusedPositions = new ArrayDeque<>();
     private final List<ReplicaAccount> changedAccounts = new ArrayList<>();
+    private final List<Consumer<LedgerListener>> notices = new ArrayList<>();
     private final List<ReplicaPosition> settledToZero = new ArrayList<>();
     private final ExactNumber scratch = new ExactNumber();
 
@@ -124,6 +130,46 @@ final class LedgerState {
         }
     }
 
+    void amend(ReplicaInstrument instrument, InstrumentAmendedDecoder event) {
+        instrument.amend(event);
+        instrument.positions.values().forEach(position -> onChanged(position.account));
+        changedInstruments.add(instrument.id);
+    }
+
+    void delist(int instrumentId) {
+        ReplicaInstrument instrument = instruments.remove(instrumentId);
+        if (instrument != null) {
+            // It still has positions only if a later snapshot is being loaded.
+            for (ReplicaPosition position : instrument.positions.values()) {
+                position.account.positions.remove(instrumentId);
+            }
+            changedInstruments.remove(instrumentId);
+            notices.add(listener -> listener.onDelisted(instrumentId));
+        }
+    }
+
+    void closeAccount(int accountId) {
+        changedAccounts.remove(accounts.remove(accountId));
+        owners.remove(accountId);
+        frozenAccounts.remove(accountId);
+        notices.add(listener -> listener.onAccountClosed(accountId));
+    }
+
+    void closeParticipant(int participantId) {
+        makerFeesPpm.remove(participantId);
+        takerFeesPpm.remove(participantId);
+        frozenParticipants.remove(participantId);
+    }
+
+    /** Account 0 stands for the whole participant. */
+    void freeze(int participantId, int accountId, boolean isFrozen) {
+        IntHashSet frozen = accountId == 0 ? frozenParticipants : frozenAccounts;
+        int id = accountId == 0 ? participantId : accountId;
+        if (isFrozen ? frozen.add(id) : frozen.remove(id)) {
+            notices.add(listener -> listener.onFreeze(participantId, accountId, isFrozen));
+        }
+    }
+
     /** Forgets all but the definitions. */
     void clear() {
         for (ReplicaAccount account : accounts.values()) {
@@ -141,12 +187,15 @@ final class LedgerState {
 
     /** Tells what has changed, and forgets it. */
     void publish(LedgerListener... listeners) {
-        if (changedAccounts.isEmpty() && changedAssets.isEmpty() && changedInstruments.isEmpty()) {
+        if (changedAccounts.isEmpty() && changedAssets.isEmpty() && changedInstruments.isEmpty() && notices.isEmpty()) {
             return;
         }
         for (LedgerListener listener : listeners) {
             if (!liquidations.isEmpty()) {
                 liquidations.forEach(listener::onLiquidation);
+            }
+            if (!notices.isEmpty()) {
+                notices.forEach(notice -> notice.accept(listener));
             }
             for (IntHashSet.IntIterator ids = changedAssets.iterator(); ids.hasNext(); ) {
                 listener.onAsset(ids.nextValue());
@@ -162,6 +211,7 @@ final class LedgerState {
             account.isChanged = false;
         }
         liquidations.clear();
+        notices.clear();
         changedAccounts.clear();
         changedAssets.clear();
         changedInstruments.clear();

@@ -6,17 +6,19 @@ import org.tallystick.codecs.clearing.ClearingTerms;
 import org.tallystick.codecs.clearing.Contract;
 import org.tallystick.codecs.clearing.ExactNumber;
 import org.tallystick.codecs.clearing.MarginTerms;
+import org.tallystick.codecs.events.InstrumentAmendedDecoder;
 
 /** A cleared instrument as the events tell it, with its positions. */
 final class ReplicaInstrument {
     static final long ABSENT = Long.MIN_VALUE;
 
     final int id;
-    final String symbol;
+
     final ReplicaSafeguards safeguards = new ReplicaSafeguards();
     final Asset quote;
     final Int2ObjectHashMap<ReplicaPosition> positions = new Int2ObjectHashMap<>();
 
+    String symbol;
     Contract contract;
 
     // As messages have them.
@@ -38,6 +40,32 @@ final class ReplicaInstrument {
     void replace(MarginTerms terms) {
         contract = new Contract(terms.applyTo(contract.terms()), contract.units());
         safeguards.maxPriceAgeMs = terms.maxPriceAgeMs();
+    }
+
+    /** Its positions and orders fit the new units. Absent fees stay. */
+    void amend(InstrumentAmendedDecoder event) {
+        Contract.Units old = contract.units();
+        symbol = event.symbol();
+        contract = new Contract(
+                contract.terms(),
+                new Contract.Units(
+                        event.tickSize(),
+                        event.lotSize(),
+                        old.priceDecimals(),
+                        old.qtyDecimals(),
+                        old.quoteDecimals(),
+                        old.baseDecimals()));
+        if (event.takerFeePpm() != ClearingTerms.ABSENT) {
+            setFees(event.makerFeePpm(), event.takerFeePpm());
+        }
+        mark = event.markPrice();
+        index = event.indexPrice();
+        safeguards.onRounded(event.anchorPrice(), event.heldPrice());
+        positions.values().forEach(position -> position.convertFrom(old));
+    }
+
+    void setFees(int makerFeePpm, int takerFeePpm) {
+        contract = new Contract(contract.terms().withFees(makerFeePpm, takerFeePpm), contract.units());
     }
 
     long tickSize() {

@@ -1,5 +1,6 @@
 package org.tallystick.client.clearing;
 
+import java.util.List;
 import org.tallystick.codecs.clearing.Contract;
 import org.tallystick.codecs.clearing.ExactNumber;
 
@@ -73,6 +74,19 @@ final class ReplicaPosition {
                 contract.orderLossAfter(scratch.set(-lossStep), change, order.isBuy, order.limitTicks, lossTicks));
         orderLossAbove.add(
                 contract.orderLossAfter(scratch.set(lossStep), change, order.isBuy, order.limitTicks, lossTicks));
+    }
+
+    /** Restates its lots and ticks in the instrument's new units. */
+    void convertFrom(Contract.Units old) {
+        for (ExactNumber each : List.of(lots, buys, sells)) {
+            each.multiply(old.lotSize()).divide(instrument.lotSize());
+        }
+        for (CountedOrder order = firstOrder; order != null; order = order.next) {
+            order.lots = order.lots * old.lotSize() / instrument.lotSize();
+            order.limitTicks = order.limitTicks * old.tickSize() / instrument.tickSize();
+        }
+        // No step is negative, so the losses are added up again when they are next read.
+        lossStep = -1;
     }
 
     /** What a run does to it. */

@@ -41,6 +41,12 @@ final class ReplicaSafeguards {
         heldKind = kind;
     }
 
+    /** A new tick rounds both prices, and leaves the anchor as old as it was. */
+    void onRounded(long anchorPrice, long held) {
+        anchor = anchorPrice;
+        heldPrice = held;
+    }
+
     void onSpent(long spentToday, long timeNs) {
         spent = spentToday;
         spentDay = TimeUnit.NANOSECONDS.toDays(timeNs);

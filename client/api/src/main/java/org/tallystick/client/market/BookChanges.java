@@ -75,16 +75,39 @@ final class BookChanges {
         books.clear();
     }
 
+    /** Tells at once that a delisted book has become empty, so that nothing of it follows the definition of a successor. */
+    void publishDelisted(ReplicaBook book, MarketListener listener) {
+        boolean hadOrders = false;
+        for (Entry entry : entries.subList(0, count)) {
+            if (entry.side.book.equals(book) && entry.quantityBefore != 0) {
+                hadOrders = true;
+                listener.onOrder(book, BookChange.REMOVED, entry.orderId, entry.side.side, entry.price, 0);
+            }
+        }
+        for (ReplicaLevel level : levels) {
+            if (level.changedIn.book.equals(book) && level.countBefore != 0) {
+                listener.onLevel(book, level.changedIn.side, level.price, 0, 0);
+            }
+        }
+        if (hadOrders) {
+            listener.onBook(book);
+        }
+        listener.onDelisted(book);
+    }
+
     private void publish(Entry entry, MarketListener listener) {
         entry.order.change = null;
         long quantity = entry.kind == BookChange.REMOVED ? 0 : entry.order.displayedQty;
         if (entry.kind != null && quantity != entry.quantityBefore) {
             ReplicaBook book = entry.side.book;
+            entryListener.onEntry(book, entry.entryId, entry.side.side, entry.price, quantity);
+            if (book.isDelisted) {
+                return;
+            }
             if (!book.isInJournal) {
                 book.isInJournal = true;
                 books.add(book);
             }
-            entryListener.onEntry(book, entry.entryId, entry.side.side, entry.price, quantity);
             listener.onOrder(book, entry.kind, entry.orderId, entry.side.side, entry.price, quantity);
         }
     }
@@ -92,7 +115,8 @@ final class BookChanges {
     private static void publish(ReplicaLevel level, MarketListener listener) {
         ReplicaSide side = level.changedIn;
         level.changedIn = null;
-        if (level.cappedQuantity() != level.quantityBefore || level.count != level.countBefore) {
+        boolean isChanged = level.cappedQuantity() != level.quantityBefore || level.count != level.countBefore;
+        if (isChanged && !side.book.isDelisted) {
             listener.onLevel(side.book, side.side, level.price, level.cappedQuantity(), level.count);
         }
         if (level.count == 0) {

@@ -172,6 +172,14 @@ public final class DropCopy {
         }
     }
 
+    /** Ends the subscriptions to a participant's name, because its next holder is somebody else. */
+    void onClosed(int participant) {
+        address(0, participant, Long.MAX_VALUE);
+        subscribers.removeIf(each -> names.participantName(participant).equals(each.participant));
+        receivers.forEach(listener -> listener.onParticipantClosed(participant));
+        count(participant, 0);
+    }
+
     /** Tells a report that a feed process has kept. */
     void tellPast(int participant, DirectBuffer report, int offset) {
         long reportSeq = new ReportHeaderDecoder().wrap(report, offset + BLOCK).reportSeq();

@@ -74,4 +74,12 @@ public interface DropCopyListener {
      * @param report        as the session that traded last in the position got it
      */
     default void onLiquidationReport(int participantId, LiquidationReportDecoder report) {}
+
+    /**
+     * A participant was closed, and has no further reports. A subscription to its name ends: subscribe again, here or later, for the
+     * reports of the next participant with that name. Those are numbered from 1.
+     *
+     * @param participantId number of the participant, which is never reused
+     */
+    default void onParticipantClosed(int participantId) {}
 }

@@ -1,12 +1,10 @@
 package org.tallystick.client.market;
 
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.stream.Collectors;
 import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -14,24 +12,22 @@ import org.tallystick.client.EventHandler;
 import org.tallystick.client.EventStreamConfig.Checkpoint;
 import org.tallystick.client.EventStreamException;
 import org.tallystick.codecs.clearing.ExactNumber;
+import org.tallystick.codecs.events.AccountClosedDecoder;
 import org.tallystick.codecs.events.AuctionIndicativeChangedDecoder;
 import org.tallystick.codecs.events.AuctionUncrossedDecoder;
 import org.tallystick.codecs.events.FrameHeaderDecoder;
+import org.tallystick.codecs.events.InstrumentAmendedDecoder;
 import org.tallystick.codecs.events.InstrumentDefinedDecoder;
+import org.tallystick.codecs.events.InstrumentDelistedDecoder;
 import org.tallystick.codecs.events.MessageHeaderDecoder;
 import org.tallystick.codecs.events.NextPhaseSetDecoder;
 import org.tallystick.codecs.events.PhaseChangedDecoder;
 import org.tallystick.codecs.events.PositionChangedDecoder;
 import org.tallystick.codecs.events.ProtectionSetDecoder;
 import org.tallystick.codecs.events.ReferencePriceSetDecoder;
-import org.tallystick.codecs.events.SessionRemovedDecoder;
 import org.tallystick.codecs.events.TradeBustedDecoder;
 import org.tallystick.codecs.events.TradeDecoder;
-import org.tallystick.codecs.schema.Name;
 import org.tallystick.codecs.schema.Names;
-import org.tallystick.codecs.schema.WireField;
-import org.tallystick.codecs.schema.WireMessage;
-import org.tallystick.codecs.schema.WireSchema;
 import org.tallystick.codecs.types.PositionCause;
 import org.tallystick.codecs.types.Side;
 import org.tallystick.codecs.types.TradingPhase;
@@ -74,13 +70,9 @@ final class FeedState implements EventHandler {
     final MarketSubscribers subscribers = new MarketSubscribers();
     final List<EventHandler> taps = new ArrayList<>();
 
-    /** The events that defined names and instruments, which a saved state repeats. */
-    final List<byte[]> definitions = new ArrayList<>();
+    final Definitions definitions = new Definitions(names);
 
-    private int removals;
-
-    /** The definitions that it had when a load began; null at other times. */
-    private Set<ByteBuffer> known;
+    private boolean isLoading;
 
     /** A saved state that counts once the exchange has shown the same running hash; else null. */
     private byte[] offered;
@@ -158,14 +150,23 @@ final class FeedState implements EventHandler {
         isApplying = false;
     }
 
-    void beginLoad(int newViewer) {
+    /** Empties the books for a snapshot with these definitions. Returns whether an instrument was amended or delisted in between. */
+    boolean beginLoad(int newViewer, List<DirectBuffer> defined) {
+        List<DirectBuffer> missed = definitions.changesTo(defined, viewer == newViewer);
         viewer = newViewer;
         market.clear(viewer != WHOLE_MARKET);
-        known = definitions.stream().map(ByteBuffer::wrap).collect(Collectors.toSet());
+        boolean hasOtherInstruments = false;
+        for (DirectBuffer event : missed) {
+            int templateId = apply(event, 0, event.capacity());
+            hasOtherInstruments |= templateId == InstrumentAmendedDecoder.TEMPLATE_ID
+                    || templateId == InstrumentDelistedDecoder.TEMPLATE_ID;
+        }
+        isLoading = true;
+        return hasOtherInstruments;
     }
 
     void endLoad() {
-        known = null;
+        isLoading = false;
     }
 
     void loadPhase(ReplicaBook book, TradingPhase loaded) {
@@ -212,6 +213,7 @@ final class FeedState implements EventHandler {
             return;
         }
         isApplying = true;
+        names.forgetEnded();
         timeNs = frame.engineTime();
         logPosition = frame.logPosition();
         runningHash = frame.runningHash();
@@ -239,7 +241,7 @@ final class FeedState implements EventHandler {
         market.settle();
         changes.publish(subscribers);
         market.onTime(timeNs);
-        market.ledger().onCommit();
+        market.onCommit();
     }
 
     void tellBegin() {
@@ -287,18 +289,19 @@ final class FeedState implements EventHandler {
             applyTrade(buffer, offset);
             return templateId;
         }
-        boolean isRemoval = templateId == SessionRemovedDecoder.TEMPLATE_ID;
-        if (isRemoval || Names.isDefinition(templateId)) {
+        if (Names.isChange(templateId)) {
+            applyChange(templateId, buffer, offset);
+            return templateId;
+        }
+        EventKey key = EventKey.of(templateId, buffer, offset);
+        if (key != null) {
             byte[] bytes = new byte[length];
             buffer.getBytes(offset, bytes);
-            if (known != null && known.contains(ByteBuffer.wrap(bytes))) {
+            if (isLoading && Arrays.equals(bytes, definitions.get(key))) {
                 return templateId;
             }
-            definitions.add(bytes);
-            names.follow(templateId, buffer, offset);
-        }
-        if (isRemoval && ++removals % Names.MOST_REMOVED_SESSIONS == 0) {
-            definitions.removeIf(this::isOfForgottenSession);
+            definitions.put(key, bytes);
+            names.learn(templateId, buffer, offset);
         }
         market.onEvent(templateId, buffer, offset);
         switch (templateId) {
@@ -337,13 +340,45 @@ final class FeedState implements EventHandler {
         return templateId;
     }
 
-    private boolean isOfForgottenSession(byte[] definition) {
-        DirectBuffer event = new UnsafeBuffer(definition);
-        WireMessage message = WireSchema.events()
-                .message(new MessageHeaderDecoder().wrap(event, 0).templateId());
-        WireField session = message.field("sessionId");
-        return session != null
-                && names.session((int) session.number(event, MessageHeaderDecoder.ENCODED_LENGTH)) == Name.UNKNOWN;
+    private void applyChange(int templateId, DirectBuffer buffer, int offset) {
+        names.learn(templateId, buffer, offset);
+        if (templateId == InstrumentAmendedDecoder.TEMPLATE_ID) {
+            applyAmendment(buffer, offset);
+            return;
+        }
+        market.onEvent(templateId, buffer, offset);
+        if (templateId == InstrumentDelistedDecoder.TEMPLATE_ID) {
+            ReplicaBook book = market.book(EventKey.idOf("instrumentId", templateId, buffer, offset));
+            definitions.delist(book.instrumentId);
+            bySymbol.remove(book.symbol, book);
+            if (!subscribers.isEmpty()) {
+                changes.publishDelisted(book, subscribers);
+            }
+            positions.forgetInstrument(book.instrumentId);
+        } else if (templateId == AccountClosedDecoder.TEMPLATE_ID) {
+            int accountId = EventKey.idOf("accountId", templateId, buffer, offset);
+            definitions.closeAccount(accountId);
+            positions.forgetAccount(accountId);
+        } else {
+            int participantId = EventKey.idOf("participantId", templateId, buffer, offset);
+            definitions.closeParticipant(participantId);
+            dropCopy.onClosed(participantId);
+        }
+    }
+
+    private void applyAmendment(DirectBuffer buffer, int offset) {
+        InstrumentAmendedDecoder event = new InstrumentAmendedDecoder().wrapAndApplyHeader(buffer, offset, header);
+        ReplicaBook book = market.book(event.instrumentId());
+        String previousSymbol = book.symbol();
+        subscribers.beforeRename(book);
+        bySymbol.remove(book.symbol, book);
+        market.onEvent(InstrumentAmendedDecoder.TEMPLATE_ID, buffer, offset);
+        bySymbol.put(book.symbol, book);
+        definitions.amend(event);
+        // A public snapshot repeats the last amendment for its rounded prices.
+        if (!isLoading) {
+            subscribers.onAmended(book, previousSymbol);
+        }
     }
 
     private void applyTrade(DirectBuffer buffer, int offset) {

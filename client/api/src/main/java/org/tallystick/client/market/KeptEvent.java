@@ -3,6 +3,7 @@ package org.tallystick.client.market;
 import java.io.DataOutput;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.Arrays;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.tallystick.client.EventHandler;
@@ -34,6 +35,22 @@ public final class KeptEvent {
         topic = in.get();
         bytes = new byte[in.getInt()];
         in.get(bytes);
+    }
+
+    private KeptEvent(KeptEvent earlier, byte[] event) {
+        seq = earlier.seq;
+        topic = earlier.topic;
+        bytes = Arrays.copyOf(earlier.bytes, FRAME + event.length);
+        System.arraycopy(event, 0, bytes, FRAME, event.length);
+    }
+
+    /** Another event with this one's number and time. */
+    KeptEvent with(byte[] event) {
+        return new KeptEvent(this, event);
+    }
+
+    byte[] event() {
+        return Arrays.copyOfRange(bytes, FRAME, bytes.length);
     }
 
     void write(DataOutput out) throws IOException {

@@ -1,24 +1,40 @@
 package org.tallystick.client.market;
 
+import static org.tallystick.client.market.EventKey.OF_ACCOUNT;
+import static org.tallystick.client.market.EventKey.idOf;
+
 import java.io.DataOutput;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.BitSet;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
 import org.tallystick.client.EventHandler;
 import org.tallystick.client.access.LogOuts;
 import org.tallystick.client.clearing.LedgerReplica;
 import org.tallystick.codecs.CallPhases;
 import org.tallystick.codecs.InternalApi;
+import org.tallystick.codecs.events.AccountClosedDecoder;
+import org.tallystick.codecs.events.AccountDefinedDecoder;
 import org.tallystick.codecs.events.AlertCancelledDecoder;
 import org.tallystick.codecs.events.AlertSetDecoder;
 import org.tallystick.codecs.events.AlertTriggeredDecoder;
 import org.tallystick.codecs.events.AuctionIndicativeChangedDecoder;
 import org.tallystick.codecs.events.AuctionUncrossedDecoder;
 import org.tallystick.codecs.events.CalendarSetDecoder;
+import org.tallystick.codecs.events.CapacitySetDecoder;
+import org.tallystick.codecs.events.ClearingSetDecoder;
 import org.tallystick.codecs.events.FrameHeaderDecoder;
+import org.tallystick.codecs.events.FreezeChangedDecoder;
 import org.tallystick.codecs.events.IndexSetDecoder;
+import org.tallystick.codecs.events.InstrumentAmendedDecoder;
+import org.tallystick.codecs.events.InstrumentDefinedDecoder;
+import org.tallystick.codecs.events.InstrumentDelistedDecoder;
 import org.tallystick.codecs.events.KeyRegisteredDecoder;
 import org.tallystick.codecs.events.KeyRevokedDecoder;
 import org.tallystick.codecs.events.LiquidationBudgetSetDecoder;
@@ -27,6 +43,9 @@ import org.tallystick.codecs.events.MarginTermsSetDecoder;
 import org.tallystick.codecs.events.MarkSetDecoder;
 import org.tallystick.codecs.events.MessageHeaderDecoder;
 import org.tallystick.codecs.events.NextPhaseSetDecoder;
+import org.tallystick.codecs.events.ParticipantChangedDecoder;
+import org.tallystick.codecs.events.ParticipantClosedDecoder;
+import org.tallystick.codecs.events.ParticipantDefinedDecoder;
 import org.tallystick.codecs.events.PhaseChangedDecoder;
 import org.tallystick.codecs.events.PriceGuardSetDecoder;
 import org.tallystick.codecs.events.PriceHeldDecoder;
@@ -38,45 +57,61 @@ import org.tallystick.codecs.events.SessionRemovedDecoder;
 import org.tallystick.codecs.events.TokenRegisteredDecoder;
 import org.tallystick.codecs.events.TokenRevokedDecoder;
 import org.tallystick.codecs.events.TraderStatusChangedDecoder;
-import org.tallystick.codecs.schema.Names;
-import org.tallystick.codecs.schema.WireSchema;
 import org.tallystick.codecs.types.AlertStateDecoder;
 import org.tallystick.codecs.types.MarkKind;
 import org.tallystick.codecs.types.TraderStatus;
 
 /**
  * The past events that still say how things are: definitions, keys, tokens, log-outs, alerts, blocks, and the last of each setting. A reader that
- * starts from a state gets them as they were, with their numbers and times. Their count follows the live state.
+ * starts from a state gets them as they were, with their numbers and times. Only an instrument's definition is updated: it has the
+ * present symbol, terms and fees. Their count follows the live state.
  */
 @InternalApi
 public final class KeptEvents {
     // Set apart the ids of one template's keys.
     private static final long OF_FUNDING = 1L << Integer.SIZE;
     private static final long OF_ANCHOR = 2L << Integer.SIZE;
-    private static final long OF_ACCOUNT = 1L << Integer.SIZE;
+    private static final long OF_OPERATOR = 1L << Integer.SIZE;
     private static final long OF_SESSION = 2L << Integer.SIZE;
 
-    /** An event is replaced by the next one with its key. */
-    private record Key(int templateId, long id) {}
+    /** Stands for the template in the key of {@link #olderDefinition}. */
+    private static final int OLDER_DEFINITION = -1;
 
-    private final Map<Key, KeptEvent> byKey = new LinkedHashMap<>();
+    /** The events of which each instrument keeps its last. */
+    private static final int[] OF_INSTRUMENT = {
+        AuctionIndicativeChangedDecoder.TEMPLATE_ID,
+        AuctionUncrossedDecoder.TEMPLATE_ID,
+        ProtectionSetDecoder.TEMPLATE_ID,
+        NextPhaseSetDecoder.TEMPLATE_ID,
+        ScheduleSetDecoder.TEMPLATE_ID,
+        PriceHeldDecoder.TEMPLATE_ID,
+        MarginTermsSetDecoder.TEMPLATE_ID,
+        PriceGuardSetDecoder.TEMPLATE_ID,
+        LiquidationBudgetSetDecoder.TEMPLATE_ID,
+        IndexSetDecoder.TEMPLATE_ID,
+        PhaseChangedDecoder.TEMPLATE_ID,
+        MarkSetDecoder.TEMPLATE_ID,
+        InstrumentDefinedDecoder.TEMPLATE_ID,
+        ClearingSetDecoder.TEMPLATE_ID,
+        InstrumentAmendedDecoder.TEMPLATE_ID
+    };
+
+    private static final BitSet IS_OF_INSTRUMENT =
+            Arrays.stream(OF_INSTRUMENT).collect(BitSet::new, BitSet::set, BitSet::or);
+
+    private final Map<EventKey, KeptEvent> byKey = new LinkedHashMap<>();
     private final KeptCalendars calendars = KeptCalendars.none();
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final AlertStateDecoder alert = new AlertStateDecoder();
-    private final LogOuts logOuts = new LogOuts(seq -> byKey.remove(new Key(LoggedOutDecoder.TEMPLATE_ID, seq)));
+    private final LogOuts logOuts = new LogOuts(seq -> byKey.remove(new EventKey(LoggedOutDecoder.TEMPLATE_ID, seq)));
     private final LedgerReplica ledger;
+    private final Definitions definitions;
     private KeptOrders orders;
 
     KeptEvents(FeedState state) {
         ledger = state.market.ledger();
+        definitions = state.definitions;
         orders = new KeptOrders(state);
-    }
-
-    static int idOf(String field, int templateId, DirectBuffer buffer, int offset) {
-        return (int) WireSchema.events()
-                .message(templateId)
-                .field(field)
-                .number(buffer, offset + MessageHeaderDecoder.ENCODED_LENGTH);
     }
 
     void onEvent(
@@ -93,11 +128,11 @@ public final class KeptEvents {
         if (templateId == CalendarSetDecoder.TEMPLATE_ID) {
             calendars.onSet(new CalendarSetDecoder().wrapAndApplyHeader(buffer, offset, header), frame.engineTime());
         }
-        if (templateId == LoggedOutDecoder.TEMPLATE_ID) {
+        if (templateId == LoggedOutDecoder.TEMPLATE_ID || templateId == ParticipantClosedDecoder.TEMPLATE_ID) {
             logOuts.onBegin(frame);
             logOuts.onEvent(seq, topic, templateId, buffer, offset, length);
         }
-        Key key = take(seq, templateId, buffer, offset);
+        EventKey key = take(seq, templateId, buffer, offset);
         if (key != null) {
             // The map keeps the order of the events' numbers.
             byKey.remove(key);
@@ -106,29 +141,33 @@ public final class KeptEvents {
     }
 
     /** Forgets what an event ends, and returns its key; null where it is not kept. */
-    private Key take(long seq, int templateId, DirectBuffer buffer, int offset) {
+    private EventKey take(long seq, int templateId, DirectBuffer buffer, int offset) {
         return switch (templateId) {
-            case AuctionIndicativeChangedDecoder.TEMPLATE_ID,
-                    AuctionUncrossedDecoder.TEMPLATE_ID,
-                    ProtectionSetDecoder.TEMPLATE_ID,
-                    NextPhaseSetDecoder.TEMPLATE_ID,
-                    ScheduleSetDecoder.TEMPLATE_ID,
-                    PriceHeldDecoder.TEMPLATE_ID,
-                    MarginTermsSetDecoder.TEMPLATE_ID,
-                    PriceGuardSetDecoder.TEMPLATE_ID,
-                    LiquidationBudgetSetDecoder.TEMPLATE_ID,
-                    IndexSetDecoder.TEMPLATE_ID ->
-                new Key(templateId, idOf("instrumentId", templateId, buffer, offset));
+            case InstrumentAmendedDecoder.TEMPLATE_ID ->
+                onAmended(new InstrumentAmendedDecoder().wrapAndApplyHeader(buffer, offset, header));
+            case ParticipantChangedDecoder.TEMPLATE_ID -> {
+                // The revoked keys of a former operator outlive it, so that role must stay known.
+                ParticipantChangedDecoder event =
+                        new ParticipantChangedDecoder().wrapAndApplyHeader(buffer, offset, header);
+                yield new EventKey(
+                        templateId, event.participantId() + (event.roles().operator() ? OF_OPERATOR : 0));
+            }
+            case FreezeChangedDecoder.TEMPLATE_ID ->
+                keepIf(idOf("frozen", templateId, buffer, offset) != 0, EventKey.of(templateId, buffer, offset));
+            case CapacitySetDecoder.TEMPLATE_ID -> EventKey.by("capacityKind", templateId, buffer, offset);
             case PhaseChangedDecoder.TEMPLATE_ID ->
                 onPhase(new PhaseChangedDecoder().wrapAndApplyHeader(buffer, offset, header));
             case MarkSetDecoder.TEMPLATE_ID -> {
                 MarkSetDecoder mark = new MarkSetDecoder().wrapAndApplyHeader(buffer, offset, header);
-                yield new Key(templateId, mark.instrumentId() + slotOf(mark.markKind()));
+                yield new EventKey(templateId, mark.instrumentId() + slotOf(mark.markKind()));
             }
-            case SessionCreatedDecoder.TEMPLATE_ID, SessionRemovedDecoder.TEMPLATE_ID ->
-                keepIf(
-                        templateId == SessionCreatedDecoder.TEMPLATE_ID,
-                        new Key(SessionCreatedDecoder.TEMPLATE_ID, idOf("sessionId", templateId, buffer, offset)));
+            case InstrumentDelistedDecoder.TEMPLATE_ID,
+                    AccountClosedDecoder.TEMPLATE_ID,
+                    ParticipantClosedDecoder.TEMPLATE_ID,
+                    SessionRemovedDecoder.TEMPLATE_ID -> {
+                onEnded(templateId, buffer, offset);
+                yield null;
+            }
             case AlertSetDecoder.TEMPLATE_ID, AlertCancelledDecoder.TEMPLATE_ID, AlertTriggeredDecoder.TEMPLATE_ID ->
                 onAlert(templateId, buffer, offset);
             case TraderStatusChangedDecoder.TEMPLATE_ID ->
@@ -138,9 +177,64 @@ public final class KeptEvents {
                     TokenRegisteredDecoder.TEMPLATE_ID,
                     TokenRevokedDecoder.TEMPLATE_ID,
                     LoggedOutDecoder.TEMPLATE_ID,
-                    RulesUpgradedDecoder.TEMPLATE_ID -> new Key(templateId, seq);
-            default -> Names.isDefinition(templateId) ? new Key(templateId, seq) : null;
+                    RulesUpgradedDecoder.TEMPLATE_ID -> new EventKey(templateId, seq);
+            default ->
+                IS_OF_INSTRUMENT.get(templateId)
+                        ? EventKey.by("instrumentId", templateId, buffer, offset)
+                        : EventKey.of(templateId, buffer, offset);
         };
+    }
+
+    private void onEnded(int templateId, DirectBuffer buffer, int offset) {
+        if (templateId == InstrumentDelistedDecoder.TEMPLATE_ID) {
+            int id = idOf("instrumentId", templateId, buffer, offset);
+            remove(id, OF_INSTRUMENT);
+            remove(id, OLDER_DEFINITION);
+            remove(id + OF_FUNDING, MarkSetDecoder.TEMPLATE_ID);
+            remove(id + OF_ANCHOR, MarkSetDecoder.TEMPLATE_ID);
+        } else if (templateId == AccountClosedDecoder.TEMPLATE_ID) {
+            int id = idOf("accountId", templateId, buffer, offset);
+            remove(id, AccountDefinedDecoder.TEMPLATE_ID);
+            remove(id + OF_ACCOUNT, TraderStatusChangedDecoder.TEMPLATE_ID, FreezeChangedDecoder.TEMPLATE_ID);
+        } else if (templateId == SessionRemovedDecoder.TEMPLATE_ID) {
+            int id = idOf("sessionId", templateId, buffer, offset);
+            remove(id, SessionCreatedDecoder.TEMPLATE_ID);
+            remove(id + OF_SESSION, TraderStatusChangedDecoder.TEMPLATE_ID);
+        } else {
+            int id = idOf("participantId", templateId, buffer, offset);
+            remove(id, ParticipantDefinedDecoder.TEMPLATE_ID, ParticipantChangedDecoder.TEMPLATE_ID);
+            remove(id, TraderStatusChangedDecoder.TEMPLATE_ID, FreezeChangedDecoder.TEMPLATE_ID);
+            remove(id + OF_OPERATOR, ParticipantChangedDecoder.TEMPLATE_ID);
+        }
+    }
+
+    private void remove(long id, int... templateIds) {
+        for (int templateId : templateIds) {
+            byKey.remove(new EventKey(templateId, id));
+        }
+    }
+
+    private EventKey onAmended(InstrumentAmendedDecoder event) {
+        int id = event.instrumentId();
+        EventKey defined = new EventKey(InstrumentDefinedDecoder.TEMPLATE_ID, id);
+        byte[] older = event.symbol().equals(event.previousSymbol())
+                ? olderDefinition(id)
+                : OlderTerms.renamed(olderDefinition(id), definitions.get(defined));
+        byKey.put(new EventKey(OLDER_DEFINITION, id), byKey.get(defined).with(older));
+        for (EventKey each : List.of(defined, new EventKey(ClearingSetDecoder.TEMPLATE_ID, id))) {
+            byKey.computeIfPresent(each, (key, kept) -> kept.with(definitions.get(key)));
+        }
+        return new EventKey(InstrumentAmendedDecoder.TEMPLATE_ID, id);
+    }
+
+    /**
+     * An instrument's definition when it got its symbol. A reader of the public feed that knows no amendments would take any other for
+     * a second instrument, and abandon the book that its program holds.
+     */
+    byte[] olderDefinition(int instrumentId) {
+        KeptEvent present = byKey.get(new EventKey(InstrumentDefinedDecoder.TEMPLATE_ID, instrumentId));
+        return byKey.getOrDefault(new EventKey(OLDER_DEFINITION, instrumentId), present)
+                .event();
     }
 
     /** The last funding and the last anchor outlive later marks. */
@@ -152,7 +246,7 @@ public final class KeptEvents {
         };
     }
 
-    private Key keepIf(boolean holds, Key key) {
+    private EventKey keepIf(boolean holds, EventKey key) {
         if (holds) {
             return key;
         }
@@ -160,26 +254,28 @@ public final class KeptEvents {
         return null;
     }
 
-    private Key onPhase(PhaseChangedDecoder event) {
+    private EventKey onPhase(PhaseChangedDecoder event) {
         if (!CallPhases.include(event.phase())) {
-            byKey.remove(new Key(AuctionIndicativeChangedDecoder.TEMPLATE_ID, event.instrumentId()));
+            byKey.remove(new EventKey(AuctionIndicativeChangedDecoder.TEMPLATE_ID, event.instrumentId()));
         }
-        return new Key(PhaseChangedDecoder.TEMPLATE_ID, event.instrumentId());
+        return new EventKey(PhaseChangedDecoder.TEMPLATE_ID, event.instrumentId());
     }
 
-    private Key onAlert(int templateId, DirectBuffer buffer, int offset) {
+    private EventKey onAlert(int templateId, DirectBuffer buffer, int offset) {
         alert.wrap(buffer, offset + MessageHeaderDecoder.ENCODED_LENGTH);
         if (orders != null) {
             orders.count(alert.accountId());
         }
-        return keepIf(templateId == AlertSetDecoder.TEMPLATE_ID, new Key(AlertSetDecoder.TEMPLATE_ID, alert.alertId()));
+        return keepIf(
+                templateId == AlertSetDecoder.TEMPLATE_ID, new EventKey(AlertSetDecoder.TEMPLATE_ID, alert.alertId()));
     }
 
-    private Key onStatus(TraderStatusChangedDecoder event) {
+    private EventKey onStatus(TraderStatusChangedDecoder event) {
         long owner = event.targetSessionId() > 0
                 ? OF_SESSION + event.targetSessionId()
                 : event.accountId() > 0 ? OF_ACCOUNT + event.accountId() : event.participantId();
-        return keepIf(event.status() != TraderStatus.ACTIVE, new Key(TraderStatusChangedDecoder.TEMPLATE_ID, owner));
+        return keepIf(
+                event.status() != TraderStatus.ACTIVE, new EventKey(TraderStatusChangedDecoder.TEMPLATE_ID, owner));
     }
 
     /**
@@ -188,7 +284,11 @@ public final class KeptEvents {
      * @param handler takes them; it hears no commit
      */
     public void replay(EventHandler handler) {
-        byKey.values().forEach(event -> event.tell(handler));
+        byKey.forEach((key, event) -> {
+            if (key.templateId() != OLDER_DEFINITION) {
+                event.tell(handler);
+            }
+        });
     }
 
     /** {@return the calendars, which follow the state} */
@@ -210,9 +310,9 @@ public final class KeptEvents {
 
     void write(DataOutput out) throws IOException {
         out.writeInt(byKey.size());
-        for (Map.Entry<Key, KeptEvent> each : byKey.entrySet()) {
-            out.writeInt(each.getKey().templateId);
-            out.writeLong(each.getKey().id);
+        for (Map.Entry<EventKey, KeptEvent> each : byKey.entrySet()) {
+            out.writeInt(each.getKey().templateId());
+            out.writeLong(each.getKey().id());
             each.getValue().write(out);
         }
         calendars.write(out);
@@ -224,7 +324,13 @@ public final class KeptEvents {
 
     void read(ByteBuffer in) {
         for (int left = in.getInt(); left > 0; left--) {
-            byKey.put(new Key(in.getInt(), in.getLong()), new KeptEvent(in));
+            EventKey saved = new EventKey(in.getInt(), in.getLong());
+            KeptEvent event = new KeptEvent(in);
+            // Released versions saved a definition under the number of its event.
+            byKey.put(
+                    Objects.requireNonNullElse(
+                            EventKey.of(saved.templateId(), new UnsafeBuffer(event.event()), 0), saved),
+                    event);
         }
         replay(logOuts);
         calendars.read(in);

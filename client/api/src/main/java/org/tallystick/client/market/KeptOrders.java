@@ -16,6 +16,7 @@ import org.tallystick.codecs.InternalApi;
 import org.tallystick.codecs.events.MessageHeaderDecoder;
 import org.tallystick.codecs.events.OrderRejectedDecoder;
 import org.tallystick.codecs.events.OrderStateDecoder;
+import org.tallystick.codecs.events.ParticipantClosedDecoder;
 import org.tallystick.codecs.events.TradeBustedDecoder;
 import org.tallystick.codecs.events.TradeDecoder;
 import org.tallystick.codecs.events.TradeSideDecoder;
@@ -98,6 +99,8 @@ public final class KeptOrders {
         } else if (templateId == OrderRejectedDecoder.TEMPLATE_ID) {
             int sessionId = rejected.wrapAndApplyHeader(buffer, offset, header).sessionId();
             count(state.names.session(sessionId));
+        } else if (templateId == ParticipantClosedDecoder.TEMPLATE_ID) {
+            counts.remove(EventKey.idOf("participantId", templateId, buffer, offset));
         } else if (OrderView.isIn(templateId)) {
             OrderStateDecoder order = view.of(templateId, buffer, offset);
             count(order.accountId());

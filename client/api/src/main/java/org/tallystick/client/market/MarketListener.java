@@ -21,6 +21,22 @@ public interface MarketListener {
     default void onInstrument(ReplicaBook book) {}
 
     /**
+     * An instrument was amended or renamed. A subscription to its previous symbol continues to receive it.
+     *
+     * @param book           of the instrument, with its new {@link ReplicaBook#tickSize}, symbol and so on
+     * @param previousSymbol what {@link ReplicaBook#symbol} was before
+     */
+    default void onAmended(ReplicaBook book, String previousSymbol) {}
+
+    /**
+     * An instrument was delisted. This is the last call for its book, after the removal of its orders, and the last moment to read its
+     * {@link Positions}. A later instrument with its symbol has another id and another book.
+     *
+     * @param book of the instrument, empty and closed
+     */
+    default void onDelisted(ReplicaBook book) {}
+
+    /**
      * An instrument entered a phase. Outside a call it has no indicative price any more.
      *
      * @param book     of the instrument, with its new {@link ReplicaBook#phase}

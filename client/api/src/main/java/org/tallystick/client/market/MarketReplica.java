@@ -14,9 +14,12 @@ import org.tallystick.client.protection.NextPhase;
 import org.tallystick.codecs.MarketHash;
 import org.tallystick.codecs.TaggedTerms;
 import org.tallystick.codecs.clearing.Contract;
+import org.tallystick.codecs.events.AccountClosedDecoder;
 import org.tallystick.codecs.events.AccountDefinedDecoder;
 import org.tallystick.codecs.events.AuctionIndicativeChangedDecoder;
+import org.tallystick.codecs.events.InstrumentAmendedDecoder;
 import org.tallystick.codecs.events.InstrumentDefinedDecoder;
+import org.tallystick.codecs.events.InstrumentDelistedDecoder;
 import org.tallystick.codecs.events.MessageHeaderDecoder;
 import org.tallystick.codecs.events.NextPhaseSetDecoder;
 import org.tallystick.codecs.events.OrderAcceptedDecoder;
@@ -38,6 +41,7 @@ import org.tallystick.codecs.types.AggressorSide;
 import org.tallystick.codecs.types.OrderTermsDecoder;
 import org.tallystick.codecs.types.RestateReason;
 import org.tallystick.codecs.types.Standing;
+import org.tallystick.codecs.types.TradingPhase;
 
 /**
  * The market rebuilt from the event stream alone: instruments, books, live orders. An order that was accepted or that lost
@@ -46,6 +50,8 @@ import org.tallystick.codecs.types.Standing;
  * <p>It takes every event from the first one on. One thread at a time.
  */
 public final class MarketReplica {
+    private static final Comparator<ReplicaBook> BY_SYMBOL = Comparator.comparing(each -> each.symbol);
+
     private final boolean ordered;
     private final BookChanges journal;
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
@@ -71,6 +77,10 @@ public final class MarketReplica {
     private final List<ReplicaBook> bySymbol = new ArrayList<>();
     private final List<ReplicaBook> bySymbolView = Collections.unmodifiableList(bySymbol);
     private final LedgerReplica ledger = new LedgerReplica();
+    /** Each forgets a book or an account that has ended. They wait, because readers look both up when the transaction commits. */
+    private final List<Runnable> removals = new ArrayList<>();
+
+    private int dueRemovals;
     private ReplicaOrder onItsWay;
 
     /**
@@ -154,6 +164,22 @@ public final class MarketReplica {
             case TradeBustedDecoder.TEMPLATE_ID ->
                 book(busted.wrapAndApplyHeader(buffer, offset, header).instrumentId())
                         .busted(busted.tradeId(), busted.price(), busted.quantity());
+            case InstrumentAmendedDecoder.TEMPLATE_ID -> {
+                InstrumentAmendedDecoder event =
+                        new InstrumentAmendedDecoder().wrapAndApplyHeader(buffer, offset, header);
+                book(event.instrumentId()).amend(event);
+                bySymbol.sort(BY_SYMBOL);
+            }
+            case InstrumentDelistedDecoder.TEMPLATE_ID ->
+                delist(book(new InstrumentDelistedDecoder()
+                        .wrapAndApplyHeader(buffer, offset, header)
+                        .instrumentId()));
+            case AccountClosedDecoder.TEMPLATE_ID -> {
+                int id = new AccountClosedDecoder()
+                        .wrapAndApplyHeader(buffer, offset, header)
+                        .accountId();
+                removals.add(() -> accountNames.remove(id));
+            }
             default -> {
                 // Not about the market.
             }
@@ -172,6 +198,12 @@ public final class MarketReplica {
     /** A transaction has ended: what was on its way rests, and the ledger's listeners hear of it. */
     public void onCommit() {
         settle();
+        if (!removals.isEmpty()) {
+            List<Runnable> due = removals.subList(0, dueRemovals);
+            due.forEach(Runnable::run);
+            due.clear();
+            dueRemovals = removals.size();
+        }
         ledger.onCommit();
     }
 
@@ -358,7 +390,16 @@ public final class MarketReplica {
         ReplicaBook book = new ReplicaBook(event, ordered, journal);
         books.put(book.instrumentId, book);
         bySymbol.add(book);
-        bySymbol.sort(Comparator.comparing(each -> each.symbol));
+        bySymbol.sort(BY_SYMBOL);
+    }
+
+    private void delist(ReplicaBook book) {
+        // A view gets the removal of its entries only at the end of the transaction.
+        book.resting().forEach(this::end);
+        book.enter(TradingPhase.CLOSED);
+        book.isDelisted = true;
+        bySymbol.remove(book);
+        removals.add(() -> books.remove(book.instrumentId));
     }
 
     private ReplicaOrder live(long orderId) {
@@ -370,7 +411,7 @@ public final class MarketReplica {
     }
 
     /**
-     * Book of an instrument.
+     * Book of an instrument. That of a delisted one is found until the next transaction commits.
      *
      * @param instrumentId of an instrument that was defined
      * @return the book
@@ -385,10 +426,19 @@ public final class MarketReplica {
     }
 
     /**
+     * {@return whether an instrument is listed} A rejection or the end of a mass cancel may name one that is not.
+     *
+     * @param instrumentId any number
+     */
+    public boolean isListed(int instrumentId) {
+        return books.containsKey(instrumentId) && !book(instrumentId).isDelisted;
+    }
+
+    /**
      * Name of an account.
      *
      * @param accountId of an account that was defined, or of the house
-     * @return its name, empty for an anonymous one; null where it was not defined
+     * @return its name, empty for an anonymous one; null where it was not defined, or was closed before the last transaction
      */
     public String accountName(int accountId) {
         return accountNames.get(accountId);

@@ -2,15 +2,18 @@ package org.tallystick.client.market;
 
 import java.util.Arrays;
 import java.util.Set;
+import org.agrona.collections.IntHashSet;
 import org.tallystick.codecs.types.AggressorSide;
 import org.tallystick.codecs.types.Side;
 import org.tallystick.codecs.types.TradingPhase;
 
 /** Passes market data to those who want its symbol. A call may add or remove subscribers. */
 final class MarketSubscribers implements MarketListener {
-    private record Subscriber(MarketListener listener, Set<String> symbols) {
+    private record Subscriber(MarketListener listener, Set<String> symbols, IntHashSet renamedIds) {
         MarketListener of(ReplicaBook book) {
-            return symbols.isEmpty() || symbols.contains(book.symbol) ? listener : NOBODY;
+            return symbols.isEmpty() || symbols.contains(book.symbol) || renamedIds.contains(book.instrumentId)
+                    ? listener
+                    : NOBODY;
         }
     }
 
@@ -21,7 +24,7 @@ final class MarketSubscribers implements MarketListener {
     void add(MarketListener listener, Set<String> symbols) {
         remove(listener);
         all = Arrays.copyOf(all, all.length + 1);
-        all[all.length - 1] = new Subscriber(listener, symbols);
+        all[all.length - 1] = new Subscriber(listener, symbols, new IntHashSet());
     }
 
     boolean isEmpty() {
@@ -36,6 +39,30 @@ final class MarketSubscribers implements MarketListener {
     public void onInstrument(ReplicaBook book) {
         for (Subscriber each : all) {
             each.of(book).onInstrument(book);
+        }
+    }
+
+    /** Those who want a book by its present symbol keep it under the next. */
+    void beforeRename(ReplicaBook book) {
+        for (Subscriber each : all) {
+            if (each.symbols.contains(book.symbol)) {
+                each.renamedIds.add(book.instrumentId);
+            }
+        }
+    }
+
+    @Override
+    public void onAmended(ReplicaBook book, String previousSymbol) {
+        for (Subscriber each : all) {
+            each.of(book).onAmended(book, previousSymbol);
+        }
+    }
+
+    @Override
+    public void onDelisted(ReplicaBook book) {
+        for (Subscriber each : all) {
+            each.of(book).onDelisted(book);
+            each.renamedIds.remove(book.instrumentId);
         }
     }
 

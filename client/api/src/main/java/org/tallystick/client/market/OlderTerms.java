@@ -1,5 +1,6 @@
 package org.tallystick.client.market;
 
+import java.nio.ByteBuffer;
 import java.util.Arrays;
 import org.agrona.ExpandableArrayBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -11,9 +12,9 @@ import org.tallystick.codecs.events.ClearingSetEncoder;
 import org.tallystick.codecs.events.MessageHeaderDecoder;
 import org.tallystick.codecs.events.MessageHeaderEncoder;
 
-/** Gives the present margin tiers to readers without {@code MarginTermsSet}. They take tiers only from an instrument's definition. */
+/** Definitions for readers without {@code MarginTermsSet} and {@code InstrumentAmended}, which take terms from nothing else. */
 final class OlderTerms {
-    /** The schema version that brought {@code MarginTermsSet}. */
+    /** The schema version that brought both. */
     static final int REPLACEABLE_SINCE = 3;
 
     private OlderTerms() {}
@@ -36,5 +37,14 @@ final class OlderTerms {
                 .instrumentId(first.instrumentId());
         int length = instrument.contract().terms().write(present.clearing(), present.limit());
         return Arrays.copyOf(bytes.byteArray(), length);
+    }
+
+    /** The present definition, followed by the number of renames. Such a reader skips bytes that it has had, and a symbol may return. */
+    static byte[] renamed(byte[] earlier, byte[] present) {
+        int renames = earlier.length > present.length ? ByteBuffer.wrap(earlier).getInt(present.length) : 0;
+        return ByteBuffer.allocate(present.length + Integer.BYTES)
+                .put(present)
+                .putInt(renames + 1)
+                .array();
     }
 }

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.function.Predicate;
 import org.agrona.collections.Int2ObjectHashMap;
 
-/** The positions of all accounts, from all their trades, close-outs and expiries. A position that became flat stays, with its profit. */
+/** The positions of all accounts, from all their trades, close-outs and expiries. A position that became flat stays, with its profit, until its instrument is delisted or its account closed. */
 public final class Positions {
     private final Int2ObjectHashMap<Int2ObjectHashMap<AccountPosition>> byAccount = new Int2ObjectHashMap<>();
 
@@ -20,6 +20,14 @@ public final class Positions {
                     .put(book.instrumentId, position);
         }
         return position;
+    }
+
+    void forgetInstrument(int instrumentId) {
+        byAccount.values().forEach(own -> own.remove(instrumentId));
+    }
+
+    void forgetAccount(int accountId) {
+        byAccount.remove(accountId);
     }
 
     /** Forgets the positions that a test refuses. */

@@ -8,6 +8,7 @@ import org.agrona.ExpandableArrayBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.sbe.MessageEncoderFlyweight;
 import org.tallystick.codecs.EventStreamFormat;
+import org.tallystick.codecs.events.PhaseChangedEncoder;
 import org.tallystick.codecs.events.RulesUpgradedEncoder;
 import org.tallystick.codecs.events.TradeBustedDecoder;
 import org.tallystick.codecs.events.TradeDecoder;
@@ -23,7 +24,9 @@ import org.tallystick.codecs.feed.PublicBustEncoder;
 import org.tallystick.codecs.feed.PublicTradeEncoder;
 import org.tallystick.codecs.feed.RecentTradeEncoder;
 import org.tallystick.codecs.internal.MessageVersions;
+import org.tallystick.codecs.types.PhaseReason;
 import org.tallystick.codecs.types.Side;
+import org.tallystick.codecs.types.TradingPhase;
 
 /** The items of one transaction or one snapshot of the public feed, and the packets that they fill. */
 final class PublicItems {
@@ -93,14 +96,19 @@ final class PublicItems {
     private <E extends MessageEncoderFlyweight> E add(E item) {
         int length = MessageHeaderEncoder.ENCODED_LENGTH + item.sbeBlockLength();
         items.putShort(end, (short) length, ByteOrder.LITTLE_ENDIAN);
-        header.wrap(items, end + Short.BYTES)
-                .blockLength(item.sbeBlockLength())
-                .templateId(item.sbeTemplateId())
-                .schemaId(item.sbeSchemaId())
-                .version(item.sbeSchemaVersion());
-        item.wrap(items, end + Short.BYTES + MessageHeaderEncoder.ENCODED_LENGTH);
+        begin(item, header.wrap(items, end + Short.BYTES));
         end += Short.BYTES + length;
         return item;
+    }
+
+    /** Writes a message's header, and puts its encoder after it. */
+    static <E extends MessageEncoderFlyweight> E begin(E message, MessageHeaderEncoder header) {
+        header.blockLength(message.sbeBlockLength())
+                .templateId(message.sbeTemplateId())
+                .schemaId(message.sbeSchemaId())
+                .version(message.sbeSchemaVersion());
+        message.wrap(header.buffer(), header.offset() + MessageHeaderEncoder.ENCODED_LENGTH);
+        return message;
     }
 
     /** All readers share the packets, so an event with a value on which released ones would fail comes in two forms. */
@@ -122,6 +130,22 @@ final class PublicItems {
         items.putBytes(end, buffer, offset, length);
         end += length;
         items.putShort(begin, (short) (end - begin - Short.BYTES), ByteOrder.LITTLE_ENDIAN);
+    }
+
+    /**
+     * A reader that knows no renames would show a book under a symbol that may go to another instrument. So for it the book closes, and
+     * a checksum fails. The snapshot that it then loads lists the new symbol.
+     */
+    void relistForOlder(ReplicaBook book) {
+        add(newer).sinceVersion(OlderTerms.REPLACEABLE_SINCE);
+        add(new PhaseChangedEncoder())
+                .instrumentId(book.instrumentId)
+                .phase(TradingPhase.CLOSED)
+                .previousPhase(book.phase)
+                .triggerPrice(PhaseChangedEncoder.triggerPriceNullValue())
+                .phaseReason(PhaseReason.NULL_VAL);
+        add(newer).sinceVersion(OlderTerms.REPLACEABLE_SINCE);
+        add(checksum).checksum(checksums.of(book) ^ 1).instrumentId(book.instrumentId);
     }
 
     void rules(int version, int previous) {

@@ -15,7 +15,9 @@ import org.tallystick.codecs.events.ClearingSetDecoder;
 import org.tallystick.codecs.events.FrameHeaderDecoder;
 import org.tallystick.codecs.events.GenesisAppliedDecoder;
 import org.tallystick.codecs.events.IndexSetDecoder;
+import org.tallystick.codecs.events.InstrumentAmendedDecoder;
 import org.tallystick.codecs.events.InstrumentDefinedDecoder;
+import org.tallystick.codecs.events.InstrumentDelistedDecoder;
 import org.tallystick.codecs.events.LiquidationBudgetSetDecoder;
 import org.tallystick.codecs.events.MarginTermsSetDecoder;
 import org.tallystick.codecs.events.MarkSetDecoder;
@@ -61,6 +63,7 @@ final class PublicPackets implements EventHandler, BookChanges.EntryListener {
     static boolean isPublic(int templateId) {
         return switch (templateId) {
             case PhaseChangedDecoder.TEMPLATE_ID,
+                    InstrumentDelistedDecoder.TEMPLATE_ID,
                     RulesUpgradedDecoder.TEMPLATE_ID,
                     AuctionIndicativeChangedDecoder.TEMPLATE_ID,
                     AuctionUncrossedDecoder.TEMPLATE_ID,
@@ -73,6 +76,7 @@ final class PublicPackets implements EventHandler, BookChanges.EntryListener {
     private static boolean isInSnapshots(int templateId) {
         return switch (templateId) {
             case InstrumentDefinedDecoder.TEMPLATE_ID,
+                    InstrumentAmendedDecoder.TEMPLATE_ID,
                     AssetDefinedDecoder.TEMPLATE_ID,
                     ClearingSetDecoder.TEMPLATE_ID,
                     ProtectionSetDecoder.TEMPLATE_ID,
@@ -110,7 +114,13 @@ final class PublicPackets implements EventHandler, BookChanges.EntryListener {
         } else if (isPublic(templateId)) {
             items.event(buffer, offset, length);
             if (templateId == ProtectionSetDecoder.TEMPLATE_ID || templateId == ReferencePriceSetDecoder.TEMPLATE_ID) {
-                noteBands(state.market.book(KeptEvents.idOf("instrumentId", templateId, buffer, offset)));
+                noteBands(state.market.book(EventKey.idOf("instrumentId", templateId, buffer, offset)));
+            } else if (templateId == InstrumentAmendedDecoder.TEMPLATE_ID) {
+                InstrumentAmendedDecoder event =
+                        new InstrumentAmendedDecoder().wrapAndApplyHeader(buffer, offset, header);
+                if (!event.symbol().equals(event.previousSymbol())) {
+                    items.relistForOlder(state.market.book(event.instrumentId()));
+                }
             }
         }
     }
@@ -121,10 +131,10 @@ final class PublicPackets implements EventHandler, BookChanges.EntryListener {
 
     /** Older versions have no item: their packets must keep the numbers that released publishers give them. */
     private static void addRules(PublicItems to, int templateId, DirectBuffer buffer, int offset) {
-        int version = KeptEvents.idOf("rulesVersion", templateId, buffer, offset);
+        int version = EventKey.idOf("rulesVersion", templateId, buffer, offset);
         if (new Rules(version).has(Rules.Feature.SOLVENCY)) {
             boolean isFirst = templateId == GenesisAppliedDecoder.TEMPLATE_ID;
-            to.rules(version, isFirst ? 0 : KeptEvents.idOf("previousRulesVersion", templateId, buffer, offset));
+            to.rules(version, isFirst ? 0 : EventKey.idOf("previousRulesVersion", templateId, buffer, offset));
         }
     }
 
@@ -150,10 +160,12 @@ final class PublicPackets implements EventHandler, BookChanges.EntryListener {
             return;
         }
         for (var instrument : banded) {
-            items.bands(instrument);
+            if (!instrument.isDelisted) {
+                items.bands(instrument);
+            }
         }
         banded.clear();
-        if (changed != null && (packetSeq + 1) % PACKETS_A_CHECKSUM == 0) {
+        if (changed != null && !changed.isDelisted && (packetSeq + 1) % PACKETS_A_CHECKSUM == 0) {
             items.checksum(changed);
         }
         timeNs = state.timeNs;
@@ -171,7 +183,7 @@ final class PublicPackets implements EventHandler, BookChanges.EntryListener {
     /** Takes time in proportion to the entries. */
     PublicItems snapshot(KeptEvents kept) {
         PublicItems snapshot = new PublicItems();
-        kept.replay(new SnapshotEvents(snapshot));
+        kept.replay(new SnapshotEvents(snapshot, kept));
         state.market.books().forEach(snapshot::book);
         return snapshot;
     }
@@ -179,9 +191,11 @@ final class PublicPackets implements EventHandler, BookChanges.EntryListener {
     /** Adds the public ones of the kept events to a snapshot. */
     private final class SnapshotEvents implements EventHandler {
         private final PublicItems snapshot;
+        private final KeptEvents kept;
         private long eventTimeNs;
 
-        SnapshotEvents(PublicItems snapshot) {
+        SnapshotEvents(PublicItems snapshot, KeptEvents kept) {
+            this.kept = kept;
             this.snapshot = snapshot;
         }
 
@@ -197,16 +211,19 @@ final class PublicPackets implements EventHandler, BookChanges.EntryListener {
             } else if (isInSnapshots(templateId)) {
                 byte[] event = new byte[length];
                 buffer.getBytes(offset, event);
-                add(event, templateId == MarkSetDecoder.TEMPLATE_ID || templateId == IndexSetDecoder.TEMPLATE_ID);
+                add(event, templateId);
             }
         }
 
-        private void add(byte[] event, boolean isPrice) {
+        private void add(byte[] event, int templateId) {
+            boolean isPrice = templateId == MarkSetDecoder.TEMPLATE_ID || templateId == IndexSetDecoder.TEMPLATE_ID;
             boolean isTimed = isPrice && state.market.ledger().hasSafeguards();
             if (isTimed) {
                 snapshot.time(eventTimeNs);
             }
-            byte[] forOlder = OlderTerms.update(event, state.market.ledger());
+            byte[] forOlder = templateId == InstrumentDefinedDecoder.TEMPLATE_ID
+                    ? kept.olderDefinition(EventKey.idOf("instrumentId", templateId, new UnsafeBuffer(event), 0))
+                    : OlderTerms.update(event, state.market.ledger());
             if (!Arrays.equals(event, forOlder)) {
                 snapshot.newerEvent(OlderTerms.REPLACEABLE_SINCE, new UnsafeBuffer(event), 0, event.length);
             }

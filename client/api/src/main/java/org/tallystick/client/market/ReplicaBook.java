@@ -9,6 +9,7 @@ import org.agrona.collections.Long2ObjectHashMap;
 import org.tallystick.client.protection.NextPhase;
 import org.tallystick.codecs.CallPhases;
 import org.tallystick.codecs.PriceProtection;
+import org.tallystick.codecs.events.InstrumentAmendedDecoder;
 import org.tallystick.codecs.events.InstrumentDefinedDecoder;
 import org.tallystick.codecs.events.ProtectionSetDecoder;
 import org.tallystick.codecs.types.InstrumentKind;
@@ -18,16 +19,16 @@ import org.tallystick.codecs.types.TradingPhase;
 /** An instrument and its book as the events tell them; what is handed out is valid until the replica takes an event. */
 public final class ReplicaBook {
     final int instrumentId;
-    final String symbol;
+    String symbol;
     String shownSymbol;
     final int priceDecimals;
     final int qtyDecimals;
-    private final String description;
+    private String description;
     private final InstrumentKind kind;
-    private final long tickSize;
-    private final long lotSize;
-    private final long minQty;
-    private final long maxQty;
+    private long tickSize;
+    private long lotSize;
+    private long minQty;
+    private long maxQty;
     private final ReplicaSide bids;
     private final ReplicaSide asks;
 
@@ -37,7 +38,7 @@ public final class ReplicaBook {
     final Long2ObjectHashMap<ReplicaOrder> waiting = new Long2ObjectHashMap<>();
     final WideNumber tradedQty = new WideNumber();
     final WideNumber tradedNotional = new WideNumber();
-    final PriceProtection protection;
+    PriceProtection protection;
     final LastTrades recent = new LastTrades();
 
     TradingPhase phase = TradingPhase.CLOSED;
@@ -49,6 +50,7 @@ public final class ReplicaBook {
     long trades;
     long changes;
     boolean isInJournal;
+    boolean isDelisted;
     private boolean hasSettings;
 
     /** @param ordered whether levels are kept in order all the time, as depth needs */
@@ -69,6 +71,21 @@ public final class ReplicaBook {
         this.asks = new ReplicaSide(this, Side.SELL, ordered);
         this.journal = journal;
         this.protection = new PriceProtection(Math.max(1, tickSize));
+    }
+
+    /** Levels are found by price, so a new tick leaves them as they are. */
+    void amend(InstrumentAmendedDecoder event) {
+        shownSymbol = event.symbol() + shownSymbol.substring(symbol.length());
+        symbol = event.symbol();
+        description = event.description();
+        tickSize = event.tickSize();
+        lotSize = event.lotSize();
+        minQty = event.minQty();
+        maxQty = event.maxQty();
+        PriceProtection old = protection;
+        protection = new PriceProtection(tickSize);
+        protection.set(old.settings());
+        protection.references(old.reference(), old.staticReference());
     }
 
     void rest(ReplicaOrder order) {
@@ -156,11 +173,15 @@ public final class ReplicaBook {
         }
     }
 
-    /** Forgets all that a state or a snapshot is about to tell anew. */
-    void clear() {
+    List<ReplicaOrder> resting() {
         List<ReplicaOrder> resting = new ArrayList<>();
         forEachResting(resting::add);
-        resting.forEach(this::remove);
+        return resting;
+    }
+
+    /** Forgets all that a state or a snapshot is about to tell anew. */
+    void clear() {
+        resting().forEach(this::remove);
         waiting.clear();
         recent.clear();
         protect(PriceProtection.Settings.NONE);
@@ -195,6 +216,11 @@ public final class ReplicaBook {
     /** {@return the symbol of the instrument, printable ASCII} */
     public String symbol() {
         return shownSymbol;
+    }
+
+    /** {@return whether it was delisted} Then it stays closed and empty, and a later instrument with its symbol has another book. */
+    public boolean isDelisted() {
+        return isDelisted;
     }
 
     /** {@return the decimals of its prices, 0 to 18} */

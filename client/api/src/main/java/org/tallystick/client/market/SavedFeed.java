@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.LongBuffer;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
@@ -68,7 +69,7 @@ final class SavedFeed {
         try (DataOutputStream out = new DataOutputStream(new CheckedOutputStream(bytes, crc))) {
             put(out, MARK, state.seq, isWhole ? state.runningHash : 0, state.timeNs, state.logPosition);
             put(out, isWhole ? state.position : 0, viewer);
-            List<byte[]> definitions = state.definitions.stream()
+            List<byte[]> definitions = state.definitions.all().stream()
                     .filter(event -> isWhole || isFor(viewer, event))
                     .map(event -> version < OlderTerms.REPLACEABLE_SINCE
                             ? OlderTerms.update(event, state.market.ledger())
@@ -159,16 +160,17 @@ final class SavedFeed {
         state.timeNs = in.getLong();
         state.logPosition = in.getLong();
         state.position = in.getLong();
-        state.beginLoad(isFirstFormat ? FeedState.WHOLE_MARKET : (int) in.getLong());
+        int viewer = isFirstFormat ? FeedState.WHOLE_MARKET : (int) in.getLong();
         long clusterId = state.names.clusterId();
+        List<DirectBuffer> definitions = new ArrayList<>();
         for (int left = in.getInt(); left > 0; left--) {
-            DirectBuffer event = take(in, in.getInt());
-            state.apply(event, 0, event.capacity());
+            definitions.add(take(in, in.getInt()));
         }
+        boolean hasOtherInstruments = state.beginLoad(viewer, definitions);
+        definitions.forEach(event -> state.apply(event, 0, event.capacity()));
         if (!isFirstFormat && in.getInt() != state.market.books().size()
                 || clusterId != 0 && clusterId != state.names.clusterId()) {
-            throw new ContradictingNodesException(
-                    "the state at event " + state.seq + " has another cluster or other instruments");
+            throw contradiction(state);
         }
         for (ReplicaBook book : state.market.books()) {
             read(in, book, state, isFirstFormat);
@@ -193,6 +195,15 @@ final class SavedFeed {
                 readProtection(in, state.market.book(instrumentId));
             }
         }
+        // Before version 4 of the rules, only a diverged history changes an instrument.
+        if (hasOtherInstruments && !state.market.ledger().hasSafeguards()) {
+            throw contradiction(state);
+        }
+    }
+
+    private static ContradictingNodesException contradiction(FeedState state) {
+        return new ContradictingNodesException(
+                "the state at event " + state.seq + " has another cluster or other instruments");
     }
 
     private static void writeProtection(DataOutput out, ReplicaBook book) throws IOException {

@@ -1,8 +1,11 @@
 package org.tallystick.client.market;
 
 import java.nio.ByteOrder;
+import java.util.ArrayList;
+import java.util.List;
 import org.agrona.DirectBuffer;
 import org.agrona.collections.Long2LongHashMap;
+import org.agrona.concurrent.UnsafeBuffer;
 import org.tallystick.client.ContradictingNodesException;
 import org.tallystick.client.EventStreamException;
 import org.tallystick.codecs.Rules;
@@ -140,7 +143,9 @@ final class ViewUpdates {
     /** The same for a snapshot, which replaces what the books have. */
     boolean applySnapshot(long packetSeq, long timeNs, DirectBuffer items, int end) {
         state.checkBetweenTransactions();
-        state.beginLoad(FeedState.PUBLIC);
+        state.isApplying = true;
+        state.beginLoad(FeedState.PUBLIC, eventsIn(items, end));
+        state.isApplying = false;
         try {
             return applyPublic(packetSeq, timeNs, items, 0, end);
         } finally {
@@ -148,8 +153,37 @@ final class ViewUpdates {
         }
     }
 
+    /** The events among the items. One for newer readers comes before its substitute. */
+    private List<DirectBuffer> eventsIn(DirectBuffer items, int end) {
+        List<DirectBuffer> events = new ArrayList<>();
+        int next = 0;
+        while (next < end) {
+            int at = next + Short.BYTES;
+            next = at + lengthAt(items, next, end);
+            if (header.wrap(items, at).schemaId() == FrameHeaderDecoder.SCHEMA_ID) {
+                events.add(new UnsafeBuffer(items, at, next - at));
+            } else if (header.templateId() == NewerEventDecoder.TEMPLATE_ID && isKnown(items, at + HEADER)) {
+                events.add(new UnsafeBuffer(items, newer.limit(), next - newer.limit()));
+            }
+        }
+        return events;
+    }
+
+    private static int lengthAt(DirectBuffer items, int at, int end) {
+        int length = items.getChar(at, ByteOrder.LITTLE_ENDIAN);
+        if (length < HEADER || at + Short.BYTES + length > end) {
+            throw new EventStreamException("the feed has sent an item of " + length + " bytes");
+        }
+        return length;
+    }
+
+    private boolean isKnown(DirectBuffer items, int body) {
+        return newer.wrap(items, body, header.blockLength(), 0).sinceVersion() <= Rules.NEWEST.schemaVersion();
+    }
+
     private void begin(long timeNs) {
         state.checkBetweenTransactions();
+        state.names.forgetEnded();
         state.isApplying = true;
         state.timeNs = timeNs;
     }
@@ -164,11 +198,8 @@ final class ViewUpdates {
         boolean isSubstitute = false;
         int at = offset;
         while (at < end) {
-            int length = items.getChar(at, ByteOrder.LITTLE_ENDIAN);
+            int length = lengthAt(items, at, end);
             at += Short.BYTES;
-            if (length < HEADER || at + length > end) {
-                throw new EventStreamException("the feed has sent an item of " + length + " bytes");
-            }
             if (isSubstitute) {
                 isSubstitute = false;
             } else if (header.wrap(items, at).schemaId() == FrameHeaderDecoder.SCHEMA_ID) {
@@ -185,9 +216,8 @@ final class ViewUpdates {
 
     /** Returns false if the event is too new for this release, which then takes its substitute. */
     private boolean applyNewer(DirectBuffer items, int body, int end) {
-        newer.wrap(items, body, header.blockLength(), 0);
-        boolean isKnown = newer.sinceVersion() <= Rules.NEWEST.schemaVersion();
-        if (isKnown) {
+        boolean isKnown = isKnown(items, body);
+        if (isKnown && newer.limit() < end) {
             state.apply(items, newer.limit(), end - newer.limit());
         }
         return isKnown;

@@ -32,7 +32,7 @@ class RemovedSessionsTest {
             state.apply(event, 0, event.capacity());
         }
 
-        assertEquals(1 + 2 * KEPT, state.definitions.size());
+        assertEquals(1 + 2 * KEPT, state.definitions.all().size());
         for (Names names : List.of(
                 state.names,
                 MarketFeed.restore(SavedFeed.write(state, FeedState.WHOLE_MARKET))

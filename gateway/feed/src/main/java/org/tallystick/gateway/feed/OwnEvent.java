@@ -45,8 +45,16 @@ final class OwnEvent {
     private static final List<String> OF_SESSION = List.of(
             "OrderRejected", "OrderChangeRejected", "MassCancelCompleted", "MassCancelRejected", "MassCancelEnded");
 
-    private static final List<String> OF_PARTICIPANT =
-            List.of("ParticipantDefined", "AccountDefined", "SessionCreated", "SessionRemoved", "FeeRatesSet");
+    private static final List<String> OF_PARTICIPANT = List.of(
+            "ParticipantDefined",
+            "AccountDefined",
+            "SessionCreated",
+            "SessionRemoved",
+            "FeeRatesSet",
+            "ParticipantChanged",
+            "ParticipantClosed",
+            "AccountClosed",
+            "FreezeChanged");
 
     private static final WireField[] ACCOUNTS = fields(OF_ACCOUNT, "accountId");
     private static final WireField[] SESSIONS = fields(OF_SESSION, "sessionId");
