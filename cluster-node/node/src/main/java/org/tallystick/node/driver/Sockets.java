@@ -2,6 +2,9 @@ package org.tallystick.node.driver;
 
 import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.StandardSocketOptions;
+import java.nio.channels.DatagramChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.agrona.nio.TransportPoller;
@@ -15,11 +18,25 @@ public final class Sockets {
 
     private Sockets() {}
 
-    /** Length of their buffers: what was measured to be enough, or what the system allows. */
+    /**
+     * Length of their buffers: what was measured to be enough, or what the system allows. A socket is asked, because some
+     * kernels do not show their limits to a container.
+     */
     public static int bufferLength() {
-        long allowed = Math.min(
-                kernelSetting("net/core/rmem_max", WANTED_BUFFER), kernelSetting("net/core/wmem_max", WANTED_BUFFER));
-        return (int) Math.min(WANTED_BUFFER, allowed) & -ALIGNMENT;
+        return grantedOf(WANTED_BUFFER);
+    }
+
+    static int grantedOf(int wanted) {
+        try (DatagramChannel socket = DatagramChannel.open()) {
+            socket.setOption(StandardSocketOptions.SO_RCVBUF, wanted)
+                    .setOption(StandardSocketOptions.SO_SNDBUF, wanted);
+            int granted = Math.min(
+                    socket.getOption(StandardSocketOptions.SO_RCVBUF),
+                    socket.getOption(StandardSocketOptions.SO_SNDBUF));
+            return Math.min(wanted, granted) & -ALIGNMENT;
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot size the buffers of a UDP socket: " + e.getMessage(), e);
+        }
     }
 
     /**
