@@ -28,6 +28,19 @@ tests:
         eval_time: 4m
         exp_samples: [{labels: '{alertname="TallystickNoLeader",shard="1"}', value: 1}]
 
+  - name: shared memory fills up
+    interval: 1m
+    input_series:
+      - {series: 'tallystick_shared_memory_connections_ratio{shard="0"}', values: 0.9x10}
+      - {series: 'tallystick_no_room_total{shard="0"}', values: 0x5 1x5}
+      - {series: 'tallystick_shared_memory_overflow_bytes{shard="1"}', values: 0x5 4096x2 0x3}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 7m
+        exp_samples:
+          - {labels: '{alertname="TallystickSharedMemoryShort",shard="0"}', value: 1}
+          - {labels: '{alertname="TallystickClientsTurnedAway",shard="0"}', value: 1}
+
   - name: a follower's pod is gone
     interval: 30s
     input_series:

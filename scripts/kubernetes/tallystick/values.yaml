@@ -159,5 +159,6 @@ tolerations: []
 
 # For all pods.
 podAnnotations: {}
+# A member holds about 220 connections with 512Mi, and rejects further ones. A thousand need 2Gi.
 sharedMemory: 512Mi
 clusterDomain: cluster.local

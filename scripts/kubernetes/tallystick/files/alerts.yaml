@@ -10,6 +10,7 @@
 #   messages_delayed_total: a short burst raises it. TallystickFlood covers a flood.
 #   live_orders: TallystickBoundNear compares them with their capacity limit.
 #   snapshot_timestamp_seconds: by default, snapshots follow the length of the log, as TallystickSnapshotOld does.
+#   shared_memory_used_bytes, shared_memory_max_bytes: TallystickSharedMemoryShort tells when they matter.
 #   leader: it names the leader. TallystickNoLeader asks for its role.
 #   backup_last_run_timestamp_seconds, backup_last_event, backup_size_bytes, backup_snapshots: no value is wrong.
 #   backup_read_bytes_total, backup_written_bytes_total: no value is wrong.
@@ -124,6 +125,15 @@ groups:
         for: 5m
         labels: {severity: warning}
         annotations: {summary: "The capacity limits of the genesis allow more than the memory holds. /ready names the heap to set."}
+      - alert: TallystickSharedMemoryShort
+        expr: tallystick_shared_memory_connections_ratio > 0.8 or tallystick_shared_memory_overflow_bytes > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations: {summary: "Shared memory is nearly full. Restart the nodes one by one with more of it."}
+      - alert: TallystickClientsTurnedAway
+        expr: increase(tallystick_no_room_total[5m]) > 0 or increase(tallystick_handshakes_dropped_total[5m]) > 0
+        labels: {severity: warning}
+        annotations: {summary: "A node had no room for a connection or a reader. Its log names the client and the limit."}
       - alert: TallystickHeapFull
         expr: min_over_time(tallystick_heap_used_bytes[15m]) > 0.6 * tallystick_heap_max_bytes
         labels: {severity: critical}

@@ -12,6 +12,7 @@ import org.tallystick.archive.source.NodeLostException;
 import org.tallystick.client.ConnectionListener;
 import org.tallystick.client.ExchangeConnection;
 import org.tallystick.client.access.ExchangeEndpoint;
+import org.tallystick.client.access.ExchangeFullException;
 
 /** Lets a long-running command start before its cluster. If it is stopped meanwhile, its methods throw. */
 public final class ClusterWait {
@@ -56,6 +57,9 @@ public final class ClusterWait {
         try (ExchangeConnection connection = exchange.open("", new ConnectionListener() {})) {
             while (connection.isOpen() && !connection.isConnected() && connection.refusal() == null) {
                 idle.idle(connection.poll());
+                if (connection.lastFailure() instanceof ExchangeFullException) {
+                    return;
+                }
                 if (System.nanoTime() - beganNs >= SILENT_NS) {
                     tell("no leader answers: is the cluster running, and can it reach this machine?");
                 }

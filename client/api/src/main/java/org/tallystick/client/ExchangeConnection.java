@@ -11,6 +11,7 @@ import org.agrona.concurrent.NanoClock;
 import org.agrona.concurrent.SystemNanoClock;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.tallystick.client.access.AccessRefusedException;
+import org.tallystick.client.access.ExchangeFullException;
 import org.tallystick.client.transport.AeronClusterLink;
 import org.tallystick.client.transport.BundlingSender;
 import org.tallystick.client.transport.ClusterLink;
@@ -71,6 +72,7 @@ public final class ExchangeConnection implements AutoCloseable {
      * @param listener hears what concerns no session
      * @return the connection
      * @throws TimeoutException        where there was no answer in time
+     * @throws ExchangeFullException   where the leader has no room for the connection
      * @throws AuthenticationException where the exchange does not want this principal
      * @throws IllegalStateException   where Java was started without the {@linkplain JvmFlags flags} that are needed
      */
@@ -112,6 +114,9 @@ public final class ExchangeConnection implements AutoCloseable {
             int work = poll();
             if (link.lastFailure() instanceof AuthenticationException refusal) {
                 throw refusal;
+            }
+            if (link.lastFailure() instanceof ExchangeFullException full) {
+                throw full;
             }
             if (clock.nanoTime() - deadlineNs >= 0) {
                 throw new TimeoutException("not connected in " + timeout

@@ -17,6 +17,7 @@ import org.tallystick.client.EventStreamConfig;
 import org.tallystick.client.ExchangeConnection;
 import org.tallystick.client.access.ClientKey;
 import org.tallystick.client.access.ExchangeEndpoint;
+import org.tallystick.client.access.ExchangeFullException;
 import org.tallystick.client.transport.FeedAddress;
 import org.tallystick.client.transport.OwnAddress;
 import org.tallystick.node.ClientDriver;
@@ -160,6 +161,8 @@ public final class RemoteExchange implements ExchangeEndpoint, AutoCloseable {
     public ExchangeConnection connect(String principal, ConnectionListener listener) {
         try {
             return ExchangeEndpoint.super.connect(principal, listener);
+        } catch (ExchangeFullException e) {
+            throw new IllegalStateException(e.getMessage(), e);
         } catch (TimeoutException e) {
             throw new IllegalStateException(
                     "no leader of " + members + " answered within " + timeout.toMillis() / 1000.0

@@ -31,6 +31,9 @@ public final class ClientDriver implements AutoCloseable {
 
     private static final int TERM_LENGTH = 8 << 20;
 
+    /** For over a thousand connections. Aeron takes five times as much shared memory for its counters, at once. */
+    private static final int COUNTERS_LENGTH = 4 << 20;
+
     private final SharedMemory sharedMemory;
     private final MediaDriver driver;
     private final Supplier<IdleStrategy> idle;
@@ -85,6 +88,7 @@ public final class ClientDriver implements AutoCloseable {
                 .asyncExecutorEnabled(false)
                 .dirDeleteOnStart(true)
                 .dirDeleteOnShutdown(true)
+                .counterValuesBufferLength(COUNTERS_LENGTH)
                 .termBufferSparseFile(true)
                 .publicationTermBufferLength(TERM_LENGTH)
                 .ipcTermBufferLength(TERM_LENGTH)

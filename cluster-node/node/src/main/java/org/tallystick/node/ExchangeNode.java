@@ -157,6 +157,7 @@ public final class ExchangeNode implements Agent {
             if (!isScratch) {
                 new Membership(config).admit();
             }
+            gate.onRoom(MachineCheck.measureRoom(config, Path.of(aeronFolder), log::warn));
             launchMetrics();
             if (!config.isSharedMemoryAlone()) {
                 statusServer = StatusServer.launch(

@@ -1,5 +1,6 @@
 package org.tallystick.node;
 
+import java.io.File;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -11,7 +12,10 @@ import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.tallystick.node.driver.Sockets;
+import org.tallystick.node.room.Room;
+import org.tallystick.node.room.RoomPlan;
 
 /** Looks at the machine before any part of a node starts: what would fail later, and half done, is refused at once. */
 final class MachineCheck {
@@ -54,13 +58,39 @@ final class MachineCheck {
         return own;
     }
 
+    /** Throws an {@link IllegalStateException} where shared memory cannot hold the node's own buffers and a few clients. */
+    static Room measureRoom(NodeConfig config, Path aeronFolder, Consumer<String> warnings) {
+        File memory = nearestExisting(aeronFolder.toAbsolutePath().getParent()).toFile();
+        File disk = config.folder().toFile();
+        NodeConfig.Buffers buffers = config.buffers();
+        boolean isSet = buffers.sharedMemory() > 0 && buffers.sharedMemory() < memory.getTotalSpace();
+        RoomPlan plan = new RoomPlan(
+                isSet ? buffers.sharedMemory() : memory.getTotalSpace(),
+                config.members().size(),
+                buffers.logTermLength(),
+                buffers.termLength(),
+                config.maxConnections());
+        if (plan.capacity() < plan.least()) {
+            throw new IllegalStateException(
+                    (isSet ? "the setting sharedMemory allows " : "shared memory " + memory + " has ")
+                            + (plan.capacity() >> 20) + " MiB, and this node needs at least "
+                            + ((plan.least() >> 20) + 1)
+                            + ": enlarge it, or lower logTermLength, termLength or maxConnections");
+        }
+        return new Room(plan, memory::getUsableSpace, () -> disk.getUsableSpace() - config.diskReserve(), warnings);
+    }
+
+    private static Path nearestExisting(Path folder) {
+        Path existing = folder.toAbsolutePath();
+        while (!Files.exists(existing)) {
+            existing = existing.getParent();
+        }
+        return existing;
+    }
+
     private static void checkRoom(String what, Path folder, long leastBytes) {
         try {
-            Path existing = folder.toAbsolutePath();
-            while (!Files.exists(existing)) {
-                existing = existing.getParent();
-            }
-            FileStore store = Files.getFileStore(existing);
+            FileStore store = Files.getFileStore(nearestExisting(folder));
             if (store.getUsableSpace() < leastBytes) {
                 throw new IllegalStateException(what + " " + folder + " has free space for "
                         + (store.getUsableSpace() >> 20) + " MiB, a node needs at least " + (leastBytes >> 20));

@@ -150,8 +150,11 @@ public record NodeConfig(
                 AccessConfig.DEFAULT);
     }
 
-    /** Lengths of Aeron's buffers in bytes, powers of two but the first; the last is fixed with the first start. */
-    public record Buffers(int mtuLength, int logTermLength, int termLength, int segmentLength) {
+    /**
+     * Lengths of Aeron's buffers in bytes. Terms and segments are powers of two, and segments are fixed with the first start.
+     * All buffers together take at most {@code sharedMemory}; with 0, the size of its file system.
+     */
+    public record Buffers(int mtuLength, int logTermLength, int termLength, int segmentLength, long sharedMemory) {
         /** What measured best. */
         public static final Buffers DEFAULT = new Buffers(8192, 16 << 20, 1 << 20, 64 << 20);
 
@@ -163,6 +166,11 @@ public record NodeConfig(
                 throw new IllegalArgumentException(
                         "segmentLength " + segmentLength + " < logTermLength " + logTermLength);
             }
+        }
+
+        /** Buffers that may take all shared memory. */
+        public Buffers(int mtuLength, int logTermLength, int termLength, int segmentLength) {
+            this(mtuLength, logTermLength, termLength, segmentLength, 0);
         }
 
         /** Of requests to another member's archive, and of its answers. */

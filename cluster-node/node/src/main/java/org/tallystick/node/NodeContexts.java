@@ -33,8 +33,10 @@ import org.agrona.concurrent.AgentInvoker;
 import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.NoOpLock;
 import org.tallystick.codecs.EventStreamFormat;
+import org.tallystick.codecs.internal.ClientTerms;
 import org.tallystick.codecs.internal.Doorbell;
 import org.tallystick.node.access.ArchiveAuthenticator;
+import org.tallystick.node.access.ArchiveRoom;
 import org.tallystick.node.access.Gate;
 import org.tallystick.node.access.IngressAuthenticator;
 import org.tallystick.node.access.NodeCredentials;
@@ -43,10 +45,12 @@ import org.tallystick.node.consensus.SteadyClock;
 import org.tallystick.node.consensus.TermGuard;
 import org.tallystick.node.driver.FollowingEndpoint;
 import org.tallystick.node.driver.HostNames;
-import org.tallystick.node.driver.KnownSenders;
 import org.tallystick.node.driver.OwnThreadIdle;
 import org.tallystick.node.driver.PinnedThreads;
 import org.tallystick.node.driver.Sockets;
+import org.tallystick.node.room.DriverGuard;
+import org.tallystick.node.room.Room;
+import org.tallystick.node.room.RoomPlan;
 import org.tallystick.node.storage.DataFolder;
 
 /** Aeron's settings for a node. What is not set here is Aeron's own, and set with its {@code aeron.*} properties. */
@@ -67,8 +71,8 @@ public final class NodeContexts {
 
     private static final String UDP_CHANNEL = "aeron:udp";
 
-    /** Replays that a node serves at once: consumers of the event stream, and members that catch up. */
-    private static final int MAX_REPLAYS = 64;
+    /** In the data folder, for the buffers that shared memory cannot hold. */
+    private static final String OVERFLOW_FOLDER = "overflow";
 
     /** Heartbeats in the time after which a leader counts as silent. */
     private static final int HEARTBEATS = 10;
@@ -93,12 +97,14 @@ public final class NodeContexts {
     private final IngressAuthenticator ingress;
     private final ArchiveAuthenticator readers;
     private final PinnedThreads threads;
+    private final Room room;
     private Archive.Context archive;
 
     /** {@code cycle} drives whatever waits on the node's one thread; unused where the parts have their own. */
     NodeContexts(NodeConfig config, String aeronFolder, DataFolder folder, DutyCycle cycle, Gate gate) {
         this.ingress = new IngressAuthenticator(gate);
         this.readers = new ArchiveAuthenticator(gate);
+        this.room = gate.room();
         this.config = config;
         this.aeronFolder = aeronFolder;
         this.folder = folder;
@@ -143,11 +149,10 @@ public final class NodeContexts {
                 .ipcTermBufferLength(buffers.termLength())
                 .mtuLength(buffers.mtuLength())
                 .ipcMtuLength(Math.max(buffers.mtuLength(), Configuration.MTU_LENGTH_DEFAULT))
-                .counterValuesBufferLength(1 << 20)
                 .clientLivenessTimeoutNs(stallNs)
                 .publicationUnblockTimeoutNs(stallNs + TimeUnit.SECONDS.toNanos(10));
+        DriverGuard.install(room, context, config.folder().resolve(OVERFLOW_FOLDER));
         if (!config.isSharedMemoryAlone()) {
-            KnownSenders.install(context);
             Duration longestWait = config.heartbeatTimeout().dividedBy(LOOKUPS_IN_HEARTBEAT_TIMEOUT);
             FollowingEndpoint.install(context, new HostNames(longestWait, warnings).withOwn(self.host(), own));
             int socketBuffer = Sockets.bufferLength();
@@ -234,7 +239,8 @@ public final class NodeContexts {
             context.controlChannelEnabled(false);
         } else {
             context.controlChannel(udp(self.archive()))
-                    .maxConcurrentReplays(MAX_REPLAYS)
+                    .controlTermBufferSparse(true)
+                    .maxConcurrentReplays(ArchiveRoom.MAX_REPLAYS)
                     .authenticatorSupplier(() -> readers)
                     .authorisationServiceSupplier(() -> readers);
         }
@@ -254,6 +260,7 @@ public final class NodeContexts {
                 .controlRequestStreamId(AeronArchive.Configuration.localControlStreamId())
                 .controlResponseChannel(CommonContext.IPC_CHANNEL)
                 .controlResponseStreamId(responseStreamId)
+                .controlTermBufferSparse(false)
                 .credentialsSupplier(readers.ownCredentials())
                 .idleStrategy(idle.get())
                 .lock(NoOpLock.INSTANCE)
@@ -308,7 +315,8 @@ public final class NodeContexts {
                 .electionTimeoutNs(heartbeatNs / 2)
                 .electionStatusIntervalNs(TimeUnit.MILLISECONDS.toNanos(10))
                 .startupCanvassTimeoutNs(Math.max(2 * heartbeatNs, Math.min(heartbeatNs * CANVASS, LONGEST_CANVASS_NS)))
-                .maxConcurrentSessions(config.maxConnections())
+                // Aeron counts unfinished handshakes too. On the network, the ingress guard applies the limit.
+                .maxConcurrentSessions(self == null ? config.maxConnections() : Integer.MAX_VALUE)
                 .sessionTimeoutNs(config.connectionTimeout().toNanos())
                 .authenticatorSupplier(() -> ingress)
                 .authorisationServiceSupplier(() -> ingress);
@@ -317,7 +325,7 @@ public final class NodeContexts {
         } else {
             // What a client says of its own frames does not count: the consensus module fails where its answer is
             // longer.
-            context.ingressChannel(UDP_CHANNEL + "?rcv-wnd="
+            context.ingressChannel(UDP_CHANNEL + "?" + DriverGuard.OF_CLIENT + "|rcv-wnd="
                             + Sockets.windowForSmallDatagrams(config.buffers().mtuLength()))
                     .egressChannel(UDP_CHANNEL + "?mtu=" + config.buffers().mtuLength());
         }
@@ -344,10 +352,13 @@ public final class NodeContexts {
 
     AeronCluster.Context ownConnection(String name, boolean showsKey) {
         return new AeronCluster.Context()
-                .ingressChannel(self == null ? CommonContext.IPC_CHANNEL : UDP_CHANNEL)
+                .ingressChannel(
+                        self == null
+                                ? CommonContext.IPC_CHANNEL
+                                : UDP_CHANNEL + "?term-length=" + ClientTerms.INGRESS_LENGTH)
                 .ingressEndpoints(self == null ? null : Member.ingressEndpoints(config.members()))
                 .egressStreamId(OWN_EGRESS_STREAM_ID)
-                .egressChannel(anyPortChannel())
+                .egressChannel(anyPortChannel() + (self == null ? "" : "|term-length=" + RoomPlan.SHORT_TERM_LENGTH))
                 .idleStrategy(idle.get())
                 .clientName("node")
                 .credentialsSupplier(

@@ -117,6 +117,12 @@ public final class NodeSettings {
                 "1m",
                 "64k to 1g, a power of two",
                 "length of Aeron's term buffers for other streams"),
+        SHARED_MEMORY(
+                "sharedMemory",
+                "bytes",
+                "0",
+                "0 for the size of its file system",
+                "most shared memory that the node takes; it rejects connections that do not fit"),
         SEGMENT_LENGTH(
                 "segmentLength",
                 "bytes",
@@ -294,7 +300,8 @@ public final class NodeSettings {
                             lengthOf(Key.MTU, buffers.mtuLength(), 1216, 65_504),
                             lengthOf(Key.LOG_TERM_LENGTH, buffers.logTermLength(), 64 * KIBI, KIBI * KIBI * KIBI),
                             lengthOf(Key.TERM_LENGTH, buffers.termLength(), 64 * KIBI, KIBI * KIBI * KIBI),
-                            lengthOf(Key.SEGMENT_LENGTH, buffers.segmentLength(), 64 * KIBI, KIBI * KIBI * KIBI)))
+                            lengthOf(Key.SEGMENT_LENGTH, buffers.segmentLength(), 64 * KIBI, KIBI * KIBI * KIBI),
+                            bytesOf(Key.SHARED_MEMORY)))
                     .snapshots(new NodeConfig.Snapshots(
                             durationOf(Key.SNAPSHOT_INTERVAL, "0", "0", "30d"),
                             bytesOf(Key.SNAPSHOT_LOG_LENGTH),

@@ -25,6 +25,7 @@ import org.tallystick.node.warmup.SampleTraders;
 final class ScratchCluster implements AutoCloseable {
     private static final int MOST_MEMBERS = 3;
     private static final int TERM_LENGTH = 256 << 10;
+    private static final int MAX_CONNECTIONS = 64;
     private static final Duration HEARTBEAT_TIMEOUT = Duration.ofSeconds(1);
 
     /** Longer than any warm-up: on a busy machine, only the end of its time shall end it. */
@@ -73,6 +74,7 @@ final class ScratchCluster implements AutoCloseable {
                 .threading(real.threading().isOneThread() ? real.threading() : Threading.LOCAL, List.of())
                 .heartbeatTimeout(HEARTBEAT_TIMEOUT)
                 .connectionTimeout(PATIENCE)
+                .maxConnections(MAX_CONNECTIONS)
                 .buffers(new NodeConfig.Buffers(
                         NodeConfig.Buffers.DEFAULT.mtuLength(),
                         TERM_LENGTH,

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.tallystick.codecs.JvmFlags;
 import org.tallystick.node.NodeMain;
 import org.tallystick.node.RunningFile;
@@ -28,6 +29,7 @@ final class ProcessNode implements TestNode {
     private Process process;
     private Path firstClasses;
     private List<String> jvmFlags = List.of();
+    private List<String> launcher = List.of();
 
     /**
      * A node that does not run.
@@ -50,6 +52,11 @@ final class ProcessNode implements TestNode {
         jvmFlags = List.of(flags);
     }
 
+    /** From the next start on, this command gets the node's as its arguments, and replaces itself with it. */
+    void launcher(List<String> command) {
+        launcher = command;
+    }
+
     @Override
     public void start() {
         if (isRunning()) {
@@ -61,11 +68,10 @@ final class ProcessNode implements TestNode {
         flags.addAll(JvmFlags.REQUIRED);
         String classPath = (firstClasses == null ? "" : firstClasses + File.pathSeparator) + TestJvm.CLASS_PATH;
         try {
-            process = TestJvm.bare(
-                            flags,
-                            classPath,
-                            NodeMain.class.getName(),
-                            node.settings().toString())
+            ProcessBuilder java = TestJvm.bare(
+                    flags, classPath, NodeMain.class.getName(), node.settings().toString());
+            process = java.command(Stream.concat(launcher.stream(), java.command().stream())
+                            .toList())
                     .redirectErrorStream(true)
                     .redirectOutput(ProcessBuilder.Redirect.appendTo(node.log().toFile()))
                     .start();

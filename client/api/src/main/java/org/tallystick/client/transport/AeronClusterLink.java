@@ -1,6 +1,8 @@
 package org.tallystick.client.transport;
 
 import io.aeron.Aeron;
+import io.aeron.ChannelUri;
+import io.aeron.CommonContext;
 import io.aeron.Publication;
 import io.aeron.cluster.client.AeronCluster;
 import io.aeron.cluster.client.EgressListener;
@@ -16,8 +18,10 @@ import org.agrona.DirectBuffer;
 import org.tallystick.client.ConnectionConfig;
 import org.tallystick.client.ExchangeSession;
 import org.tallystick.client.access.AccessRefusedException;
+import org.tallystick.client.access.ExchangeFullException;
 import org.tallystick.codecs.InternalApi;
 import org.tallystick.codecs.MessageLimits;
+import org.tallystick.codecs.internal.ClientTerms;
 import org.tallystick.codecs.internal.StatedSchema;
 import org.tallystick.codecs.types.RejectReason;
 
@@ -170,7 +174,7 @@ public final class AeronClusterLink implements ClusterLink {
                 .aeron(client.aeron())
                 .ownsAeronClient(false)
                 .errorHandler(client::onError)
-                .ingressChannel(config.ingressChannel())
+                .ingressChannel(ingressChannel())
                 .ingressEndpoints(config.ingressEndpoints())
                 .egressStreamId(config.egressStreamId())
                 .egressListener(egress)
@@ -181,6 +185,15 @@ public final class AeronClusterLink implements ClusterLink {
                 .clientName("tallystick-client");
     }
 
+    /** Each node maps three terms of the length that the client chooses. */
+    private String ingressChannel() {
+        ChannelUri channel = ChannelUri.parse(config.ingressChannel());
+        if (channel.isUdp() && !channel.containsKey(CommonContext.TERM_LENGTH_PARAM_NAME)) {
+            channel.put(CommonContext.TERM_LENGTH_PARAM_NAME, Integer.toString(ClientTerms.INGRESS_LENGTH));
+        }
+        return channel.toString();
+    }
+
     private int pollConnect(long nowNs) {
         int step = connect.step();
         try {
@@ -189,7 +202,11 @@ public final class AeronClusterLink implements ClusterLink {
             onRefused(e, nowNs);
             return 1;
         } catch (AeronException e) {
-            client.onError(e);
+            int reason = String.valueOf(e.getMessage()).indexOf(ClientTerms.NO_ROOM);
+            client.onError(
+                    reason < 0 ? e : new ExchangeFullException(e.getMessage().substring(reason)));
+            // Each attempt leaves buffers in the nodes for some seconds.
+            delayNs = reason < 0 ? delayNs : maxDelayNs;
             CloseHelper.quietClose(connect);
             connect = null;
             attemptLater(nowNs);

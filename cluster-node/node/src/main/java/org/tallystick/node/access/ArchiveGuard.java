@@ -60,6 +60,7 @@ public final class ArchiveGuard implements FragmentHandler {
     private final FragmentHandler next;
     private final Long2ObjectHashMap<?> sessions;
     private final Long2ObjectHashMap<?> replays;
+    private final ArchiveRoom room;
 
     private ArchiveGuard(Agent conductor, Path folder, Gate gate, IntPredicate isOwnStream) {
         this.folder = folder;
@@ -68,6 +69,7 @@ public final class ArchiveGuard implements FragmentHandler {
         next = AeronFields.get(AeronFields.of("archive.ArchiveConductor", "controlSessionAdapter"), conductor);
         replays = AeronFields.get(AeronFields.of("archive.ArchiveConductor", "replaySessionByIdMap"), conductor);
         sessions = AeronFields.get(AeronFields.of("archive.ControlSessionAdapter", "controlSessionByIdMap"), next);
+        room = new ArchiveRoom(conductor, gate, sessions, replays);
         AeronFields.set(
                 AeronFields.of("archive.ControlSessionAdapter", "fragmentAssembler"),
                 next,
@@ -98,7 +100,7 @@ public final class ArchiveGuard implements FragmentHandler {
         copy.putBytes(0, buffer, offset, length);
         request.wrap(copy, 0, length);
         if (header.wrap(request, 0).schemaId() != MessageHeaderDecoder.SCHEMA_ID || mayPass((Image) frame.context())) {
-            next.onFragment(request, 0, length, frame);
+            next.onFragment(request, 0, request.capacity(), frame);
         }
     }
 
@@ -108,15 +110,19 @@ public final class ArchiveGuard implements FragmentHandler {
         }
         return switch (header.templateId()) {
             case ConnectRequestDecoder.TEMPLATE_ID ->
-                mayWriteTo(ConnectRequestDecoder.responseStreamIdEncodingOffset(), image);
+                mayWriteTo(ConnectRequestDecoder.responseStreamIdEncodingOffset(), image)
+                        && room.mayConnect(image, request, BODY + header.blockLength());
             case AuthConnectRequestDecoder.TEMPLATE_ID ->
-                mayWriteTo(AuthConnectRequestDecoder.responseStreamIdEncodingOffset(), image);
+                mayWriteTo(AuthConnectRequestDecoder.responseStreamIdEncodingOffset(), image)
+                        && room.mayConnect(image, request, BODY + header.blockLength());
             case ReplayRequestDecoder.TEMPLATE_ID ->
                 mayWriteTo(ReplayRequestDecoder.replayStreamIdEncodingOffset(), image)
-                        && mayReplay(ReplayRequestDecoder.replayTokenEncodingOffset(), image);
+                        && mayReplay(ReplayRequestDecoder.replayTokenEncodingOffset(), image)
+                        && hasRoom(ReplayRequestDecoder.replayStreamIdEncodingOffset(), image);
             case BoundedReplayRequestDecoder.TEMPLATE_ID ->
                 mayWriteTo(BoundedReplayRequestDecoder.replayStreamIdEncodingOffset(), image)
-                        && mayReplay(BoundedReplayRequestDecoder.replayTokenEncodingOffset(), image);
+                        && mayReplay(BoundedReplayRequestDecoder.replayTokenEncodingOffset(), image)
+                        && hasRoom(BoundedReplayRequestDecoder.replayStreamIdEncodingOffset(), image);
             case StopReplayRequestDecoder.TEMPLATE_ID -> isSender(image) && mayStop(image);
             case PurgeSegmentsRequestDecoder.TEMPLATE_ID -> isSender(image) && limitPurge();
             default -> isSender(image);
@@ -146,6 +152,12 @@ public final class ArchiveGuard implements FragmentHandler {
             request.putLong(SESSION, Aeron.NULL_VALUE, LITTLE_ENDIAN);
         }
         return isSender(image);
+    }
+
+    private boolean hasRoom(int streamOffset, Image image) {
+        long correlationId = request.getLong(BODY + ReplayRequestDecoder.correlationIdEncodingOffset(), LITTLE_ENDIAN);
+        int streamId = request.getInt(BODY + streamOffset, LITTLE_ENDIAN);
+        return room.mayReplay(image, request, BODY + header.blockLength(), sessionId(), correlationId, streamId);
     }
 
     /** Lets every request pass, so that it gets an answer. Aeron refuses the position that one which goes too far is given. */

@@ -25,6 +25,7 @@ import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.engine.Genesis;
 import org.tallystick.engine.session.RegisteredKey;
 import org.tallystick.node.Member;
+import org.tallystick.node.room.Room;
 import org.tallystick.node.throttle.MessageRates;
 import org.tallystick.node.throttle.Throttle;
 import org.tallystick.node.throttle.ThrottleLink;
@@ -50,6 +51,7 @@ public final class Gate {
     private volatile long quietUntilMs;
     private volatile long foreignQuietUntilNs = System.nanoTime();
     private volatile boolean hasJoined;
+    private volatile Room room;
     private boolean isSweepDue;
 
     public Gate(AccessConfig config, Member self, Consumer<String> warnings) {
@@ -77,6 +79,15 @@ public final class Gate {
     /** Where the service tells the throttle who sends. */
     public ThrottleLink throttle() {
         return throttle;
+    }
+
+    /** Null until the node has looked at its machine. */
+    public Room room() {
+        return room;
+    }
+
+    public void onRoom(Room measured) {
+        room = measured;
     }
 
     Throttle newThrottle(Throttle.Log log) {

@@ -3,6 +3,7 @@ package org.tallystick.node.access;
 import static java.nio.ByteOrder.LITTLE_ENDIAN;
 
 import io.aeron.Aeron;
+import io.aeron.CommonContext;
 import io.aeron.ControlledFragmentAssembler;
 import io.aeron.Image;
 import io.aeron.cluster.ClusterClientSession;
@@ -26,6 +27,7 @@ import org.agrona.ExpandableArrayBuffer;
 import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.tallystick.node.driver.AeronFields;
+import org.tallystick.node.room.EverySecond;
 
 /**
  * Lets a message for a connection reach the consensus module only from the transport, an Aeron image, that the connection
@@ -57,6 +59,9 @@ public final class IngressGuard implements ControlledFragmentHandler {
     private final LeaderTickets tickets;
     private final ThrottledIngress throttled;
 
+    /** Null where the node has no port. */
+    private final IngressRoom room;
+
     private IngressGuard(Agent agent, ConsensusModule.Context context, Gate gate) {
         this.gate = gate;
         consensusModule = (ConsensusModuleControl) agent;
@@ -70,6 +75,12 @@ public final class IngressGuard implements ControlledFragmentHandler {
         Field second = AeronFields.of("cluster.IngressAdapter", "ipcFragmentAssembler");
         next = AeronFields.<ControlledFragmentAssembler>get(first, adapter).delegate();
         throttled = ThrottledIngress.install(agent, context, gate, tickets, next);
+        boolean hasPort = !context.ingressChannel().startsWith(CommonContext.IPC_CHANNEL);
+        room = hasPort ? new IngressRoom(gate.room(), sessions, adapter, context.sessionTimeoutNs()) : null;
+        if (hasPort) {
+            ((IngressAuthenticator) context.authenticatorSupplier().get()).admitBy(room::admit);
+            EverySecond.install("cluster.ConsensusModuleAgent", agent, room::onSecond);
+        }
         AeronFields.set(first, adapter, new ControlledFragmentAssembler(this));
         AeronFields.set(second, adapter, new ControlledFragmentAssembler(this));
     }
@@ -105,7 +116,20 @@ public final class IngressGuard implements ControlledFragmentHandler {
                 && !throttled.mayClose(message.getLong(CONNECTION, LITTLE_ENDIAN))) {
             return Action.ABORT;
         }
+        if (room != null && is(SessionConnectRequestDecoder.TEMPLATE_ID)) {
+            onConnect(frame);
+            return Action.CONTINUE;
+        }
         return next.onFragment(message, 0, length, frame);
+    }
+
+    private void onConnect(Header frame) {
+        room.onConnect(
+                (Image) frame.context(),
+                new ResponseChannel(message, BODY + header.blockLength()),
+                message.getInt(BODY + SessionConnectRequestDecoder.responseStreamIdEncodingOffset(), LITTLE_ENDIAN),
+                tickets.term() != Aeron.NULL_VALUE,
+                () -> next.onFragment(message, 0, message.capacity(), frame));
     }
 
     private boolean is(int templateId) {

@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.function.BiPredicate;
 import org.tallystick.codecs.MessageLimits;
 import org.tallystick.codecs.keys.Handshake;
 import org.tallystick.codecs.keys.Handshake.Challenge;
@@ -47,6 +48,7 @@ abstract class KeyAuthenticator implements Authenticator {
     private final Map<String, Long> failedMs = new HashMap<>();
 
     private long checkedMs = -PAUSE_MS;
+    private BiPredicate<SessionProxy, byte[]> hasRoom = (session, principal) -> true;
 
     private static final class Attempt {
         private byte[] credentials;
@@ -60,6 +62,11 @@ abstract class KeyAuthenticator implements Authenticator {
     KeyAuthenticator(Gate gate, boolean isArchive) {
         this.gate = gate;
         this.isArchive = isArchive;
+    }
+
+    /** Sets the last check, of a session and its proved principal. It is repeated until it passes, or rejects the session. */
+    final void admitBy(BiPredicate<SessionProxy, byte[]> check) {
+        hasRoom = check;
     }
 
     /** The principal of credentials that need no proof here, or null. */
@@ -189,7 +196,7 @@ abstract class KeyAuthenticator implements Authenticator {
     }
 
     private void accept(SessionProxy session, Attempt attempt) {
-        if (session.authenticate(attempt.principal)) {
+        if (hasRoom.test(session, attempt.principal) && session.authenticate(attempt.principal)) {
             attempts.remove(session.sessionId());
         }
     }

@@ -98,6 +98,13 @@ public enum NodeCounter {
     HEAP_USED(71, "heap_used_bytes", "Heap in use, garbage included."),
     HEAP_NEEDED(72, "heap_needed_bytes", "Heap that holds all that the capacity limits of the genesis allow."),
     MACHINE_MEMORY(73, "machine_memory_bytes", "Memory of the node's machine, or of its container."),
+    SHARED_MEMORY_MAX(74, "shared_memory_max_bytes", "Shared memory that the node may take."),
+    SHARED_MEMORY_USED(75, "shared_memory_used_bytes", "Shared memory that its buffers take at their full length."),
+    SHARED_MEMORY_OVERFLOW(76, "shared_memory_overflow_bytes", "Buffers that did not fit, and are on the disk."),
+    SHARED_MEMORY_CONNECTIONS(
+            77, "shared_memory_connections_ratio", "Use of the shared memory for connections; 0 on a follower.", 4),
+    NO_ROOM(53, "no_room_total", "Connections and replays that this node rejected for lack of room."),
+    HANDSHAKES_DROPPED(54, "handshakes_dropped_total", "Attempts to connect that this node dropped without an answer."),
     LEADER(27, "leader", "Member that leads."),
     RULES_VERSION(40, "rules_version", "Version of the rules in force, 0 before the genesis."),
     RULES_VERSION_KNOWN(41, "rules_version_known", "Newest version of the rules that the node knows."),

@@ -6,6 +6,7 @@ import io.aeron.driver.Configuration;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.media.ReceiveChannelEndpoint;
 import io.aeron.driver.media.UdpChannel;
+import io.aeron.protocol.SetupFlyweight;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
 import java.net.InetSocketAddress;
@@ -13,9 +14,11 @@ import java.net.StandardProtocolFamily;
 import java.nio.ByteBuffer;
 import java.nio.channels.DatagramChannel;
 import java.util.List;
+import java.util.function.BiPredicate;
 import org.agrona.LangUtil;
 import org.agrona.UnsafeApi;
 import org.agrona.collections.Long2ObjectHashMap;
+import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * Receives the datagrams of one IPv4 socket without allocating. The JDK remembers only the last sender's address, and a
@@ -41,23 +44,38 @@ public final class KnownSenders {
         this.most = most;
     }
 
-    /** Lets a driver read its receiving sockets so, where that is possible and the operator has named no other endpoints. */
-    public static void install(MediaDriver.Context context) {
-        if (!isPossible() || System.getProperty(Configuration.RECEIVE_CHANNEL_ENDPOINT_SUPPLIER_PROP_NAME) != null) {
+    /**
+     * Lets a driver read its receiving sockets so, where that is possible and the operator has named no other endpoints. A
+     * stream whose setup frame {@code mayBegin} denies gets no buffer; its sender repeats the frame.
+     */
+    public static void install(MediaDriver.Context context, BiPredicate<SetupFlyweight, InetSocketAddress> mayBegin) {
+        if (System.getProperty(Configuration.RECEIVE_CHANNEL_ENDPOINT_SUPPLIER_PROP_NAME) != null) {
             return;
         }
         context.receiveChannelEndpointSupplier((channel, dispatcher, status, driver) ->
                 new ReceiveChannelEndpoint(channel, dispatcher, status, driver) {
-                    private final KnownSenders known = new KnownSenders(MOST);
+                    private final KnownSenders known = of(channel);
 
                     @Override
                     public InetSocketAddress receive(ByteBuffer buffer) {
-                        return isIpv4(channel) ? known.receive(receiveDatagramChannel, buffer) : super.receive(buffer);
+                        return known == null ? super.receive(buffer) : known.receive(receiveDatagramChannel, buffer);
+                    }
+
+                    @Override
+                    public void onSetupMessage(
+                            SetupFlyweight setup,
+                            UnsafeBuffer buffer,
+                            int length,
+                            InetSocketAddress sender,
+                            int transport) {
+                        if (mayBegin.test(setup, sender)) {
+                            super.onSetupMessage(setup, buffer, length, sender, transport);
+                        }
                     }
                 });
     }
 
-    /** For a sending socket that is not connected; null where it cannot be read so. */
+    /** For a socket that is not connected; null where it cannot be read so. */
     static KnownSenders of(UdpChannel channel) {
         return isPossible() && isIpv4(channel) ? new KnownSenders(MOST) : null;
     }

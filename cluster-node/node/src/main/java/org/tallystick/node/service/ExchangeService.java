@@ -205,6 +205,8 @@ public final class ExchangeService implements ClusteredService {
             int connections = cluster.clientSessions().size();
             watch.onForeignMessages(gate.foreignMessages());
             watch.onThrottle(gate.throttle());
+            gate.room().connections().onTimer(cluster, engine);
+            watch.onRoom(gate.room());
             watch.onTimer(beganNs, logPosition, connections, engine, egress, recordingLag);
             timer.schedule(timestamp);
         } catch (Throwable e) {

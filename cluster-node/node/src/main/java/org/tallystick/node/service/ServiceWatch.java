@@ -12,6 +12,7 @@ import org.tallystick.node.counters.ApplyTimes;
 import org.tallystick.node.counters.NodeCounter;
 import org.tallystick.node.counters.NodeCounters;
 import org.tallystick.node.memory.MemoryWatch;
+import org.tallystick.node.room.Room;
 import org.tallystick.node.throttle.ThrottleLink;
 
 /** What the service notes about itself: plain numbers with every message, written to counters when the timer fires. */
@@ -72,6 +73,10 @@ final class ServiceWatch {
 
     void onForeignMessages(long total) {
         counters.set(NodeCounter.FOREIGN_MESSAGES, total);
+    }
+
+    void onRoom(Room room) {
+        room.publish(counters);
     }
 
     void onThrottle(ThrottleLink throttle) {

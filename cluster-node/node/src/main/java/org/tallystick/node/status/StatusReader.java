@@ -17,6 +17,7 @@ import org.tallystick.node.counters.CountersFile;
 import org.tallystick.node.counters.NodeCounter;
 import org.tallystick.node.local.NodeStatus;
 import org.tallystick.node.memory.MemoryAdvice;
+import org.tallystick.node.room.Room;
 import org.tallystick.node.storage.LogEntries;
 
 /** Reads a node's status from its counters and its folder. Any thread and process of its machine may, also the node's own. */
@@ -62,7 +63,8 @@ public record StatusReader(int id, CounterValues counters) {
 
     /** Adds the counters to what is known of the process and the disk. Each warning may be null. */
     public NodeStatus status(long pid, NodeStatus.State state, long diskBytes, Duration uptime, String... warnings) {
-        String warning = Stream.concat(Stream.of(warnings), Stream.of(MemoryAdvice.shortage(counters)))
+        String warning = Stream.concat(
+                        Stream.of(warnings), Stream.of(MemoryAdvice.shortage(counters), Room.shortage(counters)))
                 .filter(Objects::nonNull)
                 .collect(Collectors.joining("; "));
         return new NodeStatus(

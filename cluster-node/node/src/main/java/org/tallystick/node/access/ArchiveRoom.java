@@ -1,0 +1,149 @@
+package org.tallystick.node.access;
+
+import io.aeron.Image;
+import io.aeron.Subscription;
+import io.aeron.archive.client.ArchiveException;
+import io.aeron.cluster.ConsensusModule;
+import io.aeron.logbuffer.LogBufferDescriptor;
+import java.lang.reflect.Field;
+import java.lang.reflect.Method;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import org.agrona.collections.Long2ObjectHashMap;
+import org.agrona.concurrent.Agent;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.tallystick.codecs.EventStreamFormat;
+import org.tallystick.node.driver.AeronFields;
+import org.tallystick.node.room.EverySecond;
+import org.tallystick.node.room.IdleImages;
+import org.tallystick.node.room.Room;
+import org.tallystick.node.room.SourceQuota;
+
+/** Holds the archive's clients on the network to the node's {@link Room}, on the archive's thread. */
+public final class ArchiveRoom {
+    /** Up to so many replays at once, any reader gets another. */
+    private static final int COMMON_REPLAYS = 64;
+
+    /** So many more for keys that have few, again for members and administrators, and again for the node itself. */
+    private static final int RESERVED_REPLAYS = 16;
+
+    /** The limit that Aeron applies. */
+    public static final int MAX_REPLAYS = COMMON_REPLAYS + 3 * RESERVED_REPLAYS;
+
+    private static final int GUARANTEED_REPLAYS = 4;
+    private static final String INFO = "archive.ControlSessionAdapter$SessionInfo";
+
+    private final Field imageOfInfo = AeronFields.of(INFO, "image");
+    private final Field sessionOfInfo = AeronFields.of(INFO, "controlSession");
+    private final Field principalOfSession = AeronFields.of("archive.ControlSession", "encodedPrincipal");
+    private final Field ownerOfReplay = AeronFields.of("archive.ReplaySession", "controlSession");
+    private final Field ownerOfNewReplay = AeronFields.of("archive.CreateReplayPublicationSession", "controlSession");
+    private final Method sendError =
+            AeronFields.method("archive.ControlSession", "sendErrorResponse", long.class, long.class, String.class);
+    private final IdleImages idleImages = new IdleImages(Room.HANDSHAKE_S);
+
+    /** By the image of each control session. */
+    private final Long2ObjectHashMap<SourceQuota.Claim> claims = new Long2ObjectHashMap<>();
+
+    private final Gate gate;
+    private final Room room;
+    private final Long2ObjectHashMap<?> sessions;
+    private final Long2ObjectHashMap<?> replays;
+    private final List<?> tasks;
+
+    /** Null where the archive has no port. */
+    private final Subscription requests;
+
+    ArchiveRoom(Agent conductor, Gate gate, Long2ObjectHashMap<?> sessions, Long2ObjectHashMap<?> replays) {
+        this.gate = gate;
+        this.room = gate.room();
+        this.sessions = sessions;
+        this.replays = replays;
+        tasks = AeronFields.get(AeronFields.of("archive.SessionWorker", "sessions"), conductor);
+        requests = AeronFields.get(AeronFields.of("archive.ArchiveConductor", "controlSubscription"), conductor);
+        if (requests != null) {
+            EverySecond.install("archive.ArchiveConductor", conductor, this::onSecond);
+        }
+    }
+
+    /** Whether a request to connect may pass. Its channel, at an offset, is rewritten. */
+    boolean mayConnect(Image image, UnsafeBuffer request, int channelOffset) {
+        if (!image.subscription().equals(requests)) {
+            return true;
+        }
+        if (claims.containsKey(image.correlationId())) {
+            room.onDropped(image.sourceIdentity(), "its stream has a session with the archive already");
+            return false;
+        }
+        new ResponseChannel(request, channelOffset)
+                .withTermLength(LogBufferDescriptor.TERM_MIN_LENGTH)
+                .write();
+        SourceQuota.Claim claim = room.claimAnswer(image.sourceIdentity());
+        if (claim != null) {
+            claims.put(image.correlationId(), claim);
+        }
+        return claim != null;
+    }
+
+    /** The same for a replay. A client that is rejected gets the reason. */
+    boolean mayReplay(
+            Image image, UnsafeBuffer request, int channelOffset, long sessionId, long correlationId, int streamId) {
+        if (!image.subscription().equals(requests)) {
+            return true;
+        }
+        Object info = sessions.get(sessionId);
+        Object session = info == null ? null : AeronFields.get(sessionOfInfo, info);
+        byte[] principal = session == null ? null : AeronFields.get(principalOfSession, session);
+        String reason = refusal(image, principal, streamId);
+        if (reason == null) {
+            new ResponseChannel(request, channelOffset).write();
+            return true;
+        }
+        room.onRejected("a replay to " + image.sourceIdentity(), reason);
+        if (principal != null) {
+            AeronFields.call(sendError, session, correlationId, (long) ArchiveException.MAX_REPLAYS, reason);
+        }
+        return false;
+    }
+
+    private String refusal(Image image, byte[] principal, int streamId) {
+        List<Object> owners = new ArrayList<>();
+        replays.values().forEach(replay -> owners.add(AeronFields.get(ownerOfReplay, replay)));
+        tasks.stream()
+                .filter(ownerOfNewReplay.getDeclaringClass()::isInstance)
+                .forEach(task -> owners.add(AeronFields.get(ownerOfNewReplay, task)));
+        long own = owners.stream()
+                .filter(owner -> Arrays.equals(principal, AeronFields.<byte[]>get(principalOfSession, owner)))
+                .count();
+        String key = principal == null ? "" : new String(principal, StandardCharsets.US_ASCII);
+        // Without keys, a member is known only by the stream on which it wants the log or the events.
+        boolean isMember = gate.areKeysRequired()
+                ? gate.isNodeKey(key)
+                : streamId == ConsensusModule.Configuration.logStreamId() || streamId == EventStreamFormat.STREAM_ID;
+        boolean hasFew = own < GUARANTEED_REPLAYS;
+        boolean isPreferred = isMember || hasFew && gate.isAdministrator(key);
+        int ofReaders = COMMON_REPLAYS + (hasFew ? RESERVED_REPLAYS : 0);
+        int count = owners.size() + room.drainingReplays();
+        if (count >= (isPreferred ? MAX_REPLAYS - RESERVED_REPLAYS : ofReaders)) {
+            return "max concurrent replays reached " + count + ", and this key has " + own + " of them";
+        }
+        return isMember || room.claimReplay(image.sourceIdentity())
+                ? null
+                : "the node has no room for another replay now; try later, or give it more shared memory";
+    }
+
+    private void onSecond() {
+        for (Object info : sessions.values()) {
+            long imageId = AeronFields.<Image>get(imageOfInfo, info).correlationId();
+            SourceQuota.Claim claim = claims.get(imageId);
+            if (claim != null && AeronFields.get(principalOfSession, AeronFields.get(sessionOfInfo, info)) != null) {
+                claim.renew();
+                idleImages.onInUse(imageId);
+            }
+        }
+        claims.values().removeIf(SourceQuota.Claim::isExpired);
+        idleImages.onSecond(requests);
+    }
+}

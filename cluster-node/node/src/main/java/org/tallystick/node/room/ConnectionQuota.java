@@ -1,0 +1,131 @@
+package org.tallystick.node.room;
+
+import io.aeron.cluster.service.Cluster;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import org.tallystick.codecs.NodePrincipal;
+import org.tallystick.codecs.Rules;
+import org.tallystick.engine.ExchangeEngine;
+import org.tallystick.engine.risk.Shares;
+import org.tallystick.engine.session.Connections;
+
+/**
+ * Shares a node's two limits on connections among participants, as {@link Shares} does those of the genesis: their number,
+ * and their shared memory. The service tells it who is who, and the consensus module asks.
+ */
+public final class ConnectionQuota {
+    /** Connections that each operator has room for, whatever the others hold. */
+    private static final int OF_OPERATOR = 8;
+
+    private static final int OF_NODES = 2 * Connections.BOUND_OF_NODES;
+
+    /** A participant's first connection may take so much of the reserve: enough for a client of an older release. */
+    private static final long FIRST_CONNECTION = 25 << 20;
+
+    private static final long CENSUS_LIFE_NS = TimeUnit.SECONDS.toNanos(1);
+
+    private final RoomPlan plan;
+    private volatile Shares shares = sharesOf(Shares.FIRST_RESERVE, Shares.FIRST_GUARANTEED);
+    private volatile Census census = new Census(System.nanoTime() - CENSUS_LIFE_NS, Map.of(), Map.of());
+    private volatile boolean hasService;
+    private volatile boolean isCensusWanted;
+
+    /** A connection and its shared memory. The principal is empty for one that an earlier leader admitted. */
+    public record Seat(long id, byte[] principal, long bytes) {}
+
+    ConnectionQuota(RoomPlan plan) {
+        this.plan = plan;
+    }
+
+    /** The limits are the node's, so they have a reserve under every version of the rules. */
+    private static Shares sharesOf(long reserve, long guaranteed) {
+        Shares copy = new Shares();
+        copy.follow(Rules.NEWEST);
+        copy.set(reserve, guaranteed);
+        return copy;
+    }
+
+    /** On the service's thread. */
+    public void onTimer(Cluster cluster, ExchangeEngine engine) {
+        hasService = engine.hasGenesis();
+        if (!hasService) {
+            return;
+        }
+        Shares set = engine.venue().exchange().shares();
+        if (set.reservePercent() != shares.reservePercent() || set.guaranteedPercent() != shares.guaranteedPercent()) {
+            shares = sharesOf(set.reservePercent(), set.guaranteedPercent());
+        }
+        if (isCensusWanted) {
+            onCensus(Census.take(cluster, engine.venue().participants()));
+        }
+    }
+
+    void onCensus(Census taken) {
+        census = taken;
+        isCensusWanted = false;
+    }
+
+    /** Whether anybody may make it so many connections with so many bytes. */
+    public boolean isCommon(int count, long bytes) {
+        return count <= shares.common(seatsOfTraders()) && bytes <= shares.common(plan.forConnections());
+    }
+
+    /** Whether {@link #refusal} knows who is who. If not, it will after the service's next timer. */
+    public boolean prepare() {
+        boolean isStale = hasService && System.nanoTime() - census.takenNs() >= CENSUS_LIFE_NS;
+        isCensusWanted = isStale;
+        return !isStale;
+    }
+
+    /** Whether the service has yet to answer {@link #prepare}. */
+    public boolean isPreparing() {
+        return isCensusWanted;
+    }
+
+    /** Why a connection may not join those that are open, or null. */
+    public String refusal(Seat wanted, List<Seat> open) {
+        Census known = census;
+        String name = Census.nameOf(wanted.principal());
+        long used = 0;
+        int own = 0;
+        for (Seat seat : open) {
+            String other = known.names().get(seat.id());
+            own += known.shareQuota(name, other == null ? Census.nameOf(seat.principal()) : other) ? 1 : 0;
+            used += seat.bytes();
+        }
+        if (NodePrincipal.isReserved(name) && own < OF_NODES) {
+            return null;
+        }
+        boolean isOperator = known.isOperator().getOrDefault(name, false);
+        String holds = "; '" + name + "' has " + own + " of the " + open.size() + " connections. Close one, or ";
+        if (isOperator ? open.size() >= plan.maxConnections() : !shares.allows(seatsOfTraders(), open.size(), own, 1)) {
+            return "the leader allows " + plan.maxConnections() + " connections"
+                    + (open.size() < plan.maxConnections() ? ", and keeps the last for others" : "")
+                    + holds + "raise the nodes' setting maxConnections";
+        }
+        if (hasMemory(wanted.bytes(), used, own, isOperator)) {
+            return null;
+        }
+        long left = Math.max(0, plan.forConnections() - used);
+        return "it needs " + (wanted.bytes() >> 10) + " KiB of the leader's shared memory, and "
+                + (wanted.bytes() > left ? "only " + (left >> 10) + " KiB are left" : "the rest is kept for others")
+                + holds + "give the nodes more shared memory";
+    }
+
+    private boolean hasMemory(long more, long used, int own, boolean isOperator) {
+        long bound = plan.forConnections();
+        long common = shares.common(bound);
+        if (isOperator) {
+            // Gateways are often operators, and must leave some of the reserve.
+            return used + more <= (common + bound) / 2 || own < OF_OPERATOR && more <= FIRST_CONNECTION;
+        }
+        boolean isGuaranteed = own < shares.guaranteed(bound / RoomPlan.ORDINARY_CONNECTION)
+                && more <= (own == 0 ? FIRST_CONNECTION : RoomPlan.ORDINARY_CONNECTION);
+        return used + more <= (isGuaranteed ? bound : common);
+    }
+
+    private int seatsOfTraders() {
+        return plan.maxConnections() - Math.min(OF_OPERATOR, plan.maxConnections() / OF_OPERATOR);
+    }
+}

@@ -1,0 +1,225 @@
+package org.tallystick.node.room;
+
+import io.aeron.CommonContext;
+import io.aeron.archive.client.AeronArchive;
+import io.aeron.cluster.client.AeronCluster;
+import io.aeron.driver.Configuration;
+import io.aeron.driver.MediaDriver;
+import io.aeron.driver.NetworkPublication;
+import io.aeron.driver.PublicationImage;
+import io.aeron.driver.buffer.FileStoreLogFactory;
+import io.aeron.driver.buffer.LogFactory;
+import io.aeron.driver.buffer.RawLog;
+import io.aeron.driver.status.SystemCounterDescriptor;
+import io.aeron.logbuffer.LogBufferDescriptor;
+import io.aeron.protocol.SetupFlyweight;
+import java.lang.reflect.Field;
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.agrona.BitUtil;
+import org.agrona.IoUtil;
+import org.agrona.collections.Long2ObjectHashMap;
+import org.agrona.collections.LongHashSet;
+import org.tallystick.codecs.internal.ClientTerms;
+import org.tallystick.node.driver.AeronFields;
+import org.tallystick.node.driver.KnownSenders;
+
+/**
+ * Holds a node's media driver to its {@link Room}: creates its buffers, and limits the streams that clients begin.
+ *
+ * <p>Aeron tells a factory nothing of a buffer's channel but whether it is sparse. So the node marks the channels of clients
+ * with {@link #OF_CLIENT}, and this class decides which files are really sparse.
+ */
+public final class DriverGuard implements LogFactory {
+    /** The parameter of a channel whose buffers count as a client's. */
+    public static final String OF_CLIENT = CommonContext.SPARSE_PARAM_NAME + "=true";
+
+    /** Of a client's stream, in either direction. */
+    public static final int MAX_TERM_LENGTH = 64 << 20;
+
+    private static final String CONDUCTOR = "driver.DriverConductor";
+    private static final int IMAGE_CLAIM_S = 2;
+
+    private final Field state = AeronFields.of("driver.NetworkPublication", "state");
+    private final Field isExclusive = AeronFields.of("driver.NetworkPublication", "isExclusive");
+    private final Object draining = stateNamed("DRAINING");
+    private final Object lingering = stateNamed("LINGER");
+    private final int ingressStreamId = AeronCluster.Configuration.ingressStreamId();
+    private final int archiveStreamId = AeronArchive.Configuration.controlStreamId();
+    private final Room room;
+    private final MediaDriver.Context driver;
+    private final Path overflowFolder;
+    private final boolean mayBeSparse;
+    private final SourceQuota streams;
+
+    /** By stream id and session id. The receiver adds, and the conductor renews. */
+    private final Long2ObjectHashMap<SourceQuota.Claim> claims = new Long2ObjectHashMap<>();
+
+    /** The clients' publications that were draining at the last look. */
+    private final LongHashSet wereDraining = new LongHashSet();
+
+    private final LongHashSet areDraining = new LongHashSet();
+    private LogFactory memory;
+    private LogFactory disk;
+    private long seconds;
+
+    private DriverGuard(Room room, MediaDriver.Context driver, Path overflowFolder) {
+        this.room = room;
+        this.driver = driver;
+        this.overflowFolder = overflowFolder;
+        this.mayBeSparse = driver.termBufferSparseFile();
+        this.streams = new SourceQuota(room.plan.commonClaims());
+    }
+
+    /** Guards a driver that has not started. The folder is created when a buffer first overflows, and goes with the driver. */
+    public static void install(Room room, MediaDriver.Context driver, Path overflowFolder) {
+        IoUtil.delete(overflowFolder.toFile(), true);
+        DriverGuard guard = new DriverGuard(room, driver, overflowFolder);
+        AeronFields.set(AeronFields.of("driver.MediaDriver$Context", "logFactory"), driver, guard);
+        driver.termBufferSparseFile(false).counterValuesBufferLength(room.plan.countersLength());
+
+        KnownSenders.install(driver, guard::mayBegin);
+    }
+
+    @Override
+    public RawLog newPublication(long id, int termLength, boolean isOfClient) {
+        BufferFiles.Place place = placeFor(termLength, isOfClient);
+        return room.files.count(
+                factoryOf(place).newPublication(id, termLength, place != BufferFiles.Place.ALLOCATED),
+                place,
+                isOfClient);
+    }
+
+    @Override
+    public RawLog newImage(long id, int termLength, boolean isOfClient) {
+        BufferFiles.Place place = placeFor(termLength, isOfClient);
+        return room.files.count(
+                factoryOf(place).newImage(id, termLength, place != BufferFiles.Place.ALLOCATED), place, isOfClient);
+    }
+
+    @Override
+    public void close() {
+        IoUtil.delete(overflowFolder.toFile(), true);
+    }
+
+    private BufferFiles.Place placeFor(int termLength, boolean isOfClient) {
+        BufferFiles.Place place = room.files.placeFor(termLength, isOfClient);
+        return place == BufferFiles.Place.SPARSE && !mayBeSparse ? BufferFiles.Place.ALLOCATED : place;
+    }
+
+    private LogFactory factoryOf(BufferFiles.Place place) {
+        if (memory == null) {
+            memory = factoryIn(driver.aeronDirectoryName());
+            watchConductor();
+        }
+        if (disk == null && place == BufferFiles.Place.DISK) {
+            disk = factoryIn(overflowFolder.toString());
+        }
+        return place == BufferFiles.Place.DISK ? disk : memory;
+    }
+
+    private LogFactory factoryIn(String folder) {
+        return new FileStoreLogFactory(
+                folder,
+                driver.filePageSize(),
+                false,
+                0,
+                driver.errorHandler(),
+                driver.systemCounters().get(SystemCounterDescriptor.BYTES_CURRENTLY_MAPPED));
+    }
+
+    /** The first buffer is the first chance to act on the conductor's thread. */
+    private void watchConductor() {
+        Object proxy = AeronFields.get(AeronFields.of("driver.MediaDriver$Context", "driverConductorProxy"), driver);
+        Object conductor = AeronFields.get(AeronFields.of("driver.DriverConductorProxy", "driverConductor"), proxy);
+        List<PublicationImage> images = AeronFields.get(AeronFields.of(CONDUCTOR, "publicationImages"), conductor);
+        List<NetworkPublication> publications =
+                AeronFields.get(AeronFields.of(CONDUCTOR, "networkPublications"), conductor);
+        EverySecond.install(CONDUCTOR, conductor, () -> {
+            renewClaims(images);
+            room.answers.onSecond();
+            seconds++;
+            if (seconds % (Room.LINGER_S / 2) == 0) {
+                endUndelivered(publications);
+            }
+        });
+    }
+
+    private synchronized boolean mayBegin(SetupFlyweight setup, InetSocketAddress sender) {
+        if (setup.streamId() != ingressStreamId && setup.streamId() != archiveStreamId) {
+            return true;
+        }
+        String source = Configuration.sourceIdentity(sender);
+        int termLength = setup.termLength();
+        if (termLength < LogBufferDescriptor.TERM_MIN_LENGTH
+                || termLength > MAX_TERM_LENGTH
+                || !BitUtil.isPowerOfTwo(termLength)) {
+            room.onDropped(source, "its term length " + termLength + " is not a power of two from 64k to 64m");
+            return false;
+        }
+        long key = keyOf(setup.streamId(), setup.sessionId());
+        if (claims.containsKey(key)) {
+            return true;
+        }
+        // Shared memory has a limit of its own; the disk is limited by these weights.
+        boolean overflows = room.files.placeFor(termLength, true) == BufferFiles.Place.DISK;
+        int weight = overflows ? Math.max(1, termLength / ClientTerms.INGRESS_LENGTH) : 1;
+        SourceQuota.Claim claim = room.files.fits(termLength) ? streams.claim(source, weight, IMAGE_CLAIM_S) : null;
+        if (claim == null) {
+            room.onDropped(source, "there is no room for another stream of it");
+            return false;
+        }
+        claims.put(key, claim);
+        return true;
+    }
+
+    private synchronized void renewClaims(List<PublicationImage> images) {
+        for (int i = images.size() - 1; i >= 0; i--) {
+            SourceQuota.Claim claim =
+                    claims.get(keyOf(images.get(i).streamId(), images.get(i).sessionId()));
+            if (claim != null) {
+                claim.renew();
+            }
+        }
+        streams.onSecond();
+        claims.values().removeIf(SourceQuota.Claim::isExpired);
+    }
+
+    /** Aeron would keep the reports of a closed connection for as long as its client stays and does not read. */
+    private void endUndelivered(List<NetworkPublication> publications) {
+        int replays = 0;
+        for (int i = publications.size() - 1; i >= 0; i--) {
+            NetworkPublication publication = publications.get(i);
+            if (!draining.equals(AeronFields.get(state, publication))
+                    || !publication.channel().contains(OF_CLIENT)) {
+                continue;
+            }
+            areDraining.add(publication.subscribableRegistrationId());
+            if (!wereDraining.contains(publication.subscribableRegistrationId())) {
+                continue;
+            }
+            if (AeronFields.getBoolean(isExclusive, publication)) {
+                replays++;
+            } else {
+                AeronFields.set(state, publication, lingering);
+            }
+        }
+        room.drainingReplays = replays;
+        wereDraining.clear();
+        wereDraining.addAll(areDraining);
+        areDraining.clear();
+    }
+
+    private Object stateNamed(String name) {
+        return Stream.of(state.getType().getEnumConstants())
+                .filter(value -> name.equals(value.toString()))
+                .findAny()
+                .orElseThrow();
+    }
+
+    private static long keyOf(int streamId, int sessionId) {
+        return (long) streamId << Integer.SIZE | Integer.toUnsignedLong(sessionId);
+    }
+}

@@ -1,0 +1,2 @@
+/** Divides the shared memory of a node among the node itself, connections and readers. */
+package org.tallystick.node.room;

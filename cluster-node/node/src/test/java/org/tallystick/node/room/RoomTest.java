@@ -1,0 +1,138 @@
+package org.tallystick.node.room;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.tallystick.codecs.NodePrincipal;
+import org.tallystick.codecs.internal.ClientTerms;
+
+class RoomTest {
+    private static final int MIB = 1 << 20;
+    private static final RoomPlan CHART = new RoomPlan(512 * MIB, 3, 16 * MIB, MIB, 1024);
+    private static final long RELEASED_CLIENT =
+            RoomPlan.bufferLength(8 * MIB) + RoomPlan.bufferLength(RoomPlan.SHORT_TERM_LENGTH);
+
+    private final List<ConnectionQuota.Seat> open = new ArrayList<>();
+    private long freeMemory = 512 * MIB;
+    private long freeDisk = 1024 * MIB;
+    private Room room = roomOf(CHART);
+
+    private Room roomOf(RoomPlan plan) {
+        Room made = new Room(plan, () -> freeMemory, () -> freeDisk, line -> {});
+        made.connections().onCensus(new Census(0, Map.of(), Map.of("ALICE", false, "BOB", false, "operator", true)));
+        return made;
+    }
+
+    private String connect(String name, long bytes) {
+        ConnectionQuota.Seat seat =
+                new ConnectionQuota.Seat(open.size(), name.getBytes(StandardCharsets.US_ASCII), bytes);
+        String refusal = room.connections().refusal(seat, open);
+        if (refusal == null) {
+            open.add(seat);
+        }
+        return refusal;
+    }
+
+    private String connect(String name) {
+        int egress = room.egressTermLength(
+                MIB, open.stream().mapToLong(ConnectionQuota.Seat::bytes).sum());
+        return connect(name, RoomPlan.bufferLength(ClientTerms.INGRESS_LENGTH) + RoomPlan.bufferLength(egress));
+    }
+
+    private int fill(String name) {
+        int count = 0;
+        while (connect(name) == null) {
+            count++;
+        }
+        return count;
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 3, 5})
+    void shouldHoldTwoHundredClientsOfOneParticipantInTheSizeOfTheChart(int members) {
+        room = roomOf(new RoomPlan(512 * MIB, members, 16 * MIB, MIB, 1024));
+        for (int id = 0; id < members; id++) {
+            assertNull(connect(NodePrincipal.of(id), RoomPlan.ORDINARY_CONNECTION));
+        }
+        int count = fill("ALICE");
+        assertTrue(count >= 200, count + " connections");
+    }
+
+    @Test
+    void shouldKeepMemoryForOthersOperatorsAndNodes() {
+        fill("ALICE");
+        assertTrue(connect("ALICE").contains("shared memory, and the rest is kept for others"));
+        assertEquals(4, fill("nobody"));
+        assertEquals(0, fill("nobody else"));
+        assertNull(connect("BOB", RELEASED_CLIENT));
+        assertTrue(connect("BOB", RELEASED_CLIENT).contains("KiB are left"));
+        assertEquals(8, fill("operator"));
+        assertNull(connect(NodePrincipal.of(1)));
+    }
+
+    @Test
+    void shouldNotLetAnOperatorKeepTradersOut() {
+        fill("operator");
+        assertEquals(4, fill("ALICE"));
+    }
+
+    @Test
+    void shouldShareTheNumberOfConnections() {
+        room = roomOf(new RoomPlan(512 * MIB, 3, 16 * MIB, MIB, 108));
+        assertEquals(90, fill("ALICE"));
+        assertEquals(4, fill("BOB"));
+        assertEquals(14, fill("operator"));
+        assertTrue(connect("operator").contains("maxConnections"));
+        assertNull(connect(NodePrincipal.of(1)));
+    }
+
+    @Test
+    void shouldKeepClientsOutOfTheMemoryOfTheNode() {
+        room.files.add(BufferFiles.Place.ALLOCATED, true, CHART.capacity() - CHART.forNode());
+        assertEquals(BufferFiles.Place.DISK, room.files.placeFor(1 << 16, true));
+        assertEquals(BufferFiles.Place.ALLOCATED, room.files.placeFor(16 * MIB, false));
+        assertTrue(room.claimReplay("a:1"));
+
+        freeDisk = 100 * MIB;
+        assertFalse(room.claimReplay("a:1"));
+        assertNull(room.claimAnswer("a:1"));
+    }
+
+    @Test
+    void shouldFollowWhatOtherProcessesLeaveFree() {
+        freeMemory = 8L << 30;
+        assertEquals(BufferFiles.Place.SPARSE, room.files.placeFor(16 * MIB, false));
+        freeMemory = 100 * MIB;
+        assertEquals(BufferFiles.Place.ALLOCATED, room.files.placeFor(16 * MIB, false));
+        freeMemory = 50 * MIB;
+        assertEquals(BufferFiles.Place.DISK, room.files.placeFor(16 * MIB, false));
+    }
+
+    @Test
+    void shouldKeepClaimsForOtherSocketsAndHostsUntilTheyExpire() {
+        SourceQuota quota = new SourceQuota(100);
+        SourceQuota.Claim kept = quota.claim("a:0", 100, 1);
+        assertNull(quota.claim("a:0", 1, 1));
+        for (int port = 1; port <= SourceQuota.RESERVE; port++) {
+            assertNotNull(quota.claim("a:" + port, 1, 1));
+        }
+        assertNull(quota.claim("a:999", 1, 1));
+        assertNotNull(quota.claim("b:1", 1, 1));
+
+        quota.onSecond();
+        kept.renew();
+        quota.onSecond();
+        assertNull(quota.claim("a:0", 1, 1));
+        assertNotNull(quota.claim("a:999", 1, 1));
+    }
+}

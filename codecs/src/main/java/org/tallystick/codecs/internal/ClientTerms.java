@@ -1,0 +1,15 @@
+package org.tallystick.codecs.internal;
+
+/** What clients and nodes agree on about the term buffers that a connection takes in a node's shared memory. */
+public final class ClientTerms {
+    /**
+     * Term length of a client's commands, unless its channel states one. The flow-control window is half of it, which is
+     * as much as a busy node reads from its socket in one duty cycle.
+     */
+    public static final int INGRESS_LENGTH = 256 << 10;
+
+    /** Begins the text with which a node rejects a connection that does not fit. */
+    public static final String NO_ROOM = "the exchange has no room for this connection: ";
+
+    private ClientTerms() {}
+}
