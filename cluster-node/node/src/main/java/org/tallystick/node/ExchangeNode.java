@@ -154,10 +154,10 @@ public final class ExchangeNode implements Agent {
             ownAddress = isScratch
                     ? MachineCheck.checkWithoutDisk(config, Path.of(aeronFolder), null)
                     : MachineCheck.check(config, Path.of(aeronFolder), ownAddress);
+            gate.onRoom(MachineCheck.measureRoom(config, Path.of(aeronFolder), log::warn));
             if (!isScratch) {
                 new Membership(config).admit();
             }
-            gate.onRoom(MachineCheck.measureRoom(config, Path.of(aeronFolder), log::warn));
             launchMetrics();
             if (!config.isSharedMemoryAlone()) {
                 statusServer = StatusServer.launch(

@@ -266,7 +266,7 @@ class FullNodeTest {
                         .setting("termLength", "1m")
                         .setting("connectionTimeout", "60s"));
         cluster.process(0).launcher(List.of("sh", "-c", confine, "sh"));
-        cluster.process(0).jvmFlags("-Xmx2g", "-XX:TieredStopAtLevel=4");
+        cluster.process(0).jvmFlags("-Xmx2g");
         cluster.node(0).start();
         openMarket();
         List<TestClient> clients = new ArrayList<>();
