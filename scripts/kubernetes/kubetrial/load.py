@@ -16,6 +16,8 @@ from .names import NameServer
 from .system import in_background, require, wait_for
 
 PAUSE_SECONDS = 0.05
+# How long kube-proxy still sends connections to a pod that has left its Service.
+PROXY_LAG_SECONDS = 3
 
 
 class Load(ABC):
@@ -23,6 +25,7 @@ class Load(ABC):
         self.name = name
         self.participant = participant
         self.acknowledged: list[str] = []
+        self.failed_connections = 0
         self._times: list[float] = []
         self._symbols = symbols
         self._stopping = threading.Event()
@@ -102,7 +105,7 @@ class HttpLoad(Load):
             time.sleep(PAUSE_SECONDS)
 
     def _post(self, path: str, body: str) -> tuple[int, str]:
-        addresses = self._names.resolve(self._host)
+        addresses = self._names.resolve(self._host, PROXY_LAG_SECONDS)
         if not addresses:
             return 0, "no gateway is ready"
         connection = http.client.HTTPConnection(random.choice(addresses), 8080, timeout=1)
@@ -113,6 +116,7 @@ class HttpLoad(Load):
             response = connection.getresponse()
             return response.status, response.read().decode()
         except (OSError, http.client.HTTPException) as failure:
+            self.failed_connections += 1
             return 0, str(failure)
         finally:
             connection.close()

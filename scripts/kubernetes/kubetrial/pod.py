@@ -121,6 +121,8 @@ class Pod:
         deadline = time.monotonic() + self._pod["spec"]["terminationGracePeriodSeconds"]
         is_graceful = time.monotonic() < self._kill_at
         if is_graceful:
+            if "lifecycle" in container and sandbox.exit_code() is None:
+                call(*sandbox.enter(), *container["lifecycle"]["preStop"]["exec"]["command"])
             sandbox.signal(signal.SIGTERM)
         while sandbox.exit_code() is None and time.monotonic() < min(deadline, self._kill_at):
             time.sleep(0.05)

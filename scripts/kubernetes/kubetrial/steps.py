@@ -82,6 +82,9 @@ class Trial:
         return f"{sum(map(is_ready, self._release.pods()))} pods are ready, after {len(early)} restarts"
 
     def trade(self) -> None:
+        keys = json.loads(self._release.tally("keys", "list", "--json"))["keys"]
+        roles = {role for key in keys if key["client"] == "gateway" for role in key["roles"]}
+        require(roles == {"view", "trade", "risk"}, f"the gateways' key has {roles}")
         lines = [f"instrument add {symbol} --shard {shard}" for shard, symbol in enumerate(self._symbols)]
         for line in [*lines, "participant add ALICE", "participant add BOB"]:
             self._release.tally(*line.split())
@@ -92,6 +95,7 @@ class Trial:
 
     def call_as_stranger(self) -> str:
         enter = self._release.enter(self._release.start_client("stranger", {}))
+        wait_for("the gateway's name", lambda: self._kubelet.names.resolve(GATEWAY, names.CACHE_SECONDS))
         call(*enter, "bash", "-c", f"exec 3<>/dev/tcp/{GATEWAY}/8080", seconds=30)
         try:
             call(*enter, "tally", "instrument", "list", "--shard=0", "--timeout=3")
@@ -136,10 +140,13 @@ class Trial:
                 time.sleep(0.2)
 
         in_background(count)
+        failed = sum(load.failed_connections for load in self._loads)
         self._release.upgrade("--set=image.tag=next")
         wait_for("all old pods to go", lambda: old.isdisjoint(pod["metadata"]["uid"] for pod in self._release.pods()))
         is_rolling = False
         require(min(fewest) == 2, f"at one time, {min(fewest)} members were ready")
+        failed = sum(load.failed_connections for load in self._loads) - failed
+        require(failed == 0, f"{failed} connections to gateways failed")
         return "all pods are new; one member at a time"
 
     def evict(self) -> str:
