@@ -42,23 +42,36 @@ x-node-environment: &node-environment
   TALLYSTICK_WHEN_EMPTY: reseed
   PROBE_PORT: "9100"
 
+x-operator: &operator
+  <<: *process
+  environment:
+    TALLY_SHARD_FILE: /keys/shards.properties
+    TALLY_KEY: /keys/operator.key
+  depends_on: [node-0, node-1, node-2]
+  networks: [cluster]
+  volumes: ["keys:/keys:ro"]
+
 services:
-  # Makes the keys at the first start. All services share them, like the folder of `tally cluster start`.
+  # Makes the keys at the first start. The gateway's has a volume of its own, and the other services share the rest.
   keys:
     <<: *process
     build: .
     network_mode: none
-    volumes: ["keys:/keys"]
+    volumes: ["keys:/keys", "gateway-keys:/data"]
     entrypoint:
       - bash
       - -euc
       - |
         cd /keys
+        # An installation of 0.2.0 keeps the operator's key at its gateway, until you delete this copy.
+        [[ ! -f operator.key || -f /data/gateway.key || -f /data/shards.properties ]] || cp operator.key /data/gateway.key
+        [[ -f /data/gateway.key ]] || tally keys new /data/gateway.key
         [[ -f nodes.key ]] || tally keys new nodes.key
         [[ -f operator.key ]] || tally keys new operator.key
         public=$$(tally keys show operator.key | grep -oE '[0-9a-f]{64}')
         echo "bootstrapKey=$$public" >node.properties
         echo shard.0.members=node-0:20000,node-1:20000,node-2:20000 >shards.properties
+        cp shards.properties /data
 
   node-0:
     <<: *node
@@ -73,20 +86,53 @@ services:
     environment: {<<: *node-environment, TALLYSTICK_MEMBER_ID: "2"}
     volumes: ["node-2:/data", "keys:/keys:ro"]
 
+  # Sends the genesis, and registers the gateway's key for a participant that represents all traders.
+  setup:
+    <<: *operator
+    volumes: ["keys:/keys:ro", "gateway-keys:/data:ro"]
+    entrypoint:
+      - bash
+      - -euc
+      - |
+        if cmp -s /keys/operator.key /data/gateway.key; then
+          echo "The gateway still has the operator's key. See 'Replacing an admin key' in docs/deployment.md."
+          exit
+        fi
+        participants=$$(tally participant list --json --timeout=300)
+        [[ $$participants == *'"name":"GATEWAY","roles":["gateway","all-traders"]'* ]] ||
+          tally participant add GATEWAY --roles=gateway,all-traders
+        tally keys register /data/gateway.key --participant=GATEWAY --client=gateway --roles=view,trade,risk
+
+  # For `docker compose exec`, in which `tally` acts as the operator.
+  terminal:
+    <<: *operator
+    entrypoint: [sleep, infinity]
+    init: true
+    restart: unless-stopped
+
+  # A second gateway, for the operator's routes. It starts only when you name it.
+  admin:
+    <<: *operator
+    profiles: [admin]
+    command: ["gateway", "--data=/data/gateway", "--listen=0.0.0.0:8081", "--allow-plain-http", "--url=http://127.0.0.1:8081"]
+    networks: [cluster, default]
+    ports: ["127.0.0.1:8081:8081"]
+
   gateway:
     <<: *process
     command: ["gateway", "--data=/data/gateway", "--listen=0.0.0.0:8080", "--allow-plain-http", "--url=http://localhost:8080", "--metrics=0.0.0.0:9100", "--open-network"]
     environment:
       TALLY_SHARD_FILE: /keys/shards.properties
-      TALLY_KEY: /keys/operator.key
+      TALLY_KEY: /keys/gateway.key
       PROBE_PORT: "8080"
-    depends_on: [node-0, node-1, node-2]
+    depends_on:
+      setup: {condition: service_completed_successfully}
     restart: unless-stopped
     stop_grace_period: 30s
     healthcheck: *ready
     networks: [cluster, default]
     ports: ["127.0.0.1:8080:8080"]
-    volumes: ["gateway:/data", "keys:/keys:ro"]
+    volumes: ["gateway:/data", "gateway-keys:/keys:ro"]
 
 networks:
   # The members' ports check neither key nor sender.
@@ -98,3 +144,4 @@ volumes:
   node-1:
   node-2:
   gateway:
+  gateway-keys:

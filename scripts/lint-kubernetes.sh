@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Checks the Helm chart, the alert rules and the Compose file. It leaves their `tally` commands in
-# target/kubernetes/commands.jsonl, which DocumentedCommandsTest parses.
+# target/kubernetes/commands.jsonl, which HelmChartTest parses.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 
@@ -49,18 +49,53 @@ has 1 'args: \["shards","relay"' all
 has 2 'snapshotLogLength=268435456$' all
 has 0 'helm.sh/hook' all
 has 1 '^kind: Deployment' least
+has 2 'preStop: .*sleep, "10"' default
+has 1 'terminationGracePeriodSeconds: 70' all
+has 0 externalTrafficPolicy default
+has 1 'externalTrafficPolicy: Local' all
+has 1 '"--restored-at=2026-03-01T09:30:00Z"' all
+has 2 'ephemeral-storage: ' default
+has 1 'minReadySeconds: 45' default
+has 1 '- register-gateway$' default
+has 0 'roles=.*\(admin\|money\)' default
 
+render explicit --set fix.service.type=LoadBalancer,fix.allowPlain=true,node.heap=16g,node.resources.limits.memory=20G \
+    --set 'gateway.service.type=NodePort,gateway.url=https://example.com,gateway.trustedProxies={10.0.0.1}' \
+    --set gateway.resources.limits.ephemeral-storage=1Gi --set-json 'setup.gatewayRoles=[]'
+has 1 'ephemeral-storage: ' explicit
+has 0 'register-gateway\|--client=gateway' explicit
+
+# `helm upgrade --reuse-values` puts the installed release's defaults in place of the chart's.
+rm -rf "$out/reused"
+cp -r "$chart" "$out/reused"
+git show "708ced8:$chart/values.yaml" >"$out/reused/values.yaml"
+chart=$out/reused render reused
+has 1 '"--participant=OPERATOR","--client=gateway","--roles=admin,view,trade,risk,market,money"' reused
+has 0 register-gateway reused
+has 2 'preStop: .*sleep, "10"' reused
+
+for name in gateway fix; do
+    refuses "$name.allowPlain" ex "$chart" "${key[@]}" --set "$name.service.type=LoadBalancer"
+    refuses "$name.allowPlain" ex "$chart" "${key[@]}" --set "$name.service.type=NodePort"
+done
+for name in node gateway fix feed backup seal relay; do
+    refuses "$name.resources.limits.memory" ex "$chart" "${key[@]}" --set "shards=2,$name.heap=16g"
+done
 refuses keys.bootstrap ex "$chart"
 refuses "release's name" 1ex "$chart" "${key[@]}"
 for value in shard=2 shards=0 node.replica=3 node.replicas=2 node.heap=4GB node.storage.size=much \
     node.resources.limits.cpu=2 node.settings.whenEmpty=start node.settings.threading=fast gateway.url=example.com \
-    backup.retention=long; do
+    backup.retention=long node.heap=6000m node.resources.limits.memory=4.2Gi node.resources.limits.memory=4000000000 \
+    fix.service.externalTrafficPolicy=Local gateway.restoredAt=yesterday setup.gatewayParticipant=OPERATOR; do
     name=${value%%=*}
     refuses "${name##*.}" ex "$chart" "${key[@]}" --set "$value"
 done
 
 promtool check rules --lint-fatal "$chart/files/alerts.yaml"
 promtool test rules scripts/kubernetes/alerts-test.yaml
-docker-compose --file compose.yaml config --quiet
+docker-compose --file compose.yaml --profile admin config --quiet
+docker-compose --file compose.yaml config | sed -n '/^  gateway:/,/^  [a-z]/p' >"$out/compose-gateway.yaml"
+has 1 'TALLY_KEY: /keys/gateway.key' compose-gateway
+has 0 'source: keys$' compose-gateway
 
 sed -n 's/^ *\(args\|command\): \(\[".*\]\)$/\2/p' "$out"/{default,all,least}.yaml compose.yaml | sort -u >"$out/commands.jsonl"

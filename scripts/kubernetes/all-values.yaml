@@ -14,8 +14,10 @@ gateway:
   url: https://trade.example.com
   tlsSecret: tls
   trustedProxies: [10.0.0.0/8]
+  restoredAt: "2026-03-01T09:30:00Z"
+  drainSeconds: 40
   extraArgs: [--keep-history=30d]
-  service: {type: LoadBalancer, annotations: {example.com/internal: "true"}}
+  service: {type: LoadBalancer, externalTrafficPolicy: Local, annotations: {example.com/internal: "true"}}
 fix: {tlsSecret: tls}
 feed: {keep: 30d}
 backup: {retention: 50G}

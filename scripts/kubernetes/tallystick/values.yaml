@@ -19,13 +19,16 @@ keys:
   # The Secret with operator.key, for `setup` and `terminal`. Empty for RELEASE-operator.
   operatorSecret: ""
 
-# A Job for each shard. It sends the genesis, and registers the processes' keys for the operator.
+# A Job for each shard. It sends the genesis, and registers the processes' keys.
 setup:
   enabled: true
   # Capacity limits for `tally cluster genesis`, such as `maxInstruments: 5000`. The first installation fixes them.
   limits: {}
-  # With admin, the gateways can act for every participant. Leave it empty to register gateway.key yourself.
-  gatewayRoles: [admin, view, trade, risk, market, money]
+  # A new gateway.key gets view, trade and risk, for this participant, which represents all traders. A registered key stays as it is.
+  gatewayParticipant: GATEWAY
+  # A list registers gateway.key for the operator instead, such as [admin, view, trade, risk, market, money].
+  # With [], you register it yourself.
+  gatewayRoles: null
 
 # A pod for `kubectl exec`, in which `tally` acts as the operator.
 terminal:
@@ -53,8 +56,9 @@ node:
   storage: {size: 100Gi, className: ""}
   # `required` gives each member of a shard a machine of its own. `preferred` lets them share one.
   antiAffinity: required
-  # How long a new node must be ready before an update stops the next.
-  minReadySeconds: 10
+  # How long a new node must be ready before an update stops the next. Keep it above the time for which
+  # the cluster caches DNS answers, usually 30 s, so that all members and clients know its new address.
+  minReadySeconds: 45
   terminationGracePeriodSeconds: 60
   nodeSelector: {}
   tolerations: []
@@ -69,21 +73,31 @@ gateway:
   url: ""
   # A Secret with `keystore.p12` and `password`. Without it, put a proxy with TLS in front.
   tlsSecret: ""
+  # Allows a LoadBalancer or NodePort without tlsSecret. So does an https `url` with trustedProxies.
+  allowPlain: false
   trustedProxies: []
+  # The time of the last restore from a backup, such as "2026-03-01T09:30:00Z". Keep it set: a new pod cannot know it otherwise.
+  restoredAt: ""
+  # How long a stopping pod keeps serving, while load balancers remove it.
+  drainSeconds: 10
   extraArgs: []
-  service: {type: ClusterIP, annotations: {}}
+  # With a LoadBalancer or NodePort, the policy Local keeps the users' addresses. Empty means Cluster.
+  service: {type: ClusterIP, annotations: {}, externalTrafficPolicy: ""}
+  # Unless you set ephemeral-storage here, the history database requests 5Gi, and is limited to 100Gi.
   resources:
     requests: {cpu: 500m, memory: 2Gi}
     limits: {memory: 2Gi}
 
-# FIX gateways for each shard.
+# FIX gateways for each shard. The values mean the same as above.
 fix:
   enabled: true
   replicas: 2
   heap: 1g
   tlsSecret: ""
+  allowPlain: false
+  drainSeconds: 10
   extraArgs: []
-  service: {type: ClusterIP, annotations: {}}
+  service: {type: ClusterIP, annotations: {}, externalTrafficPolicy: ""}
   resources:
     requests: {cpu: 500m, memory: 1536Mi}
     limits: {memory: 1536Mi}
@@ -137,7 +151,7 @@ networkPolicy:
   enabled: true
   # Who reaches order entry, archive and feed, beside pods of this namespace with the label tallystick.org/client=RELEASE.
   clients: []
-  # Who reaches the HTTP and FIX gateways. Empty keeps them for everybody.
+  # Who reaches the HTTP and FIX gateways. Empty for everybody.
   users: []
   # Who reads the metrics.
   monitoring:

@@ -1,6 +1,7 @@
 {{/*
 A "part" is a dict: `root` is the chart's context, `component` the kind of process, and `shard` and `index` are
 present where it has them.
+`helm upgrade --reuse-values` ignores this values.yaml, so a template must also work without a value that 0.2.0 lacks.
 */}}
 
 {{- define "tallystick.name" -}}
@@ -139,6 +140,12 @@ metadata:
   {{- end }}
 spec:
   type: {{ .service.type }}
+  {{- with .service.externalTrafficPolicy }}
+  {{- if eq $.service.type "ClusterIP" }}
+  {{- fail (printf "%s.service.externalTrafficPolicy needs the type LoadBalancer or NodePort" $.component) }}
+  {{- end }}
+  externalTrafficPolicy: {{ . }}
+  {{- end }}
   selector:
     {{- include "tallystick.selector" . | nindent 4 }}
   ports:

@@ -100,6 +100,19 @@ volumeMounts:
   - {name: shm, mountPath: /dev/shm}
 {{- end }}
 
+{{/*
+The start of a gateway's containers. A Service loses a pod at the same time as the pod is told to stop, so connections
+still arrive for a while. The hook's own `sleep` action would need Kubernetes 1.30.
+*/}}
+{{- define "tallystick.drainedContainer" -}}
+{{- $seconds := dig "drainSeconds" 10 .values | int -}}
+terminationGracePeriodSeconds: {{ add $seconds 30 }}
+containers:
+  - {{ include "tallystick.container" . | indent 4 | trim }}
+    lifecycle:
+      preStop: {exec: {command: [sleep, {{ quote $seconds }}]}}
+{{- end }}
+
 {{/* Probes on the port with the name `port`. `isTls` is optional. */}}
 {{- define "tallystick.probes" -}}
 {{- $where := printf "port: %s, scheme: %s" .port (empty .isTls | ternary "HTTP" "HTTPS") -}}

@@ -9,8 +9,7 @@
 ---
 {{ include "tallystick.deployment" $part }}
       {{- include "tallystick.antiAffinity" $part | nindent 6 }}
-      containers:
-        - {{ include "tallystick.container" $part | indent 10 | trim }}
+      {{- include "tallystick.drainedContainer" $part | nindent 6 }}
           ports:
             - {name: fix, containerPort: 9878}
             - {name: metrics, containerPort: 9100}

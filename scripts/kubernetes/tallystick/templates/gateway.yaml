@@ -1,5 +1,9 @@
 {{- if .Values.gateway.enabled }}
-{{- $values := .Values.gateway }}
+{{- $values := deepCopy .Values.gateway }}
+{{- /* In values.yaml, one of these could contradict the other as a user has set it. */}}
+{{- if not (contains "ephemeral-storage" (toJson $values.resources)) }}
+{{- $_ := merge $values.resources (dict "requests" (dict "ephemeral-storage" "5Gi") "limits" (dict "ephemeral-storage" "100Gi")) }}
+{{- end }}
 {{- $part := dict "root" $ "component" "gateway" "values" $values "keys" (list "gateway.key" "cookie.secret") }}
 {{- $url := printf "%s://%s:8080" (empty $values.tlsSecret | ternary "http" "https") (include "tallystick.host" $part) }}
 {{- $args := list "gateway" "--shard-file=/etc/tallystick/shards.properties" "--key=/keys/gateway.key" }}
@@ -10,11 +14,13 @@
 {{- range $values.trustedProxies }}
 {{- $args = append $args (printf "--trusted-proxy=%s" .) }}
 {{- end }}
+{{- with $values.restoredAt }}
+{{- $args = append $args (printf "--restored-at=%s" .) }}
+{{- end }}
 {{- $_ := set $part "args" $args }}
 {{ include "tallystick.deployment" $part }}
       {{- include "tallystick.antiAffinity" $part | nindent 6 }}
-      containers:
-        - {{ include "tallystick.container" $part | indent 10 | trim }}
+      {{- include "tallystick.drainedContainer" $part | nindent 6 }}
           ports:
             - {name: web, containerPort: 8080}
             - {name: metrics, containerPort: 9100}

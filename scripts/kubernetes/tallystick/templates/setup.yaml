@@ -5,7 +5,8 @@ Each step is safe to repeat. The first sends the genesis, with the shard's numbe
 {{- define "tallystick.setupPod" -}}
 {{- $values := .root.Values }}
 {{- $roles := dict "reader" "view" }}
-{{- if and $values.setup.gatewayRoles (or $values.gateway.enabled $values.fix.enabled) }}
+{{- $hasGateways := or $values.gateway.enabled $values.fix.enabled }}
+{{- if and $hasGateways $values.setup.gatewayRoles }}
 {{- $_ := set $roles "gateway" (join "," $values.setup.gatewayRoles) }}
 {{- end }}
 {{- if and $values.backup.enabled $values.backup.retention }}{{ $_ := set $roles "purge" "admin,view" }}{{ end }}
@@ -26,10 +27,26 @@ Each step is safe to repeat. The first sends the genesis, with the shard's numbe
     {{- $args := list "keys" "register" (printf "/keys/%s.key" $client) "--participant=OPERATOR" (printf "--client=%s" $client) (printf "--roles=%s" $role) }}
     - {{ include "tallystick.container" (set (set $step "container" $client) "args" (concat $args $where)) | indent 6 | trim }}
     {{- end }}
+    {{- if and $hasGateways (not (kindIs "slice" $values.setup.gatewayRoles)) }}
+    {{- $keys = append $keys "gateway.key" }}
+    {{- $env := list (dict "name" "TALLY_SHARD_FILE" "value" "/etc/shards/shards.properties") (dict "name" "TALLY_KEY" "value" "/keys/operator.key") }}
+    - {{ include "tallystick.container" (dict "root" .root "values" $step.values "container" "gateway" "env" $env) | indent 6 | trim }}
+        - {name: shards, mountPath: /etc/shards, readOnly: true}
+      command:
+        - bash
+        - -c
+        - |
+          {{- .root.Files.Get "files/register-gateway.sh" | trim | nindent 10 }}
+        - register-gateway
+        - /keys/gateway.key
+        - {{ $values.setup.gatewayParticipant | default "GATEWAY" | quote }}
+        - {{ quote .shard }}
+    {{- end }}
   containers:
     - {{ include "tallystick.container" (set (set $step "container" "list") "args" (concat (list "keys" "list") $where)) | indent 6 | trim }}
   volumes:
     {{- include "tallystick.volumes" (dict "root" .root "shard" .shard "keys" $keys "isOperator" true) | nindent 4 }}
+    - {name: shards, configMap: {name: {{ include "tallystick.name" (dict "root" .root "component" "configuration") }}}}
     - {name: data, emptyDir: {}}
 {{- end }}
 
