@@ -141,6 +141,15 @@ groups:
       - alert: TallystickBoundNear
         expr: |-
           tallystick_bound_orders_ratio > 0.8
+          or tallystick_bound_instruments_ratio > 0.8
+          or tallystick_bound_participants_ratio > 0.8
+          or tallystick_bound_accounts_ratio > 0.8
+          or tallystick_bound_balances_ratio > 0.8
+          or tallystick_bound_positions_ratio > 0.8
+          or tallystick_bound_keys_ratio > 0.8
+          or tallystick_bound_tokens_ratio > 0.8
+          or tallystick_bound_risk_limits_ratio > 0.8
+          or tallystick_bound_ids_ratio > 0.8
           or tallystick_bound_sessions_ratio > 0.8
           or tallystick_bound_connections_ratio > 0.8
           or tallystick_bound_alerts_ratio > 0.8
@@ -149,7 +158,7 @@ groups:
           or tallystick_bound_auction_orders_ratio > 0.8
         for: 1m
         labels: {severity: warning}
-        annotations: {summary: "A capacity limit is {{ $value | humanizePercentage }} used. From 90 % on, large participants are rejected."}
+        annotations: {summary: "A capacity limit is {{ $value | humanizePercentage }} used; 'tally cluster status' names it. From 90 % on, large participants are rejected. See 'tally capacity set'."}
       - alert: TallystickBoundReached
         expr: |-
           max by (namespace, exchange, shard) (

@@ -39,6 +39,7 @@ import org.tallystick.terminal.order.AlertCommand;
 import org.tallystick.terminal.order.OrderCommand;
 import org.tallystick.terminal.reference.AccountCommand;
 import org.tallystick.terminal.reference.CalendarCommand;
+import org.tallystick.terminal.reference.CapacityCommand;
 import org.tallystick.terminal.reference.DictionaryCommand;
 import org.tallystick.terminal.reference.InstrumentCommand;
 import org.tallystick.terminal.reference.ParticipantCommand;
@@ -69,6 +70,7 @@ import picocli.CommandLine.TypeConversionException;
             BenchCommand.class,
             BookCommand.class,
             CalendarCommand.class,
+            CapacityCommand.class,
             ClusterCommand.class,
             DemoCommand.class,
             FeedProcessCommand.class,

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,7 +13,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
+import java.util.StringJoiner;
 import java.util.function.ToLongFunction;
 import org.tallystick.archive.internal.TextTable;
 import org.tallystick.archive.source.MemberArchives;
@@ -145,6 +148,12 @@ final class ClusterViewCommands {
                 out.println(json(status, feed).toPrettyString());
             } else {
                 ClusterTable.lines(status).forEach(out::println);
+                status.nodes().stream()
+                        .filter(node -> node.isLeading() && node.market().rulesVersion() > 0)
+                        .map(node -> node.market().capacityUsed())
+                        .filter(used -> !used.isEmpty())
+                        .limit(1)
+                        .forEach(used -> out.println(capacity(used)));
                 if (feed != null) {
                     out.println("feed: " + state(feed)
                             + feed.pid()
@@ -154,6 +163,17 @@ final class ClusterViewCommands {
                 }
             }
             out.flush();
+        }
+
+        private static String capacity(Map<String, Long> used) {
+            StringJoiner line = new StringJoiner(", ", "capacity used: ", "; others under 1 %")
+                    .setEmptyValue("capacity used: under 1 % of each limit");
+            used.forEach((limit, share) -> {
+                if (share >= 100) {
+                    line.add(limit.replace('_', ' ') + " " + share / 100 + " %");
+                }
+            });
+            return line.toString();
         }
 
         private static String state(LocalFeed feed) {
@@ -392,6 +412,10 @@ final class ClusterViewCommands {
                 }
                 putNumber(each, "rulesVersion", node.market().rulesVersion());
                 putNumber(each, "knownRulesVersion", node.market().knownRulesVersion());
+                node.market()
+                        .capacityUsed()
+                        .forEach((limit, used) ->
+                                each.withObjectProperty("capacityUsed").put(limit, BigDecimal.valueOf(used, 4)));
                 if (node.warning() != null) {
                     each.put("warning", node.warning());
                 }

@@ -47,7 +47,7 @@ import picocli.CommandLine.Spec;
         abbreviateSynopsis = true,
         description = {
             "Sets the capacity limits of an empty exchange.",
-            "They are permanent. Run it before you add anything, register a key or start a gateway: those set the",
+            "'capacity set' changes them later. Run it before you add anything, register a key or start a gateway: those set the",
             "defaults. It first checks that every node of every shard has enough memory. If the exchange already has",
             "limits, it prints them, or fails if they differ from those that you give."
         },
@@ -219,7 +219,7 @@ final class GenesisCommand extends TallyCommand {
             }
         }
         if (!others.isEmpty()) {
-            throw new IllegalStateException("the exchange already has other limits, which cannot be changed: "
+            throw new IllegalStateException("the exchange already has other limits (see 'tally capacity set'): "
                     + String.join("; ", others) + " (GENESIS_EXISTS)");
         }
     }

@@ -138,9 +138,10 @@ public final class OperatorRequest {
     private void checkWithBound(ReasonFacts facts, RequestOutcome answer, String lead) {
         long units = answer.badFieldBound();
         String bound = null;
-        if (units != OperatorCommand.ABSENT && answer.badField().endsWith("Ppm")) {
+        if (units != OperatorCommand.ABSENT
+                && (answer.badField().endsWith("Ppm") || asset == null && instrument == null)) {
             facts.with("event.badFieldBound", units);
-        } else if (units != OperatorCommand.ABSENT && (asset != null || instrument != null)) {
+        } else if (units != OperatorCommand.ABSENT) {
             bound = asset == null
                     ? instrument.priceText(units)
                     : asset.amount(units).toPlainString();
@@ -178,7 +179,7 @@ public final class OperatorRequest {
         String message = definition.message().name();
         String cause = facts.with("field", field)
                 .sentence(Reasons.has(message, reason.name()) ? message : "CommandRejected", reason);
-        String hint = blamed.filter(each -> reason == RejectReason.BAD_VALUE)
+        String hint = blamed.filter(each -> reason == RejectReason.BAD_VALUE && !Reasons.has(message, reason.name()))
                 .map(each -> " " + each.description() + ".")
                 .orElse(field == null || cause.contains(field) ? "" : " Field: " + field + ".");
         throw new CommandFailure(reason, lead + " " + cause + hint);

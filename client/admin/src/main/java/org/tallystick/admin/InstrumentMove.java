@@ -92,9 +92,13 @@ public final class InstrumentMove {
             throw new ShardException(
                     RejectReason.UNKNOWN_INSTRUMENT.name(), "No shard has the instrument '" + symbol + "'.");
         }
-        if (holders.size() > 1 || holders.contains(target)) {
+        if (holders.equals(List.of(target))) {
+            Tradable there = shards.get(target).instruments().get(symbol);
+            return new Moved(there.id(), List.of(symbol + " was already there. Its phase is " + there.phase() + "."));
+        }
+        if (holders.size() > 1) {
             throw new ShardException(
-                    RejectReason.DUPLICATE_ID.name(), symbol + " is already on " + ShardResults.named(holders) + ".");
+                    RejectReason.DUPLICATE_ID.name(), symbol + " is on " + ShardResults.named(holders) + ".");
         }
         int source = holders.get(0);
         if (!Stream.of(source, target)

@@ -158,11 +158,16 @@ public final class ShardAdmin implements AutoCloseable {
         return new ShardRules.Placement(place.shard(), added.id(), place.reason());
     }
 
+    /** The names of a kind on each shard, valid until the next call. Throws a {@link ShardException} if one cannot be read. */
+    public Map<Integer, NameDirectory> directories(Kind kind) {
+        ShardResults<NameDirectory> known = read(kind);
+        known.orThrow();
+        return known.done();
+    }
+
     /** Moves an instrument, as {@link InstrumentMove} does. The final price may be {@link OperatorCommand#ABSENT}. */
     public InstrumentMove.Moved moveInstrument(String symbol, int toShard, long finalPrice) {
-        ShardResults<NameDirectory> known = read(Kind.INSTRUMENT);
-        known.orThrow();
-        return new InstrumentMove(known.done(), shard -> writer -> send(shard, writer), symbol, toShard)
+        return new InstrumentMove(directories(Kind.INSTRUMENT), shard -> writer -> send(shard, writer), symbol, toShard)
                 .run(any -> finalPrice);
     }
 
@@ -181,10 +186,9 @@ public final class ShardAdmin implements AutoCloseable {
     }
 
     private ShardResults<RequestOutcome> closeOnAll(String participant, String account) {
-        ShardResults<NameDirectory> known = read(Kind.ACCOUNT);
-        known.orThrow();
+
         Map<Integer, OperatorCommand> closures = new TreeMap<>();
-        known.done().forEach((shard, names) -> {
+        directories(Kind.ACCOUNT).forEach((shard, names) -> {
             Participant owner = names.participants().get(participant);
             if (owner != null
                     && (account == null || names.accountsOf(owner.id()).containsKey(account))) {

@@ -130,8 +130,7 @@ public final class ShardDifferences {
                     numbers,
                     "the symbol " + symbol + " is on " + ShardResults.named(numbers),
                     "tally instrument halt " + quoted(symbol) + " --shard " + last,
-                    "An instrument cannot be removed, so this stays. Halt one, and reach the"
-                            + " other with --shard, or add a new symbol."));
+                    "Then rename or delist one of them, with --shard."));
         }
     }
 
@@ -159,8 +158,9 @@ public final class ShardDifferences {
                     versions,
                     null,
                     (areEqual ? "Its number is taken there. " : "")
-                            + "Numbers and terms cannot be changed: add it on all shards under a new name,"
-                            + " and stop using this one.");
+                            + (kind == Definition.Kind.ASSET
+                                    ? "An asset cannot be changed: add it on all shards under a new name, and stop using this one."
+                                    : "An id cannot be changed: close it, and add it again. For roles and lists, see 'tally participant roles', 'represent' and 'unrepresent'."));
         }
     }
 

@@ -8,6 +8,7 @@ import org.tallystick.codecs.entry.MemoryStatementDecoder;
 import org.tallystick.codecs.types.CapacityKind;
 import org.tallystick.codecs.types.ClockMode;
 import org.tallystick.codecs.types.RejectReason;
+import org.tallystick.engine.block.Blocks;
 import org.tallystick.engine.market.Instrument;
 import org.tallystick.engine.market.ListedInstruments;
 import org.tallystick.engine.request.NewOrder;
@@ -19,7 +20,7 @@ import org.tallystick.engine.session.NodeMemory;
  * The usage of the capacity limits, and whether one can change. The nodes state in the log what their heaps hold, so that no
  * result depends on a node's settings or on {@link MemoryNeed}.
  */
-public record Capacities(TradingVenue venue, Connections connections) {
+public record Capacities(TradingVenue venue, Connections connections, Blocks blocks) {
     private static final String VALUE = "capacity";
 
     /** The member whose heap holds the lowest value of a limit. The value is absent if that member has not stated it. */
@@ -52,6 +53,11 @@ public record Capacities(TradingVenue venue, Connections connections) {
     }
 
     public Tightest tightest(CapacityKind kind) {
+        // A flow gives the same events on any machine. An embedded exchange has no member that reports.
+        if (venue.genesis().clockMode() == ClockMode.FLOW
+                || blocks.judgedBlock() == 0 && connections.clientCount() == connections.count()) {
+            return new Tightest(0, Genesis.ceiling(kind));
+        }
         List<NodeMemory> stated = connections.memories();
         int members = stated.isEmpty() ? 1 : stated.get(stated.size() - 1).memberCount();
         Tightest tightest = new Tightest(0, Long.MAX_VALUE);
@@ -79,8 +85,7 @@ public record Capacities(TradingVenue venue, Connections connections) {
                     "ringBytesTotal",
                     venue.sessions().budget().committed(value));
         }
-        // A flow gives the same events on any machine, also without nodes.
-        return genesis.clockMode() == ClockMode.FLOW ? null : checkMemory(tightest(kind), value);
+        return checkMemory(tightest(kind), value);
     }
 
     private static Problem checkMemory(Tightest tightest, long value) {

@@ -48,12 +48,16 @@ final class ChangeCommands {
 
     /** The resizer puts other capacity limits in force. */
     ChangeCommands(
-            TradingVenue venue, KeyCommands keys, EventSink events, LongSupplier logTimeNs, Consumer<Genesis> resizer) {
-        this.venue = venue;
+            Capacities capacities,
+            KeyCommands keys,
+            EventSink events,
+            LongSupplier logTimeNs,
+            Consumer<Genesis> resizer) {
+        this.capacities = capacities;
         this.events = events;
         this.logTimeNs = logTimeNs;
         this.resizer = resizer;
-        capacities = new Capacities(venue, keys.connections());
+        venue = capacities.venue();
         customers = new CustomerChanges(venue, new AccessChanges(keys), events);
     }
 

@@ -1,6 +1,7 @@
 package org.tallystick.engine;
 
 import org.agrona.DirectBuffer;
+import org.tallystick.engine.session.Participant;
 import org.tallystick.engine.session.RegisteredKey;
 
 /** Takes what the engine says to connections; nothing in the engine depends on whether it arrives. */
@@ -23,8 +24,8 @@ public interface EgressSink {
     /** A key is no longer in the state. */
     default void onKeyForgotten(RegisteredKey key) {}
 
-    /** A participant was closed, so its name has no keys any more. */
-    default void onClosed(String participant) {}
+    /** A participant was closed. */
+    default void onClosed(Participant participant) {}
 
     /** The genesis was applied or restored, or its rules or a capacity limit changed. */
     default void onRules(Genesis genesis) {}

@@ -362,7 +362,7 @@ public final class ExchangeEngine {
         } else if (reason == RejectReason.NONE && validator.templateId() == BlockHashDecoder.TEMPLATE_ID) {
             reason = cluster.reportBlockHash(connectionId, validator, buffer, offset, blocks);
         } else if (reason == RejectReason.NONE && validator.templateId() == MemoryStatementDecoder.TEMPLATE_ID) {
-            reason = new Capacities(venue, connections)
+            reason = new Capacities(venue, connections, blocks)
                     .state(
                             connectionId,
                             new MemoryStatementDecoder()
@@ -440,8 +440,12 @@ public final class ExchangeEngine {
         sessionCommands = new SessionCommands(venue.sessions());
         LongSupplier logTimeNs = () -> transaction.logTimeNs;
         admin = new AdminCommands(this, venue, keys, events, logTimeNs);
-        ChangeCommands changes =
-                new ChangeCommands(venue, keys, events, logTimeNs, limits -> serve(venue.resize(limits, orders)));
+        ChangeCommands changes = new ChangeCommands(
+                new Capacities(venue, connections, blocks),
+                keys,
+                events,
+                logTimeNs,
+                limits -> serve(venue.resize(limits, orders)));
         dispatcher = new CommandDispatcher(venue, admin, changes, new ListPages(this, events), events);
         keyed = new KeyedCommands(venue, dispatcher, events);
         rowCommands = new RowCommands(venue, events, egress);

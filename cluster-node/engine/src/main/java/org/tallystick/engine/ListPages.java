@@ -132,7 +132,8 @@ final class ListPages implements LedgerLists.Page {
                     case SESSION_ORDERS -> listIds(session.id(), session.id());
                     case PARTICIPANT_ORDERS, SESSIONS -> listSessions();
                     case ALERTS -> listAlerts();
-                    case CAPACITY -> controls.listCapacities(new Capacities(venue, engine.connections()));
+                    case CAPACITY ->
+                        controls.listCapacities(new Capacities(venue, engine.connections(), engine.blocks()));
                     case DIRECTORY ->
                         controls.listDirectory(
                                 venue, own().has(SEES_ALL | Participant.ALL_TRADERS | Participant.SIGNUP));

@@ -137,6 +137,7 @@ final class EngineFixture {
     CancelOnDisconnect cancelOnDisconnect = CancelOnDisconnect.NEVER;
 
     long cancelWindowNs;
+    long tokenCreatedNs = 1;
 
     EngineFixture(ClockMode clockMode) {
         this.clockMode = clockMode;
@@ -434,7 +435,7 @@ final class EngineFixture {
         fill(message.header());
         KeyRole.encode(
                 roles,
-                message.created(1)
+                message.created(tokenCreatedNs)
                         .participant(participant)
                         .sha256(sha256)
                         .label("a bot")

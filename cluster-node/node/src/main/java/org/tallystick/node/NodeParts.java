@@ -17,6 +17,7 @@ import org.agrona.ErrorHandler;
 import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.AgentInvoker;
 import org.agrona.concurrent.AgentTerminationException;
+import org.agrona.concurrent.UnsafeBuffer;
 import org.tallystick.codecs.NodePrincipal;
 import org.tallystick.engine.ExchangeEngine;
 import org.tallystick.node.access.ArchiveGuard;
@@ -31,6 +32,7 @@ import org.tallystick.node.driver.DatagramWait;
 import org.tallystick.node.driver.DriverRounds;
 import org.tallystick.node.driver.LastDatagrams;
 import org.tallystick.node.log.NodeLog;
+import org.tallystick.node.memory.MemoryReporter;
 import org.tallystick.node.service.ExchangeService;
 import org.tallystick.node.storage.LostLog;
 import org.tallystick.node.storage.UnforcedEvents;
@@ -82,6 +84,7 @@ final class NodeParts {
 
     private OwnConnection ownConnection;
     private BlockReporter blocks;
+    private MemoryReporter memory;
     private RulesStatement rules;
 
     NodeParts(
@@ -186,6 +189,8 @@ final class NodeParts {
     private void launchOwnConnections(NodeContexts contexts) {
         if (!config.isSharedMemoryAlone() && otherService == null) {
             ownConnection = connect(contexts, NodePrincipal.of(config.memberId()));
+            memory = new MemoryReporter(
+                    node.memory().limits(), config.memberId(), config.members().size());
             blocks = new BlockReporter(
                     ownConnection, config.memberId(), config.members().size());
             dutyCycle.add(OWN_CONNECTION, 1, this::pollOwnConnection);
@@ -284,14 +289,20 @@ final class NodeParts {
     /** Its client of the media driver ends unless it is driven, also while a long start reads a snapshot. */
     private int pollOwnConnection() {
         return node.isStarted()
-                ? ownConnection.poll(System.nanoTime()) + (node.isReady() ? blocks.poll() : 0)
+                ? ownConnection.poll(System.nanoTime()) + (node.isReady() ? blocks.poll() + stateMemory() : 0)
                 : ownConnection.keepClient();
+    }
+
+    private int stateMemory() {
+        UnsafeBuffer statement = memory.take();
+        return statement != null && ownConnection.offer(statement, statement.capacity()) ? 1 : 0;
     }
 
     private void afterTimer(ExchangeEngine engine) {
         rules.onTimer(engine);
         if (blocks != null) {
             blocks.onTimer(engine);
+            memory.onTimer(engine);
         }
     }
 

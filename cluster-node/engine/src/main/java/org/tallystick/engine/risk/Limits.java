@@ -63,6 +63,11 @@ public final class Limits implements OrderCheck {
         owners = accounts;
     }
 
+    /** Combinations of owner and instrument that have limits. */
+    public int count() {
+        return table.count();
+    }
+
     public boolean isEmpty() {
         return isEmpty;
     }

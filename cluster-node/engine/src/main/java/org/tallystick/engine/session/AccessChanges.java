@@ -89,7 +89,7 @@ public final class AccessChanges {
             }
         }
         participants.remove(closed);
-        keys.egress().onClosed(closed.name());
+        keys.egress().onClosed(closed);
         events.participantClosed(closed);
     }
 

@@ -16,9 +16,14 @@ public final class KeyRing {
     private final Object2IntHashMap<String> idByPublicKey = new Object2IntHashMap<>(0);
     private final Object2IntHashMap<String> countByOwner = new Object2IntHashMap<>(0);
     private int lastId;
+    private int live;
 
     public int count() {
         return inOrder.size();
+    }
+
+    public int live() {
+        return live;
     }
 
     public RegisteredKey get(int id) {
@@ -88,6 +93,7 @@ public final class KeyRing {
     }
 
     private void count(RegisteredKey key, int change) {
+        live += key.isRevoked() ? 0 : change;
         int count = countByOwner.removeKey(key.ownerName()) + change;
         if (key.owner() != null && count > 0) {
             countByOwner.put(key.ownerName(), count);

@@ -55,6 +55,10 @@ public final class Tokens {
         return changeById.size();
     }
 
+    public int live() {
+        return count() - revoked.size();
+    }
+
     public int lastChange() {
         return lastChange;
     }

@@ -23,6 +23,7 @@ import org.tallystick.codecs.keys.SigningKey;
 import org.tallystick.codecs.keys.VerifyingKey;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.engine.Genesis;
+import org.tallystick.engine.session.Participant;
 import org.tallystick.engine.session.RegisteredKey;
 import org.tallystick.node.Member;
 import org.tallystick.node.room.Room;
@@ -107,8 +108,9 @@ public final class Gate {
         sweepSoon();
     }
 
-    public void onClosed(String participant) {
-        owners.remove(participant);
+    public void onClosed(Participant participant) {
+        owners.remove(participant.name());
+        throttle.onParticipantClosed(participant.id());
     }
 
     public void onRules(Genesis inForce) {

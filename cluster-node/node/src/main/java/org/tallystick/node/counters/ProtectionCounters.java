@@ -55,7 +55,23 @@ final class ProtectionCounters {
         counters.accept(NodeCounter.REFERENCE_RANGES_FORGOTTEN, references.forgottenRanges());
         use(NodeCounter.BOUND_OPERATOR_REFERENCES, references.operatorRanges(), MessageLimits.MAX_REFERENCE_RANGES);
         use(NodeCounter.BOUND_TRADER_REFERENCES, references.traderRanges(), MessageLimits.MAX_REFERENCE_RANGES);
-        use(NodeCounter.BOUND_ORDERS, exchange.openOrders() + exchange.oldNames(), bounds.maxOpenOrders());
+        use(NodeCounter.BOUND_ORDERS, exchange.orderUsage(), bounds.maxOpenOrders());
+        use(NodeCounter.BOUND_INSTRUMENTS, exchange.instruments().usage(), bounds.maxInstruments());
+        use(NodeCounter.BOUND_PARTICIPANTS, venue.participants().count(), bounds.maxParticipants());
+        use(NodeCounter.BOUND_ACCOUNTS, venue.accounts().count(), bounds.maxAccounts());
+        use(NodeCounter.BOUND_BALANCES, exchange.clearing().ledger().balanceCount(), MessageLimits.MAX_BALANCES);
+        use(NodeCounter.BOUND_POSITIONS, exchange.clearing().ledger().positionCount(), MessageLimits.MAX_POSITIONS);
+        use(NodeCounter.BOUND_KEYS, engine.connections().keys().live(), MessageLimits.MAX_KEYS);
+        use(NodeCounter.BOUND_TOKENS, engine.connections().tokens().live(), MessageLimits.MAX_TOKENS);
+        use(NodeCounter.BOUND_RISK_LIMITS, exchange.limits().count(), MessageLimits.MAX_LIMIT_SETS);
+        use(
+                NodeCounter.BOUND_IDS,
+                Math.max(
+                        exchange.instruments().ids().spent(),
+                        Math.max(
+                                venue.participants().ids().spent(),
+                                venue.accounts().ids().spent())),
+                MessageLimits.MAX_ACCOUNTS);
         use(NodeCounter.BOUND_SESSIONS, venue.sessions().count(), bounds.maxSessions());
         use(NodeCounter.BOUND_CONNECTIONS, engine.connections().clientCount(), bounds.maxConnections());
         use(NodeCounter.BOUND_ALERTS, venue.alerts().count(), MessageLimits.MAX_ALERTS);

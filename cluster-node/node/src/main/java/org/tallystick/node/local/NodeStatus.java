@@ -1,6 +1,7 @@
 package org.tallystick.node.local;
 
 import java.time.Duration;
+import java.util.Map;
 
 /**
  * What can be seen of a node from outside. Positions, counts and times are {@link #NONE} or null where the node does not
@@ -81,12 +82,24 @@ public record NodeStatus(
      * @param lastSeq  number of the last event
      * @param rulesVersion      in force, 0 before the genesis
      * @param knownRulesVersion newest that the node knows; a release that knows version 1 only tells neither
+     * @param capacityUsed      by capacity limit, such as {@code orders}, its usage in hundredths of a percent
      */
     public record Market(
-            long sessions, long books, long orders, long lastSeq, long rulesVersion, long knownRulesVersion) {
+            long sessions,
+            long books,
+            long orders,
+            long lastSeq,
+            long rulesVersion,
+            long knownRulesVersion,
+            Map<String, Long> capacityUsed) {
         /** Of a node that does not tell. */
         public static final Market NONE =
                 new Market(NodeStatus.NONE, NodeStatus.NONE, NodeStatus.NONE, NodeStatus.NONE);
+
+        /** Of a node that does not tell its usage of the capacity limits. */
+        public Market(long sessions, long books, long orders, long lastSeq, long rulesVersion, long knownRulesVersion) {
+            this(sessions, books, orders, lastSeq, rulesVersion, knownRulesVersion, Map.of());
+        }
 
         /** Of a node that does not tell its rules. */
         public Market(long sessions, long books, long orders, long lastSeq) {

@@ -4,6 +4,7 @@ import com.sun.management.HotSpotDiagnosticMXBean;
 import com.sun.management.OperatingSystemMXBean;
 import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryPoolMXBean;
+import org.tallystick.codecs.types.CapacityKind;
 import org.tallystick.engine.Genesis;
 import org.tallystick.engine.MemoryNeed;
 
@@ -65,5 +66,21 @@ public record MemoryLimits(long heap, long oldGeneration, long direct, long mach
         double heapToOld = heap - oldGeneration == FIXED_YOUNG_BYTES ? 1 : (double) heap / oldGeneration;
         double heapForAByte = Math.max(oldGeneration < heap ? 4.0 / 3 : 1.5, heapToOld);
         return (long) Math.ceil((MemoryNeed.of(genesis) + NODE_BYTES) * heapForAByte / MIB) * MIB;
+    }
+
+    /** The highest value of a capacity limit that heap and machine hold while the others stay, or that needs no more than now. */
+    public long fitting(Genesis genesis, CapacityKind kind) {
+        long low = genesis.capacity(kind);
+        long high = Genesis.ceiling(kind);
+        while (low < high) {
+            long middle = low + (high - low + 1) / 2;
+            Genesis raised = genesis.withCapacity(kind, middle);
+            if (heapFor(raised) <= Math.min(heap, machine) || MemoryNeed.of(raised) == MemoryNeed.of(genesis)) {
+                low = middle;
+            } else {
+                high = middle - 1;
+            }
+        }
+        return low;
     }
 }

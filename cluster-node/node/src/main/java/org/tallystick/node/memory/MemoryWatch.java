@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.tallystick.engine.ExchangeEngine;
+import org.tallystick.engine.Genesis;
 import org.tallystick.node.counters.NodeCounter;
 import org.tallystick.node.counters.NodeCounters;
 
@@ -26,6 +27,7 @@ public final class MemoryWatch {
     /** 0 until the genesis is known. */
     private volatile long neededHeap;
 
+    private Genesis genesis = Genesis.NOT_YET;
     private String unsaidShortage;
 
     MemoryWatch(MemoryLimits limits, CollectorWatch collector, Consumer<String> warn) {
@@ -56,8 +58,9 @@ public final class MemoryWatch {
 
     /** To be called often by the engine's thread. Throws an {@link OutOfMemoryError} if the collector thrashes. */
     public void poll(ExchangeEngine engine, long nowNs) {
-        if (neededHeap == 0 && engine.hasGenesis()) {
-            neededHeap = limits.heapFor(engine.venue().genesis());
+        if (!genesis.equals(engine.venue().genesis())) {
+            genesis = engine.venue().genesis();
+            neededHeap = limits.heapFor(genesis);
             unsaidShortage = MemoryAdvice.shortage(limits.heap(), neededHeap, limits.machine());
         }
         if (unsaidShortage != null

@@ -14,6 +14,7 @@ import org.tallystick.codecs.bundle.BundleWriter;
 import org.tallystick.engine.EgressSink;
 import org.tallystick.engine.ExchangeEngine;
 import org.tallystick.engine.Genesis;
+import org.tallystick.engine.session.Participant;
 import org.tallystick.engine.session.RegisteredKey;
 import org.tallystick.node.access.Gate;
 
@@ -100,7 +101,7 @@ final class Egress implements EgressSink {
     }
 
     @Override
-    public void onClosed(String participant) {
+    public void onClosed(Participant participant) {
         gate.onClosed(participant);
     }
 

@@ -24,6 +24,7 @@ final class MemberAnswer {
     static final int MAX_LENGTH = 4096;
 
     private static final int MAX_VALUE_LENGTH = 1024;
+    private static final String USED = "used_";
     private static final String STATE = "state";
     private static final String END = "\n\n";
 
@@ -58,6 +59,7 @@ final class MemberAnswer {
 
     MemberAnswer add(NodeStatus node) {
         NodeStatus.Market market = node.market();
+        market.capacityUsed().forEach((limit, used) -> put(USED + limit, used));
         return put("pid", node.pid())
                 .put("role", node.role())
                 .put("term", node.term())
@@ -79,6 +81,10 @@ final class MemberAnswer {
 
     /** Throws an {@link IllegalArgumentException} for a value of another kind. */
     NodeStatus status() {
+        Map<String, Long> used = new LinkedHashMap<>();
+        values.keySet().stream()
+                .filter(key -> key.startsWith(USED))
+                .forEach(key -> used.put(key.substring(USED.length()), number(key)));
         return new NodeStatus(
                 (int) number(MEMBER),
                 number("pid"),
@@ -96,7 +102,8 @@ final class MemberAnswer {
                         number("orders"),
                         number("lastEvent"),
                         number("rulesVersion"),
-                        number("knownRulesVersion")),
+                        number("knownRulesVersion"),
+                        used),
                 number("diskBytes"),
                 number("uptimeMs") == NodeStatus.NONE ? null : Duration.ofMillis(number("uptimeMs")),
                 text("warning"));

@@ -6,7 +6,10 @@ import io.aeron.cluster.ElectionState;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -28,6 +31,7 @@ public record StatusReader(int id, CounterValues counters) {
     private static final int LOG_STREAM_ID = 100;
 
     private static final int CLUSTER_ID = 0;
+    private static final String BOUND = "BOUND_";
 
     /** Reads the counters of a media driver, which may be null, or not running. */
     public static StatusReader of(int id, Path aeronFolder) {
@@ -84,10 +88,21 @@ public record StatusReader(int id, CounterValues counters) {
                         counters.get(NodeCounter.LIVE_ORDERS),
                         counters.get(NodeCounter.EVENT_SEQUENCE),
                         counters.get(NodeCounter.RULES_VERSION),
-                        counters.get(NodeCounter.RULES_VERSION_KNOWN)),
+                        counters.get(NodeCounter.RULES_VERSION_KNOWN),
+                        capacityUsed()),
                 diskBytes,
                 uptime,
                 warning.isEmpty() ? null : warning);
+    }
+
+    private Map<String, Long> capacityUsed() {
+        Map<String, Long> used = new LinkedHashMap<>();
+        for (NodeCounter counter : NodeCounter.values()) {
+            if (counter.name().startsWith(BOUND) && counters.get(counter) != NodeCounter.UNKNOWN) {
+                used.put(counter.name().substring(BOUND.length()).toLowerCase(Locale.ROOT), counters.get(counter));
+            }
+        }
+        return used;
     }
 
     private long recorded(int streamId) {

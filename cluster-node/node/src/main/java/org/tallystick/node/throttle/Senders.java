@@ -144,6 +144,16 @@ final class Senders {
         }
     }
 
+    void onParticipantClosed(int participantId) {
+        allowances.remove(participantId);
+        for (Connection connection : connections.values()) {
+            HeldMessages queue = connection.represented.remove(participantId);
+            if (queue != null) {
+                queues.release(queue);
+            }
+        }
+    }
+
     void onAttached(int sessionId, long connectionId, int participantId) {
         Attachment known = attachments.get(sessionId);
         if (known != null && known.connectionId == connectionId) {

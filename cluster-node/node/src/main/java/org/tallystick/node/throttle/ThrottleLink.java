@@ -57,6 +57,10 @@ public final class ThrottleLink {
         tell(senders -> senders.onClosed(connectionId));
     }
 
+    public void onParticipantClosed(int participantId) {
+        tell(senders -> senders.onParticipantClosed(participantId));
+    }
+
     public void onAttached(ExchangeEngine engine, int sessionId, long connectionId) {
         // The connection's participant may have been defined after it opened.
         onConnection(engine, connectionId);
@@ -76,7 +80,9 @@ public final class ThrottleLink {
         }
         limitChanges = limits.changes();
         Map<Integer, Long> rates = new HashMap<>();
-        for (int id = engine.venue().participants().lastId(); id > 0; id--) {
+        for (int id = engine.venue().participants().next(0);
+                id != 0;
+                id = engine.venue().participants().next(id)) {
             if (limits.messageRate(id) > 0) {
                 rates.put(id, limits.messageRate(id));
             }

@@ -1,0 +1,56 @@
+package org.tallystick.node.memory;
+
+import java.util.concurrent.atomic.AtomicReference;
+import org.agrona.ExpandableArrayBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.tallystick.codecs.Rules;
+import org.tallystick.codecs.entry.MemoryStatementEncoder;
+import org.tallystick.codecs.entry.MessageHeaderEncoder;
+import org.tallystick.engine.ExchangeEngine;
+import org.tallystick.engine.Genesis;
+
+/** States in the log how far this node's memory lets each capacity limit rise, whenever the engine does not know. */
+public final class MemoryReporter {
+    /** Timer events after which a statement counts as lost. */
+    private static final int PATIENCE = 10;
+
+    private final MemoryLimits limits;
+    private final int memberId;
+    private final int memberCount;
+    private final AtomicReference<UnsafeBuffer> unsent = new AtomicReference<>();
+    private Genesis stated;
+    private int waited;
+
+    public MemoryReporter(MemoryLimits limits, int memberId, int memberCount) {
+        this.limits = limits;
+        this.memberId = memberId;
+        this.memberCount = memberCount;
+    }
+
+    /** On the engine's thread. */
+    public void onTimer(ExchangeEngine engine) {
+        Genesis genesis = engine.venue().genesis();
+        boolean isKnown = engine.connections().memoryOf(memberId) != null;
+        waited = isKnown ? PATIENCE : waited + 1;
+        if (engine.hasGenesis() && (waited > PATIENCE || !genesis.equals(stated))) {
+            stated = genesis;
+            waited = 0;
+            unsent.set(genesis.rules().has(Rules.Feature.CHANGES) ? encode(genesis) : null);
+        }
+    }
+
+    private UnsafeBuffer encode(Genesis genesis) {
+        MemoryStatementEncoder message = new MemoryStatementEncoder()
+                .wrapAndApplyHeader(new ExpandableArrayBuffer(), 0, new MessageHeaderEncoder())
+                .memberCount(memberCount);
+        MemoryStatementEncoder.CapacitiesEncoder entries = message.capacitiesCount(Genesis.CAPACITIES.size());
+        Genesis.CAPACITIES.forEach(
+                kind -> entries.next().capacity(genesis.capacity(kind)).fitting(limits.fitting(genesis, kind)));
+        return new UnsafeBuffer(message.buffer(), 0, message.limit());
+    }
+
+    /** The statement to send, once, or null. For any thread. */
+    public UnsafeBuffer take() {
+        return unsent.get() == null ? null : unsent.getAndSet(null);
+    }
+}
