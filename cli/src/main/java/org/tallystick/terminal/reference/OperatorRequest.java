@@ -179,7 +179,7 @@ public final class OperatorRequest {
         String message = definition.message().name();
         String cause = facts.with("field", field)
                 .sentence(Reasons.has(message, reason.name()) ? message : "CommandRejected", reason);
-        String hint = blamed.filter(each -> reason == RejectReason.BAD_VALUE && !Reasons.has(message, reason.name()))
+        String hint = blamed.filter(each -> reason == RejectReason.BAD_VALUE && !"AmendRequest".equals(message))
                 .map(each -> " " + each.description() + ".")
                 .orElse(field == null || cause.contains(field) ? "" : " Field: " + field + ".");
         throw new CommandFailure(reason, lead + " " + cause + hint);
