@@ -97,10 +97,23 @@ public final class Holds {
             if (findRise(next, byAge[i], rise)
                     && needs.get(accountId)
                             .isAbove(balances.free(instrument.holders(0).row(accountId)))) {
-                needs.get(accountId).subtract(rise);
+                needs.get(accountId).subtract(risesAround(next, byAge, i));
                 cancel.accept(byAge[i]);
+                needs.get(accountId).add(risesAround(next, byAge, i));
             }
         }
+    }
+
+    /** An order's linked orders may end with it. They are at most two, and next to it in age. */
+    private ExactNumber risesAround(Contract next, int[] byAge, int place) {
+        ExactNumber sum = new ExactNumber();
+        ExactNumber rise = new ExactNumber();
+        for (int i = Math.max(0, place - 2); i <= place + 2 && i < byAge.length; i++) {
+            if (findRise(next, byAge[i], rise)) {
+                sum.add(rise);
+            }
+        }
+        return sum;
     }
 
     private boolean findRise(Contract next, int order, ExactNumber into) {

@@ -43,7 +43,7 @@ final class TrailingStops {
                         behind(
                                 instrument,
                                 buy,
-                                instrument.lastPrice(),
+                                instrument.lastPriceOnTick(),
                                 of.get(Term.TRAIL_OFFSET),
                                 of.get(Term.TRAIL_UNIT)));
     }
