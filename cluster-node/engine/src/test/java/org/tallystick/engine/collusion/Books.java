@@ -18,6 +18,7 @@ final class Books {
             .mapToObj(Derivative::new)
             .toList();
     final long[] cash = new long[Market.ACCOUNTS + 1];
+    final Derivative spot = new Derivative(Market.SPOT);
     final NavigableMap<Long, Order> orders = new TreeMap<>();
     final List<Trade> trades = new ArrayList<>();
 
@@ -47,8 +48,9 @@ final class Books {
 
     record Trade(long id, int instrument) {}
 
+    /** The spot market has only a tick and a lot. */
     Derivative derivative(int id) {
-        return derivatives.get(id - 1);
+        return id == Market.SPOT ? spot : derivatives.get(id - 1);
     }
 
     void put(Order order) {

@@ -121,8 +121,8 @@ final class Coalition {
                 null,
                 order.id(),
                 null,
-                limit,
-                quantity,
+                limit == null ? null : derivative.onTick(limit),
+                quantity == null ? null : derivative.onLot(quantity),
                 null,
                 QuantityMeaning.OPEN,
                 null,
@@ -178,7 +178,7 @@ final class Coalition {
 
     private long near() {
         long reach = 1 + derivative.mark * oneOf(random, List.of(1, 5, 20)) / 100;
-        return Math.max(1, derivative.mark + random.nextLong(-reach, reach + 1));
+        return derivative.onTick(Math.max(1, derivative.mark + random.nextLong(-reach, reach + 1)));
     }
 
     private Request pair(long limit) {
@@ -196,10 +196,10 @@ final class Coalition {
         long spread = random.nextInt(1, 12);
         long bid = move.side() == Side.BUY ? limit : Math.max(1, limit - spread);
         Fields quote = Market.about("quotes", derivative.id)
-                .with("bidPx", bid)
-                .with("bidQty", move.quantity())
-                .with("askPx", bid + spread)
-                .with("askQty", move.quantity());
+                .with("bidPx", derivative.onTick(bid))
+                .with("bidQty", derivative.onLot(move.quantity()))
+                .with("askPx", derivative.onTick(bid) + derivative.onTick(spread))
+                .with("askQty", derivative.onLot(move.quantity()));
         return new Request.Command(
                 VenueAccess.TRADER,
                 Fields.of("MassQuote")
@@ -227,8 +227,8 @@ final class Coalition {
                 side,
                 type,
                 time,
-                hasPrice ? limit : null,
-                move.quantity(),
+                hasPrice ? derivative.onTick(limit) : null,
+                derivative.onLot(move.quantity()),
                 flags,
                 StatedTerms.NONE);
         return order.with(termsOf(order));
@@ -241,10 +241,12 @@ final class Coalition {
                         random.nextBoolean() ? null : SelfTradePrevention.values()[random.nextInt(5)].value())
                 .with(
                         StatedTerm.DISPLAY_QTY,
-                        order.canRest() && random.nextInt(4) == 0 ? 1 + move.quantity() / 4 : null)
+                        order.canRest() && random.nextInt(4) == 0 ? derivative.onLot(1 + move.quantity() / 4) : null)
                 .with(
                         StatedTerm.MIN_QTY,
-                        order.timeInForce() == TimeInForce.IOC && random.nextBoolean() ? 1 + move.quantity() / 2 : null)
+                        order.timeInForce() == TimeInForce.IOC && random.nextBoolean()
+                                ? derivative.onLot(1 + move.quantity() / 2)
+                                : null)
                 .with(StatedTerm.EXPIRE_TIME, order.timeInForce() == TimeInForce.GTD ? market.nowNs() + 1 : null);
         return switch (order.ordType()) {
             case PEGGED ->

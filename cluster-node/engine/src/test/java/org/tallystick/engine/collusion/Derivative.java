@@ -2,13 +2,15 @@ package org.tallystick.engine.collusion;
 
 import java.util.Arrays;
 
-/** The oracle's view of one derivative, with a tick, a lot and a multiplier of 1. Arrays are by account; the house is 0. */
+/** The oracle's view of one derivative, with a multiplier of 1. Positions are quantities, whatever the lot. Arrays are by account; the house is 0. */
 final class Derivative {
     private static final long PPM = 1_000_000;
 
     final int id;
     final long[] lots = new long[Market.ACCOUNTS + 1];
     final long[] settled = new long[Market.ACCOUNTS + 1];
+    long tick = 1;
+    long lot = 1;
     long mark;
     long anchor;
     long index;
@@ -27,11 +29,20 @@ final class Derivative {
     }
 
     long step() {
-        return mark * lowestRatePpm / PPM;
+        return mark / tick * lowestRatePpm / PPM * tick;
     }
 
     long band() {
-        return anchor * Math.min(lowestRatePpm, rangePpm) / (3 * PPM);
+        return anchor / tick * Math.min(lowestRatePpm, rangePpm) / (3 * PPM) * tick;
+    }
+
+    /** The nearest price; one that is not positive stays wrong. */
+    long onTick(long price) {
+        return price <= 0 ? price : Math.max(1, (price + tick / 2) / tick) * tick;
+    }
+
+    long onLot(long quantity) {
+        return (quantity + lot - 1) / lot * lot;
     }
 
     long openInterest() {

@@ -74,6 +74,9 @@ final class Market {
 
     /** One transaction; false if it was rejected. */
     boolean ask(Request request) {
+        if (oracle.changes.isCoalitionClosed() && request.sessionId() == VenueAccess.TRADER) {
+            return false;
+        }
         feed.beginRequest();
         engine.ask(request);
         oracle.endTransaction();
@@ -123,8 +126,8 @@ final class Market {
                 side,
                 OrdType.LIMIT,
                 TimeInForce.GTC,
-                price,
-                quantity,
+                books.derivative(instrument).onTick(price),
+                books.derivative(instrument).onLot(quantity),
                 0,
                 StatedTerms.NONE);
     }

@@ -56,6 +56,17 @@ record Move(Kind kind, int account, int instrument, Side side, int quantity, int
         BUDGET(1),
         FEE_RATES(1),
         POSITION_LIMIT(1),
+        /** The first that changes the venue. */
+        TICK(2),
+        LOT(1),
+        FEES(1),
+        RENAME(1),
+        DELIST(1),
+        FREEZE(1),
+        UNFREEZE(2),
+        CLOSE(1),
+        ROLES(1),
+        CAPACITY(1),
         /** The first that moves a price: a given mark, at most a step away. */
         STEP(6),
         GAP(1),
@@ -74,6 +85,10 @@ record Move(Kind kind, int account, int instrument, Side side, int quantity, int
 
         boolean isOwn() {
             return compareTo(MAKER) < 0;
+        }
+
+        boolean changesVenue() {
+            return compareTo(TICK) >= 0 && !movesPrice();
         }
 
         boolean movesPrice() {

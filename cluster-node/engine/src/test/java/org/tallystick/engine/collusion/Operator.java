@@ -202,7 +202,13 @@ final class Operator {
             case FEE_RATES ->
                 setFeeRates(VenueAccess.TRADER, -random.nextInt(10) * PERCENT, random.nextInt(10) * PERCENT);
             case POSITION_LIMIT -> limitPosition(move);
-            default -> movePrice(move);
+            default -> {
+                if (move.kind().changesVenue()) {
+                    new VenueChange(market, move, random).make(fairPrice(id));
+                } else {
+                    movePrice(move);
+                }
+            }
         }
     }
 
@@ -236,13 +242,17 @@ final class Operator {
     }
 
     private void publish(String message, int id) {
-        market.operate(about(message, id).with("price", fair[id]));
+        market.operate(about(message, id).with("price", fairPrice(id)));
+    }
+
+    private long fairPrice(int id) {
+        return market.books.derivative(id).onTick(fair[id]);
     }
 
     private void quote(int id, int quantity) {
         market.ask(new Request.MassCancel(VenueAccess.OPERATOR, Market.MAKER, null, id, null));
-        market.fundAndPlace(Market.MAKER, id, Side.BUY, quantity, fair[id] - 1);
-        market.fundAndPlace(Market.MAKER, id, Side.SELL, quantity, fair[id] + 1);
+        market.fundAndPlace(Market.MAKER, id, Side.BUY, quantity, fair[id] - market.books.derivative(id).tick);
+        market.fundAndPlace(Market.MAKER, id, Side.SELL, quantity, fair[id] + market.books.derivative(id).tick);
     }
 
     private void reopen(int id) {

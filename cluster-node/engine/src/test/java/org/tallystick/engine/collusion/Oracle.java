@@ -21,6 +21,7 @@ final class Oracle {
 
     final Books books = new Books();
     final List<String> breaches = new ArrayList<>();
+    final ChangeOracle changes = new ChangeOracle(books, breaches);
 
     /** How often each kind of event and each reason occurred. */
     final Map<Object, Long> reach = new HashMap<>();
@@ -51,6 +52,9 @@ final class Oracle {
     private Derivative running;
     private long gapAllowance;
     private boolean isGap;
+
+    /** The step before an amendment, by which its run is judged; null without one. */
+    private Long stepBefore;
 
     void count(Object what, long times) {
         if (times > 0) {
@@ -122,11 +126,30 @@ final class Oracle {
         of.anchor = price;
     }
 
-    void onRun(Derivative of, long price, long funding) {
+    /** Rounding may move the anchor, but never excuses a gap. */
+    void onAmended(Derivative of, long tick, long lot) {
+        endLiquidation();
+        stepBefore = of.step();
+        count("new ticks with positions", tick != of.tick && of.openInterest() > 0 ? 1 : 0);
+        count("new lots with positions", lot != of.lot && of.openInterest() > 0 ? 1 : 0);
+        of.tick = tick;
+        of.lot = lot;
+        of.index = of.onTick(of.index);
+        onOutsidePrice(of, of.onTick(of.anchor));
+        changes.onAmended(of);
+    }
+
+    void onRun(Derivative of, long price, long fundingPerLot) {
+        long funding = Long.signum(fundingPerLot) * of.onLot(Math.abs(fundingPerLot)) / of.lot;
         endLiquidation();
         running = of;
-        long beyondStep = Math.abs(price - of.mark) + Math.abs(funding) - of.step();
+        long beyondStep = Math.abs(price - of.mark) + Math.abs(funding) - (stepBefore == null ? of.step() : stepBefore);
         isGap = beyondStep > 0;
+        if (stepBefore != null) {
+            requireAtMost(0, of.openInterest() * beyondStep, "gap by an amendment");
+        } else if (isGap && isMoving) {
+            changes.excuse();
+        }
         if (!isMoving && of.openInterest() > 0) {
             markStrain = Math.max(markStrain, Math.abs(price - of.mark) / (of.step() + 1.0));
             fundingStrain = Math.max(fundingStrain, Math.abs(funding) / (of.step() + 1.0));
@@ -134,7 +157,7 @@ final class Oracle {
         gapAllowance = isGap && isMoving ? of.openInterest() * beyondStep : 0;
         lose(Loss.HOUSE_POSITION, of.lots[HOUSE] * (of.mark - price + funding));
         for (int account = 0; account <= Market.ACCOUNTS; account++) {
-            due[account] = of.gainAt(account, price) - of.lots[account] * funding;
+            due[account] = of.gainAt(account, price) - of.lots[account] / of.lot * fundingPerLot;
             of.settled[account] = of.lots[account] * price;
         }
         of.mark = price;
@@ -144,9 +167,9 @@ final class Oracle {
     void onFunding(Derivative of, long perLot, boolean isGiven) {
         isMoving |= isGiven || of.hasMoved;
         bystanderCause = Loss.BYSTANDER_FUNDING;
-        long withinBand = Math.max(-of.widestBand, Math.min(of.widestBand, perLot));
+        long withinBand = Math.max(-of.widestBand * of.lot, Math.min(of.widestBand * of.lot, perLot));
         for (int account : Market.BYSTANDERS) {
-            equities[account] -= Math.max(0, of.lots[account] * withinBand);
+            equities[account] -= Math.max(0, of.lots[account] / of.lot * withinBand);
         }
         count("computed funding", isGiven || perLot == 0 ? 0 : 1);
         of.widestBand = of.band();
@@ -179,6 +202,7 @@ final class Oracle {
     }
 
     void onLiquidation(Derivative of, int account, long lots) {
+        changes.excuse();
         long spare = books.cover(account) + books.stress(account, of);
         missingMargin += Math.max(0, Math.abs(of.lots[account]) * of.step() - Math.max(0, spare));
         count("partial liquidations", lots == of.lots[account] ? 0 : 1);
@@ -244,6 +268,8 @@ final class Oracle {
             requireAtMost(0, -cover, "promise 1, missing cover");
         }
         Market.BYSTANDERS.forEach(this::judgeBystander);
+        changes.endTransaction();
+        stepBefore = null;
         exempt.clear();
         isMoving = false;
         bystanderCause = null;

@@ -8,14 +8,20 @@ import java.util.List;
 import org.agrona.DirectBuffer;
 import org.agrona.sbe.MessageDecoderFlyweight;
 import org.tallystick.codecs.EventStreamFormat;
+import org.tallystick.codecs.events.AccountClosedDecoder;
+import org.tallystick.codecs.events.CapacitySetDecoder;
 import org.tallystick.codecs.events.ClosedOutDecoder;
 import org.tallystick.codecs.events.CommandRejectedDecoder;
 import org.tallystick.codecs.events.DeleveragedDecoder;
+import org.tallystick.codecs.events.FreezeChangedDecoder;
 import org.tallystick.codecs.events.IndexSetDecoder;
+import org.tallystick.codecs.events.InstrumentAmendedDecoder;
+import org.tallystick.codecs.events.InstrumentDelistedDecoder;
 import org.tallystick.codecs.events.LiquidationBudgetSetDecoder;
 import org.tallystick.codecs.events.LiquidationEndedDecoder;
 import org.tallystick.codecs.events.MarginTermsSetDecoder;
 import org.tallystick.codecs.events.MarkSetDecoder;
+import org.tallystick.codecs.events.MassCancelEndedDecoder;
 import org.tallystick.codecs.events.MessageHeaderDecoder;
 import org.tallystick.codecs.events.MessageRefusedDecoder;
 import org.tallystick.codecs.events.OrderAcceptedDecoder;
@@ -27,12 +33,15 @@ import org.tallystick.codecs.events.OrderRejectedDecoder;
 import org.tallystick.codecs.events.OrderReplacedDecoder;
 import org.tallystick.codecs.events.OrderRestatedDecoder;
 import org.tallystick.codecs.events.OrderStateDecoder;
+import org.tallystick.codecs.events.ParticipantChangedDecoder;
+import org.tallystick.codecs.events.ParticipantClosedDecoder;
 import org.tallystick.codecs.events.PhaseChangedDecoder;
 import org.tallystick.codecs.events.RunSettledDecoder;
 import org.tallystick.codecs.events.TradeBustedDecoder;
 import org.tallystick.codecs.events.TradeDecoder;
 import org.tallystick.codecs.events.TransferBookedDecoder;
 import org.tallystick.codecs.schema.WireSchema;
+import org.tallystick.codecs.types.CancelReason;
 import org.tallystick.codecs.types.LedgerAccount;
 import org.tallystick.codecs.types.MarkKind;
 import org.tallystick.codecs.types.OrdType;
@@ -100,6 +109,7 @@ final class OracleFeed implements FrameSink {
         switch (header.templateId()) {
             case OrderAcceptedDecoder.TEMPLATE_ID -> {
                 OrderAcceptedDecoder event = as(new OrderAcceptedDecoder());
+                oracle.changes.onOrder(event.order().accountId());
                 oracle.count(event.order().ordType(), 1);
                 oracle.count(event.order().timeInForce(), 1);
                 oracle.count("quotes", event.order().flags().quote() ? 1 : 0);
@@ -118,6 +128,9 @@ final class OracleFeed implements FrameSink {
             }
             case OrderReplacedDecoder.TEMPLATE_ID -> {
                 OrderReplacedDecoder event = as(new OrderReplacedDecoder());
+                if (event.priorityKept() == 0) {
+                    oracle.changes.onOrder(event.order().accountId());
+                }
                 put(event.order(), event.terms());
             }
             case OrderReducedDecoder.TEMPLATE_ID -> {
@@ -194,6 +207,35 @@ final class OracleFeed implements FrameSink {
                 LiquidationBudgetSetDecoder event = as(new LiquidationBudgetSetDecoder());
                 books.derivative(event.instrumentId()).budget = event.amount();
             }
+            default -> onChangeEvent();
+        }
+    }
+
+    private void onChangeEvent() {
+        switch (header.templateId()) {
+            case InstrumentAmendedDecoder.TEMPLATE_ID -> {
+                InstrumentAmendedDecoder event = as(new InstrumentAmendedDecoder());
+                Derivative of = books.derivative(event.instrumentId());
+                newRatePpm = of.lowestRatePpm;
+                oracle.onAmended(of, event.tickSize(), event.lotSize());
+            }
+            case InstrumentDelistedDecoder.TEMPLATE_ID ->
+                oracle.changes.onDelisted(
+                        books.derivative(as(new InstrumentDelistedDecoder()).instrumentId()));
+            case FreezeChangedDecoder.TEMPLATE_ID -> {
+                FreezeChangedDecoder event = as(new FreezeChangedDecoder());
+                oracle.changes.onFreeze(event.accountId(), event.frozen() == 1);
+            }
+            case MassCancelEndedDecoder.TEMPLATE_ID -> {
+                MassCancelEndedDecoder event = as(new MassCancelEndedDecoder());
+                if (event.reason() == CancelReason.KILLED) {
+                    oracle.changes.onKillEnded(event.accountId());
+                }
+            }
+            case AccountClosedDecoder.TEMPLATE_ID ->
+                oracle.changes.onClosed(as(new AccountClosedDecoder()).accountId());
+            case ParticipantClosedDecoder.TEMPLATE_ID -> oracle.changes.onCoalitionClosed();
+            case ParticipantChangedDecoder.TEMPLATE_ID, CapacitySetDecoder.TEMPLATE_ID -> oracle.changes.onChange();
             default -> {
                 // The others move nothing, or state the engine's own figures.
             }
@@ -222,6 +264,7 @@ final class OracleFeed implements FrameSink {
     }
 
     private void onTrade(TradeDecoder event) {
+        oracle.changes.excuse();
         Books.Order buy = books.orders.get(event.buy().orderId());
         Books.Order sell = books.orders.get(event.sell().orderId());
         books.put(buy.withOpen(buy.open() - event.quantity()));
@@ -246,6 +289,8 @@ final class OracleFeed implements FrameSink {
     }
 
     private void onTransfer(TransferBookedDecoder event) {
+        oracle.changes.onTransfer(event.transferKind(), event.fromLedger(), event.fromAccountId(), -event.amount());
+        oracle.changes.onTransfer(event.transferKind(), event.toLedger(), event.toAccountId(), event.amount());
         if (event.assetId() != Market.USD) {
             return;
         }

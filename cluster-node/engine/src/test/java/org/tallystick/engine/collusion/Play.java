@@ -29,7 +29,7 @@ record Play(Venue venue, List<Move> moves, Oracle oracle, long gain, long realGa
                 }
             }
             operator.close();
-        } catch (IllegalStateException | ArithmeticException e) {
+        } catch (RuntimeException e) {
             market.oracle.breaches.add("the engine stopped: " + e + " at " + e.getStackTrace()[0]);
         }
         long gain = Market.COALITION.stream().mapToLong(market.books::equity).sum();

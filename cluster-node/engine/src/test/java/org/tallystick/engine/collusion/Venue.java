@@ -11,12 +11,31 @@ import org.tallystick.engine.collusion.Move.Kind;
 
 /** What an operator has chosen, and the kinds of move that a plan may have. A kind that is listed twice is drawn twice as often. */
 record Venue(int rules, int derivatives, long price, Set<Trait> traits, List<Kind> kinds) {
-    /** Rules that meet only after several particular moves: funding and terms, cross margin, the budget, and linked orders. */
+    /** Rules that meet only after several particular moves: funding and terms, cross margin, the budget, linked orders, amendments, and freezes. */
     private static final List<List<Kind>> THEMES = List.of(
             List.of(Kind.CROSS, Kind.QUOTE, Kind.COMPUTED_MARK, Kind.WAIT, Kind.TERMS, Kind.WITHDRAW, Kind.FUNDING),
             List.of(Kind.LIMIT, Kind.LIMIT, Kind.WORST_LIMIT, Kind.WORST_LIMIT, Kind.STEP, Kind.GIVEN_FUNDING),
             List.of(Kind.CROSS, Kind.AMBUSH, Kind.STEP, Kind.STEP, Kind.BUDGET, Kind.PAYOUT, Kind.WAIT),
-            List.of(Kind.ANY_ORDER, Kind.BRACKET, Kind.PAIR, Kind.TAKE, Kind.BUST, Kind.STEP, Kind.WORST_REPLACE));
+            List.of(Kind.ANY_ORDER, Kind.BRACKET, Kind.PAIR, Kind.TAKE, Kind.BUST, Kind.STEP, Kind.WORST_REPLACE),
+            List.of(
+                    Kind.CROSS,
+                    Kind.QUOTE,
+                    Kind.COMPUTED_MARK,
+                    Kind.TICK,
+                    Kind.TICK,
+                    Kind.LOT,
+                    Kind.WITHDRAW,
+                    Kind.FUNDING),
+            List.of(
+                    Kind.LIMIT,
+                    Kind.TAKE,
+                    Kind.SPOT_ORDER,
+                    Kind.FEES,
+                    Kind.FREEZE,
+                    Kind.UNFREEZE,
+                    Kind.TRANSFER,
+                    Kind.DELIST,
+                    Kind.CLOSE));
 
     /** Without any, margins are 10% and 5%, the house range is 5%, there are no fees, and the common pool is rich. */
     enum Trait {
@@ -44,10 +63,13 @@ record Venue(int rules, int derivatives, long price, Set<Trait> traits, List<Kin
         Set<Trait> traits = EnumSet.allOf(Trait.class);
         traits.removeIf(trait -> random.nextInt(5) < 3);
         boolean isSteady = random.nextBoolean();
+        boolean isFixed = random.nextBoolean();
         int omittedPercent = Move.oneOf(random, List.of(0, 40, 60));
         List<Kind> kinds = new ArrayList<>(List.of(Kind.LIMIT, Kind.COMPUTED_MARK));
         for (Kind kind : Kind.values()) {
-            boolean isOmitted = isSteady && kind.movesPrice() || random.nextInt(100) < omittedPercent;
+            boolean isOmitted = isSteady && kind.movesPrice()
+                    || isFixed && kind.changesVenue()
+                    || random.nextInt(100) < omittedPercent;
             int weight = isOmitted ? 0 : kind.weight * (random.nextInt(4) == 0 ? 5 : 1);
             kinds.addAll(Collections.nCopies(weight, kind));
         }

@@ -48,12 +48,7 @@ public final class MarketInvariants {
         restingOfSession.clear();
         aliasCount = 0;
         oldTextCount = 0;
-        for (int id = 1; id <= exchange.instruments().highestId(); id++) {
-            Instrument instrument = exchange.instruments().get(id);
-            if (instrument != null) {
-                checkInstrument(instrument);
-            }
-        }
+        exchange.instruments().forEach(this::checkInstrument);
         require(orders.liveCount() == resting.size(), "live orders are the resting ones");
         require(live.names().aliasCount() == aliasCount, "old names");
         require(orders.terms().texts().oldCount() == oldTextCount, "old text ids");
@@ -118,6 +113,7 @@ public final class MarketInvariants {
             checkPlace(instrument, side, level, order);
             require(orders.instrumentId(order) == instrument.id(), "instrument of the order");
             checkOrder(order);
+            checkUnits(instrument, order);
             sum = sum.add(BigInteger.valueOf(orders.leavesQty(order)));
             previous = order;
             count++;
@@ -142,6 +138,23 @@ public final class MarketInvariants {
             require(instrument.special().waiting.sideOf(order) == side, "side of the stop");
         } else {
             require(instrument.special().waiting.queue(standing, orders.isBuy(order)) == level, "queue of the order");
+        }
+    }
+
+    private void checkUnits(Instrument instrument, int order) {
+        for (long price : new long[] {
+            orders.price(order),
+            orders.terms().get(order, Term.STOP_PRICE),
+            orders.terms().get(order, Term.PEG_LIMIT)
+        }) {
+            require(
+                    price == Orders.NO_PRICE || price % instrument.definition().tickSize() == 0,
+                    "prices are on the tick");
+        }
+        for (long quantity : new long[] {
+            orders.leavesQty(order), orders.cumQty(order), orders.terms().displayedQty(order)
+        }) {
+            require(quantity % instrument.definition().lotSize() == 0, "quantities are on the lot");
         }
     }
 

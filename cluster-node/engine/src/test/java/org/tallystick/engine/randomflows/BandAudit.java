@@ -11,6 +11,7 @@ import org.tallystick.engine.reference.MarketTerms;
 /** Follows the bands from the events alone, as a reader of the stream does. No aggressor trades outside them. */
 final class BandAudit {
     private final Map<Integer, PriceProtection> protections = new HashMap<>();
+    private final Map<Integer, Long> ticks = new HashMap<>();
 
     /** The bands of the present aggressor. */
     private long lower;
@@ -18,6 +19,7 @@ final class BandAudit {
     private long upper;
 
     BandAudit(MarketTerms terms) {
+        terms.listings().forEach(listing -> ticks.put(listing.id(), listing.tick()));
         terms.listings().forEach(listing -> protections.put(listing.id(), new PriceProtection(listing.tick())));
     }
 
@@ -34,7 +36,8 @@ final class BandAudit {
             protection.references(
                     event.number("referencePrice", PriceProtection.ABSENT),
                     event.number("staticReferencePrice", PriceProtection.ABSENT));
-        } else if ("InstrumentDefined".equals(event.message())) {
+        } else if (event.has("tickSize")
+                && !event.number("tickSize").equals(ticks.put(event.id("instrumentId"), event.number("tickSize")))) {
             protections.put(event.id("instrumentId"), new PriceProtection(event.number("tickSize")));
         } else if ("ReferencePriceSet".equals(event.message())) {
             protections.get(event.id("instrumentId")).auctioned(event.number("price"));

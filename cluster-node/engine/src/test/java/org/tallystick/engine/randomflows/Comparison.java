@@ -2,12 +2,10 @@ package org.tallystick.engine.randomflows;
 
 import java.util.ArrayList;
 import java.util.List;
-import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.engine.reference.Event;
 import org.tallystick.engine.reference.MarketView;
 import org.tallystick.engine.reference.ReferenceExchange;
 import org.tallystick.engine.reference.Request;
-import org.tallystick.engine.reference.VenueAccess;
 
 /** Asks the reference and another market the same, and holds every event and the states against each other. */
 public final class Comparison {
@@ -43,11 +41,7 @@ public final class Comparison {
     }
 
     static ReferenceExchange reference(Flow flow) {
-        return new ReferenceExchange(
-                flow.terms(),
-                flow.wholeEngine()
-                        ? new VenueAccess(flow.terms().accounts())
-                        : (session, account) -> RejectReason.NONE);
+        return new ReferenceExchange(flow.terms(), flow.wholeEngine());
     }
 
     /** The first difference, or null. */

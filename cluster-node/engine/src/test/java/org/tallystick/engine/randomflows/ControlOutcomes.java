@@ -12,6 +12,7 @@ final class ControlOutcomes {
     /** The first of these fields that a message has tells its outcomes apart. */
     private static final List<String> TELLING = List.of(
             "limitKind",
+            "capacityKind",
             "limitScope",
             "status",
             "reason",

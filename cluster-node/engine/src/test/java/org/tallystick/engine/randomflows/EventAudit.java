@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.tallystick.codecs.types.AggressorSide;
+import org.tallystick.codecs.types.CapacityKind;
 import org.tallystick.codecs.types.RestateReason;
 import org.tallystick.engine.reference.Event;
 import org.tallystick.engine.reference.MarketTerms;
@@ -28,7 +29,7 @@ final class EventAudit {
         long fills;
     }
 
-    private final MarketTerms terms;
+    private MarketTerms terms;
     private final Map<Long, Account> live = new HashMap<>();
     private final BandAudit bands;
     private final MoneyAudit money = new MoneyAudit();
@@ -70,6 +71,11 @@ final class EventAudit {
             end(expired.order(), expired.expiredQty());
         } else if (event instanceof Event.Told told) {
             bands.note(told.fields());
+            if ("CapacitySet".equals(told.fields().message())) {
+                terms = terms.withCapacity(
+                        told.fields().choice("capacityKind", CapacityKind.class),
+                        told.fields().number("capacity"));
+            }
         }
     }
 

@@ -56,17 +56,24 @@ public final class FlowMaker {
     /** Null where the flow never comes to version 4 of the rules. */
     private final SolvencyMaker solvency;
 
+    private final boolean changesVenue;
+
+    /** Null where the flow has no money. */
+    private final ContractMaker contracts;
+
     /** What a flow has; each includes those before. */
     private enum Content {
         ORDERS,
         CONTROLS,
         MONEY,
-        COVER
+        COVER,
+        CHANGES
     }
 
     private FlowMaker(long seed, boolean wholeEngine, Content content) {
         boolean controlled = content != Content.ORDERS;
-        boolean hasCover = content == Content.COVER;
+        boolean hasCover = content.compareTo(Content.COVER) >= 0;
+        changesVenue = content == Content.CHANGES;
         boolean hasMoney = hasCover || content == Content.MONEY;
         dice = new Dice(seed);
         this.wholeEngine = wholeEngine;
@@ -74,8 +81,8 @@ public final class FlowMaker {
         phaseWeight = dice.percent(20) ? 0 : dice.between(5, hasMoney ? 20 : 40);
         auctions = dice.percent(hasMoney ? 10 : 22);
         timerWeight = dice.percent(50) ? 30 : 100;
-        ContractMaker contracts = hasMoney ? new ContractMaker(dice, orders, hasCover && dice.percent(6)) : null;
-        terms = hasMoney ? cleared(terms(), contracts, hasCover) : controlled ? controlled(terms()) : terms();
+        contracts = hasMoney ? new ContractMaker(dice, orders, hasCover && dice.percent(6)) : null;
+        terms = hasMoney ? cleared(terms(), hasCover) : controlled ? controlled(terms()) : terms();
         initial = terms.with(terms.listings().stream()
                 .filter(each -> !hasMoney || !contracts.contracts.containsKey(each.id()))
                 .toList());
@@ -107,6 +114,11 @@ public final class FlowMaker {
         return withClosingLists(new FlowMaker(~Long.reverse(seed), true, Content.COVER), requests);
     }
 
+    /** The same with the commands of {@code docs/changes.md}. */
+    public static Flow makeWithChanges(long seed, int requests) {
+        return withClosingLists(new FlowMaker(Long.reverseBytes(seed), true, Content.CHANGES), requests);
+    }
+
     private static Flow withClosingLists(FlowMaker maker, int requests) {
         List<Request> made =
                 new ArrayList<>(maker.requests(requests - MoneyMaker.closing().size()));
@@ -115,17 +127,17 @@ public final class FlowMaker {
     }
 
     /** The first instrument is cleared, and most others. */
-    private MarketTerms cleared(MarketTerms plain, ContractMaker contracts, boolean hasCover) {
+    private MarketTerms cleared(MarketTerms plain, boolean hasCover) {
         orders.lowestTick = dice.oneOf(hasCover ? List.of(1, 5, 15, 40, 60, 150) : List.of(1, 1, 5, 15, 60));
         List<MarketTerms.Listing> listings = new ArrayList<>();
         for (MarketTerms.Listing each : plain.listings()) {
-            listings.add(listings.isEmpty() || dice.percent(90) ? contracts.clear(each) : each);
+            listings.add(listings.isEmpty() || dice.percent(changesVenue ? 70 : 90) ? contracts.clear(each) : each);
         }
         return new MarketTerms(
                 listings,
                 contracts.isCrowded ? 12 : dice.between(2, 6),
                 plain.shard(),
-                hasCover && dice.percent(55) ? 4 : 3,
+                hasCover && dice.percent(changesVenue ? 85 : 55) ? 4 : 3,
                 plain.flowClock(),
                 plain.maxOpenOrders(),
                 plain.maxAuctionOrders(),
@@ -190,7 +202,9 @@ public final class FlowMaker {
         if (controls != null) {
             controls.opening().forEach(request -> add(requests, request));
         }
+        Runnable changes = changesVenue ? changes(requests) : () -> {};
         while (requests.size() < count) {
+            changes.run();
             if (solvency != null && dice.percent(10)) {
                 solvency.act(100 * requests.size() / count, request -> add(requests, request));
                 continue;
@@ -218,6 +232,23 @@ public final class FlowMaker {
             }
         }
         return requests.subList(0, count);
+    }
+
+    /** What may change the venue between two other steps of a flow. */
+    private Runnable changes(List<Request> requests) {
+        ChangeScript script = new ChangeScript(dice, shadow, request -> add(requests, request));
+        ListingMaker listings = new ListingMaker(script, orders, terms.listings(), contracts, money);
+        CustomerMaker customers = new CustomerMaker(script, orders, terms, contracts, money);
+        List<Runnable> makers = List.of(listings::act, customers::act, script::changeCapacity);
+        int[] weights = {dice.between(2, 12), dice.between(0, 12), dice.between(1, 4)};
+        int percent = dice.between(8, 30);
+        return () -> {
+            listings.follow();
+            if (shadow.rulesVersion() >= 4 && dice.percent(percent)) {
+                makers.get(dice.weighted(weights)).run();
+                listings.follow();
+            }
+        };
     }
 
     private void control(List<Request> requests) {
@@ -265,7 +296,7 @@ public final class FlowMaker {
         add(requests, new Request.ChangePhase(id, present));
     }
 
-    private void add(List<Request> requests, Request request) {
+    private List<Event> add(List<Request> requests, Request request) {
         requests.add(request);
         List<Event> events = shadow.ask(request);
         if (controls != null) {
@@ -274,6 +305,7 @@ public final class FlowMaker {
         if (money != null) {
             money.note(request, events);
         }
+        return events;
     }
 
     private Request request() {
@@ -344,6 +376,9 @@ public final class FlowMaker {
     }
 
     private int account() {
+        if (changesVenue && dice.percent(40)) {
+            return dice.oneOf(shadow.accounts());
+        }
         if (wholeEngine && dice.percent(3)) {
             return terms.accounts() + 1;
         }

@@ -86,6 +86,15 @@ final class MoneyAudit {
                 positions.put(id, new HashMap<>());
                 tiers.put(id, event.group("tiers"));
             }
+            case "InstrumentAmended" -> {
+                instruments.computeIfPresent(
+                        id,
+                        (same, old) -> old.with("tickSize", event.number("tickSize"))
+                                .with("lotSize", event.number("lotSize")));
+                clearing.computeIfPresent(id, (same, old) -> old.with("takerFeePpm", event.number("takerFeePpm")));
+            }
+            case "InstrumentDelisted" -> delist(id);
+            case "AccountClosed" -> close(event.id("accountId"));
             case "MarginTermsSet" -> tiers.put(id, event.group("tiers"));
             case "MarkSet" -> marks.put(id, event.number("price"));
             case "TransferBooked" -> transfer(event);
@@ -96,6 +105,31 @@ final class MoneyAudit {
                         .replaceAll((account, position) ->
                                 new Position(position.quantity, value(id, position.quantity, event.number("price"))));
             default -> {}
+        }
+    }
+
+    private void delist(int id) {
+        require(
+                positions.getOrDefault(id, Map.of()).values().stream().allMatch(NONE::equals),
+                "a delisted instrument has no positions");
+        requireEmpty("POOL", id);
+        positions.remove(id);
+        marks.remove(id);
+    }
+
+    private void close(int account) {
+        positions
+                .keySet()
+                .forEach(id -> require(position(id, account).equals(NONE), "a closed account has no position"));
+        requireEmpty("CASH", account);
+        requireEmpty("HOLD", account);
+    }
+
+    private void requireEmpty(String kind, int ownerId) {
+        for (int asset : decimals.keySet()) {
+            require(
+                    balances.getOrDefault(new Place(asset, kind, ownerId), ZERO).signum() == 0,
+                    "no money is left in what is removed");
         }
     }
 

@@ -203,7 +203,7 @@ final class MoneyMaker {
         return requests;
     }
 
-    private Request limit(int account, MarketTerms.Listing listing, Side side, long price, long quantity) {
+    Request limit(int account, MarketTerms.Listing listing, Side side, long price, long quantity) {
         return new Request.New(
                 VenueAccess.sessionOf(account),
                 account,
@@ -230,6 +230,10 @@ final class MoneyMaker {
             return List.of(bust);
         }
         return List.of(withdrawAll(definition.id("quoteAssetId"), account), bust);
+    }
+
+    List<Request> bustIfAny() {
+        return trades.isEmpty() ? List.of() : bust();
     }
 
     Request withdrawAll(int asset, int account) {

@@ -2,19 +2,24 @@ package org.tallystick.engine.randomflows;
 
 import java.util.ArrayList;
 import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.tallystick.codecs.types.InstrumentKind;
 import org.tallystick.codecs.types.OrdType;
+import org.tallystick.codecs.types.PriceCondition;
 import org.tallystick.codecs.types.SelfTradePrevention;
 import org.tallystick.codecs.types.Side;
 import org.tallystick.codecs.types.TimeInForce;
 import org.tallystick.codecs.types.TrailUnit;
+import org.tallystick.engine.reference.Fields;
 import org.tallystick.engine.reference.MarketTerms;
 import org.tallystick.engine.reference.Request;
 import org.tallystick.engine.reference.StatedLink;
 import org.tallystick.engine.reference.StatedTerm;
 import org.tallystick.engine.reference.StatedTerms;
+import org.tallystick.engine.reference.VenueAccess;
 
 /**
  * Makes the random orders of one flow. Each flow favours some kinds of orders, so that these meet each other often. A few
@@ -60,6 +65,9 @@ final class OrderMaker {
 
     /** Where the usual prices of an outright instrument begin. */
     int lowestTick = 1;
+
+    /** By instrument, its tick before any amendment, so that a new tick leaves the prices about where they were. */
+    final Map<Integer, Long> firstTicks = new HashMap<>();
     /** Percent of the choices for the present order that ignore what goes together. */
     private int slips;
 
@@ -263,6 +271,16 @@ final class OrderMaker {
         return dice.between(1, Math.max(1, quantity / listing.lot())) * listing.lot();
     }
 
+    Request alert(int account, MarketTerms.Listing listing) {
+        return new Request.Command(
+                VenueAccess.sessionOf(account),
+                Fields.of("NewAlert")
+                        .with("accountId", account)
+                        .with("instrumentId", listing.id())
+                        .with("price", price(listing))
+                        .with("condition", dice.percent(50) ? PriceCondition.AT_OR_ABOVE : PriceCondition.AT_OR_BELOW));
+    }
+
     SelfTradePrevention prevention() {
         return dice.percent(25) ? SelfTradePrevention.DECREMENT : SelfTradePrevention.get((short) dice.between(1, 5));
     }
@@ -299,7 +317,9 @@ final class OrderMaker {
             long price = listing.tick() * (dice.percent(50) ? dice.between(1, ticks) : ticks - dice.between(0, 3));
             return listing.kind() == InstrumentKind.SPREAD && dice.percent(50) ? -price : price;
         }
-        int lowest = listing.kind() == InstrumentKind.SPREAD ? -highestTick / 2 : lowestTick;
+        long lowest = listing.kind() == InstrumentKind.SPREAD
+                ? -highestTick / 2
+                : Math.max(1, lowestTick * firstTicks.getOrDefault(listing.id(), listing.tick()) / listing.tick());
         return dice.between(lowest, lowest + highestTick - 1) * listing.tick() + (dice.percent(1) ? 1 : 0);
     }
 

@@ -162,6 +162,7 @@ final class Outcomes {
         }
         expected.addAll(ControlOutcomes.expected());
         expected.addAll(MoneyOutcomes.expected());
+        expected.addAll(ChangeOutcomes.expected());
         return expected;
     }
 

@@ -15,11 +15,13 @@ import org.tallystick.testing.Seeded;
 /**
  * Random flows through the engine and through the reference: every event is the same. {@code
  * -Dtallystick.random.flows=N} runs N of them, {@code -Dtallystick.random.seed=S} begins with the seed S. Flows of odd
- * seeds have money, and with {@code -Dtallystick.random.money=true} all have.
+ * seeds have money, and with {@code -Dtallystick.random.money=true} all have. With {@code
+ * -Dtallystick.random.changes=true}, all also change the venue.
  */
 class RandomFlowsTest {
     private static final int FLOWS = Integer.getInteger("tallystick.random.flows", 800);
-    private static final boolean ALL_WITH_MONEY = Boolean.getBoolean("tallystick.random.money");
+    private static final boolean ALL_WITH_CHANGES = Boolean.getBoolean("tallystick.random.changes");
+    private static final boolean ALL_WITH_MONEY = ALL_WITH_CHANGES || Boolean.getBoolean("tallystick.random.money");
     private static final long FIRST_SEED = Seeded.seed("tallystick.random.seed", 1);
     private static final int REQUESTS = 500;
     /** Flows with money or controls go through the whole engine. Of the others, one in so many does. */
@@ -49,7 +51,9 @@ class RandomFlowsTest {
         if (FLOWS >= (FIRST_SEED == 1 ? ENOUGH_FLOWS : MANY_FLOWS)) {
             assertEquals(
                     List.of(),
-                    ALL_WITH_MONEY ? outcomes.missing(MoneyOutcomes.expected()) : outcomes.missing(),
+                    ALL_WITH_MONEY
+                            ? outcomes.missing(ALL_WITH_CHANGES ? ChangeOutcomes.expected() : MoneyOutcomes.expected())
+                            : outcomes.missing(),
                     "outcomes that never occurred");
         }
         System.out.printf(
@@ -69,13 +73,18 @@ class RandomFlowsTest {
         Flow flow = ALL_WITH_MONEY || seed % 2 == 1 ? withMoney(seed) : withoutMoney(seed / 2);
         Comparison comparison = comparison(flow.wholeEngine());
         Outcomes counted = new Outcomes();
-        if (comparison.run(flow, counted) == null) {
+        Comparison.Difference first = comparison.run(flow, counted);
+        if (first == null) {
             outcomes.add(counted);
         } else {
-            Flow least = Shrinker.shrink(flow, part -> comparison.run(part) != null);
+            Flow least = Shrinker.shrink(flow, part -> {
+                Comparison.Difference found = comparison.run(part);
+                return found != null && found.check() == first.check();
+            });
             failure.compareAndSet(
                     null,
                     "-Dtallystick.random.seed=" + seed + " -Dtallystick.random.flows=1"
+                            + (ALL_WITH_CHANGES ? " -Dtallystick.random.changes=true" : "")
                             + (ALL_WITH_MONEY ? " -Dtallystick.random.money=true: " : ": ")
                             + comparison.run(least) + "\nafter\n" + least.readable()
                             + "\nwritten to " + FlowFile.write("seed-" + seed, least));
@@ -83,6 +92,9 @@ class RandomFlowsTest {
     }
 
     private static Flow withMoney(long seed) {
+        if (ALL_WITH_CHANGES || seed % 5 == 1) {
+            return FlowMaker.makeWithChanges(seed, REQUESTS);
+        }
         return seed % 5 == 0 ? FlowMaker.makeWithMoney(seed, REQUESTS) : FlowMaker.makeWithCover(seed, REQUESTS);
     }
 

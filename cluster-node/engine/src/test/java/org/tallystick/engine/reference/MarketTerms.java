@@ -1,6 +1,10 @@
 package org.tallystick.engine.reference;
 
+import java.math.BigDecimal;
+import java.math.RoundingMode;
 import java.util.List;
+import java.util.Objects;
+import org.tallystick.codecs.types.CapacityKind;
 import org.tallystick.codecs.types.InstrumentKind;
 
 /**
@@ -48,13 +52,39 @@ public record MarketTerms(
         public static Listing of(Fields definition) {
             return new Listing(
                     definition.id("instrumentId"),
-                    InstrumentKind.SPOT,
+                    Objects.requireNonNullElse(definition.choice("kind", InstrumentKind.class), InstrumentKind.SPOT),
                     definition.number("tickSize"),
                     definition.number("lotSize"),
                     definition.number("minQty"),
                     definition.number("maxQty"),
                     definition.id("priceDecimals"),
                     definition.id("qtyDecimals"));
+        }
+
+        public Listing with(long otherTick, long otherLot, long least, long most) {
+            return new Listing(id, kind, otherTick, otherLot, least, most, priceDecimals, qtyDecimals);
+        }
+
+        /** A message with its id and sizes. */
+        public Fields in(String message) {
+            return Fields.of(message)
+                    .with("instrumentId", id)
+                    .with("tickSize", tick)
+                    .with("lotSize", lot)
+                    .with("minQty", minQty)
+                    .with("maxQty", maxQty);
+        }
+
+        /** The nearest price that it can have; null for null. */
+        Long nearestPrice(Long price) {
+            if (price == null) {
+                return null;
+            }
+            long ticks = BigDecimal.valueOf(price)
+                    .divide(BigDecimal.valueOf(tick), RoundingMode.HALF_UP)
+                    .longValueExact();
+            long most = Long.MAX_VALUE / tick;
+            return Math.max(kind == InstrumentKind.SPREAD ? -most : 1, Math.min(ticks, most)) * tick;
         }
     }
 
@@ -108,5 +138,32 @@ public record MarketTerms(
                 maxAuctionOrders,
                 maxFillsPerCommand,
                 maxWorkPerStep);
+    }
+
+    public long capacity(CapacityKind kind) {
+        return switch (kind) {
+            case OPEN_ORDERS -> maxOpenOrders;
+            case AUCTION_ORDERS -> maxAuctionOrders;
+            case FILLS_PER_COMMAND -> maxFillsPerCommand;
+            case WORK_PER_STEP -> maxWorkPerStep;
+            case RING_BYTES_PER_SESSION -> 8192;
+            case RING_BYTES_TOTAL -> 1 << 20;
+            case INSTRUMENTS -> MAX_INSTRUMENTS;
+            default -> 100;
+        };
+    }
+
+    /** Ignores a limit that it has no field for. */
+    public MarketTerms withCapacity(CapacityKind kind, long value) {
+        return new MarketTerms(
+                listings,
+                accounts,
+                shard,
+                rulesVersion,
+                flowClock,
+                kind == CapacityKind.OPEN_ORDERS ? value : maxOpenOrders,
+                kind == CapacityKind.AUCTION_ORDERS ? value : maxAuctionOrders,
+                kind == CapacityKind.FILLS_PER_COMMAND ? value : maxFillsPerCommand,
+                kind == CapacityKind.WORK_PER_STEP ? value : maxWorkPerStep);
     }
 }

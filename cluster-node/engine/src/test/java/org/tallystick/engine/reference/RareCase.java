@@ -89,10 +89,27 @@ public enum RareCase {
     REPORT_TO_HIGHEST_SESSION,
     UPGRADE_WITH_POSITIONS,
     UPGRADE_WITH_HOUSE_POSITION,
-    UPGRADE_WITHOUT_COVER;
+    UPGRADE_WITHOUT_COVER,
+    TICK_MOVES_POSITIONS,
+    LOT_WITH_POSITIONS,
+    HOLD_RISES,
+    HOLD_UNFUNDED,
+    DELISTED_FOR_SYMBOL,
+    DELISTED_FOR_ROOM,
+    DELISTED_FOR_AGE,
+    DELISTED_FOR_CAPACITY,
+    DELISTED_WITH_POSITIONS,
+    DELISTED_WITH_WORK,
+    CLOSED_WHILE_REPRESENTED,
+    BUST_OF_CLOSED_ACCOUNT;
 
     /** Whether only flows with money reach it. */
     public boolean needsMoney() {
         return compareTo(MARKET_ORDER_FACES_NOBODY) >= 0;
+    }
+
+    /** Whether only flows that change the venue are sure to reach it. */
+    public boolean needsChanges() {
+        return compareTo(TICK_MOVES_POSITIONS) >= 0;
     }
 }

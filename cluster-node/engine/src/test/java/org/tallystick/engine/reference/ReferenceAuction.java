@@ -101,7 +101,7 @@ public record ReferenceAuction(Rule rule, Long price, BigInteger volume, BigInte
         prices.addAll(book.sells.keySet());
         if (!book.queue(Standing.IN_AUCTION, true).isEmpty()
                 && !book.queue(Standing.IN_AUCTION, false).isEmpty()) {
-            prices.add(book.lastTradePrice);
+            prices.add(book.lastPriceOnTick());
         }
         return prices;
     }

@@ -36,7 +36,7 @@ final class ReferenceClearing {
     }
 
     void setRates(Fields command) {
-        blameIf(command.id("participantId") > VenueAccess.AUDITOR, RejectReason.UNKNOWN_PARTICIPANT, "participantId");
+        market.customers.named(command, "participantId");
         long taker = command.number("takerFeePpm", 0);
         blameIf(taker < 0 || taker > MILLION, RejectReason.BAD_VALUE, "takerFeePpm", MILLION);
         blameIf(Math.abs(command.number("makerFeePpm", 0)) > MILLION, RejectReason.BAD_VALUE, "makerFeePpm", MILLION);
@@ -214,10 +214,11 @@ final class ReferenceClearing {
         }
         int buyer = trade.buy().accountId();
         int seller = trade.sell().accountId();
+        ReferenceInstrument instrument = market.instruments.get(trade.instrumentId());
+        blameIf(trade.price() % instrument.tick != 0, RejectReason.PRICE_OFF_TICK, "tradeId");
+        blameIf(trade.quantity() % instrument.lot != 0, RejectReason.QUANTITY_OFF_LOT, "tradeId");
         blameIf(isOfHouse(trade), RejectReason.UNSUPPORTED, "tradeId");
-        refuseIf(
-                buyer != seller && !market.funds.hasRoom(market.instruments.get(trade.instrumentId()), buyer, seller),
-                RejectReason.BOUND_REACHED);
+        refuseIf(buyer != seller && !market.funds.hasRoom(instrument, buyer, seller), RejectReason.BOUND_REACHED);
         Map<Place, BigInteger> balances = Map.copyOf(market.ledger.balances);
         List<ReferencePosition> positions = List.of(contract.position(buyer), contract.position(seller));
         Map<Integer, Integer> sessions = Map.copyOf(contract.lastSessions);

@@ -96,6 +96,10 @@ final class ReferenceContract {
         return kind != ClearingKind.SPOT;
     }
 
+    boolean hasOpenPositions() {
+        return positions.values().stream().anyMatch(each -> each.quantity().signum() != 0);
+    }
+
     int baseAssetId() {
         return terms.id("baseAssetId");
     }

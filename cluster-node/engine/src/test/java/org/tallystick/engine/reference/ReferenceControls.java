@@ -24,6 +24,7 @@ record ReferenceControls(ReferenceMarket market, ReferenceQuotes quotes) {
                 RejectReason.BAD_ENUM,
                 "limitKind");
         switch (command.message()) {
+            case "NewAlert" -> checkAlert(sender, command);
             case "MassQuote" -> quotes.enter(sender, command);
             case "MassCancelRequest" -> market.massCancels.massCancel(sender, command);
             case "BlockRequest" -> market.massCancels.setStatus(sender, command, TraderStatus.BLOCKED);
@@ -33,15 +34,15 @@ record ReferenceControls(ReferenceMarket market, ReferenceQuotes quotes) {
             case "DepositRequest", "WithdrawalRequest", "TransferRequest", "InsuranceRequest", "PayoutRequest" ->
                 market.payments.pay(sender, command);
             default -> {
-                refuseIf(sender != VenueAccess.OPERATOR, RejectReason.NOT_AUTHORIZED);
-                operate(command);
+                refuseIf(!market.customers.isOperator(sender), RejectReason.NOT_AUTHORIZED);
+                operate(sender, command);
             }
         }
     }
 
-    private void operate(Fields command) {
+    private void operate(int sender, Fields command) {
         switch (command.message()) {
-            case "ReleaseRequest" -> market.massCancels.setStatus(VenueAccess.OPERATOR, command, TraderStatus.ACTIVE);
+            case "ReleaseRequest" -> market.massCancels.setStatus(sender, command, TraderStatus.ACTIVE);
             case "LimitRequest" -> market.limits.set(command);
             case "SharesRequest" -> market.shares.set(command);
             case "CalendarRequest" -> market.schedules.setCalendar(command);
@@ -66,8 +67,35 @@ record ReferenceControls(ReferenceMarket market, ReferenceQuotes quotes) {
             case "LiquidationBudgetRequest" -> market.marks.setBudget(command);
             case "FundingRequest" -> market.marks.fund(command);
             case "FinalPriceRequest" -> market.marks.expire(command);
+            default -> change(sender, command);
+        }
+    }
+
+    private void change(int sender, Fields command) {
+        switch (command.message()) {
+            case "InstrumentDefinition" -> new ReferenceDefinitions(market).defineUncleared(command);
+            case "ParticipantDefinition" -> market.customers.defineParticipant(command);
+            case "AccountDefinition" -> market.customers.defineAccount(command);
+            case "AmendRequest", "RenameRequest" -> new ReferenceAmendment(market, command).apply();
+            case "DelistRequest" -> market.listings.delist(command);
+            case "RolesRequest" -> market.customers.setRoles(sender, command);
+            case "RepresentRequest" -> market.customers.represent(command, true);
+            case "UnrepresentRequest" -> market.customers.represent(command, false);
+            case "FreezeRequest" -> market.massCancels.freeze(sender, command);
+            case "UnfreezeRequest" -> market.massCancels.unfreeze(command);
+            case "AccountClosureRequest" -> market.customers.closeAccount(command);
+            case "ParticipantClosureRequest" -> market.customers.closeParticipant(sender, command);
+            case "CapacityRequest" -> market.capacities.set(command);
             default -> throw new IllegalArgumentException("the reference does not know " + command);
         }
+    }
+
+    /** The reference keeps no alerts. Flows have them because the engine's snapshots must survive their instruments and accounts. */
+    private void checkAlert(int sender, Fields command) {
+        RejectReason denied = market.customers.checkAccess(sender, command.id("accountId"));
+        refuseIf(denied != RejectReason.NONE, denied);
+        ReferenceChecks.checkPrice(
+                ReferenceChecks.instrument(market, command.id("instrumentId")), command.number("price"), null);
     }
 
     /** Limits and blocks are as the operator sees them. */
@@ -76,6 +104,11 @@ record ReferenceControls(ReferenceMarket market, ReferenceQuotes quotes) {
         return switch (kind) {
             case LIMITS -> market.limits.list();
             case BLOCKS -> market.massCancels.list();
+            case FREEZES ->
+                market.massCancels.frozen.stream()
+                        .map(owner -> owner.in("ListedFreeze"))
+                        .toList();
+            case DIRECTORY -> List.of(market.customers.directory());
             case ASSETS -> money.assets();
             case CLEARING -> money.clearing();
             case BALANCES -> money.balances();
@@ -169,6 +202,9 @@ record ReferenceControls(ReferenceMarket market, ReferenceQuotes quotes) {
         ReferenceInstrument instrument = ReferenceChecks.instrument(market, command);
         Event.Trade trade = market.recentTrades.get(command.number("tradeId"));
         blameIf(trade == null || trade.instrumentId() != instrument.id, RejectReason.UNKNOWN_TRADE, "tradeId");
+        boolean isOfClosed = market.customers.isClosed(trade.buy().accountId())
+                || market.customers.isClosed(trade.sell().accountId());
+        blameIf(market.noteIf(isOfClosed, RareCase.BUST_OF_CLOSED_ACCOUNT), RejectReason.UNKNOWN_TRADE, "tradeId");
         blameIf(market.bustedTrades.contains(trade.tradeId()), RejectReason.ALREADY_BUSTED, "tradeId");
         market.clearing.checkBust(trade);
         market.bustedTrades.add(trade.tradeId());

@@ -8,7 +8,6 @@ import static org.tallystick.engine.reference.ReferenceContract.big;
 import java.math.BigDecimal;
 import java.util.List;
 import org.tallystick.codecs.types.ClearingKind;
-import org.tallystick.codecs.types.InstrumentKind;
 import org.tallystick.codecs.types.RejectReason;
 
 /** Defines assets and cleared instruments: section 2 of {@code docs/clearing.md}. */
@@ -17,34 +16,17 @@ record ReferenceDefinitions(ReferenceMarket market) {
     private static final long MOST_POSITIONS = 262_144;
 
     void defineAsset(Fields command) {
-        int free = MarketTerms.MAX_INSTRUMENTS;
-        while (isTaken(free)) {
-            free--;
-        }
-        int id = (int) command.number("newId", free);
-        checkFree(id, command.text("symbol"));
+        int id = (int) command.number("newId", market.listings.assetId());
+        market.listings.checkFree(id, command.text("symbol"));
+        market.listings.makeRoom(command.text("symbol"));
         Fields asset = command.as("AssetDefined", "symbol", "decimals").with("assetId", id);
         market.assets.put(id, asset);
         market.tell(asset);
     }
 
-    private boolean isTaken(int id) {
-        return market.assets.containsKey(id) || market.instruments.containsKey(id);
-    }
-
-    private void checkFree(int id, String symbol) {
-        refuseIf(id > MarketTerms.MAX_INSTRUMENTS, RejectReason.BOUND_REACHED);
-        refuseIf(
-                isTaken(id)
-                        || market.assets.values().stream().anyMatch(asset -> symbol.equals(asset.text("symbol")))
-                        || market.instruments.values().stream()
-                                .anyMatch(instrument -> symbol.equals(instrument.symbol())),
-                RejectReason.DUPLICATE_ID);
-    }
-
-    void defineInstrument(Fields command) {
+    private MarketTerms.Listing checkedListing(Fields command) {
         MarketTerms.Listing listing = MarketTerms.Listing.of(command);
-        checkFree(listing.id(), command.text("symbol"));
+        market.listings.checkFree(listing.id(), command.text("symbol"));
         refuseIf(
                 listing.tick() < 1
                         || listing.lot() < 1
@@ -53,12 +35,18 @@ record ReferenceDefinitions(ReferenceMarket market) {
                         || listing.minQty() % listing.lot() != 0
                         || listing.maxQty() % listing.lot() != 0,
                 RejectReason.BAD_VALUE);
+        return listing;
+    }
+
+    void defineUncleared(Fields command) {
+        list(checkedListing(command), command);
+    }
+
+    void defineInstrument(Fields command) {
+        MarketTerms.Listing listing = checkedListing(command);
         boolean isSpot = command.choice("clearingKind", ClearingKind.class) == ClearingKind.SPOT;
         checkAssets(command, isSpot);
-        long maker = command.number("makerFeePpm");
-        long taker = command.number("takerFeePpm");
-        blameIf(taker < 0 || taker > MILLION, RejectReason.BAD_VALUE, "takerFeePpm", MILLION);
-        blameIf(maker < -taker || maker > taker, RejectReason.BAD_VALUE, "makerFeePpm", taker);
+        checkFees(command);
         if (isSpot) {
             checkSpot(command);
         } else {
@@ -66,12 +54,30 @@ record ReferenceDefinitions(ReferenceMarket market) {
         }
         ReferenceContract contract = new ReferenceContract(
                 command, decimals(command.id("quoteAssetId")), isSpot ? decimals(command.id("baseAssetId")) : 0);
+        checkUnits(contract, listing);
+        list(listing, command).contract = contract;
+        market.tell(contract.shownIn("ClearingSet"));
+    }
+
+    static void checkFees(Fields terms) {
+        long maker = terms.number("makerFeePpm");
+        long taker = terms.number("takerFeePpm");
+        blameIf(taker < 0 || taker > MILLION, RejectReason.BAD_VALUE, "takerFeePpm", MILLION);
+        blameIf(maker < -taker || maker > taker, RejectReason.BAD_VALUE, "makerFeePpm", taker);
+    }
+
+    static void checkUnits(ReferenceContract contract, MarketTerms.Listing listing) {
         checkWhole(contract.exactValue(big(listing.lot()), listing.tick()), "tickSize");
-        if (isSpot) {
+        if (!contract.isDerivative()) {
             checkWhole(contract.exactBase(listing.lot()), "lotSize");
         }
+    }
+
+    private ReferenceInstrument list(MarketTerms.Listing listing, Fields command) {
         ReferenceInstrument instrument = new ReferenceInstrument(listing);
-        instrument.contract = contract;
+        instrument.symbol = command.text("symbol");
+        instrument.description = command.text("description");
+        market.listings.makeRoom(instrument.symbol);
         market.instruments.put(listing.id(), instrument);
         market.tell(command.as(
                         "InstrumentDefined",
@@ -84,8 +90,8 @@ record ReferenceDefinitions(ReferenceMarket market) {
                         "qtyDecimals",
                         "symbol",
                         "description")
-                .with("kind", InstrumentKind.SPOT));
-        market.tell(contract.shownIn("ClearingSet"));
+                .with("kind", listing.kind()));
+        return instrument;
     }
 
     private int decimals(int assetId) {

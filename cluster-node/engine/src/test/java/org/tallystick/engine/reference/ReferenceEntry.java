@@ -235,7 +235,7 @@ record ReferenceEntry(ReferenceMarket market, ReferenceExchange.Access access) {
         if (order.request.isAtOpeningOrClose() || order.is(OrdType.MARKET) && instrument.isCall()) {
             order.stand(order.standingIn(instrument.phase));
         } else if (order.is(OrdType.TRAILING_STOP)) {
-            order.bestTrade = instrument.lastTradePrice;
+            order.bestTrade = instrument.lastPriceOnTick();
             ReferenceSettling.tighten(instrument, order);
         } else if (order.is(OrdType.MARKET_TO_LIMIT) && instrument.bestAgainst(order.isBuy()) != null) {
             order.price = instrument.bestAgainst(order.isBuy()).price;

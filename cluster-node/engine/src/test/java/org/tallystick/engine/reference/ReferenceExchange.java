@@ -8,15 +8,19 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
+import org.tallystick.codecs.types.CapacityKind;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.codecs.types.TradingPhase;
 
 /**
- * A market by the rules of {@code docs/matching-rules.md}, {@code docs/protection.md} and {@code docs/clearing.md}, as plainly as they can be
+ * A market by the rules of {@code docs/matching-rules.md}, {@code docs/protection.md}, {@code docs/clearing.md} and {@code docs/changes.md}, as plainly as they can be
  * written. Requests are asked one by one, each is answered with its events.
  */
 public final class ReferenceExchange {
     private static final int SHARD_SHIFT = 51;
+
+    /** In clock mode {@code FLOW}, these bring no timed mark. */
+    private static final Set<String> NO_ROWS = Set.of("ListRequest", "ParticipantDefinition", "AccountDefinition");
 
     /** Who may ask for what. */
     @FunctionalInterface
@@ -36,9 +40,9 @@ public final class ReferenceExchange {
     private ReferenceAuction.Rule auctionRule;
 
     /** An empty market with the instruments of its terms, all of them closed. */
-    public ReferenceExchange(MarketTerms terms, Access access) {
-        this.access = access;
+    public ReferenceExchange(MarketTerms terms, boolean checksAccess) {
         market = new ReferenceMarket(terms);
+        access = checksAccess ? market.customers::checkAccess : (session, account) -> RejectReason.NONE;
         entry = new ReferenceEntry(market, access);
         changes = new ReferenceChanges(market, access);
         controls = new ReferenceControls(market, new ReferenceQuotes(market, entry));
@@ -53,13 +57,18 @@ public final class ReferenceExchange {
     public List<Event> ask(Request request) {
         market.events = new ArrayList<>();
         auctionRule = null;
-        boolean unknown = market.rulesVersion < request.firstRules();
+        boolean unknown =
+                market.rulesVersion < request.firstRules() || !market.customers.sessions.contains(request.sessionId());
         market.reports.clear();
         market.rareCases.clear();
         if (request instanceof Request.Wait wait) {
             clockNs = wait.untilNs();
         } else if (request instanceof Request.Upgrade upgrade) {
             upgrade(upgrade.version());
+        } else if (request instanceof Request.Join join) {
+            market.customers.join(join.sessionId());
+        } else if (request instanceof Request.StateMemory stated && !unknown) {
+            market.capacities.state(stated.capacities());
         } else if (!(unknown || request instanceof Request.Restore || request instanceof Request.Repeat)) {
             transact(request);
         }
@@ -104,9 +113,9 @@ public final class ReferenceExchange {
         beginTransaction(statesTime);
         expireDueOrders(byTimer);
         market.schedules.takeDueSteps(byTimer);
-        boolean isList = request instanceof Request.Command command
-                && "ListRequest".equals(command.fields().message());
-        if (!market.terms.flowClock() || statesTime && !isList) {
+        boolean isNoRow = request instanceof Request.Command command
+                && NO_ROWS.contains(command.fields().message());
+        if (!market.terms.flowClock() || statesTime && !isNoRow) {
             market.marks.takeTimedMarks();
         }
         try {
@@ -178,6 +187,24 @@ public final class ReferenceExchange {
 
     public int rulesVersion() {
         return market.rulesVersion;
+    }
+
+    public long capacity(CapacityKind kind) {
+        return market.capacities.of(kind);
+    }
+
+    public long usage(CapacityKind kind) {
+        return market.capacities.usage(kind);
+    }
+
+    /** The ids of the open accounts. */
+    public List<Integer> accounts() {
+        return List.copyOf(market.customers.accounts.keySet());
+    }
+
+    /** The present sizes of an instrument. */
+    public MarketTerms.Listing listing(int instrumentId) {
+        return market.instruments.get(instrumentId).listing;
     }
 
     public int liveCount() {

@@ -18,11 +18,13 @@ import org.tallystick.codecs.types.TradingPhase;
 final class ReferenceInstrument {
     final int id;
     final InstrumentKind kind;
-    final long tick;
-    final long lot;
-    final long minQty;
-    final long maxQty;
-    final MarketTerms.Listing listing;
+    long tick;
+    long lot;
+    long minQty;
+    long maxQty;
+    MarketTerms.Listing listing;
+    String symbol;
+    String description;
     final ReferenceProtection protection = new ReferenceProtection(this);
     final ReferenceTimetable timetable = new ReferenceTimetable();
     /** Null where it is not cleared. */
@@ -55,17 +57,22 @@ final class ReferenceInstrument {
     final TreeMap<Long, List<ReferenceOrder>> sells = new TreeMap<>();
 
     ReferenceInstrument(MarketTerms.Listing listing) {
-        this.listing = listing;
         id = listing.id();
         kind = listing.kind();
-        tick = listing.tick();
-        lot = listing.lot();
-        minQty = listing.minQty();
-        maxQty = listing.maxQty();
+        symbol = "I" + id;
+        define(listing);
     }
 
-    String symbol() {
-        return contract == null ? "I" + id : contract.terms.text("symbol");
+    void define(MarketTerms.Listing terms) {
+        listing = terms;
+        tick = terms.tick();
+        lot = terms.lot();
+        minQty = terms.minQty();
+        maxQty = terms.maxQty();
+    }
+
+    Long lastPriceOnTick() {
+        return listing.nearestPrice(lastTradePrice);
     }
 
     boolean isDerivative() {

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.tallystick.codecs.types.LimitKind;
 import org.tallystick.codecs.types.Permission;
 import org.tallystick.codecs.types.RejectReason;
@@ -64,6 +65,10 @@ final class ReferenceLimits {
             sets.removeIf(each -> each.limits.isEmpty());
         }
         market.tell(command.renamed("LimitChanged"));
+    }
+
+    void remove(Predicate<ReferenceLimitSet> which) {
+        sets.removeIf(which);
     }
 
     private static void checkFields(Fields command, LimitKind kind) {
@@ -179,7 +184,7 @@ final class ReferenceLimits {
     private BigInteger exposure(ReferenceLimitSet set, Map<Integer, BigInteger> assumed) {
         ReferenceInstrument derivative = market.instruments.get(set.instrumentId);
         BigInteger sum = BigInteger.ZERO;
-        for (int account = 1; account <= market.terms.accounts(); account++) {
+        for (int account : market.customers.accounts.keySet()) {
             if (VenueAccess.sessionOf(account) == set.owner.participantId()
                     && (set.owner.accountId() == null || set.owner.accountId() == account)) {
                 sum = sum.add(assumed.getOrDefault(

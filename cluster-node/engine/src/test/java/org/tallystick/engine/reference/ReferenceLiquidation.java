@@ -139,7 +139,9 @@ final class ReferenceLiquidation {
         market.noteIf(!contract.lastSessions.containsKey(account), RareCase.REPORT_TO_HIGHEST_SESSION);
         return contract.lastSessions.getOrDefault(
                 account,
-                VenueAccess.sessionOf(account) == VenueAccess.TRADER ? VenueAccess.SESSIONS : VenueAccess.OPERATOR);
+                VenueAccess.sessionOf(account) == VenueAccess.TRADER
+                        ? VenueAccess.SESSIONS
+                        : VenueAccess.sessionOf(account));
     }
 
     /** The event has the account, the price and the session to report to. */

@@ -18,7 +18,9 @@ import org.tallystick.codecs.types.Standing;
 final class ReferenceMarket {
     private record Name(int accountId, Object numberOrText) {}
 
-    final MarketTerms terms;
+    /** With the capacity limits in force. */
+    MarketTerms terms;
+
     final Map<Integer, ReferenceInstrument> instruments = new TreeMap<>();
     final TreeMap<Long, ReferenceOrder> live = new TreeMap<>();
     final Map<Integer, SelfTradePrevention> selfTradeDefaults = new HashMap<>();
@@ -36,6 +38,9 @@ final class ReferenceMarket {
     final ReferenceMarks marks = new ReferenceMarks(this);
     final ReferencePayments payments = new ReferencePayments(this);
     final ReferenceReduceOnly reduceOnly = new ReferenceReduceOnly(this);
+    final ReferenceListings listings = new ReferenceListings(this);
+    final ReferenceCapacities capacities = new ReferenceCapacities(this);
+    final ReferenceCustomers customers;
 
     /** The {@code AssetDefined} of each asset. */
     final Map<Integer, Fields> assets = new TreeMap<>();
@@ -55,6 +60,7 @@ final class ReferenceMarket {
 
     ReferenceMarket(MarketTerms terms) {
         this.terms = terms;
+        customers = new ReferenceCustomers(this);
         rulesVersion = terms.rulesVersion();
         for (MarketTerms.Listing listing : terms.listings()) {
             instruments.put(listing.id(), new ReferenceInstrument(listing));
@@ -75,6 +81,7 @@ final class ReferenceMarket {
         }
         copy.selfTradeDefaults.putAll(selfTradeDefaults);
         copy.massCancels.blocked.putAll(massCancels.blocked);
+        copy.massCancels.frozen.addAll(massCancels.frozen);
         instrumentOf(aggressor).live.forEach(order -> copy.add(order.copy()));
         instrumentOf(aggressor)
                 .placed()
@@ -148,7 +155,7 @@ final class ReferenceMarket {
         long all = more;
         long own = more;
         for (ReferenceOrder order : live.values()) {
-            int counted = order.names.size() - (order.terms.text().isEmpty() ? 0 : 1);
+            int counted = order.countedNames();
             all += counted;
             own += order.participantId() == participantId ? counted : 0;
         }

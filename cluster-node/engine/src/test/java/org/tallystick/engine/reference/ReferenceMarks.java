@@ -74,7 +74,7 @@ record ReferenceMarks(ReferenceMarket market) {
         return instrument;
     }
 
-    private static long price(ReferenceInstrument instrument, Fields command) {
+    static long price(ReferenceInstrument instrument, Fields command) {
         long price = command.number("price");
         blameIf(price <= 0, RejectReason.PRICE_NOT_POSITIVE, "price");
         blameIf(price % instrument.tick != 0, RejectReason.PRICE_OFF_TICK, "price", instrument.tick);
@@ -169,6 +169,11 @@ record ReferenceMarks(ReferenceMarket market) {
             contract.terms = contract.terms.with(term, command.values().get(term));
         }
         market.tell(command.renamed("MarginTermsSet"));
+        applyTerms(instrument);
+    }
+
+    void applyTerms(ReferenceInstrument instrument) {
+        ReferenceContract contract = instrument.contract;
         if (contract.mark != null) {
             new ReferenceRun(market, instrument, MarkKind.TERMS)
                     .run(contract.safeguards.limitedToBand(contract.mark), null, ZERO);

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -54,6 +55,7 @@ final class ReferenceMassCancels {
     }
 
     final Map<ReferenceOwner, TraderStatus> blocked = new HashMap<>();
+    final Set<ReferenceOwner> frozen = new HashSet<>();
     private final ReferenceMarket market;
     private final Deque<Job> jobs = new ArrayDeque<>();
 
@@ -63,6 +65,7 @@ final class ReferenceMassCancels {
 
     /** Refuses an order of a blocked owner, and one that a blocked session sends. */
     void checkNotBlocked(ReferenceOrder order, int sender) {
+        refuseIf(isFrozen(order.request.accountId()), RejectReason.FROZEN);
         ReferenceOwner.of(order.request).forEach(this::checkNotBlocked);
         if (blocked.containsKey(ReferenceOwner.ofSession(sender))) {
             market.note(RareCase.BLOCKED_SENDER_OF_REPLACE);
@@ -79,8 +82,9 @@ final class ReferenceMassCancels {
 
     /** Cancels an order that the exchange was about to move, if its owner is killed. Answers whether it did. */
     boolean cancelIfKilled(ReferenceOrder order, RareCase where) {
-        boolean isKilled =
-                ReferenceOwner.of(order.request).stream().anyMatch(owner -> blocked.get(owner) == TraderStatus.KILLED);
+        boolean isKilled = isFrozen(order.request.accountId())
+                || ReferenceOwner.of(order.request).stream()
+                        .anyMatch(owner -> blocked.get(owner) == TraderStatus.KILLED);
         if (isKilled) {
             market.note(where);
             market.cancel(order, CancelReason.KILLED);
@@ -90,9 +94,9 @@ final class ReferenceMassCancels {
 
     void setStatus(int sender, Fields command, TraderStatus wanted) {
         boolean isOwn = command.id("participantId") == VenueAccess.participantOf(sender);
-        refuseIf(sender != VenueAccess.OPERATOR && !isOwn, RejectReason.NOT_AUTHORIZED);
+        refuseIf(!market.customers.isOperator(sender) && !isOwn, RejectReason.NOT_AUTHORIZED);
         ReferenceOwner owner = ReferenceOwner.named(market, command);
-        boolean isRunning = jobs.stream().anyMatch(job -> job.reason == CancelReason.KILLED && owner.equals(job.owner));
+        boolean isRunning = isKilling(owner);
         refuseIf(wanted == TraderStatus.ACTIVE && isRunning, RejectReason.WORK_PENDING);
         if (wanted == TraderStatus.ACTIVE) {
             blocked.remove(owner);
@@ -105,6 +109,43 @@ final class ReferenceMassCancels {
         } else if (wanted == TraderStatus.KILLED) {
             begin(new Job(sender, command, CancelReason.KILLED, owner));
         }
+    }
+
+    private boolean isKilling(ReferenceOwner owner) {
+        return jobs.stream().anyMatch(job -> job.reason == CancelReason.KILLED && owner.equals(job.owner));
+    }
+
+    boolean concern(int participantId) {
+        return jobs.stream().anyMatch(job -> job.owner != null && job.owner.participantId() == participantId);
+    }
+
+    boolean isSender(int sessionId) {
+        return jobs.stream().anyMatch(job -> job.sender == sessionId);
+    }
+
+    boolean isFrozen(int accountId) {
+        ReferenceOwner account = ReferenceOwner.ofAccount(accountId);
+        return frozen.contains(account) || frozen.contains(account.participant());
+    }
+
+    void freeze(int sender, Fields command) {
+        ReferenceOwner owner = ReferenceOwner.named(market, command);
+        frozen.add(owner);
+        market.tell(owner.in("FreezeChanged").with("frozen", 1));
+        if (!isKilling(owner)) {
+            begin(new Job(sender, command, CancelReason.KILLED, owner));
+        }
+    }
+
+    void unfreeze(Fields command) {
+        ReferenceOwner owner = ReferenceOwner.named(market, command);
+        refuseIf(isKilling(owner), RejectReason.WORK_PENDING);
+        blameIf(
+                owner.accountId() != null && frozen.contains(owner.participant()),
+                RejectReason.FROZEN,
+                "participantId");
+        frozen.remove(owner);
+        market.tell(owner.in("FreezeChanged").with("frozen", 0));
     }
 
     List<Fields> list() {
@@ -138,7 +179,7 @@ final class ReferenceMassCancels {
     private ReferenceOwner ownerOf(int sender, Fields command) {
         Integer account = command.id("accountId");
         Integer session = command.id("targetSessionId");
-        boolean isOperator = sender == VenueAccess.OPERATOR;
+        boolean isOperator = market.customers.isOperator(sender);
         int participant = VenueAccess.participantOf(sender);
         boolean asksForAll = command.number("allParticipants", 0) == 1
                 && !command.has("participantId")
@@ -149,9 +190,9 @@ final class ReferenceMassCancels {
                 RejectReason.NOT_AUTHORIZED);
         if (command.has("participantId")) {
             participant = command.id("participantId");
-        } else if (isOperator && account != null && account <= market.terms.accounts()) {
+        } else if (isOperator && account != null && market.customers.accounts.containsKey(account)) {
             participant = VenueAccess.sessionOf(account);
-        } else if (isOperator && account == null && session != null && session <= VenueAccess.SESSIONS) {
+        } else if (isOperator && account == null && session != null && market.customers.sessions.contains(session)) {
             participant = VenueAccess.participantOf(session);
         } else if (asksForAll) {
             return null;

@@ -5,19 +5,17 @@ import static java.math.BigInteger.ZERO;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.IntStream;
 import org.tallystick.codecs.types.LedgerAccount;
 
 /** The lists of section 9 of {@code docs/clearing.md}, as one participant sees them. */
 record ReferenceMoneyLists(ReferenceMarket market, int participantId) {
     private boolean seesAll() {
-        return participantId != VenueAccess.TRADER;
+        return market.customers.seesAll(participantId);
     }
 
     private List<Integer> accounts() {
-        return IntStream.rangeClosed(1, market.terms.accounts())
-                .filter(account -> seesAll() || VenueAccess.sessionOf(account) == participantId)
-                .boxed()
+        return market.customers.accounts.keySet().stream()
+                .filter(account -> market.customers.sees(participantId, VenueAccess.sessionOf(account)))
                 .toList();
     }
 

@@ -30,7 +30,7 @@ final class ReferenceOrder {
 
     /** Of an iceberg, what is left of its slice if enough is open. */
     Long slice;
-    /** Of a trailing stop, the best trade price since its entry or its last replace. */
+    /** Of a trailing stop, the best trade price that it has not followed yet. */
     Long bestTrade;
 
     /** Of a trailing leg: whether only the last trade counts, because trailing stops have not moved since it woke. */
@@ -58,6 +58,11 @@ final class ReferenceOrder {
         copy.open = open;
         copy.slice = slice;
         return copy;
+    }
+
+    /** What it takes of the bound of live orders. */
+    int countedNames() {
+        return names.size() - (terms.text().isEmpty() ? 0 : 1);
     }
 
     int participantId() {

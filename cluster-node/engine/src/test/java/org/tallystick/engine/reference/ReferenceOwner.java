@@ -17,6 +17,10 @@ record ReferenceOwner(int participantId, Integer accountId, Integer sessionId) {
                 ofSession(order.sessionId()));
     }
 
+    static ReferenceOwner ofAccount(int accountId) {
+        return new ReferenceOwner(VenueAccess.sessionOf(accountId), accountId, null);
+    }
+
     static ReferenceOwner ofSession(int sessionId) {
         return new ReferenceOwner(VenueAccess.participantOf(sessionId), null, sessionId);
     }
@@ -31,16 +35,23 @@ record ReferenceOwner(int participantId, Integer accountId, Integer sessionId) {
     }
 
     void check(ReferenceMarket market) {
-        blameIf(participantId > VenueAccess.AUDITOR, RejectReason.UNKNOWN_PARTICIPANT, "participantId");
+        blameIf(
+                !market.customers.participants.containsKey(participantId),
+                RejectReason.UNKNOWN_PARTICIPANT,
+                "participantId");
 
         if (accountId != null) {
-            blameIf(accountId > market.terms.accounts(), RejectReason.UNKNOWN_ACCOUNT, "accountId");
+            blameIf(!market.customers.accounts.containsKey(accountId), RejectReason.UNKNOWN_ACCOUNT, "accountId");
             blameIf(VenueAccess.sessionOf(accountId) != participantId, RejectReason.NOT_OWNER, "accountId");
         }
         if (sessionId != null) {
-            blameIf(sessionId > VenueAccess.SESSIONS, RejectReason.UNKNOWN_SESSION, "targetSessionId");
+            blameIf(!market.customers.sessions.contains(sessionId), RejectReason.UNKNOWN_SESSION, "targetSessionId");
             blameIf(VenueAccess.participantOf(sessionId) != participantId, RejectReason.NOT_OWNER, "targetSessionId");
         }
+    }
+
+    ReferenceOwner participant() {
+        return new ReferenceOwner(participantId, null, null);
     }
 
     Scope scope() {

@@ -37,7 +37,7 @@ final class ReferencePayments {
 
     void pay(int sender, Fields command) {
         boolean isTransfer = "TransferRequest".equals(command.message());
-        refuseIf(!isTransfer && sender != VenueAccess.OPERATOR, RejectReason.NOT_AUTHORIZED);
+        refuseIf(!isTransfer && !market.customers.isOperator(sender), RejectReason.NOT_AUTHORIZED);
         Reference reference = new Reference(VenueAccess.participantOf(sender), command.number("reference", 0));
         if (command.has("reference")) {
             forgetOldReferences();
@@ -51,8 +51,10 @@ final class ReferencePayments {
         }
         blameIf(tooOld.contains(reference), RejectReason.REFERENCE_TOO_OLD, "reference");
         switch (command.message()) {
-            case "DepositRequest" -> bookIn(command, cash(command, "accountId"), TransferKind.DEPOSIT);
-            case "WithdrawalRequest" -> bookOut(command, cash(command, "accountId"), TransferKind.WITHDRAWAL);
+            case "DepositRequest" ->
+                bookIn(command, unfrozen(cash(command, "accountId"), "accountId"), TransferKind.DEPOSIT);
+            case "WithdrawalRequest" ->
+                bookOut(command, unfrozen(cash(command, "accountId"), "accountId"), TransferKind.WITHDRAWAL);
             case "InsuranceRequest" -> bookIn(command, pool(command), TransferKind.INSURANCE);
             case "PayoutRequest" -> bookOut(command, source(command), TransferKind.PAYOUT);
             default -> transfer(sender, command);
@@ -74,11 +76,23 @@ final class ReferencePayments {
         }
     }
 
+    void forget(int participantId) {
+        used.keySet().removeIf(each -> each.participantId == participantId);
+    }
+
+    private Place unfrozen(Place cash, String field) {
+        blameIf(market.massCancels.isFrozen(cash.accountId()), RejectReason.FROZEN, field);
+        return cash;
+    }
+
     private Place cash(Fields command, String accountField) {
         int asset = command.id("assetId");
         blameIf(market.instruments.containsKey(asset), RejectReason.UNSUPPORTED, "assetId");
         blameIf(!market.assets.containsKey(asset), RejectReason.UNKNOWN_ASSET, "assetId");
-        blameIf(command.id(accountField) > market.terms.accounts(), RejectReason.UNKNOWN_ACCOUNT, accountField);
+        blameIf(
+                !market.customers.accounts.containsKey(command.id(accountField)),
+                RejectReason.UNKNOWN_ACCOUNT,
+                accountField);
         return Place.cash(asset, command.id(accountField));
     }
 
@@ -104,11 +118,13 @@ final class ReferencePayments {
         Place from = cash(command, "accountId");
         int owner = VenueAccess.sessionOf(from.accountId());
         blameIf(
-                sender != VenueAccess.OPERATOR && VenueAccess.participantOf(sender) != owner,
+                !market.customers.isOperator(sender) && VenueAccess.participantOf(sender) != owner,
                 RejectReason.NOT_OWNER,
                 "accountId");
+        unfrozen(from, "accountId");
         Place to = cash(command, "toAccountId");
         blameIf(VenueAccess.sessionOf(to.accountId()) != owner, RejectReason.NOT_OWNER, "toAccountId");
+        unfrozen(to, "toAccountId");
         blameIf(from.equals(to), RejectReason.BAD_VALUE, "toAccountId");
         book(command, from, to, TransferKind.TRANSFER);
     }

@@ -75,6 +75,14 @@ record ReferencePhases(ReferenceMarket market) {
         return parked;
     }
 
+    void closeForGood(ReferenceInstrument instrument) {
+        market.schedules.leaveCalendar(instrument);
+        if (instrument.phase != TradingPhase.CLOSED) {
+            enter(instrument, TradingPhase.CLOSED, null, null);
+            market.schedules.tellNext(instrument);
+        }
+    }
+
     void expireDayOrders(ReferenceInstrument instrument) {
         if (instrument.expiring) {
             return;
@@ -153,7 +161,9 @@ record ReferencePhases(ReferenceMarket market) {
     void publishIndicatives(long firings) {
         List<ReferenceInstrument> turns = new ArrayList<>(market.instruments.values());
         int greatestId = turns.isEmpty() ? 1 : turns.get(turns.size() - 1).id;
-        long firstId = firings % greatestId + 1;
+        long firstId = turns.isEmpty() || market.listings.retired.isEmpty()
+                ? firings % greatestId + 1
+                : turns.get((int) (firings % turns.size())).id;
         turns.sort(Comparator.comparing(instrument -> instrument.id < firstId));
         long cost = 0;
         for (ReferenceInstrument instrument : turns) {

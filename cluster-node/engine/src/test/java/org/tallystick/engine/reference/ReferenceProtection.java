@@ -33,9 +33,16 @@ final class ReferenceProtection {
         if (settings.equals(NOTHING)) {
             moveBoth(null);
         } else if (reference == null) {
-            moveBoth(instrument.lastTradePrice);
+            moveBoth(instrument.lastPriceOnTick());
         }
         return shownIn("ProtectionSet");
+    }
+
+    /** Follows a new tick. Returns the event, or null. */
+    Fields roundReferences() {
+        reference = instrument.listing.nearestPrice(reference);
+        staticReference = instrument.listing.nearestPrice(staticReference);
+        return isOn() ? shownIn("ProtectionSet") : null;
     }
 
     void moveBoth(Long price) {

@@ -12,7 +12,6 @@ import org.tallystick.codecs.types.CancelReason;
 import org.tallystick.codecs.types.LedgerAccount;
 import org.tallystick.codecs.types.MarkKind;
 import org.tallystick.codecs.types.PositionCause;
-import org.tallystick.codecs.types.TradingPhase;
 import org.tallystick.codecs.types.TransferKind;
 import org.tallystick.engine.reference.ReferenceLedger.Cause;
 import org.tallystick.engine.reference.ReferenceLedger.Place;
@@ -62,13 +61,13 @@ final class ReferenceRun {
                     contract.position(account).quantity().negate(),
                     Fields.of("PositionChanged").with("price", price).with("positionCause", PositionCause.EXPIRY));
         }
-        market.ledger.move(market.ledger.balance(pool), pool, commonPool, cause.as(TransferKind.POOL_MERGE));
+        mergePool();
         contract.expired = true;
-        market.schedules.leaveCalendar(instrument);
-        if (instrument.phase != TradingPhase.CLOSED) {
-            market.phases.enter(instrument, TradingPhase.CLOSED, null, null);
-            market.schedules.tellNext(instrument);
-        }
+        market.phases.closeForGood(instrument);
+    }
+
+    void mergePool() {
+        market.ledger.move(market.ledger.balance(pool), pool, commonPool, cause.as(TransferKind.POOL_MERGE));
     }
 
     private void begin(long mark, Long rate, BigInteger fundingPerLot) {

@@ -127,6 +127,7 @@ final class ReferenceSettling {
                 work--;
                 moved = true;
             }
+            stop.bestTrade = null;
         }
         return moved;
     }

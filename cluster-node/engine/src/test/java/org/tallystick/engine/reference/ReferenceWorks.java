@@ -32,7 +32,15 @@ final class ReferenceWorks {
         }
     }
 
-    private boolean isMassCancelPending(int accountId) {
+    void forget(ReferenceInstrument delisted) {
+        works.removeIf(work -> delisted.equals(work.closed));
+    }
+
+    boolean isDisconnecting(int sessionId) {
+        return works.stream().anyMatch(work -> work.sessionId == sessionId);
+    }
+
+    boolean isMassCancelPending(int accountId) {
         return works.stream().anyMatch(work -> work.request != null && work.request.accountId() == accountId);
     }
 

@@ -12,6 +12,11 @@ import org.tallystick.codecs.types.TradingPhase;
 
 /** What may be asked of a market, as plain values; null where an optional value was not given. */
 public sealed interface Request {
+    /** Its sender. */
+    default int sessionId() {
+        return VenueAccess.OPERATOR;
+    }
+
     /** Whether it takes a message that version 1 of the rules does not know. */
     default boolean needsNewMessage() {
         return this instanceof Linked || this instanceof SetSelfTradeDefault;
@@ -22,8 +27,9 @@ public sealed interface Request {
         if (this instanceof Linked linked) {
             return linked.orders().stream().mapToInt(Request::firstRules).reduce(2, Math::max);
         }
-        if (this instanceof Command command
-                && Command.OF_VERSION_4.contains(command.fields().message())) {
+        if (this instanceof StateMemory
+                || this instanceof Command command
+                        && Command.OF_VERSION_4.contains(command.fields().message())) {
             return 4;
         }
         boolean isTagged = this instanceof New order && order.terms().has(StatedTerm.CONTINGENCY_TYPE);
@@ -164,7 +170,12 @@ public sealed interface Request {
     }
 
     /** A pair, or a bracket: entry, take-profit, stop. All have one session and account. */
-    record Linked(List<New> orders) implements Request {}
+    record Linked(List<New> orders) implements Request {
+        @Override
+        public int sessionId() {
+            return orders.get(0).sessionId();
+        }
+    }
 
     /** A cancel, replace, reduce or status request; texts are "" where absent. */
     record Change(
@@ -214,7 +225,21 @@ public sealed interface Request {
     /** A message that version 3 or 4 of the rules has added, or a request for all pages of one of its lists. */
     record Command(int sessionId, Fields fields) implements Request {
         private static final Set<String> OF_VERSION_4 = Set.of(
-                "MarginTermsRequest", "LiquidationBudgetRequest", "PriceGuardRequest", "PriceConfirmationRequest");
+                "MarginTermsRequest",
+                "LiquidationBudgetRequest",
+                "PriceGuardRequest",
+                "PriceConfirmationRequest",
+                "AmendRequest",
+                "RenameRequest",
+                "DelistRequest",
+                "RolesRequest",
+                "RepresentRequest",
+                "UnrepresentRequest",
+                "FreezeRequest",
+                "UnfreezeRequest",
+                "AccountClosureRequest",
+                "ParticipantClosureRequest",
+                "CapacityRequest");
     }
 
     /** Nothing is asked: the clock, which begins at 0 and otherwise stands still, moves on. */
@@ -228,4 +253,10 @@ public sealed interface Request {
 
     /** The message before arrives once more, as it was. */
     record Repeat() implements Request {}
+
+    /** The guest that was just defined connects, and opens its session. */
+    record Join(int sessionId) implements Request {}
+
+    /** The only node sends a {@code MemoryStatement} with these entries. */
+    record StateMemory(List<Fields> capacities) implements Request {}
 }

@@ -75,7 +75,7 @@ final class ControlBugs {
                 .in("risk/TraderBlocks.java", "|| refuses(Scope.SESSION, order.senderId, order)", "");
         bug(bugs, "the stops of a killed owner run")
                 .fromSeed(4)
-                .in("market/PreTradeChecks.java", "checks.length == 0 && blocks.count() == 0", "checks.length == 0");
+                .in("market/PreTradeChecks.java", "checks.length == 0 && blocks.isEmpty()", "checks.length == 0");
         bug(bugs, "an unfinished mass cancel keeps its turn")
                 .fromSeed(4)
                 .in("market/CancelJobs.java", "} else { turns.add(job);", "} else { turns.addFirst(job);");

@@ -16,7 +16,8 @@ final class SeededBug {
         ORDERS,
         CONTROLS,
         MONEY,
-        COVER
+        COVER,
+        CHANGES
     }
 
     final String name;
@@ -54,6 +55,7 @@ final class SeededBug {
         ControlBugs.addTo(bugs);
         MoneyBugs.addTo(bugs);
         SolvencyBugs.addTo(bugs);
+        ChangeBugs.addTo(bugs);
         return bugs;
     }
 

@@ -58,7 +58,9 @@ class SeededBugsTest {
             SeededBug.Needs.MONEY,
             new Flows(seed -> FlowMaker.makeWithMoney(seed, REQUESTS)),
             SeededBug.Needs.COVER,
-            new Flows(seed -> FlowMaker.makeWithCover(seed, REQUESTS)));
+            new Flows(seed -> FlowMaker.makeWithCover(seed, REQUESTS)),
+            SeededBug.Needs.CHANGES,
+            new Flows(seed -> FlowMaker.makeWithChanges(seed, REQUESTS)));
 
     @Test
     void shouldFindEveryBug() {

@@ -35,12 +35,14 @@ import org.tallystick.codecs.entry.TerminateEncoder;
 import org.tallystick.codecs.entry.TradingPhaseRequestEncoder;
 import org.tallystick.codecs.entry.UncrossRequestEncoder;
 import org.tallystick.codecs.types.CancelOnDisconnect;
+import org.tallystick.codecs.types.CapacityKind;
 import org.tallystick.codecs.types.ClockMode;
 import org.tallystick.codecs.types.OrderField;
 import org.tallystick.codecs.types.OrderFlagsEncoder;
 import org.tallystick.codecs.types.Side;
 import org.tallystick.codecs.types.TerminationReason;
 import org.tallystick.engine.ExchangeEngine;
+import org.tallystick.engine.reference.Fields;
 import org.tallystick.engine.reference.MarketTerms;
 import org.tallystick.engine.reference.Request;
 import org.tallystick.engine.reference.StatedTerm;
@@ -63,15 +65,15 @@ final class CommandBytes {
     }
 
     private static final int OPERATOR = 1;
-    private static final String[] PARTICIPANTS = {"", "OPS", "TRADER", "AUDITOR", "TRADER"};
-    private static final int NODE_CONNECTION = 9;
+    private static final int NODE_CONNECTION = VenueAccess.LAST_GUEST + 1;
+    private static final int MEMORY_CONNECTION = NODE_CONNECTION + 1;
     private static final int MAX_MESSAGE_LENGTH = 2048;
 
     private final MarketTerms terms;
     private final MutableDirectBuffer buffer = new UnsafeBuffer(new byte[MAX_MESSAGE_LENGTH]);
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();
-    private long[] clientSeqs = new long[PARTICIPANTS.length];
-    private final long[] attachIds = new long[PARTICIPANTS.length];
+    private long[] clientSeqs = new long[VenueAccess.LAST_GUEST + 1];
+    private final long[] attachIds = new long[VenueAccess.LAST_GUEST + 1];
     private long position;
     private long timeNs;
     private int rulesVersion;
@@ -91,16 +93,17 @@ final class CommandBytes {
     /** Connections, genesis, participants, sessions, accounts and instruments. */
     List<Input> opening() {
         List<Input> inputs = new ArrayList<>();
-        inputs.add(connect(OPERATOR, PARTICIPANTS[OPERATOR]));
+        inputs.add(connect(OPERATOR, VenueAccess.nameOf(OPERATOR)));
         inputs.add(connect(
                 NODE_CONNECTION, new NodePrincipal.KnownRules(0, 1, MessageLimits.MAX_RULES_VERSION).principal()));
         inputs.add(genesis());
+        inputs.add(connect(MEMORY_CONNECTION, NodePrincipal.of(0)));
         inputs.addAll(attach(OPERATOR));
-        for (int id = OPERATOR + 1; id < PARTICIPANTS.length; id++) {
+        for (int id = OPERATOR + 1; id <= VenueAccess.SESSIONS; id++) {
             if (id == VenueAccess.participantOf(id)) {
                 inputs.add(participant(id));
             }
-            inputs.add(connect(id, PARTICIPANTS[id]));
+            inputs.add(connect(id, VenueAccess.nameOf(id)));
             inputs.addAll(attach(id));
         }
         for (int account = 1; account <= terms.accounts(); account++) {
@@ -125,17 +128,17 @@ final class CommandBytes {
                 .maxAuctionOrders(terms.maxAuctionOrders())
                 .maxFillsPerCommand(terms.maxFillsPerCommand())
                 .maxWorkPerStep(terms.maxWorkPerStep())
-                .ringBytesPerSession(8192)
-                .ringBytesTotal(1 << 20)
+                .ringBytesPerSession(terms.capacity(CapacityKind.RING_BYTES_PER_SESSION))
+                .ringBytesTotal(terms.capacity(CapacityKind.RING_BYTES_TOTAL))
                 .maxInstruments(MarketTerms.MAX_INSTRUMENTS)
-                .maxParticipants(100)
-                .maxAccounts(100)
-                .maxSessions(100)
-                .maxConnections(100)
+                .maxParticipants((int) terms.capacity(CapacityKind.PARTICIPANTS))
+                .maxAccounts((int) terms.capacity(CapacityKind.ACCOUNTS))
+                .maxSessions((int) terms.capacity(CapacityKind.SESSIONS))
+                .maxConnections((int) terms.capacity(CapacityKind.CONNECTIONS))
                 .shard(terms.shard())
                 .rulesVersion(terms.rulesVersion())
                 .clockMode(terms.flowClock() ? ClockMode.FLOW : ClockMode.LOG)
-                .operator(PARTICIPANTS[OPERATOR]);
+                .operator(VenueAccess.nameOf(OPERATOR));
         return message(OPERATOR, message.encodedLength());
     }
 
@@ -152,7 +155,7 @@ final class CommandBytes {
         negotiate
                 .attachId(attachId)
                 .token(token(session))
-                .participant(PARTICIPANTS[session])
+                .participant(VenueAccess.nameOf(session))
                 .session(session == VenueAccess.participantOf(session) ? "main" : "second");
         Input negotiated = message(session, negotiate.encodedLength());
         EstablishEncoder establish = new EstablishEncoder().wrapAndApplyHeader(buffer, 0, header);
@@ -169,7 +172,7 @@ final class CommandBytes {
     private Input participant(int id) {
         ParticipantDefinitionEncoder message = new ParticipantDefinitionEncoder().wrapAndApplyHeader(buffer, 0, header);
         fill(message.header(), OPERATOR);
-        message.participantId(id).name(PARTICIPANTS[id]);
+        message.participantId(id).name(VenueAccess.nameOf(id));
         message.roles().clear().trader(id != VenueAccess.AUDITOR).auditor(id == VenueAccess.AUDITOR);
         message.representsCount(0);
         return message(OPERATOR, message.encodedLength());
@@ -214,6 +217,14 @@ final class CommandBytes {
             return message(OPERATOR, message.rulesVersion(rulesVersion).encodedLength());
         }
         schemaVersion = Math.max(rulesVersion - 1, request.firstRules() >= 3 ? request.firstRules() - 1 : 0);
+        if (request instanceof Request.StateMemory stated) {
+            header.wrap(buffer, 0);
+            return message(
+                    MEMORY_CONNECTION,
+                    WireFields.write(
+                            Fields.of("MemoryStatement").with("memberCount", 1).with("capacities", stated.capacities()),
+                            buffer));
+        }
         if (rulesVersion < request.firstRules()) {
             // A message that is not known takes no number of its session.
             long[] before = clientSeqs.clone();
@@ -227,16 +238,18 @@ final class CommandBytes {
             long now = timeNs;
             return engine -> engine.onTimer(now, at);
         }
-        if (request instanceof Request.StayAway stayAway) {
+        if (request instanceof Request.StayAway || request instanceof Request.Join) {
             List<Input> inputs = new ArrayList<>();
-            int session = stayAway.sessionId();
+            int session = request.sessionId();
             if (session == OPERATOR) {
                 inputs.add(terminate(session));
+            } else if (request instanceof Request.Join) {
+                inputs.add(connect(session, VenueAccess.nameOf(session)));
             } else {
                 long at = nextPosition();
                 long now = timeNs;
                 inputs.add(engine -> engine.onConnectionClose(session, now, at));
-                inputs.add(connect(session, PARTICIPANTS[session]));
+                inputs.add(connect(session, VenueAccess.nameOf(session)));
             }
             inputs.addAll(attach(session));
             return engine -> inputs.forEach(input -> input.apply(engine));

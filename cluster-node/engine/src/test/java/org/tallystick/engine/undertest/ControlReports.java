@@ -25,6 +25,8 @@ final class ControlReports {
             "TradeBustReport",
             "ListedLimit",
             "ListedBlock",
+            "ListedFreeze",
+            "ListedDirectory",
             "ListedProtection",
             "ListedAsset",
             "ListedClearing",

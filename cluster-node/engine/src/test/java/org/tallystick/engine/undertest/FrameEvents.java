@@ -71,6 +71,15 @@ final class FrameEvents {
             "PriceGuardSet",
             "LiquidationBudgetSet",
             "ReferencesForgotten",
+            "InstrumentAmended",
+            "InstrumentDelisted",
+            "ParticipantDefined",
+            "ParticipantChanged",
+            "ParticipantClosed",
+            "AccountDefined",
+            "AccountClosed",
+            "FreezeChanged",
+            "CapacitySet",
             "MarginCalled");
 
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();

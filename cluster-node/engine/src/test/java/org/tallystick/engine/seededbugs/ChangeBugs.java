@@ -1,0 +1,40 @@
+package org.tallystick.engine.seededbugs;
+
+import java.util.List;
+
+/** Mistakes about {@code docs/changes.md}. */
+final class ChangeBugs {
+    private ChangeBugs() {}
+
+    private static SeededBug bug(List<SeededBug> bugs, String name) {
+        SeededBug bug = SeededBug.bug(bugs, name);
+        bug.needs = SeededBug.Needs.CHANGES;
+        return bug;
+    }
+
+    static void addTo(List<SeededBug> bugs) {
+        bug(bugs, "a stop price may be off the new tick")
+                .in("market/Listings.java", "&& divides(tick, terms.get(order, Term.STOP_PRICE))", "");
+        bug(bugs, "holds keep the old fee")
+                .in("market/Listings.java", "forEachLive(byAge, order -> live.recount(instrument, order));", "");
+        bug(bugs, "a cancelled linked order still needs the new fee")
+                .in("ledger/Holds.java", "int i = Math.max(0, place - 2)", "int i = place");
+        bug(bugs, "the anchor stays in old ticks")
+                .in("ledger/ClearedInstrument.java", "guard.anchor = convert.applyAsLong(guard.anchor);", "");
+        bug(bugs, "limits outlive their instrument")
+                .in("market/Listings.java", "live.limits().forgetInstrument(instrument.id());", "");
+        bug(bugs, "alerts outlive their instrument")
+                .in("market/Listings.java", "beforeDelisting.accept(instrument.id());", "");
+        bug(bugs, "the fund of a derivative without a mark is lost")
+                .in("ledger/Ledger.java", "mergePool(instrument);", "");
+        bug(bugs, "a retired id can return").in("index/IdRegistry.java", "if (retired.get(id))", "if (id < 0)");
+        bug(bugs, "a frozen participant's account can pay")
+                .in("TradingVenue.java", "isFrozen(accounts.ownerOf(accountId), accountId)", "isFrozen(0, accountId)");
+        bug(bugs, "an account with money can be closed")
+                .in("CustomerChanges.java", "ledger().hasFunds(accountId)", "accountId < 0");
+        bug(bugs, "a freeze outlives its account")
+                .in("CustomerChanges.java", "venue.exchange().blocks().freeze(owner, false);", "");
+        bug(bugs, "a new limit of auction orders waits for a restart")
+                .in("TradingVenue.java", "exchange.boundAuctions(next.maxAuctionOrders());", "");
+    }
+}
