@@ -49,7 +49,7 @@ public final class ContractRules {
     public static Problem checkAmendment(
             ClearedInstrument instrument, InstrumentDefinition next, Amendment amendment, Map<Integer, Asset> assets) {
         Problem problem = check(next, amendment.applyTo(instrument.contract().terms()), assets);
-        if (problem != null || !instrument.hasPosition(quantity -> quantity.signum() != 0)) {
+        if (problem != null || !instrument.hasMark()) {
             return problem;
         }
         if (instrument.hasPosition(
@@ -62,7 +62,8 @@ public final class ContractRules {
             long anchor = next.nearestPrice(instrument.price(instrument.guard().anchor)) / next.tickSize();
             ticks = PriceGuard.within(ticks, anchor, instrument.contract().band(anchor));
         }
-        // Every account can pay for one step. A mistyped tick size must not liquidate the market.
+        // Every account can pay for one step. A mistyped tick size must not liquidate the market,
+        // or leave a false mark at which accomplices can open positions before the next price.
         boolean isNear = Math.abs(ticks * next.tickSize() - mark)
                 <= instrument.step() * instrument.contract().units().tickSize();
         return isNear ? null : new Problem(RejectReason.PRICE_JUMP, "tickSize");

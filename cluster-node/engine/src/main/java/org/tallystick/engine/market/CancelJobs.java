@@ -107,12 +107,25 @@ public final class CancelJobs {
     }
 
     public boolean isKilling(Owner owner) {
+        return killOf(owner) != null;
+    }
+
+    /** Continues an owner's kill out of turn, if there is one. */
+    void hurryKill(Owner owner, long budget) {
+        CancelJob job = killOf(owner);
+        if (job != null) {
+            turns.remove(job);
+            run(job, budget);
+        }
+    }
+
+    private CancelJob killOf(Owner owner) {
         for (CancelJob job : byTarget.getOrDefault(owner.participantId(), List.of())) {
             if (job.filter.kills(owner)) {
-                return true;
+                return job;
             }
         }
-        return false;
+        return null;
     }
 
     /** Whether a job names a participant, or one of its accounts or sessions. */

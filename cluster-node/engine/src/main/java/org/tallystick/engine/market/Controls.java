@@ -1,5 +1,6 @@
 package org.tallystick.engine.market;
 
+import org.tallystick.codecs.MessageLimits;
 import org.tallystick.codecs.PriceProtection;
 import org.tallystick.codecs.clearing.Contract;
 import org.tallystick.codecs.types.CancelReason;
@@ -70,11 +71,12 @@ public final class Controls {
         return null;
     }
 
-    /** Its orders end too: a trade at a bad price would move the money to an accomplice. */
+    /** Its orders end too, without waiting for the timer: a trade at a bad price would move the money to an accomplice. */
     public void freeze(Owner owner, int sessionId, int askerId) {
         blocks.freeze(owner, true);
         events.freezeChanged(owner, true);
         cancelAllOf(owner, sessionId, askerId);
+        jobs.hurryKill(owner, MessageLimits.MAX_AMENDED_ORDERS);
     }
 
     public Problem unfreeze(Owner owner) {

@@ -62,7 +62,7 @@ final class ChangeOracle {
         isExcused = true;
     }
 
-    /** An account that is not positive stands for the whole coalition, as in {@link #onKillEnded}. */
+    /** An account that is not positive stands for the whole coalition. */
     void onFreeze(int account, boolean isFrozen) {
         onChange();
         if (account > 0) {
@@ -72,16 +72,11 @@ final class ChangeOracle {
         }
     }
 
-    void onKillEnded(int account) {
-        List<Integer> killed = account > 0 ? List.of(account) : Market.COALITION;
-        require(hasNoOrder(order -> killed.contains(order.account())), "an order has survived a freeze");
-    }
-
     private boolean hasNoOrder(Predicate<Books.Order> which) {
         return books.orders.values().stream().noneMatch(which);
     }
 
-    /** An order was accepted, or has lost its priority in a replace. */
+    /** An order was accepted or filled. */
     void onOrder(int account) {
         require(!isFrozen(account) && !closed.get(account), "order of a frozen or closed account");
     }
@@ -126,6 +121,7 @@ final class ChangeOracle {
     }
 
     void endTransaction() {
+        require(hasNoOrder(order -> isFrozen(order.account())), "an order has survived a freeze");
         for (int account = 1; account <= Market.ACCOUNTS; account++) {
             require(!closed.get(account) || isEmpty(account), "a closed account has or owes something");
             require(

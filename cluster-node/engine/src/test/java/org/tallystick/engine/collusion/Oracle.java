@@ -146,7 +146,7 @@ final class Oracle {
         long beyondStep = Math.abs(price - of.mark) + Math.abs(funding) - (stepBefore == null ? of.step() : stepBefore);
         isGap = beyondStep > 0;
         if (stepBefore != null) {
-            requireAtMost(0, of.openInterest() * beyondStep, "gap by an amendment");
+            requireAtMost(0, beyondStep, "gap by an amendment");
         } else if (isGap && isMoving) {
             changes.excuse();
         }

@@ -21,7 +21,6 @@ import org.tallystick.codecs.events.LiquidationBudgetSetDecoder;
 import org.tallystick.codecs.events.LiquidationEndedDecoder;
 import org.tallystick.codecs.events.MarginTermsSetDecoder;
 import org.tallystick.codecs.events.MarkSetDecoder;
-import org.tallystick.codecs.events.MassCancelEndedDecoder;
 import org.tallystick.codecs.events.MessageHeaderDecoder;
 import org.tallystick.codecs.events.MessageRefusedDecoder;
 import org.tallystick.codecs.events.OrderAcceptedDecoder;
@@ -41,7 +40,6 @@ import org.tallystick.codecs.events.TradeBustedDecoder;
 import org.tallystick.codecs.events.TradeDecoder;
 import org.tallystick.codecs.events.TransferBookedDecoder;
 import org.tallystick.codecs.schema.WireSchema;
-import org.tallystick.codecs.types.CancelReason;
 import org.tallystick.codecs.types.LedgerAccount;
 import org.tallystick.codecs.types.MarkKind;
 import org.tallystick.codecs.types.OrdType;
@@ -128,9 +126,7 @@ final class OracleFeed implements FrameSink {
             }
             case OrderReplacedDecoder.TEMPLATE_ID -> {
                 OrderReplacedDecoder event = as(new OrderReplacedDecoder());
-                if (event.priorityKept() == 0) {
-                    oracle.changes.onOrder(event.order().accountId());
-                }
+
                 put(event.order(), event.terms());
             }
             case OrderReducedDecoder.TEMPLATE_ID -> {
@@ -226,12 +222,7 @@ final class OracleFeed implements FrameSink {
                 FreezeChangedDecoder event = as(new FreezeChangedDecoder());
                 oracle.changes.onFreeze(event.accountId(), event.frozen() == 1);
             }
-            case MassCancelEndedDecoder.TEMPLATE_ID -> {
-                MassCancelEndedDecoder event = as(new MassCancelEndedDecoder());
-                if (event.reason() == CancelReason.KILLED) {
-                    oracle.changes.onKillEnded(event.accountId());
-                }
-            }
+
             case AccountClosedDecoder.TEMPLATE_ID ->
                 oracle.changes.onClosed(as(new AccountClosedDecoder()).accountId());
             case ParticipantClosedDecoder.TEMPLATE_ID -> oracle.changes.onCoalitionClosed();
@@ -272,6 +263,8 @@ final class OracleFeed implements FrameSink {
         if (!Market.BYSTANDERS.contains(buy.account()) && !Market.BYSTANDERS.contains(sell.account())) {
             books.trades.add(new Books.Trade(event.tradeId(), event.instrumentId()));
         }
+        oracle.changes.onOrder(buy.account());
+        oracle.changes.onOrder(sell.account());
         oracle.count(event.aggressor(), 1);
         if (event.instrumentId() != Market.SPOT) {
             Derivative of = books.derivative(event.instrumentId());

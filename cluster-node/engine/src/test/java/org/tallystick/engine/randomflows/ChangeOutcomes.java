@@ -20,7 +20,7 @@ final class ChangeOutcomes {
             RolesRequest NOT_AUTHORIZED UNKNOWN_PARTICIPANT BAD_VALUE OPERATOR_NEEDED OPEN_ORDERS
             RepresentRequest UNKNOWN_PARTICIPANT UNSUPPORTED
             FreezeRequest NOT_AUTHORIZED
-            UnfreezeRequest NOT_AUTHORIZED FROZEN WORK_PENDING
+            UnfreezeRequest NOT_AUTHORIZED FROZEN
             DepositRequest FROZEN
             WithdrawalRequest FROZEN
             TransferRequest FROZEN

@@ -56,7 +56,7 @@ final class ReferenceAmendment {
         } else {
             ReferenceDefinitions.checkFees(nextTerms());
             ReferenceDefinitions.checkUnits(contract, next);
-            checkPositions();
+            checkPositionsAndMark();
         }
         rename();
         for (ReferenceOrder order : List.copyOf(instrument.live)) {
@@ -93,8 +93,8 @@ final class ReferenceAmendment {
         return terms;
     }
 
-    private void checkPositions() {
-        if (!contract.hasOpenPositions()) {
+    private void checkPositionsAndMark() {
+        if (contract.mark == null) {
             return;
         }
         for (ReferencePosition position : contract.positions.values()) {
@@ -106,8 +106,8 @@ final class ReferenceAmendment {
         trial.safeguards.anchor = next.nearestPrice(contract.safeguards.anchor);
         long move = trial.safeguards.limitedToBand(next.nearestPrice(contract.mark)) - contract.mark;
         blameIf(Math.abs(move) > contract.safeguards.step(), RejectReason.PRICE_JUMP, "tickSize");
-        market.noteIf(changesTick() && move != 0, RareCase.TICK_MOVES_POSITIONS);
-        market.noteIf(next.lot() != old.lot(), RareCase.LOT_WITH_POSITIONS);
+        market.noteIf(contract.hasOpenPositions() && move != 0, RareCase.TICK_MOVES_POSITIONS);
+        market.noteIf(contract.hasOpenPositions() && next.lot() != old.lot(), RareCase.LOT_WITH_POSITIONS);
     }
 
     private void rename() {

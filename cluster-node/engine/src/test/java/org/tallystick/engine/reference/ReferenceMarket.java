@@ -81,7 +81,7 @@ final class ReferenceMarket {
         }
         copy.selfTradeDefaults.putAll(selfTradeDefaults);
         copy.massCancels.blocked.putAll(massCancels.blocked);
-        copy.massCancels.frozen.addAll(massCancels.frozen);
+
         instrumentOf(aggressor).live.forEach(order -> copy.add(order.copy()));
         instrumentOf(aggressor)
                 .placed()

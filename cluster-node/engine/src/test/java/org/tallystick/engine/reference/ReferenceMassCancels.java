@@ -46,6 +46,10 @@ final class ReferenceMassCancels {
             this.owner = owner;
         }
 
+        boolean kills(ReferenceOwner whom) {
+            return reason == CancelReason.KILLED && whom.equals(owner);
+        }
+
         boolean meets(ReferenceOrder order) {
             return (owner == null || owner.owns(order))
                     && (!conditions.has("instrumentId")
@@ -82,9 +86,8 @@ final class ReferenceMassCancels {
 
     /** Cancels an order that the exchange was about to move, if its owner is killed. Answers whether it did. */
     boolean cancelIfKilled(ReferenceOrder order, RareCase where) {
-        boolean isKilled = isFrozen(order.request.accountId())
-                || ReferenceOwner.of(order.request).stream()
-                        .anyMatch(owner -> blocked.get(owner) == TraderStatus.KILLED);
+        boolean isKilled =
+                ReferenceOwner.of(order.request).stream().anyMatch(owner -> blocked.get(owner) == TraderStatus.KILLED);
         if (isKilled) {
             market.note(where);
             market.cancel(order, CancelReason.KILLED);
@@ -112,7 +115,7 @@ final class ReferenceMassCancels {
     }
 
     private boolean isKilling(ReferenceOwner owner) {
-        return jobs.stream().anyMatch(job -> job.reason == CancelReason.KILLED && owner.equals(job.owner));
+        return jobs.stream().anyMatch(job -> job.kills(owner));
     }
 
     boolean concern(int participantId) {
@@ -134,6 +137,12 @@ final class ReferenceMassCancels {
         market.tell(owner.in("FreezeChanged").with("frozen", 1));
         if (!isKilling(owner)) {
             begin(new Job(sender, command, CancelReason.KILLED, owner));
+        }
+        for (Job job : List.copyOf(jobs)) {
+            if (market.noteIf(job.kills(owner), RareCase.FREEZE_BEYOND_A_STEP)) {
+                jobs.remove(job);
+                run(job, Long.MAX_VALUE);
+            }
         }
     }
 

@@ -30,6 +30,8 @@ final class ChangeBugs {
         bug(bugs, "a retired id can return").in("index/IdRegistry.java", "if (retired.get(id))", "if (id < 0)");
         bug(bugs, "a frozen participant's account can pay")
                 .in("TradingVenue.java", "isFrozen(accounts.ownerOf(accountId), accountId)", "isFrozen(0, accountId)");
+        bug(bugs, "a freeze leaves orders to the timer")
+                .in("market/Controls.java", "jobs.hurryKill(owner, MessageLimits.MAX_AMENDED_ORDERS);", "");
         bug(bugs, "an account with money can be closed")
                 .in("CustomerChanges.java", "ledger().hasFunds(accountId)", "accountId < 0");
         bug(bugs, "a freeze outlives its account")
