@@ -24,6 +24,8 @@ done
 chart=scripts/kubernetes/tallystick
 diff -rq "$chart" "$unpacked/$chart" || die "the archive's Helm chart is incomplete"
 
+scripts/check-venue.sh "$unpacked"
+
 cd "$unpacked"
 [[ $(bin/tally --version) == "tally $version"$'\n'* ]] || die "bin/tally is not version $version"
 grep -qxF "appVersion: $version" "$chart/Chart.yaml" || die "the Helm chart is not for version $version"

@@ -129,6 +129,7 @@ tests:
       - {series: 'tallystick_feed_lag_seconds{shard="0"}', values: 1x10 30 60 1x28}
       - {series: 'tallystick_feed_backlog_bytes{shard="0"}', values: 4096x40}
       - {series: 'tallystick_seal_lag_seconds{shard="0"}', values: 1x10 30 60 90 1x27}
+      - {series: 'tallystick_export_lag_seconds{shard="0"}', values: 1x10 30 60 90 1x27}
       - {series: 'tallystick_seal_checkpoint_timestamp_seconds{shard="0"}', values: 0+30x40}
     promql_expr_test:
       - {expr: 'count_over_time(ALERTS{alertstate="firing"}[20m])', eval_time: 20m, exp_samples: []}
@@ -149,6 +150,7 @@ tests:
       - {series: 'tallystick_feed_lag_seconds{shard="0"}', values: 0+30x40}
       - {series: 'tallystick_feed_backlog_bytes{shard="0"}', values: 100000000x40}
       - {series: 'tallystick_seal_lag_seconds{shard="0"}', values: 0+30x40}
+      - {series: 'tallystick_export_lag_seconds{shard="0"}', values: 0+30x40}
       - {series: 'tallystick_seal_checkpoint_timestamp_seconds{shard="0"}', values: 60x40}
       - {series: 'tallystick_gateway_lag_seconds{shard="1"}', values: 0+30x40}
       - {series: 'tallystick_gateway_exchange_connected{shard="1"}', values: 0x40}
@@ -165,4 +167,5 @@ tests:
           - {labels: '{alertname="TallystickFeedLags",shard="0"}', value: 1}
           - {labels: '{alertname="TallystickFeedBacklog",shard="0"}', value: 1}
           - {labels: '{alertname="TallystickSealLags",shard="0"}', value: 1}
+          - {labels: '{alertname="TallystickExportLags",shard="0"}', value: 1}
           - {labels: '{alertname="TallystickSealCheckpointOld",shard="0"}', value: 1}

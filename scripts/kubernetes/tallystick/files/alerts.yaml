@@ -11,6 +11,7 @@
 #   live_orders: TallystickBoundNear compares them with their capacity limit.
 #   snapshot_timestamp_seconds: by default, snapshots follow the length of the log, as TallystickSnapshotOld does.
 #   shared_memory_used_bytes, shared_memory_max_bytes: TallystickSharedMemoryShort tells when they matter.
+#   fix_lag_seconds: above 3, the gateway is not ready, and that has a rule.
 #   leader: it names the leader. TallystickNoLeader asks for its role.
 #   backup_last_run_timestamp_seconds, backup_last_event, backup_size_bytes, backup_snapshots: no value is wrong.
 #   backup_read_bytes_total, backup_written_bytes_total: no value is wrong.
@@ -399,6 +400,11 @@ groups:
         for: 2m
         labels: {severity: warning}
         annotations: {summary: "Readers of the feed process are too slow. At 128 MiB, it disconnects the slowest."}
+      - alert: TallystickExportLags
+        expr: tallystick_export_lag_seconds > 60
+        for: 5m
+        labels: {severity: warning}
+        annotations: {summary: "The export is {{ $value | humanizeDuration }} behind the event stream."}
       - alert: TallystickSealLags
         expr: tallystick_seal_lag_seconds > 60
         for: 5m

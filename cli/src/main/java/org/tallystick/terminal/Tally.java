@@ -46,6 +46,7 @@ import org.tallystick.terminal.reference.ParticipantCommand;
 import org.tallystick.terminal.seal.SealCommand;
 import org.tallystick.terminal.shard.ShardsCommand;
 import org.tallystick.terminal.shell.ShellCommand;
+import org.tallystick.terminal.venue.VenueCommand;
 import org.tallystick.terminal.view.BookCommand;
 import org.tallystick.terminal.view.WatchCommand;
 import org.tallystick.terminal.web.FixCommand;
@@ -88,6 +89,7 @@ import picocli.CommandLine.TypeConversionException;
             SealCommand.class,
             ShardsCommand.class,
             ShellCommand.class,
+            VenueCommand.class,
             WatchCommand.class
         },
         description = "Runs, drives and inspects a Tallystick exchange.",

@@ -71,7 +71,7 @@ class ModuleArrowsTest {
                     "terminal",
                     "codecs engine node client-api embedded flow connector store archive-tools feed gateway fix perf"
                             + " admin gateway-common",
-                    "org.HdrHistogram picocli org.jline ch.qos.logback" + JACKSON));
+                    "org.HdrHistogram picocli org.jline ch.qos.logback quickfix" + JACKSON));
 
     private static final String FOR_ALL = "java javax org.w3c.dom org.xml.sax org.agrona ";
     private static final Pattern DEPENDENCY = Pattern.compile(

@@ -2,6 +2,7 @@ package org.tallystick.archive.export;
 
 import java.util.List;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import org.tallystick.archive.feed.ExportFeed;
 import org.tallystick.archive.source.ArchiveAddress;
 import org.tallystick.archive.source.JobProgress;
@@ -37,10 +38,19 @@ public record StoreExport(RowStore store, ExportOptions options, JobProgress pro
 
     /** Follows running nodes, whose archives are {@code HOST:PORT}, up to an engine time or until it is stopped. */
     public ExportResult live(List<ArchiveAddress> archives, long untilNs, BooleanSupplier isStopped) {
+        return live(archives, untilNs, isStopped, written -> {});
+    }
+
+    /** The same, and reports how far the store is after each write, on the writing thread. */
+    public ExportResult live(
+            List<ArchiveAddress> archives,
+            long untilNs,
+            BooleanSupplier isStopped,
+            Consumer<ExportCheckpoint> onWritten) {
         long beginNs = System.nanoTime();
         try (store) {
             ExportCheckpoint from = open();
-            FinishedWhenCaughtUp sink = new FinishedWhenCaughtUp();
+            FinishedWhenCaughtUp sink = new FinishedWhenCaughtUp(onWritten);
             try (ExportFeed feed = feed(from, untilNs, sink)) {
                 new LiveEvents(archives, progress).read(feed, isStopped, () -> sink.isCaughtUp = true);
                 ExportCheckpoint to = feed.isRebuilding() ? from : feed.finish();
@@ -67,13 +77,19 @@ public record StoreExport(RowStore store, ExportOptions options, JobProgress pro
 
     /** Builds the indexes once, on the writing thread, after the backlog is written. */
     private final class FinishedWhenCaughtUp implements RowSink {
+        private final Consumer<ExportCheckpoint> onWritten;
         private volatile boolean isCaughtUp;
         private volatile long indexNs;
         private boolean isFinished;
 
+        FinishedWhenCaughtUp(Consumer<ExportCheckpoint> onWritten) {
+            this.onWritten = onWritten;
+        }
+
         @Override
         public void write(RowBatch batch) {
             store.write(batch);
+            onWritten.accept(batch.checkpoint());
             if (isCaughtUp && !isFinished) {
                 long beginNs = System.nanoTime();
                 finish();

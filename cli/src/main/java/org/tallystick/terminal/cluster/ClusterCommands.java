@@ -28,6 +28,7 @@ import org.tallystick.terminal.console.ExitCodes;
 import org.tallystick.terminal.console.Figures;
 import org.tallystick.terminal.console.NamedMembers;
 import org.tallystick.terminal.console.TallyCommand;
+import org.tallystick.terminal.console.VenueFolder;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -181,6 +182,8 @@ final class ClusterCommands {
             List<Integer> started = launched.computeIfAbsent(cluster.folder(), any -> cluster.startMissing());
             if (hasNoFeed) {
                 cluster.feed().leaveOut();
+            } else if (VenueFolder.owns(cluster.folder())) {
+                say("this cluster belongs to a venue: 'tally venue up' starts its other parts");
             } else {
                 cluster.feed().want(feedHeap, feedKeep);
                 startFeed(cluster);

@@ -189,9 +189,10 @@ public final class ConnectionOptions extends SharedOptions {
         return shards == null || isSharded() ? namedFolder() : chosen(shards).cluster();
     }
 
-    /** The folder that TALLY_CLUSTER names, or null. */
+    /** The folder that TALLY_CLUSTER names, else the venue of the working directory, or null. */
     public static Path folderOfVariable() {
-        return orVariable(null, "TALLY_CLUSTER", Path::of);
+        Path named = orVariable(null, "TALLY_CLUSTER", Path::of);
+        return named == null ? VenueFolder.nearby() : named;
     }
 
     /** The shard file that an option names, else that of TALLY_SHARD_FILE; null for none. */
@@ -205,7 +206,10 @@ public final class ConnectionOptions extends SharedOptions {
     }
 
     private Path namedFolder() {
-        return members == null && namedShardFile() == null ? orVariable(folder, "TALLY_CLUSTER", Path::of) : null;
+        if (members != null || namedShardFile() != null) {
+            return null;
+        }
+        return folder == null ? folderOfVariable() : folder;
     }
 
     private Path namedShardFile() {

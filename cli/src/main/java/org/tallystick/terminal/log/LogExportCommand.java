@@ -6,6 +6,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.tallystick.archive.export.FileExport;
 import org.tallystick.archive.export.StoreExport;
@@ -19,6 +20,7 @@ import org.tallystick.archive.source.NodeSource;
 import org.tallystick.archive.store.FileFormat;
 import org.tallystick.archive.store.RowStore;
 import org.tallystick.archive.store.ShardedStore;
+import org.tallystick.archive.table.ExportCheckpoint;
 import org.tallystick.archive.table.ExportException;
 import org.tallystick.archive.table.ExportOptions;
 import org.tallystick.archive.table.ExportTable;
@@ -26,6 +28,7 @@ import org.tallystick.codecs.EngineTime;
 import org.tallystick.terminal.console.ClusterWait;
 import org.tallystick.terminal.console.EngineTimeConverter;
 import org.tallystick.terminal.console.ExitCodes;
+import org.tallystick.terminal.console.MetricsPages;
 import org.tallystick.terminal.console.Progress;
 import org.tallystick.terminal.console.TallyCommand;
 import picocli.CommandLine.Command;
@@ -119,6 +122,10 @@ public final class LogExportCommand extends TallyCommand {
             description = "Follow running nodes until Ctrl-C; needs --connect or shards, and a store.")
     private boolean isFollowing;
 
+    @Mixin
+    private MetricsPages pages;
+
+    private final ExportMetrics metrics = new ExportMetrics();
     private volatile boolean isStopped;
 
     @Override
@@ -126,7 +133,11 @@ public final class LogExportCommand extends TallyCommand {
         check(to != null, "Say where to: --to duckdb:FILE, --to postgres://..., or --to FOLDER --format csv");
         check(depth >= 1, "--depth must be 1 or more but was " + depth);
         check(candles.toNanos() % TimeUnit.SECONDS.toNanos(1) == 0, "--candles must be whole seconds");
-        try (Progress progress = Progress.on(err(), "opening", "events", 0)) {
+        check(isFollowing || !pages.isGiven(), "--metrics needs --follow");
+        try (MetricsPages open = pages.open();
+                Progress progress = Progress.on(err(), "opening", "events", 0)) {
+            open.metrics(metrics::text);
+            open.readiness(metrics::obstacle);
             // What was read so far is kept.
             return untilCtrlC(() -> isStopped = true, Duration.ofSeconds(10), () -> export(progress));
         }
@@ -165,13 +176,14 @@ public final class LogExportCommand extends TallyCommand {
             if (isFollowing) {
                 return shards.atOnce(shard -> {
                     JobProgress notices = shards.notices(shard);
+                    Consumer<ExportCheckpoint> onWritten = metrics.follow("shard", Integer.toString(shard));
                     List<ArchiveAddress> archives = shards.archives(shard);
                     new ClusterWait(() -> isStopped, why -> {}, notices::onNotice)
                             .untilRouted(() -> ArchiveAddress.replyChannel(archives));
                     return report(
                             "shard " + shard + ": ",
                             new StoreExport(stores.get(shard), options, notices)
-                                    .live(archives, end(), () -> isStopped));
+                                    .live(archives, end(), () -> isStopped, onWritten));
                 });
             }
             return shards.inTurn(shard -> {
@@ -190,7 +202,7 @@ public final class LogExportCommand extends TallyCommand {
         ExportResult result;
         if (isFollowing) {
             List<ArchiveAddress> archives = sources.archives();
-            result = export.live(archives, end(), () -> isStopped);
+            result = export.live(archives, end(), () -> isStopped, metrics.follow());
         } else {
             try (NodeSource node = sources.one()) {
                 result = export.recorded(node, end(), () -> isStopped);

@@ -90,9 +90,8 @@ final class SealOptions extends SharedOptions {
         if (shard() != null) {
             return shard().cluster();
         }
-        String named = System.getenv("TALLY_CLUSTER");
         boolean isOpen = cluster == null && members == null && archives.isEmpty() && dirs.isEmpty();
-        return isOpen && named != null && !named.isEmpty() ? Path.of(named) : cluster;
+        return isOpen ? ConnectionOptions.folderOfVariable() : cluster;
     }
 
     Path folder() {

@@ -30,7 +30,7 @@ import picocli.CommandLine.Option;
 /** {@code tally fix}: runs one FIX gateway until Ctrl-C. */
 @Command(
         name = "fix",
-        subcommands = FixCommand.DictionaryCommand.class,
+        subcommands = {FixCommand.DictionaryCommand.class, FixOrderCommand.class},
         description = {
             "Serves FIX 4.4: orders, market data and drop copies. docs/fix.md has the rules of engagement.",
             "Any gateway takes over any session with its sequence numbers, so each may be killed at any moment.",
@@ -86,15 +86,20 @@ public final class FixCommand extends TallyCommand {
 
     @Override
     public Integer call() throws Exception {
-        InetSocketAddress address = new InetSocketAddress(server.host(), server.port(FixConfig.PORT));
         SSLContext tls = server.tls();
-        checked("", () -> FixConfig.checked(address, tls != null || server.allowsPlain(), maxSessions));
+        InetSocketAddress address = checkOptions(tls);
         try (MetricsPages open = pages.open()) {
             if (open.isGiven()) {
                 say("Metrics      %s", open.url());
             }
             return untilCtrlC(() -> stop.complete(null), STOP_TIMEOUT, () -> serve(address, tls));
         }
+    }
+
+    /** Rejects wrong options without starting anything, and returns where it would listen. The context may be null. */
+    public InetSocketAddress checkOptions(SSLContext tls) {
+        InetSocketAddress address = new InetSocketAddress(server.host(), server.port(FixConfig.PORT));
+        return checked("", () -> FixConfig.checked(address, tls != null || server.allowsPlain(), maxSessions));
     }
 
     private int serve(InetSocketAddress address, SSLContext tls) throws IOException {

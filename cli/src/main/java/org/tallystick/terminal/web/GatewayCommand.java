@@ -168,10 +168,9 @@ public final class GatewayCommand extends TallyCommand {
 
     @Override
     public Integer call() throws Exception {
-        tls = server.tls();
         data = server.data();
         // Wrong options are told before anything is reached.
-        configure(GatewayConfig.ofRecorded(recorded, data));
+        checkOptions(server.tls());
         if (cookieSecret != null) {
             Secrets.readCookieSecret(cookieSecret);
         }
@@ -194,6 +193,12 @@ public final class GatewayCommand extends TallyCommand {
                             ? this::serveRecorded
                             : connection.isSharded() ? this::serveShards : this::serveLive);
         }
+    }
+
+    /** Rejects wrong options without starting anything. The TLS context is that of the key store, or null. */
+    public void checkOptions(SSLContext context) {
+        tls = context;
+        configure(GatewayConfig.ofRecorded(recorded, server.data()));
     }
 
     private int serveLive() {

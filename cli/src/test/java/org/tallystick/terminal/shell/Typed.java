@@ -16,11 +16,11 @@ import org.tallystick.terminal.console.ExitCodes;
 import picocli.CommandLine;
 
 /** What a command ended with and said. */
-record Typed(int exitCode, String out, String err) {
+public record Typed(int exitCode, String out, String err) {
     private static final ObjectMapper JSON = new ObjectMapper();
 
     /** Runs a command by itself, as the launcher does. */
-    static Typed alone(String line) {
+    public static Typed alone(String line) {
         List<String> words = new ArrayList<>(List.of(line.split(" +")));
         StringWriter out = new StringWriter();
         StringWriter err = new StringWriter();
@@ -29,17 +29,17 @@ record Typed(int exitCode, String out, String err) {
         return new Typed(command.execute(words.toArray(String[]::new)), out.toString(), err.toString());
     }
 
-    String done() {
+    public String done() {
         assertEquals(ExitCodes.DONE, exitCode, this::toString);
         return out;
     }
 
-    Typed says(String... parts) {
+    public Typed says(String... parts) {
         Stream.of(parts).forEach(part -> assertTrue(done().contains(part), () -> part + " is not in " + this));
         return this;
     }
 
-    Typed fails(int expected, String... parts) {
+    public Typed fails(int expected, String... parts) {
         assertEquals(expected, exitCode, this::toString);
         Stream.of(parts).forEach(part -> assertTrue(err.contains(part), () -> part + " is not in " + this));
         return this;
@@ -50,7 +50,7 @@ record Typed(int exitCode, String out, String err) {
         return json().at(pointer).textValue();
     }
 
-    JsonNode json() {
+    public JsonNode json() {
         try {
             return JSON.readTree(out);
         } catch (IOException e) {

@@ -59,7 +59,14 @@ import picocli.CommandLine;
 final class MonitoringTest {
     private static final Map<String, Integer> PORTS = new LinkedHashMap<>();
     private static final Map<String, String> LAGS = Map.of(
-            "gateway", "gateway_lag_seconds{shard=\"0\"}", "feed", "feed_lag_seconds", "seal", "seal_lag_seconds");
+            "gateway",
+            "gateway_lag_seconds{shard=\"0\"}",
+            "feed",
+            "feed_lag_seconds",
+            "seal",
+            "seal_lag_seconds",
+            "log",
+            "export_lag_seconds");
 
     private static Path folder;
     private static LocalCluster cluster;
@@ -67,7 +74,7 @@ final class MonitoringTest {
     private static int httpPort;
     private static int fixPort;
 
-    /** Runs each argument as a command. One JVM starts much faster than six. */
+    /** Runs each argument as a command. One JVM starts much faster than seven. */
     static final class Servers {
         private Servers() {}
 
@@ -106,6 +113,8 @@ final class MonitoringTest {
                         "feed --cluster . --data feed --listen 127.0.0.1:" + (httpPort + 2),
                         "seal run --follow --cluster .",
                         "backup create --follow --cluster . --to backup",
+                        "log export --follow --to duckdb:export.duckdb --connect "
+                                + cluster.archiveEndpoints().get(0),
                         "shards relay" + shards)
                 .map(line -> line + " --metrics 127.0.0.1:"
                         + PORTS.computeIfAbsent(line.split(" ")[0], name -> httpPort + 10 + PORTS.size()))
@@ -122,6 +131,7 @@ final class MonitoringTest {
         await("feed", "feed_event_sequence", value -> value > 0);
         await("seal", "seal_checkpoint_event_sequence", value -> value > 0);
         await("backup", "backup_runs", value -> value > 0);
+        await("log", "export_event_sequence", value -> value > 0);
         await("shards", "relay_shard_up{shard=\"0\"}", value -> value == 1);
     }
 
@@ -176,6 +186,7 @@ final class MonitoringTest {
         for (String name : List.of("gateway", "fix", "feed", "seal", "backup")) {
             assertEquals(Set.of(), MonitoringFiles.missingFrom(page(name), "(" + name + "|process)_.*"));
         }
+        assertEquals(Set.of(), MonitoringFiles.missingFrom(page("log"), "export_.*"));
     }
 
     @Test

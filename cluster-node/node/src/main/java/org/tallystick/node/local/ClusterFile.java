@@ -14,6 +14,9 @@ import java.util.Map;
 import java.util.Properties;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.IntUnaryOperator;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.tallystick.codecs.keys.SigningKey;
 import org.tallystick.node.Durability;
 import org.tallystick.node.Member;
@@ -47,6 +50,7 @@ record ClusterFile(
     private static final String HOST_PREFIX = "host.";
     private static final String LAUNCHER_PREFIX = "launcher.";
     private static final String FLAGS_PREFIX = "jvmFlags.";
+    private static final Pattern PORT_OFFSET = Pattern.compile("(.+:)\\+([5-8])");
 
     /** Settings that are the cluster's own matter. */
     private static final Set<NodeSettings.Key> OWN = Set.of(
@@ -62,6 +66,10 @@ record ClusterFile(
 
     /** A cluster that has never been started. */
     static ClusterFile first(LocalClusterConfig config) {
+        return first(config, nodes -> PortBlock.find(config.folder(), nodes));
+    }
+
+    static ClusterFile first(LocalClusterConfig config, IntUnaryOperator basePortForNodes) {
         int nodes = orElse(config.nodes(), LocalClusterConfig.DEFAULT_NODES);
         List<NodeHost> hosts = orElse(config.hosts(), List.of());
         if (!hosts.isEmpty() && hosts.size() != nodes) {
@@ -70,7 +78,7 @@ record ClusterFile(
         return new ClusterFile(
                 orElse(config.program(), LocalClusterConfig.DEFAULT_PROGRAM),
                 nodes,
-                PortBlock.find(config.folder(), nodes),
+                basePortForNodes.applyAsInt(nodes),
                 orElse(config.durability(), LocalClusterConfig.DEFAULT_DURABILITY),
                 orElse(config.threading(), LocalClusterConfig.DEFAULT_THREADING),
                 orElse(config.heap(), LocalClusterConfig.NEW_CLUSTER_HEAP),
@@ -167,6 +175,12 @@ record ClusterFile(
         node.setProperty(NodeSettings.Key.DURABILITY.text, text(durability));
         node.setProperty(NodeSettings.Key.THREADING.text, text(threading));
         settings.forEach(node::setProperty);
+        // All nodes share the settings, and each needs a port of its own.
+        Matcher offset = PORT_OFFSET.matcher(node.getProperty(NodeSettings.Key.METRICS.text, ""));
+        if (offset.matches()) {
+            int port = members().get(id).basePort() + Integer.parseInt(offset.group(2));
+            node.setProperty(NodeSettings.Key.METRICS.text, offset.group(1) + port);
+        }
         return node;
     }
 

@@ -106,6 +106,23 @@ public final class LocalCluster implements AutoCloseable {
     }
 
     /**
+     * Chooses the ports of a new cluster, before {@link #prepare} would search for free ones. An existing cluster keeps its own.
+     *
+     * @param config   how the cluster is to be run
+     * @param basePort first port of node 0; each node reserves ten
+     * @throws IOException if the folder cannot be created
+     */
+    public static void placeAt(LocalClusterConfig config, int basePort) throws IOException {
+        checkNotSharded(config.folder());
+        locking(Files.createDirectories(config.folder()), TIMEOUT, () -> {
+            if (!ClusterFile.exists(config.folder())) {
+                ClusterFile.first(config, nodes -> basePort).write(config.folder());
+            }
+            return null;
+        });
+    }
+
+    /**
      * Finds a cluster that was started before, whether it runs or not.
      *
      * @param folder of the cluster

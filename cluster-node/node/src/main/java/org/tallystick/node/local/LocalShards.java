@@ -56,6 +56,17 @@ public final class LocalShards {
         });
     }
 
+    /**
+     * {@return the first of some consecutive loopback ports that are free now} It searches where a new cluster would.
+     *
+     * @param folder decides where the search begins
+     * @param count  of the ports, a multiple of ten
+     * @throws LocalClusterException if there are none
+     */
+    public static int freePorts(Path folder, int count) {
+        return PortBlock.find(folder, count / PortBlock.PORTS_PER_NODE);
+    }
+
     private static List<LocalCluster> prepareLocked(Path folder, int count, Function<Path, LocalClusterConfig> config)
             throws IOException {
         Path file = folder.resolve(LocalCluster.SHARD_FILE);
@@ -85,10 +96,12 @@ public final class LocalShards {
         StringBuilder all = new StringBuilder(text.stripTrailing()).append('\n');
         for (int number = 0; number < count; number++) {
             Path own = folderOf(folder, number);
-            if (number > 0 && !ClusterFile.exists(own)) {
+            if (number > 0 && !(ClusterFile.exists(own) && Files.exists(own.resolve(ClusterFile.NODES_KEY)))) {
                 Files.createDirectories(own);
                 copyKey(folderOf(folder, 0), own, LocalCluster.DEVELOPMENT_KEY);
                 copyKey(folderOf(folder, 0), own, ClusterFile.NODES_KEY);
+            }
+            if (number > 0 && !ClusterFile.exists(own)) {
                 ClusterFile.read(folderOf(folder, 0)).copyFor(own, ports).write(own);
             }
             clusters.add(LocalCluster.prepare(config.apply(own)));

@@ -62,24 +62,32 @@ final class NodeProcess {
     void start(List<String> command, Map<String, String> variables) {
         try {
             Files.createDirectories(folder);
-            if (Files.exists(log) && Files.size(log) > (16L << 20)) {
-                Files.move(log, log.resolveSibling(log.getFileName() + ".1"), StandardCopyOption.REPLACE_EXISTING);
-            }
-            ProcessBuilder builder = new ProcessBuilder(command)
-                    .directory(settings.getParent().toFile())
-                    .redirectInput(new File("/dev/null"))
-                    .redirectErrorStream(true)
-                    .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()));
-            for (NodeSettings.Key key : NodeSettings.Key.values()) {
-                // The caller's environment must not change what the cluster's folder says.
-                builder.environment().remove(key.variable());
-            }
-            builder.environment().keySet().removeIf(variable -> variable.startsWith("TALLY_"));
-            builder.environment().putAll(variables);
-            Files.writeString(pidFile, Long.toString(builder.start().pid()));
+            Files.writeString(
+                    pidFile,
+                    Long.toString(launch(command, variables, settings.getParent(), log)
+                            .pid()));
         } catch (IOException e) {
             throw new LocalClusterException("cannot start " + title + ": " + e.getMessage(), e);
         }
+    }
+
+    static Process launch(List<String> command, Map<String, String> variables, Path directory, Path log)
+            throws IOException {
+        if (Files.exists(log) && Files.size(log) > (16L << 20)) {
+            Files.move(log, log.resolveSibling(log.getFileName() + ".1"), StandardCopyOption.REPLACE_EXISTING);
+        }
+        ProcessBuilder builder = new ProcessBuilder(command)
+                .directory(directory.toFile())
+                .redirectInput(new File("/dev/null"))
+                .redirectErrorStream(true)
+                .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()));
+        for (NodeSettings.Key key : NodeSettings.Key.values()) {
+            // The caller's environment must not change what the cluster's folder says.
+            builder.environment().remove(key.variable());
+        }
+        builder.environment().keySet().removeIf(variable -> variable.startsWith("TALLY_"));
+        builder.environment().putAll(variables);
+        return builder.start();
     }
 
     /** The process, where it lives. */

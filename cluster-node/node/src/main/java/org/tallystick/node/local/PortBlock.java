@@ -50,6 +50,7 @@ final class PortBlock {
         for (int i = 0; i < blocks; i++) {
             int port = first + (Math.floorMod(number, blocks) + i) % blocks * LENGTH;
             if (taken.stream().allMatch(other -> Math.abs(other - port) >= LENGTH)
+                    && port + nodes * PORTS_PER_NODE <= first + blocks * LENGTH
                     && isFree(port, nodes * PORTS_PER_NODE)) {
                 return port;
             }

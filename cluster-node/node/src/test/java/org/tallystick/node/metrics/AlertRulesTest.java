@@ -37,7 +37,8 @@ final class AlertRulesTest {
         // The tests of the other processes check theirs.
         assertEquals(
                 Set.of(),
-                MonitoringFiles.missingFrom(page.toString(), "(?!backup_|feed_|fix_|gateway_|seal_|process_).*"));
+                MonitoringFiles.missingFrom(
+                        page.toString(), "(?!backup_|export_|feed_|fix_|gateway_|seal_|process_).*"));
     }
 
     @Test

@@ -71,6 +71,7 @@ public final class FixGateway implements AutoCloseable {
     private volatile boolean isConnected = true;
     private volatile boolean isAnswerDue;
     private volatile long askedNs;
+    private volatile long roundTripNs;
     private volatile long roundNs = workedNs;
 
     private FixGateway(FixConfig config) {
@@ -227,6 +228,7 @@ public final class FixGateway implements AutoCloseable {
                 isAnswerDue = true;
             }
             question = lists.readBounds().thenRun(() -> {
+                roundTripNs = System.nanoTime() - askedNs;
                 isAnswerDue = false;
             });
         }
@@ -259,6 +261,10 @@ public final class FixGateway implements AutoCloseable {
         return CompletableFuture.supplyAsync(sessions::metrics, this::post)
                 .completeOnTimeout(new Metrics("fix"), STOP_NS, TimeUnit.NANOSECONDS)
                 .join()
+                .add(
+                        "lag_seconds",
+                        "Duration of the last probe's round trip through the log, finished or not.",
+                        (isAnswerDue ? System.nanoTime() - askedNs : roundTripNs) / 1e9)
                 .text();
     }
 

@@ -1,0 +1,127 @@
+package org.tallystick.terminal.venue;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Lines of {@code key = value}. Every complaint is an {@link IllegalArgumentException} that names the line. */
+final class ConfFile {
+    private static final int MAX_LENGTH = 1 << 16;
+    private static final Pattern COMMENT = Pattern.compile("(^|\\s)#.*");
+    private static final Pattern QUOTED = Pattern.compile("\"([^\"]*)\"|'([^']*)'");
+    private static final Pattern WORD = Pattern.compile("(?:" + QUOTED + "|[^\\s\"']++)++");
+
+    private final Path path;
+    private final String text;
+    private final Map<String, String> values = new LinkedHashMap<>();
+    private final Map<String, Integer> lines = new HashMap<>();
+
+    ConfFile(Path path, String text) {
+        this.path = path;
+        this.text = text;
+        int number = 0;
+        for (String raw :
+                text.replaceFirst("^\uFEFF", "").replace('\u00A0', ' ').lines().toList()) {
+            number++;
+            String line = withoutComment(raw).strip();
+            if (!line.isEmpty()) {
+                add(line, number);
+            }
+        }
+    }
+
+    static ConfFile read(Path path) throws IOException {
+        if (!Files.isRegularFile(path) || Files.size(path) > MAX_LENGTH) {
+            throw new IllegalArgumentException(path + ": expected a text file of at most 64 KiB");
+        }
+        return new ConfFile(path, new String(Files.readAllBytes(path), StandardCharsets.UTF_8));
+    }
+
+    private static String withoutComment(String line) {
+        Matcher comment = COMMENT.matcher(QUOTED.matcher(line)
+                .replaceAll(quoted -> "q".repeat(quoted.group().length())));
+        return comment.find() ? line.substring(0, comment.start()) : line;
+    }
+
+    private void add(String line, int number) {
+        String place = path + ", line " + number + ": ";
+        if (line.chars().anyMatch(each -> each == '\uFFFD' || each < ' ' && each != '\t')) {
+            throw new IllegalArgumentException(place + "expected plain text in UTF-8");
+        }
+        String[] sides = line.split("=", 2);
+        String key = sides[0].strip();
+        if (sides.length < 2 || key.isEmpty()) {
+            throw new IllegalArgumentException(place + "expected KEY = VALUE, or a comment that begins with #");
+        }
+        Integer earlier = lines.put(key, number);
+        if (earlier != null) {
+            throw new IllegalArgumentException(
+                    place + "duplicate key '" + key + "', which line " + earlier + " has already");
+        }
+        String value = sides[1].strip();
+        values.put(key, QUOTED.matcher(value).matches() ? value.substring(1, value.length() - 1) : value);
+    }
+
+    String text() {
+        return text;
+    }
+
+    Map<String, String> values() {
+        return values;
+    }
+
+    String get(String key, String otherwise) {
+        return values.getOrDefault(key, otherwise);
+    }
+
+    /** A value that must match a regular expression. */
+    String get(String key, String otherwise, String form, String expected) {
+        require(
+                !values.containsKey(key) || values.get(key).matches(form),
+                key,
+                "expected " + expected + ", but found '" + values.get(key) + "'");
+        return get(key, otherwise);
+    }
+
+    int number(String key, int otherwise, int least, int most) {
+        String expected = least == most ? Integer.toString(least) : "a number from " + least + " to " + most;
+        int number = Integer.parseInt(get(key, Integer.toString(otherwise), "\\d{1,9}", expected));
+        require(number >= least && number <= most, key, "expected " + expected + ", but found " + number);
+        return number;
+    }
+
+    /** A value split at spaces, except within quotes. */
+    List<String> words(String key) {
+        String value = get(key, "");
+        require(WORD.matcher(value).replaceAll("").isBlank(), key, "a quote is not closed");
+        return WORD.matcher(value)
+                .results()
+                .map(word -> QUOTED.matcher(word.group()).replaceAll("$1$2"))
+                .toList();
+    }
+
+    /** 0 if the file lacks the key. */
+    int line(String key) {
+        return lines.getOrDefault(key, 0);
+    }
+
+    void require(boolean isRight, String key, String problem) {
+        if (!isRight) {
+            throw wrong(key, problem, null);
+        }
+    }
+
+    IllegalArgumentException wrong(String key, String problem, Exception cause) {
+        return new IllegalArgumentException(
+                path + (line(key) == 0 ? ": " + key + " (not set)" : ", line " + line(key) + ": " + key) + ": "
+                        + problem,
+                cause);
+    }
+}

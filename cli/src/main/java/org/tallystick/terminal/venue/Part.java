@@ -1,0 +1,70 @@
+package org.tallystick.terminal.venue;
+
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.tallystick.node.Member;
+import org.tallystick.node.local.DetachedJvm;
+
+/**
+ * One process of a venue.
+ *
+ * @param shard     {@link #ALL_SHARDS} if it serves all of them
+ * @param index     among those of its kind in its shard
+ * @param address   where clients reach it, unresolved; null if they do not
+ * @param key       null for a node
+ * @param arguments of {@code tally}
+ */
+record Part(
+        String name,
+        PartKind kind,
+        int shard,
+        int index,
+        InetSocketAddress address,
+        int metricsPort,
+        PartKey key,
+        List<String> arguments,
+        Path log) {
+    static final int ALL_SHARDS = -1;
+    static final String LOOPBACK = "127.0.0.1";
+
+    /** Begins the JVM flag that marks its process. */
+    static final String FLAG = "-Dtally.venue=";
+
+    static String text(InetSocketAddress address) {
+        return address == null ? null : address.getHostString() + ":" + address.getPort();
+    }
+
+    /** Flags for the JVM of any part but a node. */
+    List<String> jvmFlags() {
+        return List.of(
+                "-Xms32m", "-XX:+ExitOnOutOfMemoryError", isGateway() ? "-XX:+UseParallelGC" : "-XX:+UseSerialGC");
+    }
+
+    boolean isGateway() {
+        return kind == PartKind.HTTP || kind == PartKind.FIX;
+    }
+
+    boolean isNode() {
+        return kind == PartKind.NODE;
+    }
+
+    /** All that it binds, beginning with its metrics. */
+    List<InetSocketAddress> sockets() {
+        List<InetSocketAddress> all =
+                new ArrayList<>(List.of(InetSocketAddress.createUnresolved(LOOPBACK, metricsPort)));
+        for (int i = 0; address != null && i < (isNode() ? Member.PORTS : 1); i++) {
+            all.add(InetSocketAddress.createUnresolved(address.getHostString(), address.getPort() + i));
+        }
+        return all;
+    }
+
+    List<Integer> ports() {
+        return sockets().stream().map(InetSocketAddress::getPort).toList();
+    }
+
+    List<String> lastLines(int count) {
+        return new DetachedJvm(log.getParent(), log).lastLines(count);
+    }
+}

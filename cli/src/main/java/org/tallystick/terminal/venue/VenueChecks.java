@@ -1,0 +1,292 @@
+package org.tallystick.terminal.venue;
+
+import java.io.IOException;
+import java.net.DatagramSocket;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Properties;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import javax.net.ssl.SSLContext;
+import org.tallystick.archive.backup.Backup;
+import org.tallystick.archive.store.RowStore;
+import org.tallystick.archive.table.ExportException;
+import org.tallystick.embedded.ShardFile;
+import org.tallystick.gateway.common.Tls;
+import org.tallystick.node.Member;
+import org.tallystick.node.NodeSettings;
+import org.tallystick.node.local.ClusterResize;
+import org.tallystick.terminal.console.CommandTree;
+import org.tallystick.terminal.console.Failures;
+import org.tallystick.terminal.desk.Wording;
+import org.tallystick.terminal.web.FixCommand;
+import org.tallystick.terminal.web.GatewayCommand;
+import picocli.CommandLine;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.ParseResult;
+
+/** What can be found wrong with a venue file before anything is changed. */
+final class VenueChecks {
+    /** Options that would point a part at another exchange or address, or end it. */
+    private static final List<String> RESERVED = List.of(
+            "--cluster",
+            "--members",
+            "--shard-file",
+            "--shard",
+            "--connect",
+            "--as",
+            "--key",
+            "--metrics",
+            "--listen",
+            "--bind",
+            "--port",
+            "--recorded",
+            "--open",
+            "--folder",
+            "--to",
+            "--once",
+            "--until",
+            "--retention",
+            "--help",
+            "-h",
+            "--version",
+            "-V");
+
+    private final Venue venue;
+    private final VenueFile file;
+    private final ConfFile conf;
+
+    VenueChecks(Venue venue) {
+        this.venue = venue;
+        file = venue.file;
+        conf = file.conf;
+    }
+
+    /** All but whether the ports are free. */
+    void checkFile(CommandTree commands) throws IOException {
+        checkFixed();
+        checkNodeSettings();
+        checkPortsDiffer();
+        checkTargets();
+        Map<String, String> secrets = venue.secrets();
+        venue.parts.stream()
+                .filter(part -> !part.isNode() && part.shard() <= 0)
+                .forEach(part -> checkOptions(part, commands, secrets));
+    }
+
+    private void checkFixed() throws IOException {
+        int shards =
+                ShardFile.in(venue.folder).map(found -> found.entries().size()).orElse(0);
+        conf.require(file.shards >= shards, VenueFile.SHARDS, "the venue has " + shards + ", and none can be removed");
+        conf.require(
+                !venue.isSharded() || !Files.exists(venue.folder.resolve(Venue.CLUSTER_FILE)),
+                VenueFile.SHARDS,
+                "the venue was first started without shards, and cannot get any");
+        for (int shard = 0; shard < file.shards; shard++) {
+            ClusterResize.unfinished(venue.folder(shard)).ifPresent(why -> conf.require(false, VenueFile.NODES, why));
+            Properties started = venue.started(shard);
+            int nodes = venue.members(shard).size();
+            conf.require(
+                    nodes == file.nodes,
+                    VenueFile.NODES,
+                    "the cluster has " + nodes
+                            + ". Changing that interrupts trading, so it is a step of its own: run 'tally cluster resize --nodes "
+                            + file.nodes + " --dir " + Wording.quoted(venue.folder.toString())
+                            + "', and then 'tally venue up'");
+            Map.of(VenueFile.DURABILITY, file.durability, VenueFile.THREADING, file.threading)
+                    .forEach((key, wanted) -> conf.require(
+                            wanted.equals(started.getProperty(key, wanted)),
+                            key,
+                            "the first start fixed it at " + started.getProperty(key)));
+        }
+    }
+
+    /** Settings depend on each other, so they are read together. The message says which is wrong. */
+    private void checkNodeSettings() {
+        Properties settings = new Properties();
+        file.nodeSettings.forEach((key, value) -> settings.setProperty("tallystick." + key, value));
+        try {
+            NodeSettings.read(
+                    null,
+                    Map.of(
+                            NodeSettings.Key.FOLDER.variable(),
+                            venue.folder.toString(),
+                            NodeSettings.Key.DURABILITY.variable(),
+                            file.durability,
+                            NodeSettings.Key.THREADING.variable(),
+                            file.threading,
+                            NodeSettings.Key.MEMBERS.variable(),
+                            venue.members(0).stream().map(Member::toString).collect(Collectors.joining(","))),
+                    settings);
+        } catch (IllegalArgumentException e) {
+            String message = e.getMessage();
+            String key = file.nodeSettings.keySet().stream()
+                    .min(Comparator.comparingInt(each -> (message + each).indexOf(each)))
+                    .map(VenueFile.NODE_PREFIX::concat)
+                    .orElse(VenueFile.THREADING);
+            throw conf.wrong(key, message.replace("-Dtallystick.", VenueFile.NODE_PREFIX), e);
+        }
+    }
+
+    private void checkTargets() {
+        for (Part backup : venue.parts(PartKind.BACKUP)) {
+            Path target = venue.backup(backup.shard());
+            checkWritable("backup", target);
+            String[] content = Objects.requireNonNullElse(target.toFile().list(), new String[0]);
+            conf.require(
+                    !venue.folder.startsWith(target)
+                            && (Backup.isOne(target)
+                                    || Set.of("lock", "drafts", "data", "lost+found")
+                                            .containsAll(List.of(content))),
+                    "backup",
+                    target + " is neither empty nor a backup");
+            conf.require(
+                    !venue.folder
+                            .relativize(target)
+                            .getName(0)
+                            .toString()
+                            .matches("(node|feed|shard)-\\d+|feed|gateway|seal|keys|logs"),
+                    "backup",
+                    "the venue uses " + target + " for something else");
+        }
+        if (file.export != null) {
+            try {
+                RowStore.at(file.export).close();
+            } catch (ExportException | IllegalArgumentException e) {
+                throw conf.wrong("export", e.getMessage(), e);
+            }
+            if (file.export.startsWith("duckdb:")) {
+                Path target = venue.folder.resolve(file.export.split(":", 2)[1]);
+                conf.require(!Files.isDirectory(target), "export", target + " is a directory");
+                checkWritable("export", target.getParent());
+            }
+        }
+    }
+
+    private void checkWritable(String key, Path folder) {
+        Path existing = folder;
+        while (!Files.exists(existing)) {
+            existing = existing.getParent();
+        }
+        conf.require(
+                Files.isDirectory(existing) && Files.isWritable(existing),
+                key,
+                existing + " is not a writable directory");
+    }
+
+    private void checkOptions(Part part, CommandTree commands, Map<String, String> secrets) {
+        String options = part.kind() + ".options";
+        conf.words(options)
+                .forEach(word -> conf.require(
+                        !RESERVED.contains(word.split("=", 2)[0]),
+                        options,
+                        word + " cannot be set for a part of a venue"));
+        boolean hasOptions = conf.line(options) > 0;
+        if (!hasOptions
+                && (!part.isGateway() || Part.LOOPBACK.equals(part.address().getHostString()))) {
+            return;
+        }
+        List<String> words = new ArrayList<>(part.arguments());
+        CommandLine command = commands.take(words);
+        try {
+            ParseResult parsed = command.parseArgs(words.toArray(String[]::new));
+            Path store = parsed.matchedOptionValue("--tls-keystore", null);
+            SSLContext tls = store == null
+                    ? null
+                    : Tls.readKeyStore(venue.folder.resolve(store), secrets.getOrDefault("TALLY_TLS_PASSWORD", ""));
+            if (command.getCommand() instanceof GatewayCommand gateway) {
+                gateway.checkOptions(tls);
+            } else if (command.getCommand() instanceof FixCommand gateway) {
+                gateway.checkOptions(tls);
+            }
+        } catch (ParameterException e) {
+            throw conf.wrong(
+                    hasOptions ? options : part.kind().toString(),
+                    e.getMessage() + (hasOptions ? "" : ". Options go into " + options),
+                    e);
+        } catch (IllegalArgumentException | IllegalStateException | IOException e) {
+            throw conf.wrong(
+                    options,
+                    Failures.messageOf(e) + ". A key store's password is TALLY_TLS_PASSWORD in " + Venue.SECRETS,
+                    e);
+        }
+    }
+
+    /** The key that decides one of a part's sockets. */
+    private static String keyOf(Part part, InetSocketAddress socket) {
+        return part.isGateway() && socket.equals(part.address()) ? part.kind().toString() : VenueFile.PORTS;
+    }
+
+    private void checkPortsDiffer() {
+        Map<Integer, Map.Entry<String, Part>> users = new HashMap<>();
+        for (Part part : venue.parts) {
+            for (InetSocketAddress socket : part.sockets()) {
+                String key = keyOf(part, socket);
+                Map.Entry<String, Part> other = users.put(socket.getPort(), Map.entry(key, part));
+                if (other != null) {
+                    List<String> keys = Stream.of(other.getKey(), key)
+                            .sorted(Comparator.comparingInt(conf::line))
+                            .toList();
+                    int line = conf.line(keys.get(0));
+                    throw conf.wrong(
+                            keys.get(1),
+                            "port " + socket.getPort() + " is used twice, by "
+                                    + other.getValue().name() + " and " + part.name()
+                                    + (line == 0 || key.equals(other.getKey()) ? "" : "; see also line " + line),
+                            null);
+                }
+            }
+        }
+    }
+
+    /** Ports that the venue's own processes hold do not count as taken. */
+    void checkPortsFree(List<PartProcess> running) {
+        Set<Integer> own = new HashSet<>();
+        running.forEach(process -> own.addAll(process.ports()));
+        for (Part part : venue.parts) {
+            if (part.isNode()
+                    && venue.cluster(part.shard())
+                            .filter(cluster ->
+                                    cluster.glance().nodes().get(part.index()).isRunning())
+                            .isPresent()) {
+                continue;
+            }
+            for (InetSocketAddress socket : part.sockets()) {
+                String host = socket.getHostString();
+                String key = keyOf(part, socket);
+                conf.require(obstacle(host, 0, false) == null, key, host + " is not an address of this machine");
+                String why =
+                        own.contains(socket.getPort()) ? null : obstacle(host, socket.getPort(), !part.isGateway());
+                conf.require(
+                        why == null,
+                        key,
+                        "port " + socket.getPort() + ", which " + part.name() + " needs, is taken or forbidden: "
+                                + why);
+            }
+        }
+    }
+
+    /** Why a port cannot be bound, or null. */
+    private static String obstacle(String host, int port, boolean needsUdp) {
+        InetSocketAddress address = new InetSocketAddress(host, port);
+        try (ServerSocket tcp = new ServerSocket()) {
+            tcp.bind(address);
+            if (needsUdp) {
+                new DatagramSocket(address).close();
+            }
+            return null;
+        } catch (IOException e) {
+            return Failures.messageOf(e);
+        }
+    }
+}

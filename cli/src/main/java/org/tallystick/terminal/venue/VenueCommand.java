@@ -1,0 +1,18 @@
+package org.tallystick.terminal.venue;
+
+import org.tallystick.terminal.console.CommandGroup;
+import picocli.CommandLine.Command;
+
+/** {@code tally venue}. */
+@Command(
+        name = "venue",
+        description = "Runs a whole exchange on this machine, from one file.",
+        subcommands = {
+            VenueInitCommand.class,
+            VenueUpCommand.class,
+            VenueCustomerCommand.class,
+            VenueStatusCommand.class,
+            VenueDownCommand.class,
+            VenueUnitsCommand.class
+        })
+public final class VenueCommand extends CommandGroup {}

@@ -1,0 +1,135 @@
+package org.tallystick.terminal.venue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.tallystick.codecs.MessageLimits;
+import org.tallystick.gateway.fix.message.FixFields;
+import org.tallystick.node.local.LocalCluster;
+import org.tallystick.terminal.console.ExitCodes;
+import org.tallystick.terminal.desk.JsonFields;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code tally venue customer}. */
+@Command(
+        name = "customer",
+        description = {
+            "Adds a trader with an account, and prints its API token once.",
+            "The token is all that goes to standard output. It works over HTTP and FIX at once, on all shards. Repeating the",
+            "command adds only what is missing."
+        },
+        exitCodeList = {"0:the customer can trade", "1:rejected, or the venue is unavailable", "2:usage error"},
+        footer = {"  tally venue customer ALICE", "  tally venue customer ALICE --new-token --json"})
+final class VenueCustomerCommand extends VenueJob {
+    @Parameters(paramLabel = "NAME", description = "Up to 24 letters, digits, - and _.")
+    private String name;
+
+    @Option(
+            names = "--new-token",
+            description = "Create an API token even if the customer has one. That one stays valid.")
+    private boolean wantsToken;
+
+    @Option(names = "--json", description = "Print JSON.")
+    private boolean isJson;
+
+    @Mixin
+    private OperatorKeyOption operator;
+
+    @Override
+    int run() throws IOException {
+        // In a SenderCompID, a dot would begin the session's name.
+        check(
+                name.matches("\\w[\\w-]*") && name.length() <= MessageLimits.MAX_NAME_LENGTH,
+                "'" + name + "': expected up to " + MessageLimits.MAX_NAME_LENGTH + " letters, digits, - and _");
+        check(
+                Stream.of(PartKey.values()).map(PartKey::participant).noneMatch(name::equals),
+                name + " is reserved for a part of the venue");
+        return locked(() -> {
+            Venue venue = readApplied();
+            if (!IntStream.range(0, venue.file.shards)
+                    .allMatch(shard -> venue.cluster(shard)
+                            .filter(LocalCluster::isAnyRunning)
+                            .isPresent())) {
+                throw new IllegalStateException(
+                        "the venue or one of its shards is down; start it with " + command("up"));
+            }
+            try (OperatorDesk desk = operator.desk(commands(), venue.folder)) {
+                boolean isNew = addTrader(desk);
+                boolean hasToken = !isNew
+                        && !OperatorDesk.where(desk.ask("gateway token list"), "participant", name)
+                                .isEmpty();
+                if (hasToken && venue.isSharded()) {
+                    desk.ask("gateway token sync");
+                }
+                print(
+                        venue,
+                        isNew,
+                        hasToken && !wantsToken
+                                ? JsonNodeFactory.instance.missingNode()
+                                : desk.ask("gateway token new", name));
+            }
+            return ExitCodes.DONE;
+        });
+    }
+
+    private boolean addTrader(OperatorDesk desk) throws IOException {
+        List<JsonNode> known = OperatorDesk.where(desk.ask("participant list").path("participants"), "name", name);
+        if (!known.stream().allMatch(row -> OperatorDesk.hasRoles(row, "trader"))) {
+            throw new IllegalStateException(
+                    name + " exists, and is not just a trader, so the gateways do not represent it");
+        }
+        if (!desk.add("participant add", name)) {
+            desk.add("account add", name, "--participant=" + name);
+        }
+        return known.isEmpty();
+    }
+
+    private void print(Venue venue, boolean isNew, JsonNode made) {
+        String token = made.path("token").textValue();
+        List<String> http = venue.parts(PartKind.HTTP).stream().map(Venue::url).toList();
+        List<Part> fix = venue.parts(PartKind.FIX);
+        if (isJson) {
+            say(
+                    "%s",
+                    new JsonFields()
+                            .put("participant", name)
+                            .put("account", name)
+                            .put("added", isNew)
+                            .put("token", token)
+                            .put("tokenId", made.path("id").textValue())
+                            .put("http", http)
+                            .put(
+                                    "fix",
+                                    fix.stream()
+                                            .map(part -> new JsonFields()
+                                                    .put("address", Part.text(part.address()))
+                                                    .put("shard", part.shard())
+                                                    .put("beginString", "FIX.4.4")
+                                                    .put("senderCompID", name)
+                                                    .put("targetCompID", FixFields.COMP_ID))
+                                            .toList()));
+            return;
+        }
+        PrintWriter err = err();
+        err.println(isNew ? "Added " + name + ", with the account " + name + "." : name + " exists already.");
+        http.forEach(url -> err.println("  HTTP  " + url + "/api/v1, with the header 'Authorization: Bearer TOKEN'"));
+        fix.forEach(part -> err.println("  FIX   " + Part.text(part.address())
+                + (venue.isSharded() ? " for shard " + part.shard() : "") + ", FIX.4.4, SenderCompID=" + name
+                + ", TargetCompID=" + FixFields.COMP_ID + ", Password(554)=TOKEN"));
+        err.println(
+                token == null
+                        ? "Its API token cannot be shown again. --new-token creates another."
+                        : "Its API token has the id " + made.path("id").asText() + ", and is printed only this once.");
+        err.flush();
+        if (token != null) {
+            report(token);
+        }
+    }
+}

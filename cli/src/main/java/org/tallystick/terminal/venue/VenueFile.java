@@ -1,0 +1,173 @@
+package org.tallystick.terminal.venue;
+
+import java.net.InetSocketAddress;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.tallystick.codecs.MessageLimits;
+import org.tallystick.node.NodeSettings;
+import org.tallystick.node.local.LocalClusterConfig;
+import org.tallystick.node.local.LocalShards;
+import org.tallystick.terminal.desk.Wording;
+
+/** What {@code venue.conf} says, with each value checked by itself. A part that it does not name is not run. */
+final class VenueFile {
+    static final String NODES = "nodes";
+    static final String SHARDS = "shards";
+    static final String PORTS = "ports";
+    static final String HEAP = "heap";
+    static final String DURABILITY = "durability";
+    static final String THREADING = "threading";
+    static final String FEEDS = "feeds";
+    static final String RETENTION = "retention";
+    static final String INSTRUMENTS = "instruments";
+    static final String NODE_PREFIX = "node.";
+
+    static final int PORTS_PER_SHARD = 100;
+    static final int MAX_GATEWAYS = 10;
+    static final int DEFAULT_PORTS = 20_000;
+
+    private static final int MAX_PORT = 65_535;
+    private static final String OFF = "(?i)off|no|false|none";
+    private static final Pattern ADDRESS = Pattern.compile("(?:([\\w.-]+|\\[[\\p{XDigit}:.]+]):)?(\\d{1,5})");
+    private static final Set<String> OWN_NODE_SETTINGS =
+            Set.of("folder", "memberId", "members", DURABILITY, THREADING, "requireKeys", "metrics", "nodeKey", "log");
+
+    final ConfFile conf;
+    final int nodes;
+    final int shards;
+    final int ports;
+    final int feeds;
+    final String durability;
+    final String threading;
+    final List<InetSocketAddress> http;
+    final List<InetSocketAddress> fix;
+    final boolean hasSeal;
+    final boolean hasRelay;
+    final List<String> instruments;
+    final SortedMap<String, String> nodeSettings = new TreeMap<>();
+
+    /** Null if it is off, like the next two. */
+    final String backup;
+
+    final String retention;
+    final String export;
+
+    VenueFile(ConfFile conf) {
+        this.conf = conf;
+        readKeys();
+        conf.require(conf.line(NODES) > 0, NODES, "every venue needs this key: 1, 3 or 5");
+        nodes = Integer.parseInt(conf.get(NODES, null, "[135]", "1, 3 or 5"));
+        shards = conf.number(SHARDS, 1, 1, LocalShards.MOST);
+        ports = conf.number(PORTS, DEFAULT_PORTS, 1024, MAX_PORT + 1 - shards * PORTS_PER_SHARD);
+        feeds = conf.get(FEEDS, "").matches(OFF) ? 0 : conf.number(FEEDS, Math.min(2, nodes), 0, 5);
+        conf.require(
+                feeds <= nodes, FEEDS, "at most one for each node, because clients look for them beside the nodes");
+        durability = conf.get(DURABILITY, "disk", "disk|memory", "disk or memory");
+        threading = conf.get(THREADING, "quiet", "quiet|local|dedicated", "quiet, local or dedicated");
+        http = addresses("http", MAX_PORT);
+        fix = addresses("fix", MAX_PORT + 1 - shards);
+        hasSeal = isOn("seal");
+        hasRelay = isOn("relay") && shards > 1;
+        backup = unlessOff("backup", "(?!(on|yes|true)$)[^~$].*", "a directory, without ~ or $");
+        retention = unlessOff(RETENTION, "[1-9]\\d{0,4}[hdMGT]", "an age or size such as 30d or 200G");
+        conf.require(retention == null || backup != null, RETENTION, "needs a backup: only what it holds is purged");
+        conf.require(
+                !conf.get("export", "").matches("(?i).*(://[^/]*:.*@|password=).*"),
+                "export",
+                "other users can see a password in a command line. Put PGPASSWORD=... into secrets.env instead");
+        export = unlessOff("export", "duckdb:[^~$].*|postgres(ql)?://.+", "duckdb:FILE, postgres://USER@HOST/DATABASE");
+        instruments = list(INSTRUMENTS);
+        instruments.forEach(symbol -> conf.require(
+                symbol.matches("(?![-@])[!-~]{1," + MessageLimits.MAX_NAME_LENGTH + "}"),
+                INSTRUMENTS,
+                "'" + symbol + "' is not a symbol: expected up to " + MessageLimits.MAX_NAME_LENGTH
+                        + " ASCII characters without spaces"));
+        Stream.of(PartKind.values()).forEach(this::heap);
+    }
+
+    private void readKeys() {
+        Set<String> known = new HashSet<>(
+                List.of(NODES, SHARDS, PORTS, HEAP, DURABILITY, THREADING, FEEDS, RETENTION, INSTRUMENTS));
+        EnumSet.range(PartKind.HTTP, PartKind.RELAY).forEach(kind -> known.add(kind.toString()));
+        EnumSet.range(PartKind.FEED, PartKind.RELAY)
+                .forEach(kind -> known.addAll(List.of(kind + ".heap", kind + ".options")));
+        Stream.of(NodeSettings.Key.values()).forEach(key -> known.add(NODE_PREFIX + key.text));
+        conf.values().forEach((key, value) -> {
+            if (!known.contains(key)) {
+                throw conf.wrong(key, "unknown key. " + Wording.didYouMean(key, known) + "See docs/venue.md", null);
+            }
+            conf.require(!value.isEmpty(), key, "has no value. Give it one, or remove the line");
+            if (key.startsWith(NODE_PREFIX)) {
+                String setting = key.substring(NODE_PREFIX.length());
+                conf.require(!OWN_NODE_SETTINGS.contains(setting), key, "a venue sets this itself");
+                nodeSettings.put(setting, value);
+            }
+        });
+    }
+
+    /** A line for each key that an earlier file had otherwise. */
+    List<String> changesSince(VenueFile earlier) {
+        return Stream.concat(conf.values().keySet().stream(), earlier.conf.values().keySet().stream())
+                .distinct()
+                .filter(key -> !conf.get(key, "").equals(earlier.conf.get(key, "")))
+                .map(key ->
+                        key + " has changed from " + earlier.conf.get(key, "unset") + " to " + conf.get(key, "unset"))
+                .toList();
+    }
+
+    String heap(PartKind kind) {
+        boolean isNode = kind == PartKind.NODE;
+        String key = isNode ? HEAP : kind + ".heap";
+        String heap = conf.get(
+                        key,
+                        isNode ? LocalClusterConfig.NEW_CLUSTER_HEAP : kind.defaultHeap,
+                        "[1-9]\\d{0,5}[mM]|[1-9]\\d{0,2}[gG]",
+                        "a size such as 512m or 2g")
+                .toLowerCase(Locale.ROOT);
+        int leastMb = isNode ? 256 : 64;
+        conf.require(
+                heap.endsWith("g") || Integer.parseInt(heap.replace("m", "")) >= leastMb,
+                key,
+                "expected at least " + leastMb + "m");
+        return heap;
+    }
+
+    private boolean isOn(String key) {
+        return unlessOff(key, "(?i)on|yes|true", "on") != null;
+    }
+
+    private String unlessOff(String key, String form, String expected) {
+        return conf.get(key, "off").matches(OFF) ? null : conf.get(key, null, form, expected + ", or off");
+    }
+
+    private List<String> list(String key) {
+        String value = conf.get(key, "off");
+        return value.matches(OFF) ? List.of() : List.of(value.split("\\s*,\\s*", -1));
+    }
+
+    private List<InetSocketAddress> addresses(String key, int maxPort) {
+        conf.require(list(key).size() <= MAX_GATEWAYS, key, "expected at most " + MAX_GATEWAYS + " addresses");
+        List<InetSocketAddress> all = new ArrayList<>();
+        for (String text : list(key)) {
+            Matcher address = ADDRESS.matcher(text);
+            int port = address.matches() ? Integer.parseInt(address.group(2)) : 0;
+            conf.require(
+                    port >= 1 && port <= maxPort,
+                    key,
+                    "expected HOST:PORT with a port from 1 to " + maxPort + ", or off, but found '" + text + "'");
+            all.add(InetSocketAddress.createUnresolved(
+                    Objects.requireNonNullElse(address.group(1), Part.LOOPBACK), port));
+        }
+        return all;
+    }
+}

@@ -1,0 +1,149 @@
+package org.tallystick.terminal.venue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import org.tallystick.client.access.ClientKey;
+import org.tallystick.codecs.internal.AtomicFile;
+import org.tallystick.codecs.keys.KeyRole;
+import org.tallystick.codecs.keys.VerifyingKey;
+import org.tallystick.node.local.LocalCluster;
+import org.tallystick.terminal.console.ConnectionOptions;
+
+/** Gives the exchange the participants, keys and first instruments of a venue. Every step can be interrupted and repeated. */
+final class VenueSetup {
+    /** Keys of other clients are the operator's own, and are left alone. */
+    private static final String CLIENT = "venue";
+
+    /** Symbols that were added once. An instrument that is delisted later must not come back. */
+    private static final String LISTED = "venue.listed";
+
+    private static final String PUBLIC_KEY = "publicKey";
+    private static final String STATE = "state";
+
+    private final Venue venue;
+    private final OperatorDesk desk;
+    private final Consumer<String> say;
+    private final JsonNode participants;
+    private final JsonNode keys;
+
+    VenueSetup(Venue venue, OperatorDesk desk, Consumer<String> say) throws IOException {
+        this.venue = venue;
+        this.desk = desk;
+        this.say = say;
+        participants = desk.ask("participant list").path("participants");
+        keys = desk.ask("keys list").path("keys");
+    }
+
+    /** Returns the keys that are new, so that their parts must be restarted. */
+    Set<PartKey> registerKeys() throws IOException {
+        registerOperator();
+        Set<PartKey> renewed = EnumSet.noneOf(PartKey.class);
+        for (PartKey key : PartKey.values()) {
+            if (venue.parts.stream().noneMatch(part -> part.key() == key)) {
+                revokeAllBut(key, null);
+                continue;
+            }
+            addParticipant(key);
+            if (register(key)) {
+                renewed.add(key);
+            }
+        }
+        return renewed;
+    }
+
+    /** As long as a bootstrap key is unregistered, a firm's admin could register it, which would end its rights. */
+    private void registerOperator() throws IOException {
+        VerifyingKey key = VerifyingKey.read(venue.folder.resolve(LocalCluster.DEVELOPMENT_KEY));
+        List<JsonNode> known = OperatorDesk.where(keys, PUBLIC_KEY, key.hex());
+        if (OperatorDesk.where(known, STATE, "revoked").isEmpty()
+                && OperatorDesk.where(known, STATE, "live").stream().noneMatch(this::isOnAllShards)) {
+            desk.ask(
+                    "keys register",
+                    key.hex(),
+                    "--participant=" + ConnectionOptions.OPERATOR,
+                    "--client=" + CLIENT,
+                    KeyRole.of(KeyRole.ALL).stream()
+                            .map(KeyRole::toString)
+                            .collect(Collectors.joining(",", "--roles=", "")));
+        }
+    }
+
+    private boolean isOnAllShards(JsonNode row) {
+        return !venue.isSharded() || row.path("shards").size() == venue.file.shards;
+    }
+
+    private void addParticipant(PartKey key) throws IOException {
+        List<JsonNode> known = OperatorDesk.where(participants, "name", key.participant());
+        if (!known.stream().allMatch(row -> OperatorDesk.hasRoles(row, key.participantRoles))) {
+            throw new IllegalStateException("the participant " + key.participant() + " must have exactly the roles "
+                    + key.participantRoles + "; see 'tally participant list'");
+        }
+        if (known.stream().noneMatch(this::isOnAllShards)) {
+            desk.add("participant add", key.participant(), "--roles=" + key.participantRoles);
+        }
+    }
+
+    private boolean register(PartKey key) throws IOException {
+        Path file = key.file(venue.folder);
+        List<JsonNode> known = Files.exists(file)
+                ? OperatorDesk.where(
+                        keys, PUBLIC_KEY, ClientKey.read(file).publicKey().hex())
+                : List.of();
+        if (!Files.exists(file) || !OperatorDesk.where(known, STATE, "revoked").isEmpty()) {
+            AtomicFile.ownerOnly(file)
+                    .forced()
+                    .write(ClientKey.generate(key.participant()).pem().getBytes(StandardCharsets.US_ASCII));
+            known = List.of();
+        }
+        Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));
+        revokeAllBut(key, ClientKey.read(file).publicKey().hex());
+        if (known.stream().noneMatch(row -> isOnAllShards(row) && OperatorDesk.hasRoles(row, key.roles))) {
+            desk.ask(
+                    "keys register",
+                    file.toString(),
+                    "--participant=" + key.participant(),
+                    "--client=" + CLIENT,
+                    "--roles=" + key.roles);
+            say.accept("registered " + venue.folder.relativize(file) + " for " + key.participant() + ": " + key.roles);
+        }
+        return known.isEmpty();
+    }
+
+    private void revokeAllBut(PartKey key, String kept) throws IOException {
+        for (JsonNode row :
+                OperatorDesk.where(OperatorDesk.where(keys, "participant", key.participant()), STATE, "live")) {
+            if (CLIENT.equals(row.path("client").asText())
+                    && !row.path(PUBLIC_KEY).asText().equals(kept)) {
+                desk.ask("keys revoke", row.path(PUBLIC_KEY).asText());
+                say.accept("revoked the key " + row.path("fingerprint").asText() + " of " + key.participant()
+                        + ", which no part uses");
+            }
+        }
+    }
+
+    void addInstruments() throws IOException {
+        Path file = venue.folder.resolve(LISTED);
+        Set<String> listed = new TreeSet<>(Files.exists(file) ? Files.readAllLines(file) : List.of());
+        for (String symbol : venue.file.instruments) {
+            if (listed.add(symbol)) {
+                say.accept(
+                        desk.add("instrument add", symbol)
+                                ? "added the instrument " + symbol
+                                : symbol + " exists already");
+                AtomicFile.ownerOnly(file)
+                        .forced()
+                        .write(String.join("\n", listed).getBytes(StandardCharsets.US_ASCII));
+            }
+        }
+    }
+}

@@ -1,0 +1,102 @@
+package org.tallystick.terminal.venue;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.IOException;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import org.tallystick.archive.internal.TextTable;
+import org.tallystick.terminal.console.ExitCodes;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** {@code tally venue status}. */
+@Command(
+        name = "status",
+        description = {
+            "Shows each part, its lag, and the age of backup and seal.",
+            "It needs no key and no leader, and also sees the parts that systemd runs."
+        },
+        exitCodeList = {
+            "0:every part is up",
+            "1:a part is down, not ready or lagging",
+            "2:usage error",
+            "3:no part is running"
+        },
+        footer = {"  tally venue status", "  tally venue status --json"})
+final class VenueStatusCommand extends VenueJob {
+    private static final int NOTHING_RUNS = 3;
+
+    @Option(names = "--json", description = "Print JSON.")
+    private boolean isJson;
+
+    @Override
+    int run() throws IOException {
+        Venue venue = readApplied();
+        List<PartStatus> parts = new VenueWatch(venue).all();
+        boolean isDown = parts.stream().allMatch(each -> each.pid() == null);
+        List<String> troubled = parts.stream()
+                .filter(each -> !each.isUp())
+                .map(each -> each.part().name())
+                .toList();
+        String state = isDown ? PartStatus.DOWN : troubled.isEmpty() ? PartStatus.UP : "degraded";
+        if (isJson) {
+            report(json(venue, state, parts).toString());
+        } else {
+            TextTable table = new TextTable("part", "state", "pid", "address", "events behind", "lag", "age", "note");
+            parts.forEach(each -> table.row(
+                    each.part().name(),
+                    each.state(),
+                    Objects.toString(each.pid(), "-"),
+                    Objects.toString(Part.text(each.part().address()), "-"),
+                    Objects.requireNonNullElse(each.lagEvents(), -1L),
+                    time(each.lagSeconds()),
+                    time(each.ageSeconds()),
+                    Objects.toString(each.note(), "")));
+            sayAll(table.lines("part", "state", "address", "note"));
+            say("The venue is %s%s.", state, isDown || troubled.isEmpty() ? "" : ": " + String.join(", ", troubled));
+        }
+        try {
+            read().file
+                    .changesSince(venue.file)
+                    .forEach(change -> warn(change + "; " + command("up") + " applies that"));
+        } catch (IllegalArgumentException e) {
+            warn(e.getMessage());
+        }
+        return isDown ? NOTHING_RUNS : troubled.isEmpty() ? ExitCodes.DONE : ExitCodes.FAILED;
+    }
+
+    private static ObjectNode json(Venue venue, String state, List<PartStatus> parts) {
+        ObjectNode all =
+                JsonNodeFactory.instance.objectNode().put("state", state).put("directory", venue.folder.toString());
+        ArrayNode rows = all.putArray("parts");
+        for (PartStatus each : parts) {
+            Part part = each.part();
+            rows.addObject()
+                    .put("name", part.name())
+                    .put("kind", part.kind().toString())
+                    .put("shard", part.shard() == Part.ALL_SHARDS ? null : part.shard())
+                    .put("state", each.state())
+                    .put("pid", each.pid())
+                    .put("address", Part.text(part.address()))
+                    .put("lagEvents", each.lagEvents())
+                    .put("lagSeconds", each.lagSeconds())
+                    .put("ageSeconds", each.ageSeconds())
+                    .put("note", each.note())
+                    .put("metrics", Part.LOOPBACK + ":" + part.metricsPort())
+                    .put("log", part.log().toString());
+        }
+        return all;
+    }
+
+    private static String time(Double seconds) {
+        if (seconds == null) {
+            return "-";
+        }
+        return seconds < 120
+                ? String.format(Locale.ROOT, "%.1f s", seconds)
+                : seconds < 7200 ? Math.round(seconds / 60) + " min" : Math.round(seconds / 3600) + " h";
+    }
+}

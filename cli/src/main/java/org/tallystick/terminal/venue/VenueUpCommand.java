@@ -1,0 +1,257 @@
+package org.tallystick.terminal.venue;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.EnumSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.tallystick.codecs.internal.AtomicFile;
+import org.tallystick.embedded.ShardFile;
+import org.tallystick.node.local.DetachedJvm;
+import org.tallystick.terminal.console.ExitCodes;
+import org.tallystick.terminal.desk.Wording;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** {@code tally venue up}. */
+@Command(
+        name = "up",
+        description = {
+            "Starts all that the venue file names, and waits until it is ready.",
+            "It creates each part's participant and key. Repeat it after a crash, a reboot or an edit: it starts what is",
+            "missing, stops what was removed, and restarts what changed, one by one. The parts outlive this command."
+        },
+        exitCodeList = {
+            "0:every part is ready",
+            "1:a part is not; the end of its log is shown",
+            "2:the file is wrong, or a port is taken; nothing was changed"
+        },
+        footer = {"  tally venue up", "  tally venue up --restart http"})
+final class VenueUpCommand extends VenueJob {
+    private static final int LOG_LINES = 10;
+    private static final long PROBE_PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(100);
+
+    @Option(
+            names = "--restart",
+            paramLabel = "PART",
+            split = ",",
+            description = "Also restart this part, this kind of part, or 'all'.")
+    private List<String> restarts = List.of();
+
+    @Option(
+            names = "--timeout",
+            paramLabel = "SECONDS",
+            description = "How long to wait at each step; default: ${DEFAULT-VALUE}.")
+    private int timeout = 120;
+
+    @Mixin
+    private OperatorKeyOption operator;
+
+    private final List<String> failures = new ArrayList<>();
+    private Venue venue;
+
+    @Override
+    int run() throws IOException {
+        check(timeout > 0, "--timeout " + timeout + ": expected 1 or more");
+        try (OperatorDesk desk = operator.desk(commands(), folder())) {
+            checkBeforeFirstLock();
+            return locked(() -> apply(desk));
+        }
+    }
+
+    /** A wrong file must not even leave a lock file. Once that exists, another run may be taking the ports. */
+    private void checkBeforeFirstLock() throws IOException {
+        Path lock = folder().resolve(LOCK);
+        try {
+            if (!Files.exists(lock)) {
+                readAndCheck();
+            }
+        } catch (IllegalArgumentException e) {
+            if (!Files.exists(lock)) {
+                throw e;
+            }
+        }
+    }
+
+    private void readAndCheck() throws IOException {
+        venue = read();
+        chosen(venue, restarts);
+        VenueChecks checks = new VenueChecks(venue);
+        checks.checkFile(commands());
+        checks.checkPortsFree(running());
+    }
+
+    private List<PartProcess> running() throws IOException {
+        return PartProcess.all(venue.folder);
+    }
+
+    private int apply(OperatorDesk desk) throws IOException {
+        readAndCheck();
+        boolean hasNewShards = ShardFile.in(venue.folder)
+                .filter(known -> known.entries().size() < venue.file.shards)
+                .isPresent();
+        Files.createDirectories(
+                venue.folder.resolve(PartKey.FOLDER),
+                PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+        VenueNodes nodes = new VenueNodes(venue, Duration.ofSeconds(timeout), this::report);
+        VenueFile before = readApplied().file;
+        nodes.prepare();
+        venue.file.changesSince(before).forEach(this::report);
+        AtomicFile.ownerOnly(venue.folder.resolve(Venue.APPLIED))
+                .forced()
+                .write(venue.file.conf.text().getBytes(StandardCharsets.UTF_8));
+        if (running().stream().anyMatch(PartProcess::isUnit)) {
+            return leaveToSystemd(nodes, desk);
+        }
+        List<PartProcess> running = running();
+        List<Part> due = new ArrayList<>(chosen(venue, restarts));
+        List<Part> started = nodes.startMissing();
+        nodes.restart(venue.parts(PartKind.NODE).stream()
+                .filter(node -> !started.contains(node) && (due.contains(node) || !nodes.isCurrent(node, running)))
+                .toList());
+        failures.addAll(nodes.await());
+        PartProcess.stop(running.stream().filter(this::isRemoved).toList(), this::report);
+        due.addAll(setUp(desk));
+        startServers(due);
+        if (hasNewShards) {
+            warn("new shards lack the customers and assets. 'tally shards check' prints the commands that add them");
+        }
+        if (!failures.isEmpty()) {
+            failures.forEach(this::warn);
+            warn("the other parts keep running. Fix the cause, and repeat " + command("up"));
+            return ExitCodes.FAILED;
+        }
+        say("The venue is up: %s ready. Keys are required.", Wording.count(venue.parts.size(), "part"));
+        venue.parts.stream()
+                .filter(Part::isGateway)
+                .forEach(part -> say(
+                        "  %-7s %s",
+                        part.name(), part.kind() == PartKind.HTTP ? Venue.url(part) : Part.text(part.address())));
+        return ExitCodes.DONE;
+    }
+
+    private boolean isRemoved(PartProcess process) {
+        return process.kind() != PartKind.NODE
+                && venue.parts.stream().noneMatch(part -> part.name().equals(process.name()));
+    }
+
+    /** Returns the parts that have a new key. */
+    private List<Part> setUp(OperatorDesk desk) throws IOException {
+        try (desk) {
+            VenueSetup setup = new VenueSetup(venue, desk, this::report);
+            Set<PartKey> renewed = setup.registerKeys();
+            setup.addInstruments();
+            return venue.parts.stream()
+                    .filter(part -> renewed.contains(part.key()))
+                    .toList();
+        } catch (IllegalArgumentException | IllegalStateException e) {
+            throw new IllegalStateException("cannot set up the venue's keys and instruments: " + e.getMessage(), e);
+        }
+    }
+
+    /** A process that is started here would take the port of a unit, and nobody would supervise it. */
+    private int leaveToSystemd(VenueNodes nodes, OperatorDesk desk) throws IOException {
+        List<Part> due = new ArrayList<>(chosen(venue, restarts));
+        due.addAll(setUp(desk));
+        List<PartProcess> running = running();
+        List<String> differing = Stream.concat(
+                        venue.parts.stream()
+                                .filter(part -> due.contains(part)
+                                        || !(part.isNode()
+                                                ? nodes.isCurrent(part, running)
+                                                : running.stream()
+                                                        .anyMatch(each ->
+                                                                each.name().equals(part.name())
+                                                                        && each.isCurrent(venue, part))))
+                                .map(Part::name),
+                        running.stream().filter(this::isRemoved).map(PartProcess::name))
+                .toList();
+        report("Settings and keys are up to date. systemd runs this venue, so nothing was started or stopped.");
+        if (!differing.isEmpty()) {
+            warn("install the output of " + command("units") + " again, and use systemctl to restart or stop: "
+                    + String.join(", ", differing));
+        }
+        return differing.isEmpty() ? ExitCodes.DONE : ExitCodes.FAILED;
+    }
+
+    /** Missing parts start together. Running ones restart in turn, so that a second gateway keeps serving. */
+    private void startServers(List<Part> due) throws IOException {
+        List<PartProcess> running = running();
+        Map<Part, BooleanSupplier> awaited = new LinkedHashMap<>();
+        List<Part> changed = new ArrayList<>();
+        for (Part part :
+                venue.parts.stream().filter(Predicate.not(Part::isNode)).toList()) {
+            List<PartProcess> present = inPlaceOf(part, running);
+            if (present.isEmpty()) {
+                awaited.put(part, start(part));
+            } else if (due.contains(part) || !present.get(0).isCurrent(venue, part)) {
+                changed.add(part);
+            } else {
+                awaited.put(part, present.get(0)::isRunning);
+            }
+        }
+        Set<PartKind> failed = await(awaited);
+        for (Part part : changed) {
+            if (failed.contains(part.kind())) {
+                failures.add(part.name() + " was not restarted, because another of its kind has failed");
+            } else {
+                PartProcess.stop(inPlaceOf(part, running()), this::report);
+                failed.addAll(await(Map.of(part, start(part))));
+            }
+        }
+    }
+
+    private static List<PartProcess> inPlaceOf(Part part, List<PartProcess> running) {
+        return running.stream()
+                .filter(each -> each.name().equals(part.name()) || !Collections.disjoint(each.ports(), part.ports()))
+                .toList();
+    }
+
+    /** Returns a test of whether it still runs. */
+    private BooleanSupplier start(Part part) throws IOException {
+        if (!Files.isDirectory(part.log().getParent())) {
+            Files.createDirectories(part.log().getParent());
+        }
+        List<String> flags = new ArrayList<>(part.jvmFlags());
+        flags.add(PartProcess.flag(venue, part));
+        Process process = new DetachedJvm(venue.folder, part.log())
+                .start(commands().mainClass(), venue.file.heap(part.kind()), flags, part.arguments(), venue.secrets());
+        report(part.name() + " started");
+        return process::isAlive;
+    }
+
+    /** Waits until parts are ready, and returns the kinds of those that are not. */
+    private Set<PartKind> await(Map<Part, BooleanSupplier> parts) {
+        Set<PartKind> failed = EnumSet.noneOf(PartKind.class);
+        long deadlineNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(timeout);
+        parts.forEach((part, isRunning) -> {
+            PartProbe probe = new PartProbe(part.metricsPort());
+            String why = probe.obstacle();
+            while (why != null && isRunning.getAsBoolean() && System.nanoTime() - deadlineNs < 0) {
+                LockSupport.parkNanos(PROBE_PAUSE_NS);
+                why = probe.obstacle();
+            }
+            if (why != null || !isRunning.getAsBoolean()) {
+                failed.add(part.kind());
+                failures.add(part.name()
+                        + (isRunning.getAsBoolean() ? " is not ready after " + timeout + " s: " + why : " has exited")
+                        + ". " + part.log() + " ends with\n  " + String.join("\n  ", part.lastLines(LOG_LINES)));
+            }
+        });
+        return failed;
+    }
+}

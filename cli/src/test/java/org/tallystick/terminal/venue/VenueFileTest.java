@@ -1,0 +1,122 @@
+package org.tallystick.terminal.venue;
+
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.io.IOException;
+import java.net.DatagramSocket;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.tallystick.node.local.LocalShards;
+import org.tallystick.node.local.TestPorts;
+import org.tallystick.terminal.Tally;
+import org.tallystick.terminal.shell.Typed;
+
+/** What {@code init}, {@code units} and the checks of {@code up} make of a venue file. No process starts. */
+final class VenueFileTest {
+    @TempDir
+    private Path dir;
+
+    private Typed venue(String command) {
+        return Typed.alone("venue " + command + " --dir " + dir);
+    }
+
+    private void assertRefused(String text, String... message) throws IOException {
+        Files.writeString(dir.resolve("venue.conf"), text);
+        venue("up").fails(2, message);
+        assertArrayEquals(new String[] {"venue.conf"}, dir.toFile().list());
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            htpp = off                          | line 2: htpp: unknown key. Did you mean http?
+            nodes = 3                           | line 2: duplicate key 'nodes', which line 1
+            [gateway]                           | line 2: expected KEY = VALUE
+            backup =                            | line 2: backup: has no value
+            heap = 4                            | line 2: heap: expected a size
+            shards = 0                          | line 2: shards: expected a number from 1 to 100
+            feeds = 2                           | line 2: feeds: at most one for each node
+            seal = maybe                        | line 2: seal: expected on, or off
+            http = 127.0.0.1:70000              | line 2: http: expected HOST:PORT
+            http = 8080;fix = 8080              | line 3: fix: port 8080 is used twice, by http-0 and fix-0; see also line 2
+            shards = 2;fix = 9878, 9879         | line 3: fix: port 9879 is used twice
+            ports = 21000;http = 21004          | line 3: http: port 21004 is used twice, by node-0 and http-0
+            http = 0.0.0.0:8080                 | Options go into http.options
+            fix = 9878;fix.options = --fast     | line 3: fix.options: Unknown option: '--fast'
+            fix = 9878;fix.options = --key=a    | line 3: fix.options: --key=a cannot be set
+            http = 8080;http.options = --url x  | line 3: http.options: --url:
+            feed.options = --keep "1d           | line 2: feed.options: a quote is not closed
+            node.mtu = 8k;node.warmUp = soon    | line 3: node.warmUp:
+            node.requireKeys = false            | line 2: node.requireKeys: a venue sets this itself
+            retention = 30d                     | line 2: retention: needs a backup
+            backup = node-0/copy                | line 2: backup: the venue uses
+            backup = venue.conf/copy            | is not a writable directory
+            export = postgres://a:b@localhost/c | line 2: export: other users can see a password
+            instruments = A B                   | line 2: instruments: 'A B' is not a symbol
+            """)
+    void shouldNameCauseAndLineAndChangeNothing(String lines, String message) throws IOException {
+        assertRefused("nodes = 1\n" + lines.replace(';', '\n'), message);
+    }
+
+    @Test
+    void shouldNameTheLineOfATakenPort() throws IOException {
+        int first = TestPorts.next();
+        InetAddress loopback = InetAddress.getLoopbackAddress();
+        try (DatagramSocket taken = new DatagramSocket(first + 2, loopback)) {
+            assertRefused(
+                    "nodes = 1\nports = " + first,
+                    "line 2: ports: port " + taken.getLocalPort() + ", which node-0 needs, is taken");
+        }
+        int free = LocalShards.freePorts(dir, VenueFile.PORTS_PER_SHARD);
+        try (ServerSocket taken = new ServerSocket(0, 1, loopback)) {
+            assertRefused(
+                    "nodes = 1\nports = " + free + "\nfix = " + taken.getLocalPort(),
+                    "line 3: fix: port " + taken.getLocalPort());
+        }
+    }
+
+    @Test
+    void shouldReadWhatEditorsWrite() {
+        VenueFile file = new VenueFile(new ConfFile(
+                dir, "\uFEFFnodes=3\r\n\r\n\tbackup = \"a #1\" # it's here\r\nseal.options = --name='x y' -f"));
+        assertEquals(3, file.nodes);
+        assertEquals("a #1", file.backup);
+        assertEquals(List.of("--name=x y", "-f"), file.conf.words("seal.options"));
+    }
+
+    @Test
+    void shouldWriteOneFileWhosePartsAreAllValidCommands() throws IOException {
+        venue("init --set nodes=2").fails(2, "nodes: expected 1, 3 or 5");
+        venue("init --set nodes=3 --set shards=2 --set retention=30d").done();
+        venue("init").fails(1, "exists already");
+        venue("status").fails(3);
+        venue("down").done();
+        assertArrayEquals(new String[] {"venue.conf"}, dir.toFile().list());
+        List<Part> parts = new Venue(dir, ConfFile.read(dir.resolve("venue.conf"))).parts;
+        assertEquals(19, parts.size());
+        for (Part part : parts) {
+            List<String> words = new ArrayList<>(part.arguments());
+            assertDoesNotThrow(() -> Tally.COMMANDS.take(words).parseArgs(words.toArray(String[]::new)), part.name());
+        }
+    }
+
+    @Test
+    void shouldPrintUnitsThatStopGatewaysFirstAndKeepPathsLiteral() throws IOException {
+        Files.writeString(dir.resolve("venue.conf"), "nodes = 1\nhttp = 8080\nbackup = 100% of $HOME");
+        venue("units --name x")
+                .says(
+                        "/100%% of $$HOME\"",
+                        "time-sync.target x-node-0.service x-feed-0.service x-backup.service\n",
+                        "Wants=x-node-0.service x-feed-0.service x-http-0.service x-backup.service\n",
+                        "RestartPreventExitStatus=2 3 5");
+    }
+}

@@ -1,0 +1,136 @@
+package org.tallystick.terminal.venue;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.tallystick.node.local.LocalCluster;
+import org.tallystick.node.local.LocalShards;
+import org.tallystick.terminal.shell.Typed;
+import org.tallystick.testing.Polling;
+
+/** A venue through crashes and edits. {@code scripts/check-venue.sh} runs the default one from the archive. */
+@Tag("process")
+@Timeout(550)
+final class VenueLifeTest {
+    @TempDir
+    private Path dir;
+
+    private int ports;
+
+    @BeforeEach
+    void findPorts() {
+        ports = LocalShards.freePorts(dir, 3 * VenueFile.PORTS_PER_SHARD);
+    }
+
+    @AfterEach
+    void stop() throws IOException {
+        tally("venue down").done();
+        assertEquals(List.of(), PartProcess.all(dir.toRealPath()));
+    }
+
+    private Typed tally(String command) {
+        return Typed.alone(command + " --dir " + dir);
+    }
+
+    private void write(String... lines) throws IOException {
+        Files.writeString(dir.resolve("venue.conf"), String.join("\n", lines) + "\nports = " + ports);
+    }
+
+    private JsonNode status(String part) {
+        return OperatorDesk.where(tally("venue status --json").json().path("parts"), "name", part)
+                .get(0);
+    }
+
+    private void kill(String part) {
+        ProcessHandle.of(status(part).path("pid").asLong()).orElseThrow().destroyForcibly();
+        Polling.await(() -> status(part).path("pid").isNull());
+    }
+
+    @Test
+    void shouldStartOnceRepairACrashAndStopDespiteABrokenFile() throws IOException {
+        write("nodes = 1", "feeds = 0", "backup = backup");
+        tally("venue up").says("node-0 started", "backup started");
+        JsonNode node = status("node-0").path("pid");
+        assertEquals(1, tally("venue up").done().lines().count());
+        assertEquals(
+                "rw-------",
+                PosixFilePermissions.toString(Files.getPosixFilePermissions(dir.resolve("keys/backup.key"))));
+        assertTrue(LocalCluster.open(dir).areKeysRequired());
+
+        kill("backup");
+        tally("venue status").fails(1);
+        assertTrue(status("backup").path("ageSeconds").isNumber());
+        Files.delete(dir.resolve("keys/backup.key"));
+        tally("venue up").says("revoked the key", "backup started");
+        assertEquals(node, status("node-0").path("pid"));
+
+        tally("venue customer ALICE").says("tally_");
+        assertEquals("", tally("venue customer ALICE").done());
+        tally("venue customer OPERATOR").fails(1, "not just a trader");
+
+        write("nodes = 3");
+        tally("venue up").fails(2, "line 1: nodes", "tally cluster resize --nodes 3");
+        write("nonsense");
+        tally("venue status").fails(0, "line 1");
+        tally("venue down").says("backup stopped\nnode-0 stopped\nbackup is complete");
+        Files.writeString(
+                dir.resolve("node-0.pid"), Long.toString(ProcessHandle.current().pid()));
+        tally("venue status").fails(3);
+    }
+
+    @Test
+    @Tag("campaign")
+    void shouldFollowEditsAndShowTheLogOfAPartThatFails() throws IOException {
+        write("nodes = 1", "seal = on", "seal.options = --generation 0");
+        tally("venue up").fails(1, "seal has exited", "--generation 0: expected 1 or more");
+        write("nodes = 3", "seal = on");
+        tally("cluster resize --nodes 3").done();
+        tally("venue up").says("feed-0 stopped", "feed-1 started", "seal started");
+        write("nodes = 3", "feeds = 1", "node.maxMessageRate = 5000");
+        tally("venue up")
+                .says(
+                        "restarting node-0",
+                        "restarting node-1",
+                        "restarting node-2",
+                        "feed-1 stopped",
+                        "seal stopped",
+                        "of VENUE-SEAL, which no part uses");
+        for (String part : List.of("node-0", "node-1", "node-2", "feed-0")) {
+            kill(part);
+        }
+        CompletableFuture<Typed> other = CompletableFuture.supplyAsync(() -> tally("venue up"));
+        String printed = tally("venue up").done() + other.join().done();
+        assertEquals(
+                4, printed.lines().filter(line -> line.endsWith(" started")).count(), printed);
+    }
+
+    @Test
+    @Tag("campaign")
+    void shouldRelayMoneyAndAddAShard() throws IOException {
+        write("nodes = 1", "shards = 2", "feeds = 0", "relay = on");
+        tally("venue up").says("relay started");
+        tally("venue customer ALICE").says("tally_");
+        write("nodes = 1", "shards = 3", "feeds = 0", "relay = on");
+        tally("venue up").says("shard-2-node-0 started", "relay stopped");
+        assertEquals("", tally("venue customer ALICE").done());
+        tally("shards check").done();
+        tally("money asset USD 2").done();
+        tally("money deposit USD ALICE 100 --shard 0").done();
+        tally("money send USD ALICE 37 --shard 0 --to-shard 2 --no-wait").done();
+        Polling.await(
+                () -> tally("account balances --as ALICE --shard 2").done().contains("37.00"));
+    }
+}

@@ -1,0 +1,44 @@
+#!/usr/bin/env bash
+# Runs the first commands of docs/venue.md as the page has them, with the unpacked archive in the directory $1.
+set -euo pipefail
+
+installed=$(cd "$1" && pwd)
+work=$(mktemp -d)
+cd "$work"
+unset "${!TALLY_@}"
+export PATH=$installed/bin:$PATH TALLYSTICK_WARM_UP=off XDG_CACHE_HOME=$work/no-cache no_proxy=127.0.0.1
+trap '(($? == 0)) || { tail -n 20 venue/*.log venue/logs/* || true; tally venue down; }; rm -rf "$work"' EXIT
+
+die() {
+    printf 'check-venue: %s\n' "$*" >&2
+    exit 1
+}
+
+# The first code block of a page in this language.
+block() {
+    awk -v fence='```'"$2" 'inside && /^```/ { exit } inside; $0 == fence { inside = 1 }' "$installed/$1"
+}
+
+mapfile -t commands < <(block docs/venue.md sh)
+((${#commands[@]} <= 6)) || die "the manual needs ${#commands[@]} commands"
+[[ $(block README.md sh | sed 's|scripts/tally|tally|') == "$(block docs/venue.md sh)" ]] || die "README.md has other commands"
+
+ports=
+for command in "${commands[@]}"; do
+    echo "\$ $command"
+    eval "$(sed "$ports" <<<"$command")" >printed 2>&1 || die "$(<printed)"
+    cat printed
+    # Another program on this machine has a default port, so the gateways move into the venue's own range.
+    if grep -q 'change this first' printed; then
+        first=$(awk '$1 == "ports" { print $3 }' venue/venue.conf)
+        ports="s/:8080/:$((first + 98))/; s/:9878/:$((first + 99))/"
+        sed -i.old "$ports" venue/venue.conf
+    fi
+done
+[[ $(<printed) == "$(block docs/venue.md text)" ]] || die "the last command printed something else than the manual"
+
+tally keys list | tee printed
+(($(grep -cE 'VENUE-.* live +(view|view,trade,risk)$' printed) == 6)) || die "expected six keys without admin or money"
+tally venue status
+tally venue down
+echo "check-venue: a trade over HTTP and FIX in ${#commands[@]} commands, $SECONDS s"
