@@ -15,7 +15,6 @@ import org.tallystick.client.market.MarketFeed;
 import org.tallystick.client.market.ReplicaBook;
 import org.tallystick.client.market.ReplicaLevel;
 import org.tallystick.codecs.events.FrameHeaderDecoder;
-import org.tallystick.codecs.events.InstrumentAmendedDecoder;
 import org.tallystick.codecs.events.InstrumentDefinedDecoder;
 import org.tallystick.codecs.events.InstrumentDelistedDecoder;
 import org.tallystick.codecs.events.MessageHeaderDecoder;
@@ -37,7 +36,7 @@ final class BookSampler {
     /** The books by id. One that was delisted since its last sample is null, and gets a last, empty sample. */
     private final NavigableMap<Integer, ReplicaBook> books = new TreeMap<>();
 
-    /** The instruments that the present transaction lists, amends or delists. */
+    /** The instruments that the present transaction lists or delists. */
     private final IntArrayList redefined = new IntArrayList();
 
     private long sampleAtNs = Long.MAX_VALUE;
@@ -61,9 +60,8 @@ final class BookSampler {
 
     void onEvent(long seq, int topic, int templateId, DirectBuffer buffer, int offset, int length) {
         market.input().onEvent(seq, topic, templateId, buffer, offset, length);
-        if (templateId == InstrumentDefinedDecoder.TEMPLATE_ID
-                || templateId == InstrumentAmendedDecoder.TEMPLATE_ID
-                || templateId == InstrumentDelistedDecoder.TEMPLATE_ID) {
+        if (templateId == InstrumentDefinedDecoder.TEMPLATE_ID || templateId == InstrumentDelistedDecoder.TEMPLATE_ID) {
+
             WireField id = WireSchema.events().message(templateId).field("instrumentId");
             redefined.addInt((int) id.number(buffer, offset + MessageHeaderDecoder.ENCODED_LENGTH));
         }
@@ -107,7 +105,7 @@ final class BookSampler {
     }
 
     private void track(int id) {
-        ReplicaBook book = market.market().book(id);
+        ReplicaBook book = market.market().isListed(id) ? market.market().book(id) : null;
         if (book != null || sampledChanges.containsKey(id)) {
             books.put(id, book);
         } else {

@@ -21,7 +21,6 @@ import org.tallystick.archive.table.RowBatch;
 import org.tallystick.archive.table.RowSink;
 import org.tallystick.archive.table.TableRows;
 import org.tallystick.client.EventStreamConfig.Checkpoint;
-import org.tallystick.codecs.schema.FieldKind;
 import org.tallystick.codecs.schema.Names;
 
 /** A database with the tables of an export and the place up to which they are filled, changed in one transaction. */
@@ -431,35 +430,8 @@ public abstract class RowStore implements RowSink, AutoCloseable {
 
     /** What a reader of the events knows at the checkpoint. It leaves out closed accounts, and sessions that were removed long ago. */
     public final Names owners() {
-        String open = filledTables().contains(ExportTable.CLOSURES)
-                ? "WHERE NOT EXISTS (SELECT 1 FROM closures c WHERE c.account_id = accounts.account_id)"
-                : "";
-        String query = """
-                WITH removals AS (
-                    SELECT session_id, row_number() OVER (ORDER BY seq DESC) AS age
-                    FROM session_events WHERE kind = 'REMOVED')
-                SELECT 1, account_id, participant_id, NULL, 0 AS age FROM accounts %s
-                UNION ALL SELECT 2, session_id, participant_id, NULL, coalesce(age, 0)
-                    FROM sessions LEFT JOIN removals USING (session_id) WHERE coalesce(age, 0) <= %s
-                UNION ALL SELECT 3, 0, 0, cluster_id, 0 FROM controls WHERE kind = 'GENESIS'
-                ORDER BY age DESC
-                """.formatted(open, Names.MOST_REMOVED_SESSIONS);
         Names names = new Names();
-        working(() -> {
-            try (Statement statement = connection.createStatement();
-                    ResultSet row = statement.executeQuery(query)) {
-                while (row.next()) {
-                    switch (row.getInt(1)) {
-                        case 1 -> names.own(FieldKind.ACCOUNT, row.getInt(2), row.getInt(3));
-                        case 2 -> names.own(FieldKind.SESSION, row.getInt(2), row.getInt(3));
-                        default -> names.clusterId(bits(row.getString(4)));
-                    }
-                    if (row.getLong("age") > 0) {
-                        names.onSessionRemoved(row.getInt(2));
-                    }
-                }
-            }
-        });
+        working(() -> StoredOwners.read(connection, filledTables().contains(ExportTable.CLOSURES), names));
         return names;
     }
 
