@@ -24,6 +24,7 @@ import org.tallystick.archive.source.NodeSource;
 import org.tallystick.archive.source.Text;
 import org.tallystick.codecs.EngineTime;
 import org.tallystick.codecs.events.TradeDecoder;
+import org.tallystick.codecs.schema.Names;
 import org.tallystick.codecs.schema.WireField;
 import org.tallystick.codecs.schema.WireMessage;
 import org.tallystick.codecs.schema.WireSchema;
@@ -51,7 +52,9 @@ public record PlaceDiff(int maxOrders, List<String> lines) {
             PlaceState before = state(replay, from, to, progress);
             between.counts.clear();
             between.traded.clear();
+            between.names.add(before.names);
             PlaceState after = state(replay, to, to, progress);
+            before.alignWith(after);
             PlaceDiff diff = new PlaceDiff(maxOrders, new ArrayList<>());
             diff.place("from", before);
             diff.place("to  ", after);
@@ -59,9 +62,9 @@ public record PlaceDiff(int maxOrders, List<String> lines) {
             between.counts.forEach((name, count) -> diff.add("  %,12d  %s", count, name));
             between.traded.forEach((instrumentId, quantity) -> diff.add(
                     "  traded of %s: %s",
-                    after.names.symbol(instrumentId),
+                    after.heading(instrumentId, between.names),
                     new BigDecimal(
-                            quantity, after.names.instrument(instrumentId).qtyDecimals())));
+                            quantity, between.names.instrument(instrumentId).qtyDecimals())));
             after.items.forEach(
                     (heading, items) -> diff.changes(heading, before.items.getOrDefault(heading, Map.of()), items));
             return new Result(
@@ -147,6 +150,7 @@ public record PlaceDiff(int maxOrders, List<String> lines) {
     private static final class EventCounts implements FrameHandler {
         private final Map<String, Long> counts = new TreeMap<>();
         private final Map<Integer, BigInteger> traded = new TreeMap<>();
+        private final Names names = new Names();
         private final EventFrame frame = new EventFrame();
         private final TradeDecoder trade = new TradeDecoder();
 
@@ -159,6 +163,7 @@ public record PlaceDiff(int maxOrders, List<String> lines) {
                 String name = WireSchema.events().nameOf(frame.templateId())
                         + (reason == null ? "" : " " + reason.raw(buffer, frame.block()));
                 counts.merge(name, 1L, Long::sum);
+                names.learn(frame.templateId(), buffer, frame.offset());
                 if (frame.templateId() == TradeDecoder.TEMPLATE_ID) {
                     trade.wrap(buffer, frame.block(), TradeDecoder.BLOCK_LENGTH, TradeDecoder.SCHEMA_VERSION);
                     traded.merge(trade.instrumentId(), BigInteger.valueOf(trade.quantity()), BigInteger::add);

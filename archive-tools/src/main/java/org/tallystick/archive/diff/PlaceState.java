@@ -1,7 +1,9 @@
 package org.tallystick.archive.diff;
 
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.tallystick.archive.replay.MoneyText;
@@ -32,6 +34,8 @@ final class PlaceState {
     final Names names;
     final Map<String, Map<Item, String>> items = new TreeMap<>();
     int orders;
+
+    private final List<Integer> instrumentIds = new ArrayList<>();
 
     private final TermsText terms;
 
@@ -84,12 +88,31 @@ final class PlaceState {
             Instrument instrument = engine.venue().exchange().instruments().get(id);
             if (instrument != null) {
                 copy(engine, instrument);
+                instrumentIds.add(id);
             }
         }
         copyMoney(engine.venue().exchange().clearing().ledger());
         for (Session session : engine.venue().sessions().all()) {
             put("session " + names.sessionName(session.id()), Kind.SESSION, 0, "", text(session));
         }
+    }
+
+    /** Gives each instrument the heading that it has in a later state, where its symbol may be another's. */
+    void alignWith(PlaceState later) {
+        Map<String, Map<Item, String>> moved = new HashMap<>();
+        for (int id : instrumentIds) {
+            String heading = later.heading(id, names);
+            moved.put(heading, items.remove(names.symbol(id)));
+            later.items.putIfAbsent(heading, Map.of());
+        }
+        items.putAll(moved);
+    }
+
+    /** The other names know an instrument that this state no longer has. */
+    String heading(int instrumentId, Names others) {
+        return names.instrument(instrumentId).text() == null
+                ? others.symbol(instrumentId) + " (" + names.symbol(instrumentId) + ", delisted)"
+                : names.symbol(instrumentId);
     }
 
     private void put(String heading, Kind kind, long rank, String name, String text) {

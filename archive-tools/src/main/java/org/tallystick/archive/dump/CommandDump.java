@@ -47,6 +47,7 @@ public record CommandDump(NodeSource node, DumpFilter filter, DumpFormat format)
                 }
             }
             output.flush();
+            rows.matcher.checkUnambiguous();
             String damage = reader.damage();
             return new DumpResult(
                     output.rows(), damage == null && outcomes != null ? outcomes.reader.damage() : damage);

@@ -35,7 +35,7 @@ abstract class CommandRowWriter {
 
     boolean isDone;
     private final Wanted wanted;
-    private final Matcher matcher;
+    final Matcher matcher;
     private RowOutput output;
 
     CommandRowWriter(Wanted wanted) {

@@ -25,6 +25,7 @@ public record EventDump(NodeSource node, DumpFilter filter, DumpFormat format) {
                 }
             }
             output.flush();
+            rows.matcher.checkUnambiguous();
             return new DumpResult(output.rows(), reader.damage());
         }
     }

@@ -23,7 +23,7 @@ abstract class EventRowWriter implements EventHandler {
 
     boolean isDone;
     private final DumpFilter filter;
-    private final Matcher matcher;
+    final Matcher matcher;
     private RowOutput output;
     private long lastLogPosition;
     private int causeSession;

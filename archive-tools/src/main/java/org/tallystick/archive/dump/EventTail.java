@@ -77,6 +77,7 @@ public final class EventTail {
                 // The rows are written on the way.
             }
             output.flush();
+            rows.matcher.checkUnambiguous();
             return new DumpResult(output.rows(), reader.damage());
         } finally {
             ended.countDown();
@@ -259,6 +260,7 @@ public final class EventTail {
         if (!output.flush()) {
             isStopped = true;
         }
+        rows.matcher.checkUnambiguous();
         return !isOver();
     }
 

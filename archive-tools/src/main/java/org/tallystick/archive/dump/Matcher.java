@@ -1,6 +1,7 @@
 package org.tallystick.archive.dump;
 
 import java.util.EnumSet;
+import java.util.List;
 import java.util.Set;
 import org.agrona.DirectBuffer;
 import org.agrona.collections.LongHashSet;
@@ -31,9 +32,9 @@ final class Matcher {
     private final Names names;
     private final WireField[][] fields;
     private final WireField[] reasonFields;
-    private final String[] symbols;
+    private final NamedSubject[] symbols;
     private final String[] sessions;
-    private final String[] participants;
+    private final NamedSubject[] participants;
     private final LongHashSet orders = new LongHashSet();
     private final LongHashSet clOrdIds = new LongHashSet();
     private final boolean[] reasons = new boolean[256];
@@ -44,9 +45,9 @@ final class Matcher {
     Matcher(DumpFilter filter, WireSchema schema, Names names) {
         this.filter = filter;
         this.names = names;
-        symbols = filter.symbols.toArray(String[]::new);
+        symbols = subjects(FieldKind.INSTRUMENT, filter.symbols);
         sessions = filter.sessions.toArray(String[]::new);
-        participants = filter.participants.toArray(String[]::new);
+        participants = subjects(FieldKind.PARTICIPANT, filter.participants);
         orders.addAll(filter.orders);
         clOrdIds.addAll(filter.clOrdIds);
         asksForSubjects = symbols.length
@@ -75,6 +76,16 @@ final class Matcher {
                     .findFirst()
                     .orElse(null);
         }
+    }
+
+    private NamedSubject[] subjects(FieldKind kind, Set<String> texts) {
+        return texts.stream().map(text -> new NamedSubject(kind, text, names)).toArray(NamedSubject[]::new);
+    }
+
+    /** An {@link IllegalArgumentException} lists the holders of a symbol or a name that the rows so far have reused. */
+    void checkUnambiguous() {
+        List.of(symbols).forEach(NamedSubject::checkUnambiguous);
+        List.of(participants).forEach(NamedSubject::checkUnambiguous);
     }
 
     /** Whether bytes that are no message are wanted, or an entry that has none. */
@@ -141,7 +152,7 @@ final class Matcher {
                 switch (kind) {
                     case CL_ORD_ID -> hasClOrdId |= clOrdIds.contains(id);
                     case TEXT -> hasText = hasText || filter.clOrdTexts.contains(field.text(buffer, body));
-                    case INSTRUMENT -> hasSymbol = hasSymbol || isCalled(kind, (int) id, symbols);
+                    case INSTRUMENT -> hasSymbol = hasSymbol || isAmong((int) id, symbols);
                     case SESSION -> {
                         hasSession = hasSession || isCalled(kind, (int) id, sessions);
                         hasOwner = hasOwner || isOwner(kind, (int) id);
@@ -161,7 +172,7 @@ final class Matcher {
         WireField instrument = message.group() == null ? null : message.entry().field("instrumentId");
         for (int i = 0; instrument != null && i < WireMessage.groupCount(buffer, group); i++) {
             int entry = group + WireMessage.GROUP_HEADER_LENGTH + i * WireMessage.groupEntryLength(buffer, group);
-            if (isCalled(FieldKind.INSTRUMENT, (int) instrument.number(buffer, entry), symbols)) {
+            if (isAmong((int) instrument.number(buffer, entry), symbols)) {
                 return true;
             }
         }
@@ -184,10 +195,7 @@ final class Matcher {
     }
 
     private boolean isOwner(FieldKind kind, int id) {
-        return isCalled(
-                FieldKind.PARTICIPANT,
-                kind == FieldKind.PARTICIPANT ? id : names.of(kind, id).participantId(),
-                participants);
+        return isAmong(kind == FieldKind.PARTICIPANT ? id : names.of(kind, id).participantId(), participants);
     }
 
     private boolean isCalled(FieldKind kind, int id, String[] wanted) {
@@ -197,5 +205,13 @@ final class Matcher {
             }
         }
         return false;
+    }
+
+    private static boolean isAmong(int id, NamedSubject... wanted) {
+        boolean isFound = false;
+        for (NamedSubject each : wanted) {
+            isFound |= each.hasId(id);
+        }
+        return isFound;
     }
 }

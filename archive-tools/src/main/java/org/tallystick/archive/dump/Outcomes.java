@@ -1,5 +1,7 @@
 package org.tallystick.archive.dump;
 
+import java.util.HashMap;
+import java.util.Map;
 import org.agrona.DirectBuffer;
 import org.tallystick.archive.source.EventReader;
 import org.tallystick.archive.source.JobProgress;
@@ -7,6 +9,8 @@ import org.tallystick.archive.source.NodeSource;
 import org.tallystick.client.EventHandler;
 import org.tallystick.codecs.HighWaterMark;
 import org.tallystick.codecs.events.FrameHeaderDecoder;
+import org.tallystick.codecs.events.InstrumentAmendedDecoder;
+import org.tallystick.codecs.events.MessageHeaderDecoder;
 import org.tallystick.codecs.schema.Names;
 import org.tallystick.codecs.schema.WireMessage;
 import org.tallystick.codecs.schema.WireSchema;
@@ -31,6 +35,10 @@ final class Outcomes implements EventHandler, AutoCloseable {
     private final NodeSource node;
     private final Names names;
     private final Matcher matcher;
+
+    /** They wait for the next transaction, so that a command shows the symbol that it was sent for. */
+    private final Map<Integer, String> renames = new HashMap<>();
+
     private long logPosition;
     private boolean isNewTerm;
     private long engineTimeNs;
@@ -90,6 +98,8 @@ final class Outcomes implements EventHandler, AutoCloseable {
 
     @Override
     public void onBegin(FrameHeaderDecoder header) {
+        renames.forEach(names::rename);
+        renames.clear();
         logPosition = header.logPosition();
         isNewTerm = header.causeKindRaw() == CauseKind.LEADERSHIP.value();
         engineTimeNs = header.engineTime();
@@ -106,7 +116,13 @@ final class Outcomes implements EventHandler, AutoCloseable {
         if (message == null || !message.fits(buffer, offset, length)) {
             return;
         }
-        names.learn(templateId, buffer, offset);
+        if (templateId == InstrumentAmendedDecoder.TEMPLATE_ID) {
+            InstrumentAmendedDecoder amended =
+                    new InstrumentAmendedDecoder().wrapAndApplyHeader(buffer, offset, new MessageHeaderDecoder());
+            renames.put(amended.instrumentId(), amended.symbol());
+        } else {
+            names.learn(templateId, buffer, offset);
+        }
         int stated = matcher.reason(message, buffer, offset);
         boolean isOpen = reason == RejectReason.NONE.value() || reason == RejectReason.LINKED_ORDER_REJECTED.value();
         if (isOpen && stated != RejectReason.NONE.value()) {

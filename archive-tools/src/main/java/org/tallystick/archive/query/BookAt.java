@@ -119,15 +119,16 @@ public record BookAt(
     public static BookAt of(Place place, StateAt state, Wish wish) {
         ExchangeEngine engine = state.engine();
         Names names = ReferenceData.names(engine);
-        wish.symbols().forEach(symbol -> names.one(FieldKind.INSTRUMENT, symbol));
+        List<Integer> wanted = wish.symbols().stream()
+                .map(symbol -> names.one(FieldKind.INSTRUMENT, symbol))
+                .toList();
         List<Instrument> all = ReferenceData.instruments(engine);
         TermsText terms = new TermsText(engine.orders(), names);
         List<Book> books = new ArrayList<>();
         List<BookView> owned = new ArrayList<>();
         for (Instrument instrument : all) {
             BookView view = new BookView(engine, instrument, names, terms);
-            boolean isWanted =
-                    wish.symbols().isEmpty() ? all.size() == 1 : wish.symbols().contains(instrument.symbol());
+            boolean isWanted = wish.symbols().isEmpty() ? all.size() == 1 : wanted.contains(instrument.id());
             books.add(book(engine, instrument, view, wish, isWanted));
             if (isWanted || wish.symbols().isEmpty()) {
                 owned.add(view);

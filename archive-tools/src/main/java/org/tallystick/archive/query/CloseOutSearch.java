@@ -42,7 +42,7 @@ public record CloseOutSearch(NodeSource node, JobProgress progress) {
                     }
                 },
                 progress);
-        String name = scan.names.ownedAccount(scan.names.one(FieldKind.ACCOUNT, account));
+        String name = scan.names.ownedAccount(scan.names.oneEver(FieldKind.ACCOUNT, account));
         if (scan.damage != null) {
             throw new StorageException(
                     "the event stream of " + node.name() + " cannot be read to its end: " + scan.damage);

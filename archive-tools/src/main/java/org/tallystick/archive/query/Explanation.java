@@ -103,6 +103,9 @@ public record Explanation(
         if ("CommandRejected".equals(name) && Reasons.has(command, kind)) {
             return Reasons.of(command, kind);
         }
+        if (Reasons.has(name, kind + '.' + command)) {
+            return Reasons.of(name, kind + '.' + command);
+        }
         return Reasons.of(name, kind == null && Reasons.has(name, command) ? command : kind, situation.rules);
     }
 

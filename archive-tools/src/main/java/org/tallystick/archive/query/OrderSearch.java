@@ -82,7 +82,7 @@ public record OrderSearch(NodeSource node, JobProgress progress) {
                 },
                 progress);
         if (account != null) {
-            scan.names.one(FieldKind.ACCOUNT, account);
+            scan.names.oneEver(FieldKind.ACCOUNT, account);
         }
         if (ids.isEmpty() && rejected.isEmpty()) {
             String of = account == null ? "" : " of account " + account;

@@ -5,6 +5,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
 import org.tallystick.archive.source.EventReader;
 import org.tallystick.archive.source.NodeSource;
 import org.tallystick.archive.source.Text;
@@ -12,6 +13,7 @@ import org.tallystick.client.EventHandler;
 import org.tallystick.codecs.Rules;
 import org.tallystick.codecs.events.AuctionUncrossedDecoder;
 import org.tallystick.codecs.events.FrameHeaderDecoder;
+import org.tallystick.codecs.events.InstrumentAmendedDecoder;
 import org.tallystick.codecs.events.MessageHeaderDecoder;
 import org.tallystick.codecs.events.OrderExpiredDecoder;
 import org.tallystick.codecs.events.PhaseChangedDecoder;
@@ -44,6 +46,9 @@ final class RecordedTransaction implements EventHandler {
 
     /** Null unless the transaction upgraded the rules before the asked event. */
     Rules upgradedTo;
+
+    /** Null unless the transaction amended an instrument before the asked event. */
+    InstrumentAmendedDecoder amendment;
 
     private FrameHeaderDecoder header;
     private boolean isWhole;
@@ -97,6 +102,7 @@ final class RecordedTransaction implements EventHandler {
         changedBooks.clear();
         count = 0;
         upgradedTo = null;
+        amendment = null;
     }
 
     @Override
@@ -107,6 +113,12 @@ final class RecordedTransaction implements EventHandler {
             upgradedTo = new Rules(new RulesUpgradedDecoder()
                     .wrapAndApplyHeader(buffer, offset, new MessageHeaderDecoder())
                     .rulesVersion());
+        }
+        if (templateId == InstrumentAmendedDecoder.TEMPLATE_ID && eventSeq < seq) {
+            byte[] copy = new byte[length];
+            buffer.getBytes(offset, copy);
+            amendment = new InstrumentAmendedDecoder()
+                    .wrapAndApplyHeader(new UnsafeBuffer(copy), 0, new MessageHeaderDecoder());
         }
         boolean isKept = events.size() < MOST_KEPT || eventSeq == seq;
         boolean changesBook = CHANGING_BOOKS.contains(templateId);

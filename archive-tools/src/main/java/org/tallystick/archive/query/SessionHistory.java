@@ -83,7 +83,7 @@ public final class SessionHistory {
                     }
                 },
                 progress);
-        sessionId = scan.names.one(FieldKind.SESSION, name);
+        sessionId = scan.names.oneEver(FieldKind.SESSION, name);
         sessionName = scan.names.sessionName(sessionId);
         createdAt = positions.get(sessionId);
     }

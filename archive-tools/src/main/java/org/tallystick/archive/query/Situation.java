@@ -24,6 +24,7 @@ import org.tallystick.codecs.Rules;
 import org.tallystick.codecs.clearing.Contract;
 import org.tallystick.codecs.clearing.ExactNumber;
 import org.tallystick.codecs.entry.MessageHeaderDecoder;
+import org.tallystick.codecs.events.InstrumentAmendedDecoder;
 import org.tallystick.codecs.schema.CommandView;
 import org.tallystick.codecs.schema.FieldKind;
 import org.tallystick.codecs.schema.MessageLines;
@@ -58,6 +59,7 @@ final class Situation {
 
     private final NodeSource node;
     private final FoundEvent asked;
+    private final InstrumentAmendedDecoder amendment;
     private final ExchangeEngine engine;
     private final LogEntry entry;
     private final Names names;
@@ -78,6 +80,7 @@ final class Situation {
     Situation(RecordedTransaction transaction, StateAt state, boolean isDue) {
         node = state.past().node();
         asked = transaction.asked;
+        amendment = transaction.amendment;
         engine = state.engine();
         Rules before =
                 engine.hasGenesis() ? engine.venue().genesis().rules() : new Rules(MessageLimits.MIN_RULES_VERSION);
@@ -96,7 +99,8 @@ final class Situation {
         int named = idOf(FieldKind.SESSION);
         Integer cause = isDue ? null : asked.at().causeSessionId();
         sessionId = named == NONE && cause != null ? cause : named;
-        accountId = idOf(FieldKind.ACCOUNT);
+        Long obstacle = "accountId".equals(fact("event.badField")) ? asked.number("badFieldBound") : null;
+        accountId = obstacle == null ? idOf(FieldKind.ACCOUNT) : obstacle.intValue();
         instrumentId = asked.instrumentId() == null
                 ? idOf(FieldKind.INSTRUMENT)
                 : asked.instrumentId().intValue();
@@ -166,11 +170,13 @@ final class Situation {
                 : engine.venue().exchange().instruments().get(instrumentId);
     }
 
-    /** The terms that the event's instrument has in the engine now; null unless it is cleared. */
+    /** The terms of the event's instrument, with an amendment earlier in the transaction; null unless it is cleared. */
     Contract contract() {
-        return instrument() == null || instrument().cleared() == null
-                ? null
-                : instrument().cleared().contract();
+        if (instrument() == null || instrument().cleared() == null) {
+            return null;
+        }
+        Contract before = instrument().cleared().contract();
+        return amendment != null && amendment.instrumentId() == instrumentId ? before.amended(amendment) : before;
     }
 
     String line(FoundEvent event) {
@@ -310,6 +316,9 @@ final class Situation {
         Set<Integer> assets = new LinkedHashSet<>();
         assets.add(cleared == null ? instrumentId : cleared.quote().id());
         assets.add(cleared == null ? instrumentId : cleared.contract().terms().baseAssetId());
+        if (RejectReason.HAS_FUNDS.name().equals(asked.word("reason"))) {
+            assets.addAll(ledger.assets().keySet());
+        }
         Set<Long> accounts = new LinkedHashSet<>(ids(EVENT, FieldKind.ACCOUNT));
         accounts.add((long) accountId);
         for (int account :

@@ -10,6 +10,7 @@ import java.util.Comparator;
 import java.util.List;
 import org.tallystick.codecs.DecimalText;
 import org.tallystick.codecs.schema.CsvText;
+import org.tallystick.codecs.schema.FieldKind;
 import org.tallystick.codecs.types.Side;
 import org.tallystick.codecs.types.Standing;
 import org.tallystick.engine.ExchangeEngine;
@@ -25,7 +26,9 @@ public final class BookCsv {
         try (PrintWriter csv = new PrintWriter(Files.newBufferedWriter(file, StandardCharsets.US_ASCII))) {
             csv.print("symbol,side,price,cl_ord_id,open_qty,displayed_qty\n");
             ReferenceData.instruments(engine).stream()
-                    .filter(each -> symbols.isEmpty() || symbols.contains(each.symbol()))
+                    .filter(each -> symbols.isEmpty()
+                            || symbols.contains(each.symbol())
+                            || symbols.contains(FieldKind.INSTRUMENT.label() + each.id()))
                     .sorted(Comparator.comparing(Instrument::symbol))
                     .forEach(each -> engine.venue()
                             .exchange()

@@ -21,7 +21,6 @@ import org.tallystick.codecs.events.TradeDecoder;
 import org.tallystick.codecs.schema.CsvText;
 import org.tallystick.codecs.schema.Name;
 import org.tallystick.engine.ExchangeEngine;
-import org.tallystick.engine.market.Instrument;
 import org.tallystick.node.storage.WholeFile;
 
 /** The files of a replay: trades, busts and the final book in the format of a flow run, the events if wanted, and the summary. */
@@ -70,17 +69,17 @@ final class ReplayFiles implements FrameHandler, Closeable {
         }
     }
 
-    private String moneyOfTrade(Instrument instrument) {
+    private String moneyOfTrade() {
         if (!hasAssets) {
             return "";
         }
         boolean hasFees = trade.buyFee() != TradeDecoder.buyFeeNullValue();
-        Name asset = lines.names.asset(instrument.id());
+        Name asset = lines.names.asset(trade.instrumentId());
         return ','
                 + CsvText.field(lines.names.accountName(trade.buy().accountId()))
                 + ','
                 + CsvText.field(lines.names.accountName(trade.sell().accountId()))
-                + (instrument.cleared() == null
+                + (asset.text() == null
                         ? ",,"
                         : ','
                                 + asset.quantity(hasFees ? trade.buyFee() : 0)
@@ -110,16 +109,16 @@ final class ReplayFiles implements FrameHandler, Closeable {
 
     private void onTrade() {
         trade.wrapAndApplyHeader(frame.buffer(), frame.offset(), header);
-        Instrument instrument = engine.venue().exchange().instruments().get(trade.instrumentId());
+        Name instrument = lines.names.instrument(trade.instrumentId());
         trades.add(
                 trade.tradeId() & COUNTER_MASK,
                 frame.header().engineTime(),
-                CsvText.field(instrument.symbol()),
-                DecimalText.toString(trade.price(), instrument.definition().priceDecimals()),
-                DecimalText.toString(trade.quantity(), instrument.definition().qtyDecimals()),
+                CsvText.field(instrument.text()),
+                DecimalText.toString(trade.price(), instrument.priceDecimals()),
+                DecimalText.toString(trade.quantity(), instrument.qtyDecimals()),
                 trade.buy().clOrdId(),
                 trade.sell().clOrdId(),
-                trade.aggressor().name().charAt(0) + moneyOfTrade(instrument));
+                trade.aggressor().name().charAt(0) + moneyOfTrade());
     }
 
     private void onBust() {
@@ -132,13 +131,13 @@ final class ReplayFiles implements FrameHandler, Closeable {
             busts.add("seq,time_ns,symbol,price,qty,buy_cl_ord_id,sell_cl_ord_id");
         }
         bust.wrap(frame.buffer(), frame.block(), TradeBustedDecoder.BLOCK_LENGTH, TradeBustedDecoder.SCHEMA_VERSION);
-        Instrument instrument = engine.venue().exchange().instruments().get(bust.instrumentId());
+        Name instrument = lines.names.instrument(bust.instrumentId());
         busts.add(
                 bust.tradeId() & COUNTER_MASK,
                 frame.header().engineTime(),
-                CsvText.field(instrument.symbol()),
-                DecimalText.toString(bust.price(), instrument.definition().priceDecimals()),
-                DecimalText.toString(bust.quantity(), instrument.definition().qtyDecimals()),
+                CsvText.field(instrument.text()),
+                DecimalText.toString(bust.price(), instrument.priceDecimals()),
+                DecimalText.toString(bust.quantity(), instrument.qtyDecimals()),
                 bust.buyClOrdId(),
                 bust.sellClOrdId());
     }

@@ -74,6 +74,14 @@ final class AssetBooks {
         changedHolds.addInt(accountId);
     }
 
+    void close(int accountId) {
+        long funds = balance(LedgerAccount.CASH, accountId) + balance(LedgerAccount.HOLD, accountId);
+        if (funds != 0) {
+            throw Imbalance.ofTerms(names.ownedAccount(accountId) + " is closed with " + amount(funds), "no money");
+        }
+        neededHolds.remove(accountId);
+    }
+
     /** Begins with the balances of a snapshot. */
     void restore(Asset asset) {
         add(LedgerAccount.OUTSIDE, 0, -asset.total());

@@ -77,6 +77,10 @@ final class BookedReferences {
         }
     }
 
+    void forgetAll(int participantId) {
+        ranges.remove(participantId);
+    }
+
     private NavigableMap<Long, Long> of(int participantId) {
         return ranges.computeIfAbsent(participantId, id -> new TreeMap<>());
     }

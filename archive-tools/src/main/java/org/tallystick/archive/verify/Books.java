@@ -2,7 +2,9 @@ package org.tallystick.archive.verify;
 
 import java.math.BigInteger;
 import java.util.LinkedHashSet;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.ToLongFunction;
 import org.agrona.DirectBuffer;
@@ -13,10 +15,14 @@ import org.tallystick.archive.replay.ReferenceData;
 import org.tallystick.codecs.clearing.ClearingTerms;
 import org.tallystick.codecs.clearing.Contract;
 import org.tallystick.codecs.clearing.ExactNumber;
+import org.tallystick.codecs.events.AccountClosedDecoder;
 import org.tallystick.codecs.events.HaircutAppliedDecoder;
+import org.tallystick.codecs.events.InstrumentAmendedDecoder;
+import org.tallystick.codecs.events.InstrumentDelistedDecoder;
 import org.tallystick.codecs.events.LossUnpaidDecoder;
 import org.tallystick.codecs.events.MarkSetDecoder;
 import org.tallystick.codecs.events.MessageHeaderDecoder;
+import org.tallystick.codecs.events.OrderAcceptedDecoder;
 import org.tallystick.codecs.events.OrderStateDecoder;
 import org.tallystick.codecs.events.PositionChangedDecoder;
 import org.tallystick.codecs.events.RunSettledDecoder;
@@ -51,7 +57,8 @@ final class Books {
     final Int2ObjectHashMap<AssetBooks> assets = new Int2ObjectHashMap<>();
 
     private final Solvency solvency = new Solvency(names);
-    private final Int2ObjectHashMap<Steps> steps = new Int2ObjectHashMap<>();
+    private final TicksAndLots sizes = new TicksAndLots(names);
+    private final CustomerRules customers = new CustomerRules(names);
     private final Int2ObjectHashMap<Contract> spot = new Int2ObjectHashMap<>();
     private final Int2ObjectHashMap<DerivativeBooks> derivatives = new Int2ObjectHashMap<>();
     private final Long2ObjectHashMap<HoldingOrder> orders = new Long2ObjectHashMap<>();
@@ -66,8 +73,6 @@ final class Books {
     private final TradeDecoder trade = new TradeDecoder();
     private final TransferBookedDecoder transfer = new TransferBookedDecoder();
     private final PositionChangedDecoder position = new PositionChangedDecoder();
-
-    private record Steps(long tickSize, long lotSize) {}
 
     /** A spot order that counts. A buy without a limit has 0. */
     private record HoldingOrder(int instrumentId, int accountId, boolean isBuy, long limit, long leavesQty) {}
@@ -87,15 +92,86 @@ final class Books {
                     books.solvency.derivative(instrument.id()).exposures.restore(instrument);
                 });
         SavedSolvency saved = new SavedSolvency(books.solvency);
-        engine.writeSnapshot((buffer, offset, length) -> saved.onRecord(buffer, offset));
+        engine.writeSnapshot((buffer, offset, length) -> {
+            saved.onRecord(buffer, offset);
+            int templateId = books.header.wrap(buffer, offset).templateId();
+            books.customers.learn(new EventFields(WireSchema.snapshot().message(templateId), buffer, offset));
+        });
         books.checkAtEndOfTransaction();
         return books;
     }
 
     /** Takes the event at which a frame stands. */
     void onEvent(WireMessage message, EventFrame event) {
+        checkTerms(event);
         book(message, event.buffer(), event.offset());
-        solvency.onEvent(new EventFields(message, event.buffer(), event.offset()), event.header());
+        EventFields fields = new EventFields(message, event.buffer(), event.offset());
+        customers.learn(fields);
+        if (Names.isChange(message.templateId())) {
+            change(fields);
+        }
+        solvency.onEvent(fields, event.header());
+    }
+
+    /** All that an order or a trade needs where the exchange has no assets. */
+    void checkTerms(EventFrame event) {
+        sizes.onEvent(event.templateId(), event.buffer(), event.offset());
+        if (event.templateId() == OrderAcceptedDecoder.TEMPLATE_ID) {
+            customers.onNewOrder(
+                    view.of(event.templateId(), event.buffer(), event.offset()).accountId());
+        }
+    }
+
+    private void change(EventFields event) {
+        names.follow(event.message().templateId(), event.buffer(), event.offset());
+        switch (event.message().templateId()) {
+            case InstrumentAmendedDecoder.TEMPLATE_ID ->
+                amend(new InstrumentAmendedDecoder().wrapAndApplyHeader(event.buffer(), event.offset(), header));
+            case InstrumentDelistedDecoder.TEMPLATE_ID -> delist((int) event.number("instrumentId"));
+            case AccountClosedDecoder.TEMPLATE_ID -> {
+                assets.values().forEach(asset -> asset.close(event.accountId()));
+                solvency.close(event.accountId());
+            }
+            default -> solvency.references.forgetAll(event.participantId());
+        }
+    }
+
+    private void amend(InstrumentAmendedDecoder event) {
+        int id = event.instrumentId();
+        sizes.of(id);
+        sizes.set(id, event.tickSize(), event.lotSize());
+        if (derivatives.containsKey(id)) {
+            DerivativeBooks derivative = derivative(id);
+            derivative.contract = derivative.contract.amended(event);
+            solvency.derivative(id).onAmended(event, derivative.contract, sizes);
+        } else if (spot.containsKey(id)) {
+            Map<Long, HoldingOrder> kept = ordersOf(id);
+            kept.values().forEach(order -> needHold(order, -1));
+            spot.put(id, spot.get(id).amended(event));
+            kept.forEach((orderId, order) -> {
+                sizes.check("order ", orderId, id, order.limit, order.leavesQty);
+                needHold(order, 1);
+            });
+        }
+    }
+
+    private Map<Long, HoldingOrder> ordersOf(int instrumentId) {
+        Map<Long, HoldingOrder> found = new TreeMap<>();
+        orders.forEachLong((orderId, order) -> {
+            if (order.instrumentId == instrumentId) {
+                found.put(orderId, order);
+            }
+        });
+        return found;
+    }
+
+    private void delist(int id) {
+        sizes.delist(id);
+        if (spot.remove(id) != null && !ordersOf(id).isEmpty()
+                || derivatives.remove(id) != null && !solvency.delist(id).isEmpty()) {
+            throw Imbalance.ofTerms(
+                    names.symbol(id) + " is delisted with an order, a position or an insurance fund", "none of them");
+        }
     }
 
     private void book(WireMessage message, DirectBuffer buffer, int offset) {
@@ -127,9 +203,10 @@ final class Books {
         int body = offset + MessageHeaderDecoder.ENCODED_LENGTH;
         ToLongFunction<String> number = field -> message.field(field).number(buffer, body);
         if (message.field("tickSize") != null) {
-            steps.put(
+            sizes.set(
                     (int) number.applyAsLong("instrumentId"),
-                    new Steps(number.applyAsLong("tickSize"), number.applyAsLong("lotSize")));
+                    number.applyAsLong("tickSize"),
+                    number.applyAsLong("lotSize"));
         } else if (message.field("decimals") != null) {
             int id = (int) number.applyAsLong("assetId");
             assets.put(id, new AssetBooks(names.asset(id), names));
@@ -143,7 +220,7 @@ final class Books {
     }
 
     private void defineClearing(int id, ClearingTerms terms) {
-        Steps sizes = known(steps.get(id), "instrument", id);
+
         Name name = names.instrument(id);
         AssetBooks quote = asset(terms.quoteAssetId());
         int baseDecimals =
@@ -151,8 +228,8 @@ final class Books {
         Contract contract = new Contract(
                 terms,
                 new Contract.Units(
-                        sizes.tickSize,
-                        sizes.lotSize,
+                        sizes.of(id).tick(),
+                        sizes.of(id).lot(),
                         name.priceDecimals(),
                         name.qtyDecimals(),
                         quote.name.qtyDecimals(),
@@ -195,6 +272,7 @@ final class Books {
                 -event.amount(),
                 event.fromBalance());
         asset.book(event.toLedger(), owner(event.toLedger(), event.toAccountId()), event.amount(), event.toBalance());
+        customers.onTransfer(event);
         if (event.fromLedger() == LedgerAccount.SETTLEMENT || event.toLedger() == LedgerAccount.SETTLEMENT) {
             derivative(event.instrumentId()).onSettlement(event);
         } else if (event.transferKind() == TransferKind.FEE) {
@@ -226,6 +304,11 @@ final class Books {
     private void onTrade(TradeDecoder event) {
         if (event.buyFee() != TradeDecoder.buyFeeNullValue()) {
             unbookedFees.add(event.buyFee()).add(event.sellFee());
+        }
+        DerivativeBooks derivative = derivatives.get(event.instrumentId());
+        Contract contract = derivative == null ? spot.get(event.instrumentId()) : derivative.contract;
+        if (contract != null) {
+            customers.onTrade(event, contract, assets.get(contract.terms().quoteAssetId()));
         }
         if (spot.containsKey(event.instrumentId())) {
             onFill(event.buy());
@@ -298,6 +381,7 @@ final class Books {
                     "the fees of its trades differ by " + unbookedFees + " units from those that were booked",
                     "the same");
         }
+        customers.checkAtEndOfTransaction();
         solvency.checkAtEndOfTransaction();
     }
 }

@@ -120,11 +120,14 @@ final class BooksCheck {
             return;
         }
         WireMessage message = WireSchema.events().message(event.templateId());
-        if (message == null
-                || books.assets.isEmpty()
-                        && !Names.isDefinition(event.templateId())
-                        && !Solvency.isAlwaysNeeded(event.templateId())
-                        && event.topic() != Topic.MONEY.value()) {
+        if (message == null) {
+            return;
+        }
+        if (books.assets.isEmpty() && !isNeededWithoutAssets(event)) {
+            if (TicksAndLots.isAbout(event.templateId())
+                    && message.fits(event.buffer(), event.offset(), event.length())) {
+                books.checkTerms(event);
+            }
             return;
         }
         if (!message.fits(event.buffer(), event.offset(), event.length())) {
@@ -141,6 +144,14 @@ final class BooksCheck {
         }
         transfers += event.templateId() == TransferBookedDecoder.TEMPLATE_ID ? 1 : 0;
         runs += event.templateId() == RunSettledDecoder.TEMPLATE_ID ? 1 : 0;
+    }
+
+    private static boolean isNeededWithoutAssets(EventFrame event) {
+        return Names.isDefinition(event.templateId())
+                || Names.isChange(event.templateId())
+                || Solvency.isAlwaysNeeded(event.templateId())
+                || event.topic() == Topic.ACCOUNTS.value()
+                || event.topic() == Topic.MONEY.value();
     }
 
     void finish() {

@@ -47,6 +47,10 @@ final class Cover {
         }
     }
 
+    boolean isFlat(int accountId) {
+        return byAccount.getOrDefault(accountId, List.of()).stream().allMatch(Exposure::isEmpty);
+    }
+
     BigInteger cash(int accountId) {
         return valueOf(asset.balance(LedgerAccount.CASH, accountId));
     }

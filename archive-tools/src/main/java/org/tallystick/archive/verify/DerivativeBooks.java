@@ -23,8 +23,10 @@ import org.tallystick.engine.ledger.ClearedInstrument;
 
 /** The positions of one derivative as their changes add up, and what each account owes or is due in its present run. */
 final class DerivativeBooks {
+    /** An amendment replaces it. Positions are kept in units, so they stay as they are. */
+    Contract contract;
+
     private final int id;
-    private final Contract contract;
     private final AssetBooks asset;
     private final Names names;
     private final Int2ObjectHashMap<Position> positions = new Int2ObjectHashMap<>();

@@ -6,6 +6,7 @@ import java.math.BigInteger;
 import java.util.function.BooleanSupplier;
 import org.tallystick.codecs.clearing.Contract;
 import org.tallystick.codecs.clearing.MarginTerms;
+import org.tallystick.codecs.events.InstrumentAmendedDecoder;
 import org.tallystick.codecs.events.OrderStateDecoder;
 import org.tallystick.codecs.events.TradeDecoder;
 import org.tallystick.codecs.events.TradeSideDecoder;
@@ -39,6 +40,14 @@ final class DerivativeRules {
     void onTerms(MarginTerms terms) {
         valuation.setTerms(terms.tiers(), terms.houseRangePpm());
         prices.maxPriceAgeMs = terms.maxPriceAgeMs();
+    }
+
+    void onAmended(InstrumentAmendedDecoder event, Contract contract, TicksAndLots sizes) {
+        Contract.Units old = valuation.units;
+        valuation.define(event.symbol(), contract);
+        prices.onAmended(event, old.tickSize());
+        exposures.all().forEach(each -> each.convert(old, sizes));
+        exposures.touchAll();
     }
 
     void onIndex(long price, long nowNs) {

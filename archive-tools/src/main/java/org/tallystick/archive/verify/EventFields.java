@@ -15,6 +15,10 @@ record EventFields(WireMessage message, DirectBuffer buffer, int offset) {
         return field(name).number(buffer, offset + MessageHeaderDecoder.ENCODED_LENGTH);
     }
 
+    int participantId() {
+        return (int) number("participantId");
+    }
+
     int accountId() {
         return (int) number("accountId");
     }

@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.tallystick.codecs.clearing.Contract;
 import org.tallystick.codecs.types.Standing;
 
 /** The position and the live orders of one account in one derivative, and what they lose if the mark moves by a step. */
@@ -77,6 +78,30 @@ final class Exposure {
         if (shocks != null) {
             shocks.forEach(shock -> shock.replace(before, order));
         }
+    }
+
+    /** Converts its ticks and lots to those that the valuation now has. */
+    void convert(Contract.Units old, TicksAndLots sizes) {
+        BigInteger position = lots.multiply(valueOf(old.lotSize()));
+        lots = valuation.lots(position);
+        if (position.mod(valueOf(valuation.units.lotSize())).signum() != 0) {
+            throw Imbalance.ofTerms(
+                    "the position of account " + accountId + " is off the new lot of " + valuation.symbol,
+                    "a rejection");
+        }
+        shocks = null;
+        new TreeMap<>(orders).forEach((orderId, order) -> {
+            long price = order.limit * old.tickSize();
+            long quantity = order.lots.longValueExact() * old.lotSize();
+            sizes.check("order ", orderId, valuation.instrumentId, price, Math.abs(quantity));
+            put(
+                    orderId,
+                    new LiveOrder(
+                            valuation.lots(valueOf(quantity)),
+                            valuation.ticks(price),
+                            order.standing,
+                            order.isReduceOnly));
+        });
     }
 
     /** The mark or the terms have changed, and a run has settled the position. */

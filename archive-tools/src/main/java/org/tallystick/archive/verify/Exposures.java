@@ -68,6 +68,10 @@ final class Exposures {
         return valueOf(cover.asset.balance(LedgerAccount.POOL, valuation.instrumentId));
     }
 
+    boolean isEmpty() {
+        return pool().signum() == 0 && house.isEmpty() && all().stream().allMatch(Exposure::isEmpty);
+    }
+
     /** Those that have changed in this transaction. */
     Collection<Exposure> changed() {
         return changed.values();

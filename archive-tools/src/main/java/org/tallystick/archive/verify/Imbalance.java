@@ -28,6 +28,11 @@ final class Imbalance extends RuntimeException {
         return new Imbalance(Problem.CLEARING_RULE_BROKEN, found, expected, null);
     }
 
+    /** It disregards the terms of an instrument, a delisting, a freeze or a closure. */
+    static Imbalance ofTerms(String found, String expected) {
+        return new Imbalance(Problem.TERMS_VIOLATED, found, expected, null);
+    }
+
     /** Throws one unless an event states the figure that the rules give. */
     static <T> void expect(String what, T stated, T due, Function<T, String> text) {
         if (!stated.equals(due)) {

@@ -4,6 +4,7 @@ import static java.math.BigInteger.ONE;
 import static java.math.BigInteger.valueOf;
 
 import java.util.concurrent.TimeUnit;
+import org.tallystick.codecs.events.InstrumentAmendedDecoder;
 import org.tallystick.codecs.events.PriceHeldDecoder;
 import org.tallystick.codecs.snapshot.SafeguardsRecordDecoder;
 import org.tallystick.codecs.types.MarkKind;
@@ -41,6 +42,12 @@ final class PriceRules {
         anchorNs = saved.anchorTime();
         held = valuation.ticks(saved.heldPrice());
         heldKind = saved.heldKind();
+    }
+
+    void onAmended(InstrumentAmendedDecoder event, long oldTick) {
+        valuation.mark = valuation.rounded("the mark", valuation.mark * oldTick, event.markPrice());
+        anchor = valuation.rounded("the anchor", anchor * oldTick, event.anchorPrice());
+        held = valuation.rounded("the held price", held * oldTick, event.heldPrice());
     }
 
     /** An index or a given mark was accepted. */

@@ -111,7 +111,8 @@ public enum Problem {
     EVENTS_BEHIND(NOTE, "events that are not recorded yet", "nothing: the node's next start records them"),
     RESEED_UNFINISHED(
             NOTE, "a reseed that has not ended", "let the node run until it has caught up; reseed no other before"),
-    NOT_CHECKED(NOTE, "not checked", "nothing");
+    NOT_CHECKED(NOTE, "not checked", "nothing"),
+    TERMS_VIOLATED(DAMAGE, "an event violates the terms of an instrument or an account", Advice.ENGINE_AT_FAULT);
 
     private final Severity severity;
     private final String title;

@@ -72,6 +72,18 @@ final class Solvency {
         derivatives.put(id, new DerivativeRules(new Valuation(id, names.symbol(id), contract), cover, () -> isInForce));
     }
 
+    /** Returns what the derivative leaves behind. */
+    Exposures delist(int id) {
+        return derivatives.remove(id).exposures;
+    }
+
+    void close(int accountId) {
+        if (!covers.values().stream().allMatch(cover -> cover.isFlat(accountId))) {
+            throw Imbalance.ofTerms(
+                    names.ownedAccount(accountId) + " is closed with a position or an order", "neither");
+        }
+    }
+
     /** The rules of a derivative, which this transaction changes. */
     DerivativeRules derivative(int id) {
         DerivativeRules derivative = derivatives.get(id);

@@ -22,21 +22,34 @@ final class Valuation {
     private static final BigInteger MILLION = valueOf(1_000_000);
 
     final int instrumentId;
-    final String symbol;
+    String symbol;
+    Contract.Units units;
     long mark = NONE;
 
-    private final Contract.Units units;
-    private final BigInteger tickValue;
+    private BigInteger tickValue;
     private List<ClearingTerms.Tier> tiers;
     private int stepPpm;
     private int rangePpm;
 
     Valuation(int instrumentId, String symbol, Contract contract) {
         this.instrumentId = instrumentId;
-        this.symbol = symbol;
+        define(symbol, contract);
+        setTerms(contract.terms().tiers(), contract.terms().houseRangePpm());
+    }
+
+    void define(String newSymbol, Contract contract) {
+        symbol = newSymbol;
         units = contract.units();
         tickValue = valueOf(contract.tickValue());
-        setTerms(contract.terms().tiers(), contract.terms().houseRangePpm());
+    }
+
+    /** The nearest tick of a price from before an amendment, which must state it. */
+    long rounded(String what, long before, long stated) {
+        long tick = units.tickSize();
+        long nearest = before / tick + (before % tick > (tick - 1) / 2 ? 1 : 0);
+        long due = before == NONE ? NONE : Math.max(1, Math.min(nearest, ticks(Long.MAX_VALUE)));
+        Imbalance.expect(what, ticks(stated), due, this::price);
+        return due;
     }
 
     void setTerms(List<ClearingTerms.Tier> newTiers, int houseRangePpm) {

@@ -34,6 +34,7 @@ import org.tallystick.archive.export.StoreExport;
 import org.tallystick.archive.export.TestPostgres;
 import org.tallystick.archive.reconcile.CheckReport;
 import org.tallystick.archive.reconcile.StoreCheck;
+import org.tallystick.archive.scenario.ChangingDay;
 import org.tallystick.archive.scenario.ClearedDay;
 import org.tallystick.archive.scenario.OrderTypesDay;
 import org.tallystick.archive.scenario.Scenario;
@@ -91,6 +92,7 @@ final class EveryEventTest {
         addBlocks(day.client(Scenario.OPERATOR, "hashes"));
         addProtection(operator);
         new SolventDay(new ClearedDay(day).withReset()).withoutJoining();
+        new ChangingDay(day);
         VerifyingKey key = new VerifyingKey("b".repeat(64));
         ScenarioClient admin = day.client(Scenario.OPERATOR, "keys", new VerifyingKey("a".repeat(64)), true);
         admin.registerKey("ALICE", "desk", key, Set.of(KeyRole.VIEW));

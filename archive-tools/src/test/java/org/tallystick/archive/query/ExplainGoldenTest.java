@@ -26,6 +26,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
+import org.tallystick.archive.scenario.ChangingDay;
 import org.tallystick.archive.scenario.ClearedDay;
 import org.tallystick.archive.scenario.OrderTypesDay;
 import org.tallystick.archive.scenario.ProtectedDay;
@@ -72,6 +73,7 @@ class ExplainGoldenTest {
                 differing(
                         new SolventDay(ClockMode.LOG).withoutJoining().withForgottenReferences().node,
                         "(PRICE_HELD|POSITION_REDUCED|TRIGGERED #\\d+ SWAP S).*"));
+        TEXTS.put("venue changes", differing(new ChangingDay(ClockMode.LOG).node, "DELISTED.*|.*HAS_FUNDS.*"));
         Scenario day = new OrderTypesDay(ClockMode.LOG).node;
         List<Explanation> types = LongStream.rangeClosed(1, day.lastEvent())
                 .mapToObj(seq -> Explanation.of(Past.withoutIndex(day), seq, JobProgress.NONE))

@@ -10,6 +10,7 @@ import org.tallystick.codecs.clearing.ClearingTerms;
 import org.tallystick.codecs.clearing.MarginTerms;
 import org.tallystick.codecs.types.ClockMode;
 import org.tallystick.codecs.types.PegType;
+import org.tallystick.engine.ledger.ClearedInstrument;
 
 /** Continues a {@link SolventDay} with random orders, prices and terms in its two derivatives. */
 final class RandomMargins {
@@ -37,16 +38,15 @@ final class RandomMargins {
     }
 
     private long near(int instrument, int distance) {
-        long mark = day.node
+        ClearedInstrument cleared = day.node
                 .engine()
                 .venue()
                 .exchange()
                 .instruments()
                 .get(instrument)
-                .cleared()
-                .prices()
-                .mark;
-        return Math.max(1, mark + random.nextInt(-distance, distance + 1));
+                .cleared();
+        int ticks = (int) (distance / cleared.contract().units().tickSize());
+        return cleared.price(Math.max(1, cleared.prices().mark + random.nextInt(-ticks, ticks + 1)));
     }
 
     private void order(int account, int instrument) {
@@ -83,7 +83,7 @@ final class RandomMargins {
         String amount = " amount=" + random.nextInt(20_000);
         String payment = " assetId=" + SolventDay.EUR + " accountId=" + account + amount + " reference="
                 + random.nextInt(1, 200);
-        switch (random.nextInt(16)) {
+        switch (random.nextInt(17)) {
             case 0 -> day.ops.command("DepositRequest" + payment);
             case 1 -> day.ops.command("WithdrawalRequest" + payment);
             case 2 -> day.ops.command("LiquidationBudgetRequest" + of + amount);
@@ -100,6 +100,9 @@ final class RandomMargins {
                         + (day.node.engine().venue().exchange().nextTradeId() - 1));
             case 10, 11 -> day.ops.command("MarkRequest" + of);
             case 12, 13 -> day.ops.command("MarkRequest" + of + price);
+            case 14 ->
+                day.ops.command("AmendRequest" + of + " tickSize=" + (1 << random.nextInt(3)) + " takerFeePpm="
+                        + random.nextInt(2_000) + " makerFeePpm=" + random.nextInt(-300, 300));
             default -> day.ops.command("IndexRequest" + of + price);
         }
     }

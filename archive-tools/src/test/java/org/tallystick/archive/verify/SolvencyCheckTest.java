@@ -20,12 +20,15 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.tallystick.archive.replay.EventFrame;
-import org.tallystick.archive.replay.ReferenceData;
+import org.tallystick.archive.replay.FrameLines;
+import org.tallystick.archive.scenario.ChangingDay;
 import org.tallystick.archive.scenario.Scenario;
+import org.tallystick.archive.scenario.ScenarioClient;
 import org.tallystick.archive.scenario.SolventDay;
-import org.tallystick.codecs.schema.MessageLines;
 import org.tallystick.codecs.schema.WireSchema;
 import org.tallystick.codecs.types.ClockMode;
+import org.tallystick.codecs.types.Side;
+import org.tallystick.codecs.types.TradingPhase;
 import org.tallystick.testing.Golden;
 import org.tallystick.testing.Seeded;
 
@@ -34,6 +37,7 @@ final class SolvencyCheckTest {
     private static final Scenario DAY =
             new SolventDay(ClockMode.LOG).withForgottenReferences().pay(104).pay(103).node;
     private static final List<String> LINES = lines(DAY);
+    private static final Scenario CHANGES = new ChangingDay(ClockMode.LOG).node;
 
     /** The first event whose line matches, and the value that a field gets; without one, the event is left out. */
     private static final String FORGERIES = """
@@ -73,28 +77,32 @@ final class SolvencyCheckTest {
 
     private static List<String> lines(Scenario day) {
         List<String> lines = new ArrayList<>();
-        MessageLines text = new MessageLines(WireSchema.events(), ReferenceData.names(day.engine()));
-        check(
-                day,
-                Long.MAX_VALUE,
-                event -> lines.add(
-                        text.line(WireSchema.events().message(event.templateId()), event.buffer(), event.offset())));
+        FrameLines text = new FrameLines();
+        check(day, Long.MAX_VALUE, event -> lines.add(text.event(event)));
         return lines;
     }
 
     private static long[] events(String pattern) {
-        long[] found = LongStream.rangeClosed(1, LINES.size())
-                .filter(seq -> LINES.get((int) seq - 1).matches(pattern + ".*"))
+        return events(LINES, pattern);
+    }
+
+    private static long[] events(List<String> lines, String pattern) {
+        long[] found = LongStream.rangeClosed(1, lines.size())
+                .filter(seq -> lines.get((int) seq - 1).matches(pattern + ".*"))
                 .toArray();
         assertTrue(found.length > 0, pattern);
         return found;
     }
 
     private static Consumer<EventFrame> forge(String forgeries) {
+        return forge(LINES, forgeries);
+    }
+
+    private static Consumer<EventFrame> forge(List<String> lines, String forgeries) {
         return Stream.of(forgeries.split(" & "))
                 .map(forgery -> {
                     String[] parts = forgery.split(" \\| ");
-                    long seq = events(parts[0])[0];
+                    long seq = events(lines, parts[0])[0];
                     return parts.length == 1 ? drop(seq) : set(seq, parts[1].split(" "));
                 })
                 .reduce(Consumer::andThen)
@@ -178,6 +186,53 @@ final class SolvencyCheckTest {
     }
 
     @Test
+    void shouldFollowChangesFromTheStartAndFromEachSnapshot() {
+        BooksCheck whole = check(CHANGES, 1, event -> {});
+        assertEquals(VerifyReport.Outcome.OK, whole.run.outcome(), () -> found(CHANGES, 1, event -> {}));
+        for (long seq : events(lines(CHANGES), "(AMENDED NOV|DELISTED)")) {
+            assertEquals("", found(CHANGES, seq, event -> {}));
+            assertEquals(whole.trialBalance(), check(CHANGES, seq, event -> {}).trialBalance());
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "1, CANCELLED .* TIN .* AMENDED, of TIN has the price 99; expected a multiple of the tick 5",
+        "1, CANCELLED .* NOV .* AMENDED, of NOV has the price 103",
+        "1, ACCEPTED .* @ 120 | price 121, of ZINC has the price 121",
+        "9, ACCEPTED .* @ 7.05 | price 706, of TIN has the price 7.06",
+        "1, ACCEPTED .* NOV S 2 @ 102 | leavesQty 3, expected a multiple of the lot 2",
+        "1, AMENDED TIN | takerFeePpm 1000, which its live orders need",
+        "1, AMENDED NOV | takerFeePpm 500, NED/main pays a fee of 0.21 CHF",
+        "1, FEE_RATES, OLA/main pays a fee of -0.08 CHF",
+        "1, AMENDED NOV | markPrice 100, the mark is 100; expected 102",
+        "1, AMENDED NOV | lotSize 4, is off the new lot",
+        "1, UNFROZEN, NED/main pays money while it is frozen",
+        "9, UNFROZEN, NED/main pays money while it is frozen",
+        "9, UNFROZEN | frozen 1, while it is frozen",
+        "9, CANCELLED .* DELISTED, NOV is delisted with an order",
+        "9, ACCOUNT_CLOSED | accountId 42, OLA/main is closed with",
+        "9, ACCEPTED .* NOV B 3 @ 50 | accountId 41, expected an account that is open",
+        "9, ACCEPTED .* NOV B 3 @ 50 | instrumentId 42, expected an instrument that is listed"
+    })
+    void shouldFindAnEventThatDisregardsAChange(long fromSeq, String forgery, String expected) {
+        String found = found(CHANGES, fromSeq, forge(lines(CHANGES), forgery));
+        assertTrue(found.contains(expected), found);
+    }
+
+    @Test
+    void shouldFindAnOrderOffItsTickWithoutAssets() {
+        Scenario day = new Scenario(ClockMode.LOG).open(genesis -> genesis.rulesVersion = 4);
+        ScenarioClient ops = day.client(Scenario.OPERATOR, "main");
+        ops.defineAccount(1, 1, "a");
+        ops.instrument(1, "ABC").tradingPhase(1, TradingPhase.CONTINUOUS);
+        ops.command("AmendRequest instrumentId=1 tickSize=5").limit(1, 1, 1, Side.BUY, 105, 1);
+
+        assertEquals("", found(day, 1, event -> {}));
+        assertTrue(found(day, 1, flip(day.lastEvent(), "price")).startsWith("TERMS_VIOLATED"));
+    }
+
+    @Test
     void shouldAcceptRandomMarketsFromTheStartAndFromASnapshot() {
         Set<String> seen = new HashSet<>();
         for (long seed : Seeded.seeds(Integer.getInteger("tallystick.solvency.seeds", 10))) {
@@ -187,7 +242,7 @@ final class SolvencyCheckTest {
             lines(day).stream().skip(LINES.size()).forEach(line -> seen.addAll(List.of(line.split(" "))));
         }
         for (String word :
-                "CLOSED_OUT DELEVERAGED UNPAID MARGIN_CALL POSITION_REDUCED PRICE_HELD TRIGGERED".split(" ")) {
+                "CLOSED_OUT DELEVERAGED UNPAID MARGIN_CALL POSITION_REDUCED PRICE_HELD TRIGGERED AMENDED".split(" ")) {
             assertTrue(seen.contains(word), word);
         }
     }

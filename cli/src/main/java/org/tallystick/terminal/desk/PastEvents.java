@@ -1,5 +1,7 @@
 package org.tallystick.terminal.desk;
 
+import java.util.HashMap;
+import java.util.Map;
 import java.util.function.LongPredicate;
 import org.agrona.DirectBuffer;
 import org.tallystick.client.EventHandler;
@@ -10,6 +12,8 @@ import org.tallystick.client.access.AccessRefusedException;
 import org.tallystick.client.transport.FeedQuestion;
 import org.tallystick.client.transport.ReaderLink;
 import org.tallystick.codecs.events.FrameHeaderDecoder;
+import org.tallystick.codecs.events.InstrumentDelistedDecoder;
+import org.tallystick.codecs.events.MessageHeaderDecoder;
 import org.tallystick.codecs.feed.ReaderRequestKind;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.codecs.types.Topic;
@@ -74,6 +78,19 @@ public final class PastEvents {
         try (EventStreamReader reader = new EventStreamReader(config, upToEnd)) {
             desk.read(reader::poll, reader::nextSeq, () -> reader.nextSeq() > toSeq);
         }
+    }
+
+    /** The symbols of the instruments that were delisted between two events, by id. */
+    public Map<Integer, String> delisted(long fromSeq, long toSeq) {
+        Map<Integer, String> symbols = new HashMap<>();
+        InstrumentDelistedDecoder event = new InstrumentDelistedDecoder();
+        read(fromSeq, toSeq, Topic.INSTRUMENTS, (seq, topic, templateId, buffer, offset, length) -> {
+            if (templateId == InstrumentDelistedDecoder.TEMPLATE_ID) {
+                event.wrapAndApplyHeader(buffer, offset, new MessageHeaderDecoder());
+                symbols.put(event.instrumentId(), event.symbol());
+            }
+        });
+        return symbols;
     }
 
     /**

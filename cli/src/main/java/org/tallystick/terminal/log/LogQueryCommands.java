@@ -75,7 +75,8 @@ final class LogQueryCommands {
         @Option(
                 names = "--symbol",
                 paramLabel = "SYMBOL",
-                description = "Show the book of this instrument; may be repeated. Default: the only one.")
+                description =
+                        "Show the book of the instrument that had this symbol then, or of instrument:ID; may be repeated. Default: the only one.")
         private List<String> symbols = new ArrayList<>();
 
         @Option(

@@ -47,10 +47,17 @@ final class LogRowCommands {
                 description = "Write to this file instead of the standard output.")
         Path out;
 
-        @Option(names = "--symbol", paramLabel = "SYMBOL", description = "Only what concerns this instrument.")
+        @Option(
+                names = "--symbol",
+                paramLabel = "SYMBOL",
+                description =
+                        "Only what concerns this instrument. For a symbol that was changed or reused, give instrument:ID.")
         private List<String> symbols = new ArrayList<>();
 
-        @Option(names = "--participant", paramLabel = "NAME", description = "Only what concerns this participant.")
+        @Option(
+                names = "--participant",
+                paramLabel = "NAME",
+                description = "Only what concerns this participant, by name or id.")
         private List<String> participants = new ArrayList<>();
 
         @Option(

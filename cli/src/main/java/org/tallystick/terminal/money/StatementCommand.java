@@ -32,6 +32,7 @@ import org.tallystick.codecs.events.FrameHeaderDecoder;
 import org.tallystick.codecs.events.MessageHeaderDecoder;
 import org.tallystick.codecs.events.TransferBookedDecoder;
 import org.tallystick.codecs.schema.CsvText;
+import org.tallystick.codecs.schema.FieldKind;
 import org.tallystick.codecs.schema.Names;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.codecs.types.Topic;
@@ -73,7 +74,11 @@ public final class StatementCommand extends AboutAccounts {
     @Option(names = "--asset", paramLabel = "ASSET", description = "Only this asset.")
     private String assetSymbol;
 
-    @Option(names = "--symbol", paramLabel = "SYMBOL", description = "Only what this instrument caused.")
+    @Option(
+            names = "--symbol",
+            paramLabel = "SYMBOL",
+            description =
+                    "Only what this instrument caused. Name a delisted one as instrument:ID; --json shows the ids.")
     private String symbol;
 
     @Option(
@@ -108,6 +113,7 @@ public final class StatementCommand extends AboutAccounts {
     private final Map<Integer, NameDirectory.Account> accounts = new HashMap<>();
     private final Map<List<Integer>, BigDecimal> holds = new HashMap<>();
     private final Deque<Row> newest = new ArrayDeque<>();
+    private final Map<Integer, String> delisted = new HashMap<>();
     /** By their events, which may be read twice. */
     private final NavigableMap<Long, Closing> closings = new TreeMap<>();
 
@@ -115,6 +121,7 @@ public final class StatementCommand extends AboutAccounts {
     private Predicate<Closing> isClosingWanted;
     private long earlierRows;
     private boolean hasHeader;
+    private boolean lacksClosings;
     private boolean areAllCounted = true;
 
     /** A liquidation or deleveraging, which need not move money. */
@@ -153,7 +160,11 @@ public final class StatementCommand extends AboutAccounts {
 
     @Override
     protected ShardScope scope() {
-        return ShardScope.ofSymbolOr(symbol, ShardScope.LIST);
+        return ShardScope.ofSymbolOr(statedId() == 0 ? symbol : null, ShardScope.LIST);
+    }
+
+    private int statedId() {
+        return symbol == null ? 0 : FieldKind.INSTRUMENT.idIn(symbol);
     }
 
     @Override
@@ -167,9 +178,9 @@ public final class StatementCommand extends AboutAccounts {
                 .toList();
         accounts.clear();
         closings.clear();
-        holds.clear();
-        newest.clear();
-        earlierRows = 0;
+        delisted.clear();
+        lacksClosings = false;
+        clearRows();
         accounts().forEach(account -> accounts.put(account.id(), account));
         desk().requireRules(TerminalSession.CLEARING_RULES);
         select(kinds);
@@ -190,9 +201,17 @@ public final class StatementCommand extends AboutAccounts {
                 : printTable();
     }
 
+    private void clearRows() {
+        holds.clear();
+        newest.clear();
+        earlierRows = 0;
+    }
+
     private void select(List<TransferKind> kinds) {
         int assetId = assetSymbol == null ? 0 : directory().asset(assetSymbol).id();
-        int instrumentId = symbol == null ? 0 : directory().instrument(symbol).id();
+        int instrumentId = symbol == null || statedId() != 0
+                ? statedId()
+                : directory().instrument(symbol).id();
         BiPredicate<Asset, Integer> isAbout = (asset, instrument) ->
                 (assetId == 0 || asset.id() == assetId) && (instrumentId == 0 || instrument == instrumentId);
         LongPredicate isInTime = timeNs -> timeNs >= fromNs && timeNs < toNs;
@@ -218,6 +237,16 @@ public final class StatementCommand extends AboutAccounts {
             readFeed(MarketFeed::new, 1);
         } else {
             readStream(oldest);
+            if (lacksClosings && oldest == 1) {
+                // Only the first events have the terms of a derivative that is no longer listed.
+                lacksClosings = false;
+                clearRows();
+                areAllCounted = true;
+                readFeed(MarketFeed::new, 1);
+            }
+        }
+        if (lacksClosings) {
+            warn("liquidations in delisted instruments are left out; their payments are listed");
         }
     }
 
@@ -262,10 +291,9 @@ public final class StatementCommand extends AboutAccounts {
     }
 
     private void readStream(MarketFeed present, long fromSeq) {
-        holds.clear();
-        newest.clear();
-        earlierRows = 0;
+        clearRows();
         PastEvents events = desk().pastEvents();
+        delisted.putAll(events.delisted(fromSeq, present.seq()));
         if (fromSeq > 1) {
             events.read(fromSeq, present.seq(), Topic.MONEY, new Movements(present, this::undoHold));
             addPresentHolds(present);
@@ -344,7 +372,7 @@ public final class StatementCommand extends AboutAccounts {
                 entry.cash().add(hold),
                 entry.instrumentId() == 0
                         ? null
-                        : names.instrument(entry.instrumentId()).text(),
+                        : delisted.getOrDefault(entry.instrumentId(), names.symbol(entry.instrumentId())),
                 entry.otherAccountId() == 0
                         ? null
                         : new NameDirectory.Account(
@@ -362,7 +390,9 @@ public final class StatementCommand extends AboutAccounts {
     }
 
     private void take(Closing closing) {
-        if (isClosingWanted.test(closing)) {
+        if (closing.instrument == null) {
+            lacksClosings = !isCsv;
+        } else if (isClosingWanted.test(closing)) {
             closings.put(closing.seq, closing);
             if (closings.size() > Objects.requireNonNullElse(last, USUAL_ROWS)) {
                 closings.pollFirstEntry();
@@ -429,7 +459,8 @@ public final class StatementCommand extends AboutAccounts {
                 .put("cash", entry.cash())
                 .put("symbol", row.symbol)
                 .put("causeId", row.causeId())
-                .put("otherAccount", row.otherAccount);
+                .put("otherAccount", row.otherAccount)
+                .optional("instrumentId", entry.instrumentId() == 0 ? null : entry.instrumentId());
     }
 
     private String csv(Row row) {

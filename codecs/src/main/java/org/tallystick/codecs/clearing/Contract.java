@@ -3,6 +3,7 @@ package org.tallystick.codecs.clearing;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.function.ToIntFunction;
+import org.tallystick.codecs.events.InstrumentAmendedDecoder;
 
 /**
  * The arithmetic of a cleared instrument, as {@code docs/clearing.md} specifies it. Quantities are in lots, prices in ticks,
@@ -267,5 +268,19 @@ public final class Contract {
             return low;
         }
         return low == mostTicks() ? 0 : low + 1;
+    }
+
+    /** The contract after an amendment. */
+    public Contract amended(InstrumentAmendedDecoder event) {
+        Units old = units();
+        return new Contract(
+                terms().withFees(event.makerFeePpm(), event.takerFeePpm()),
+                new Units(
+                        event.tickSize(),
+                        event.lotSize(),
+                        old.priceDecimals(),
+                        old.qtyDecimals(),
+                        old.quoteDecimals(),
+                        old.baseDecimals()));
     }
 }

@@ -55,7 +55,12 @@ public enum FieldKind {
     }
 
     /** What stands in front of a number of this kind that has no name, for example {@code instrument:}. */
-    String label() {
+    public String label() {
         return name().toLowerCase(Locale.ROOT) + ':';
+    }
+
+    /** The id in a text such as {@code instrument:7}; 0 for any other text. */
+    public int idIn(String text) {
+        return text.matches(label() + "\\d{1,7}") ? Integer.parseInt(text.substring(label().length())) : 0;
     }
 }

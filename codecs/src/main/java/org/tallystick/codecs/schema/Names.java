@@ -359,11 +359,20 @@ public final class Names {
      * reused means its present holder.
      */
     public int one(FieldKind kind, String text) {
-        List<Integer> found =
-                all(kind).stream().filter(id -> isCalled(kind, id, text)).toList();
-        List<Integer> present = found.stream().filter(id -> !hasEnded(kind, id)).toList();
-        if (found.size() == 1 || present.size() == 1) {
-            return (present.isEmpty() ? found : present).get(0);
+        List<Integer> present =
+                called(kind, text).stream().filter(id -> !hasEnded(kind, id)).toList();
+        return present.size() == 1 ? present.get(0) : oneEver(kind, text);
+    }
+
+    private List<Integer> called(FieldKind kind, String text) {
+        return all(kind).stream().filter(id -> isCalled(kind, id, text)).toList();
+    }
+
+    /** As {@link #one}, for a question about the past: a name that was reused is ambiguous. */
+    public int oneEver(FieldKind kind, String text) {
+        List<Integer> found = called(kind, text);
+        if (found.size() == 1) {
+            return found.get(0);
         }
         String what = kind.name().toLowerCase(Locale.ROOT);
         throw new IllegalArgumentException(

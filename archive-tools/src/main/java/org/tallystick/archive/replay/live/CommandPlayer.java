@@ -15,13 +15,16 @@ import org.tallystick.codecs.CommandValidator;
 import org.tallystick.codecs.MessageLimits;
 import org.tallystick.codecs.Rules;
 import org.tallystick.codecs.clearing.Contract;
+import org.tallystick.codecs.entry.CapacityRequestDecoder;
 import org.tallystick.codecs.entry.GenesisDecoder;
 import org.tallystick.codecs.entry.ListRequestDecoder;
 import org.tallystick.codecs.entry.MassCancelRequestDecoder;
 import org.tallystick.codecs.entry.MassQuoteDecoder;
 import org.tallystick.codecs.entry.MessageHeaderDecoder;
 import org.tallystick.codecs.events.CancelWindowEndedDecoder;
+import org.tallystick.codecs.events.CapacitySetDecoder;
 import org.tallystick.codecs.events.OrderAcceptedDecoder;
+import org.tallystick.codecs.events.ParticipantClosedDecoder;
 import org.tallystick.codecs.schema.OperatorCommand;
 import org.tallystick.codecs.schema.WireField;
 import org.tallystick.codecs.schema.WireMessage;
@@ -61,6 +64,7 @@ final class CommandPlayer implements FrameHandler, AutoCloseable {
     private int rulesVersion;
 
     private long acceptedId;
+    private boolean isCapacitySet;
     private long missingRoles;
     private long notApplied;
     private long malformed;
@@ -89,6 +93,14 @@ final class CommandPlayer implements FrameHandler, AutoCloseable {
                         : accepted.order().orderId();
             } else if (frame.templateId() == CancelWindowEndedDecoder.TEMPLATE_ID) {
                 windowsEnded++;
+            } else if (frame.templateId() == ParticipantClosedDecoder.TEMPLATE_ID) {
+                exchange.disconnect(WireSchema.events()
+                        .message(frame.templateId())
+                        .field("name")
+                        .text(buffer, frame.block()));
+                sessions.values().removeIf(session -> !exchange.connections.containsValue(session.client));
+            } else if (frame.templateId() == CapacitySetDecoder.TEMPLATE_ID) {
+                isCapacitySet = true;
             }
         }
     }
@@ -107,6 +119,7 @@ final class CommandPlayer implements FrameHandler, AutoCloseable {
             }
         }
         acceptedId = 0;
+        isCapacitySet = false;
         timed.clear();
     }
 
@@ -159,6 +172,10 @@ final class CommandPlayer implements FrameHandler, AutoCloseable {
     private void playApplied(LogEntry entry, ExchangeEngine engine, Session session) {
         DirectBuffer message = entry.bytes();
         boolean isFlow = engine.venue().genesis().clockMode() == ClockMode.FLOW;
+        if (!isFlow && validator.templateId() == CapacityRequestDecoder.TEMPLATE_ID) {
+            playCapacity(entry, played(engine, session));
+            return;
+        }
         // The other sides of a mass quote may have been accepted.
         boolean isStale = timed.isStale && validator.templateId() != MassQuoteDecoder.TEMPLATE_ID;
         if (!isFlow && (timed.isThrottled || isStale || TimedEffects.isCause(validator.templateId(), message))) {
@@ -173,6 +190,17 @@ final class CommandPlayer implements FrameHandler, AutoCloseable {
             target.put(sent, BODY, playedId(engine, (int) target.number(sent, BODY)));
         }
         send(message, played(engine, session), isFlow ? engine.engineTimeNs() : entry.timeNs(), isFlow);
+    }
+
+    /** The result depends on the nodes' memory, so only a change that the original made is sent. */
+    private void playCapacity(LogEntry entry, PlayedSession session) {
+        if (isCapacitySet) {
+            awaitTurn(entry.timeNs());
+            exchange.setCapacity(session, entry.bytes());
+            commands++;
+        } else {
+            notApplied++;
+        }
     }
 
     private int playedId(ExchangeEngine engine, int originalId) {

@@ -4,7 +4,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.concurrent.locks.LockSupport;
 import org.agrona.CloseHelper;
+import org.agrona.DirectBuffer;
 import org.agrona.concurrent.IdleStrategy;
 import org.tallystick.client.BlockingClient;
 import org.tallystick.client.ConnectionListener;
@@ -29,6 +31,7 @@ final class PlayedExchange implements ConnectionListener, AutoCloseable {
 
     final Map<String, BlockingClient<StorageException>> connections = new HashMap<>();
     int sessionCount;
+    int closedConnections;
 
     private final Map<String, PlayedSession> sessions = new HashMap<>();
     private final EmbeddedExchange exchange;
@@ -93,6 +96,34 @@ final class PlayedExchange implements ConnectionListener, AutoCloseable {
         drain();
         played.client.detach(played.session);
         sessions.values().remove(played);
+    }
+
+    /** Closes the connection of a participant before its closure would cut it. */
+    void disconnect(String participant) {
+        drain();
+        BlockingClient<StorageException> client = connections.remove(participant);
+        if (client != null) {
+            sessions.values().removeIf(session -> session.client.equals(client));
+            last = null;
+            closedConnections++;
+            client.close();
+        }
+    }
+
+    /** Asks until the node has stated its memory. */
+    void setCapacity(PlayedSession played, DirectBuffer request) {
+        drain();
+        long deadlineNs = System.nanoTime() + PATIENCE.toNanos();
+        RejectReason reason;
+        do {
+            LockSupport.parkNanos(UPGRADE_PAUSE_NS);
+            reason = played.client
+                    .request(() -> played.session.sendAgain(request, 0, request.capacity()))
+                    .reason();
+        } while (reason == RejectReason.MEMBERS_NOT_READY && System.nanoTime() - deadlineNs < 0);
+        if (reason != RejectReason.NONE) {
+            throw new StorageException("the exchange that is played into rejected a new capacity limit: " + reason);
+        }
     }
 
     void drain() {

@@ -8,7 +8,6 @@ import org.tallystick.archive.replay.FrameLines;
 import org.tallystick.archive.replay.LogReplay;
 import org.tallystick.archive.source.NodeSource;
 import org.tallystick.codecs.events.TradeDecoder;
-import org.tallystick.codecs.schema.Names;
 
 /** Finds the first trade that differs between two logs, by replaying both side by side. */
 final class TradeComparison {
@@ -60,8 +59,8 @@ final class TradeComparison {
                 if (frame.templateId() == TradeDecoder.TEMPLATE_ID) {
                     hash.add(frame);
                     ready.add(new Trade(hash.hash, lines.event(frame)));
-                } else if (Names.isDefinition(frame.templateId())) {
-                    lines.event(frame);
+                } else {
+                    lines.learn(frame);
                 }
             }
         }
