@@ -8,6 +8,7 @@ import secrets
 import subprocess
 from pathlib import Path
 
+from . import probes
 from .api import NAMESPACE, Api, RefusedError
 from .system import TrialError, call, in_background, wait_for
 
@@ -41,6 +42,8 @@ def start(folder: Path, port: int) -> Api:
     )
     certificate = home / "apiserver.crt"
     api = wait_for("the API server", lambda: _connect(port, certificate, token))
+    # The controller manager waits only ten seconds for this.
+    wait_for("the API server's readiness", lambda: probes.get("127.0.0.1", port, "/readyz", is_tls=True)[0] == 200)
     _write_kubeconfig(home / "kubeconfig", server, certificate, token)
     os.environ["KUBECONFIG"] = str(home / "kubeconfig")
     for variable in ("HELM_CACHE_HOME", "HELM_CONFIG_HOME", "HELM_DATA_HOME", "KUBECACHEDIR"):
@@ -51,7 +54,7 @@ def start(folder: Path, port: int) -> Api:
 
     labels = {"pod-security.kubernetes.io/enforce": "restricted"}
     api.send("POST", "namespaces", {"metadata": {"name": NAMESPACE, "labels": labels}})
-    room = {"cpu": "64", "memory": "256Gi", "pods": "110"}
+    room = {"cpu": "64", "memory": "256Gi", "ephemeral-storage": "1Ti", "pods": "110"}
     for name in MACHINES:
         metadata = {"name": name, "labels": {"kubernetes.io/hostname": name}}
         api.send("POST", "nodes", {"metadata": metadata, "status": {"capacity": room, "allocatable": room}})
