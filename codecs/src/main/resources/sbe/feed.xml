@@ -92,7 +92,7 @@
         <field name="aggressor" id="2446" type="AggressorSide"/>
         <field name="busted" id="2" type="uint8"/>
     </sbe:message>
-    <sbe:message name="NewerEvent" id="9" sinceVersion="3" description="The rest of its item is an event. The next item is a substitute for older readers: apply only one of the two">
+    <sbe:message name="NewerEvent" id="9" sinceVersion="3" description="The rest of its item is an event, or empty. The next item is a substitute for older readers: apply only one of the two">
         <field name="sinceVersion" id="1" type="uint16" description="The first schema version whose readers should use this one"/>
     </sbe:message>
     <sbe:message name="EventTime" id="10" sinceVersion="3" description="In a snapshot: the time of the events that follow, which gives the age of an external price">

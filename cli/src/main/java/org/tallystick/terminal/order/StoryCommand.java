@@ -77,7 +77,7 @@ abstract class StoryCommand extends DeskCommand {
     /** Gives the participant's reports from all its sessions, from an event to now. Earlier ones may come too. */
     final void readReports(long fromSeq, Consumer<ExecutionReportDecoder> reader) {
         try (MarketFeed feed = desk().past().feed(directory().self().id(), fromSeq)) {
-            feed.dropCopy().subscribe(desk().participant(), listener(reader));
+            feed.dropCopy().subscribe(directory().self().id(), listener(reader));
             desk().read(feed, err());
             desk().past().requireReports(feed);
         }

@@ -150,7 +150,7 @@ final class Watch {
     private void tellReports(MarketFeed feed) {
         try (feed) {
             Reports reports = new Reports(feed);
-            feed.tap(reports).dropCopy().subscribe(desk.participant(), reports);
+            feed.tap(reports).dropCopy().subscribe(desk.directory().self().id(), reports);
             feed.connect(desk.exchange().eventStreamConfig());
             desk.read(feed, () -> feed.seq() > 0);
             desk.past().requireReports(feed);

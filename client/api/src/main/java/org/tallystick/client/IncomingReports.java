@@ -14,7 +14,10 @@ import org.tallystick.codecs.entry.ListedAccountDecoder;
 import org.tallystick.codecs.entry.ListedAssetDecoder;
 import org.tallystick.codecs.entry.ListedBalanceDecoder;
 import org.tallystick.codecs.entry.ListedBlockDecoder;
+import org.tallystick.codecs.entry.ListedCapacityDecoder;
 import org.tallystick.codecs.entry.ListedClearingDecoder;
+import org.tallystick.codecs.entry.ListedDirectoryDecoder;
+import org.tallystick.codecs.entry.ListedFreezeDecoder;
 import org.tallystick.codecs.entry.ListedInstrumentDecoder;
 import org.tallystick.codecs.entry.ListedLimitDecoder;
 import org.tallystick.codecs.entry.ListedParticipantDecoder;
@@ -197,6 +200,12 @@ final class IncomingReports {
             case ShardTransferReportDecoder.TEMPLATE_ID ->
                 listener.onShardTransferReport(
                         new ShardTransferReportDecoder().wrapAndApplyHeader(buffer, offset, header));
+            case ListedFreezeDecoder.TEMPLATE_ID ->
+                listener.onListedFreeze(new ListedFreezeDecoder().wrapAndApplyHeader(buffer, offset, header));
+            case ListedCapacityDecoder.TEMPLATE_ID ->
+                listener.onListedCapacity(new ListedCapacityDecoder().wrapAndApplyHeader(buffer, offset, header));
+            case ListedDirectoryDecoder.TEMPLATE_ID ->
+                listener.onListedDirectory(new ListedDirectoryDecoder().wrapAndApplyHeader(buffer, offset, header));
             case ListedStepDecoder.TEMPLATE_ID ->
                 listener.onListedStep(new ListedStepDecoder().wrapAndApplyHeader(buffer, offset, header));
             default -> {

@@ -17,7 +17,10 @@ import org.tallystick.codecs.entry.ListedAccountDecoder;
 import org.tallystick.codecs.entry.ListedAssetDecoder;
 import org.tallystick.codecs.entry.ListedBalanceDecoder;
 import org.tallystick.codecs.entry.ListedBlockDecoder;
+import org.tallystick.codecs.entry.ListedCapacityDecoder;
 import org.tallystick.codecs.entry.ListedClearingDecoder;
+import org.tallystick.codecs.entry.ListedDirectoryDecoder;
+import org.tallystick.codecs.entry.ListedFreezeDecoder;
 import org.tallystick.codecs.entry.ListedInstrumentDecoder;
 import org.tallystick.codecs.entry.ListedLimitDecoder;
 import org.tallystick.codecs.entry.ListedParticipantDecoder;
@@ -297,6 +300,27 @@ public interface SessionListener {
      * @param report valid during the call
      */
     default void onListedPosition(ListedPositionDecoder report) {}
+
+    /**
+     * An entry of the list {@code DIRECTORY}.
+     *
+     * @param report valid during the call
+     */
+    default void onListedDirectory(ListedDirectoryDecoder report) {}
+
+    /**
+     * An entry of the list {@code CAPACITY}.
+     *
+     * @param report valid during the call
+     */
+    default void onListedCapacity(ListedCapacityDecoder report) {}
+
+    /**
+     * An entry of the list {@code FREEZES}.
+     *
+     * @param report valid during the call
+     */
+    default void onListedFreeze(ListedFreezeDecoder report) {}
 
     /**
      * A transfer to another shard that this session has sent is under way, or has ended. The list {@code SHARDS} has such

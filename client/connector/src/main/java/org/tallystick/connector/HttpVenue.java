@@ -8,6 +8,7 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -36,6 +37,8 @@ public final class HttpVenue implements PolledExchange, AutoCloseable {
     /** Orders beyond these pages of the list are followed by their info. */
     private static final int MAX_PAGES = 10;
 
+    private static final int MAX_DEPARTED = 1_024;
+
     /** An asset's number, and the decimals whose smallest units all prices and quantities count. */
     public record Units(int assetId, int priceDecimals, int qtyDecimals) {}
 
@@ -47,6 +50,12 @@ public final class HttpVenue implements PolledExchange, AutoCloseable {
 
     private final ExecutorService threads = Executors.newCachedThreadPool(Daemons.named("connector-http"));
     private final String account;
+    private final Set<String> rejectedSymbols = ConcurrentHashMap.newKeySet();
+
+    /** Symbols that are no longer listed, the oldest first. The last reports of their orders need their decimals. */
+    private final Set<String> departed = new LinkedHashSet<>();
+
+    private volatile boolean hasReusedSymbol;
 
     private HttpVenue(GatewayCalls calls, String account) {
         this.calls = calls;
@@ -114,15 +123,31 @@ public final class HttpVenue implements PolledExchange, AutoCloseable {
             if (account != null) {
                 body.put("account", account);
             }
-            return order(calls.call(assetPath(ticket.symbol(), "/orders/makeOrder"), body)
-                    .json());
+            return order(callAsset(ticket.symbol(), "/orders/makeOrder", body).json());
         });
     }
 
     @Override
     public CompletableFuture<Void> cancel(String symbol, long orderId) {
         return begin(() -> {
-            calls.call(assetPath(symbol, "/orders/cancelOrder/" + orderId), GatewayCalls.JSON.createObjectNode());
+            String path = "/orders/cancelOrder/" + orderId;
+            try {
+                callAsset(symbol, path, GatewayCalls.JSON.createObjectNode());
+            } catch (Refusal e) {
+                // After a rename, the symbol may be unknown or another instrument's.
+                boolean mayBeRenamed =
+                        e.reason() == RejectReason.UNKNOWN_INSTRUMENT || hasReusedSymbol || !onShards.isEmpty();
+                String present = mayBeRenamed
+                        ? calls.call("/orders/" + orderId, null)
+                                .json()
+                                .path("ticker")
+                                .asText(symbol)
+                        : symbol;
+                if (present.equals(symbol)) {
+                    throw e;
+                }
+                callAsset(present, path, GatewayCalls.JSON.createObjectNode());
+            }
             return null;
         });
     }
@@ -143,6 +168,23 @@ public final class HttpVenue implements PolledExchange, AutoCloseable {
             }
             return orders;
         });
+    }
+
+    /** A rejected request is not repeated, but the next one finds a symbol that was listed again. */
+    private GatewayCalls.Reply callAsset(String symbol, String rest, JsonNode body)
+            throws IOException, InterruptedException {
+        if (rejectedSymbols.remove(symbol)) {
+            readAssets();
+        }
+        String path = assetPath(symbol, rest);
+        try {
+            return calls.call(path, body);
+        } catch (Refusal e) {
+            if (e.reason() == RejectReason.UNKNOWN_INSTRUMENT) {
+                rejectedSymbols.add(symbol);
+            }
+            throw e;
+        }
     }
 
     private String assetPath(String symbol, String rest) throws IOException, InterruptedException {
@@ -175,8 +217,8 @@ public final class HttpVenue implements PolledExchange, AutoCloseable {
     public CompletableFuture<PolledBook> book(String symbol, int depth) {
         return begin(() -> {
             Units units = units(symbol);
-            JsonNode json = calls.call(assetPath(symbol, "/data/LOBSnapshot?depth=" + depth), null)
-                    .json();
+            JsonNode json =
+                    callAsset(symbol, "/data/LOBSnapshot?depth=" + depth, null).json();
             return new PolledBook(
                     symbol,
                     number(json, "seq", 0),
@@ -205,15 +247,33 @@ public final class HttpVenue implements PolledExchange, AutoCloseable {
     }
 
     private void readAssets() throws IOException, InterruptedException {
-        for (JsonNode asset : calls.call("/assets/all", null).json()) {
-            if (asset.has("shard")) {
-                onShards.add(asset.required("ticker").asText());
+        JsonNode listed = calls.call("/assets/all", null).json();
+        synchronized (departed) {
+            departed.addAll(assets.keySet());
+            for (JsonNode asset : listed) {
+                departed.remove(learn(asset));
             }
-            assets.put(
-                    asset.required("ticker").asText(),
-                    new Units((int) number(asset, "assetID", 0), (int) number(asset, "priceDecimals", 0), (int)
-                            number(asset, "qtyDecimals", 0)));
+            while (departed.size() > MAX_DEPARTED) {
+                String oldest = departed.iterator().next();
+                List.of(departed, assets.keySet(), onShards, rejectedSymbols).forEach(set -> set.remove(oldest));
+            }
         }
+    }
+
+    /** Returns the symbol. It keeps its first decimals, because the program's numbers are scaled by them. */
+    private String learn(JsonNode asset) throws IOException {
+        String symbol = asset.required("ticker").asText();
+        int id = (int) number(asset, "assetID", 0);
+        if (asset.has("shard")) {
+            onShards.add(symbol);
+        }
+        Units first = assets.getOrDefault(
+                symbol, new Units(id, (int) number(asset, "priceDecimals", 0), (int) number(asset, "qtyDecimals", 0)));
+        if (first.assetId != id) {
+            hasReusedSymbol = true;
+        }
+        assets.put(symbol, new Units(id, first.priceDecimals, first.qtyDecimals));
+        return symbol;
     }
 
     private Units units(String symbol) throws IOException, InterruptedException {

@@ -68,14 +68,16 @@ public final class MarketMaker implements TraderListener, AutoCloseable {
 
     OwnCount quoteUntil(BooleanSupplier isDone) {
         Tradable abc = trader.instrument("ABC");
-        long tick = abc.tickSize();
-        middle = abc.lastPrice() == Dialog.ABSENT ? 1_000 * tick : abc.lastPrice();
+
+        middle = abc.lastPrice() == Dialog.ABSENT ? 1_000 * abc.tickSize() : abc.lastPrice();
         // Quotes that an earlier run has left.
         trader.cancelAll();
         System.out.println("quoting ABC around " + abc.priceText(middle));
         while (!isDone.getAsBoolean()) {
             if (trader.isReady() && System.nanoTime() - pauseEndNs >= 0) {
-                quote(middle - HALF_SPREAD_TICKS * tick, middle + HALF_SPREAD_TICKS * tick);
+                // An operator may amend the tick size.
+                long tick = trader.instrument("ABC").tickSize();
+                quote((middle / tick - HALF_SPREAD_TICKS) * tick, (middle / tick + HALF_SPREAD_TICKS) * tick);
             }
             trader.idle(trader.poll());
         }

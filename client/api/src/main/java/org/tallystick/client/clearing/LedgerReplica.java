@@ -117,6 +117,19 @@ public final class LedgerReplica implements LedgerView, EventHandler {
                 || state.frozenParticipants.contains(state.owners.get(accountId));
     }
 
+    /**
+     * {@return whether any account of a participant has a position, or an order that needs margin, in a derivative}
+     *
+     * @param participantId number of the participant
+     * @param instrumentId  number of the instrument
+     */
+    public boolean isExposed(int participantId, int instrumentId) {
+        ReplicaInstrument instrument = state.instruments.get(instrumentId);
+        return instrument != null
+                && instrument.positions.values().stream()
+                        .anyMatch(each -> state.owners.get(each.account.id) == participantId);
+    }
+
     /** {@return whether no event has been about money} */
     public boolean isEmpty() {
         return state.isComplete && state.assets.isEmpty() && state.makerFeesPpm.isEmpty();

@@ -40,7 +40,9 @@ public final class ListedLedger implements LedgerView {
                 .forEach(each -> assets.put(each.assetId(), new Asset(each.assetId(), each.symbol(), each.decimals())));
         Map<Integer, ListedInstrumentDecoder> definitions = new HashMap<>();
         listing.entries(ListedInstrumentDecoder::new).forEach(each -> definitions.put(each.instrumentId(), each));
+        // An instrument may be delisted between two pages.
         listing.entries(ListedClearingDecoder::new)
+                .filter(each -> definitions.containsKey(each.instrumentId()))
                 .forEach(each ->
                         instruments.put(each.instrumentId(), cleared(each, definitions.get(each.instrumentId()))));
         balances = listing.entries(ListedBalanceDecoder::new)
@@ -48,6 +50,7 @@ public final class ListedLedger implements LedgerView {
                 .sorted(Balance.ORDER)
                 .toList();
         positions = listing.entries(ListedPositionDecoder::new)
+                .filter(each -> instruments.containsKey(each.instrumentId()))
                 .map(each -> Position.of(each, instruments.get(each.instrumentId())))
                 .sorted(Position.ORDER)
                 .toList();

@@ -3,10 +3,14 @@ package org.tallystick.client.clearing;
 import java.math.BigDecimal;
 import org.tallystick.client.BlockingClient;
 import org.tallystick.client.RequestOutcome;
+import org.tallystick.codecs.Rules;
 import org.tallystick.codecs.clearing.ClearingTerms;
 import org.tallystick.codecs.clearing.MarginTerms;
+import org.tallystick.codecs.entry.ListEndDecoder;
+import org.tallystick.codecs.entry.ListedDirectoryDecoder;
 import org.tallystick.codecs.schema.FieldKind;
 import org.tallystick.codecs.schema.OperatorCommand;
+import org.tallystick.codecs.types.ListKind;
 import org.tallystick.codecs.types.PayoutSource;
 import org.tallystick.codecs.types.RejectReason;
 
@@ -36,6 +40,9 @@ public final class Treasury<E extends Exception> {
 
     /** Null until a symbol is looked up. */
     private ListedLedger definitions;
+
+    private boolean hasRevisions;
+    private long revision;
 
     /**
      * Sends on the newest session of a client.
@@ -351,11 +358,31 @@ public final class Treasury<E extends Exception> {
         return found;
     }
 
-    /** Ids and units never change, so they are read again only for a new symbol. */
+    /** Assets never change. The symbol of an instrument may have gone to another, which must not get its prices or money. */
     private ListedLedger definitionsWith(String symbol) throws E {
-        if (definitions == null || definitions.asset(symbol) == null && definitions.instrument(symbol) == null) {
+        if (definitions == null
+                || definitions.asset(symbol) == null && (isRevised() || definitions.instrument(symbol) == null)) {
             definitions = LedgerListing.ofDefinitions(client.session()).read(client);
         }
         return definitions;
+    }
+
+    /** Whether any instrument may have been amended, renamed or delisted since the last call. */
+    private boolean isRevised() throws E {
+        ListKind kind = hasRevisions ? ListKind.DIRECTORY : ListKind.NOTHING;
+        RequestOutcome page = client.request(client.session().listing().begin(kind)::requestPage);
+        if (!hasRevisions) {
+            ListEndDecoder end = page.first(ListEndDecoder::new);
+            hasRevisions = end != null && new Rules(end.rulesVersion()).has(Rules.Feature.CHANGES);
+            return end == null || hasRevisions && isRevised();
+        }
+        ListedDirectoryDecoder directory = page.first(ListedDirectoryDecoder::new);
+        if (directory != null && directory.instrumentRevision() == revision) {
+            return false;
+        }
+        revision = directory == null ? revision : directory.instrumentRevision();
+        // They stay unknown if reading them fails.
+        definitions = null;
+        return true;
     }
 }

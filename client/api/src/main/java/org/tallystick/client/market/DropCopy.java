@@ -51,7 +51,11 @@ import org.tallystick.codecs.types.Side;
  * It numbers the reports of every participant, whether or not anybody listens.
  */
 public final class DropCopy {
-    private record Subscriber(DropCopyListener listener, String participant, long fromReportSeq) {}
+    private record Subscriber(DropCopyListener listener, String participant, int id, long fromReportSeq) {
+        Subscriber(DropCopyListener listener, String participant, long fromReportSeq) {
+            this(listener, participant, 0, fromReportSeq);
+        }
+    }
 
     private static final int BLOCK = MessageHeaderEncoder.ENCODED_LENGTH;
 
@@ -107,7 +111,21 @@ public final class DropCopy {
     }
 
     /**
-     * Subscribes to the reports of one participant, from where the feed stands.
+     * Subscribes to the reports of one participant by its id, from where the feed stands. Use this to read the past, in which a closed
+     * participant may have had the same name.
+     *
+     * @param participantId number of the participant, from 1
+     * @param listener      takes the reports
+     */
+    public void subscribe(int participantId, DropCopyListener listener) {
+        if (participantId < 1) {
+            throw new IllegalArgumentException("no participant has the number " + participantId);
+        }
+        subscribers.add(new Subscriber(listener, null, participantId, 1));
+    }
+
+    /**
+     * Subscribes to the reports of one participant, from where the feed stands until that participant is closed.
      *
      * @param participant its name; it may be defined later
      * @param listener    takes the reports
@@ -175,7 +193,8 @@ public final class DropCopy {
     /** Ends the subscriptions to a participant's name, because its next holder is somebody else. */
     void onClosed(int participant) {
         address(0, participant, Long.MAX_VALUE);
-        subscribers.removeIf(each -> names.participantName(participant).equals(each.participant));
+        subscribers.removeIf(each ->
+                each.id == participant || names.participantName(participant).equals(each.participant));
         receivers.forEach(listener -> listener.onParticipantClosed(participant));
         count(participant, 0);
     }
@@ -345,6 +364,7 @@ public final class DropCopy {
         for (int i = 0; i < subscribers.size(); i++) {
             Subscriber each = subscribers.get(i);
             if (reportSeq >= each.fromReportSeq
+                    && (each.id == 0 || each.id == participant)
                     && (each.participant == null || each.participant.equals(names.participantName(participantId)))) {
                 receivers.add(each.listener);
             }

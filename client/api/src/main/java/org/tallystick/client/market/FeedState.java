@@ -96,6 +96,12 @@ final class FeedState implements EventHandler {
     /** A reader tells the position after the commit. Subscribers, who may save the state, hear of the commit then. */
     boolean hasReader;
 
+    /** A view has loaded a snapshot, and its listeners have yet to get the reports before it. */
+    boolean isPastDue;
+
+    /** See {@link ReaderState#hasFinerUnits}. */
+    boolean hasFinerUnits;
+
     /** Stays true where a listener threw. */
     boolean isApplying;
 
@@ -362,7 +368,9 @@ final class FeedState implements EventHandler {
         } else {
             int participantId = EventKey.idOf("participantId", templateId, buffer, offset);
             definitions.closeParticipant(participantId);
-            dropCopy.onClosed(participantId);
+            if (!isPastDue) {
+                dropCopy.onClosed(participantId);
+            }
         }
     }
 
@@ -370,6 +378,7 @@ final class FeedState implements EventHandler {
         InstrumentAmendedDecoder event = new InstrumentAmendedDecoder().wrapAndApplyHeader(buffer, offset, header);
         ReplicaBook book = market.book(event.instrumentId());
         String previousSymbol = book.symbol();
+        hasFinerUnits = event.tickSize() % book.tickSize() != 0 || event.lotSize() % book.lotSize() != 0;
         subscribers.beforeRename(book);
         bySymbol.remove(book.symbol, book);
         market.onEvent(InstrumentAmendedDecoder.TEMPLATE_ID, buffer, offset);

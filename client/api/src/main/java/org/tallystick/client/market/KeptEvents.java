@@ -15,7 +15,6 @@ import java.util.Objects;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.tallystick.client.EventHandler;
-import org.tallystick.client.access.LogOuts;
 import org.tallystick.client.clearing.LedgerReplica;
 import org.tallystick.codecs.CallPhases;
 import org.tallystick.codecs.InternalApi;
@@ -35,8 +34,6 @@ import org.tallystick.codecs.events.IndexSetDecoder;
 import org.tallystick.codecs.events.InstrumentAmendedDecoder;
 import org.tallystick.codecs.events.InstrumentDefinedDecoder;
 import org.tallystick.codecs.events.InstrumentDelistedDecoder;
-import org.tallystick.codecs.events.KeyRegisteredDecoder;
-import org.tallystick.codecs.events.KeyRevokedDecoder;
 import org.tallystick.codecs.events.LiquidationBudgetSetDecoder;
 import org.tallystick.codecs.events.LoggedOutDecoder;
 import org.tallystick.codecs.events.MarginTermsSetDecoder;
@@ -54,8 +51,6 @@ import org.tallystick.codecs.events.RulesUpgradedDecoder;
 import org.tallystick.codecs.events.ScheduleSetDecoder;
 import org.tallystick.codecs.events.SessionCreatedDecoder;
 import org.tallystick.codecs.events.SessionRemovedDecoder;
-import org.tallystick.codecs.events.TokenRegisteredDecoder;
-import org.tallystick.codecs.events.TokenRevokedDecoder;
 import org.tallystick.codecs.events.TraderStatusChangedDecoder;
 import org.tallystick.codecs.types.AlertStateDecoder;
 import org.tallystick.codecs.types.MarkKind;
@@ -103,7 +98,7 @@ public final class KeptEvents {
     private final KeptCalendars calendars = KeptCalendars.none();
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final AlertStateDecoder alert = new AlertStateDecoder();
-    private final LogOuts logOuts = new LogOuts(seq -> byKey.remove(new EventKey(LoggedOutDecoder.TEMPLATE_ID, seq)));
+    private final KeptCredentials credentials = new KeptCredentials(byKey::remove);
     private final LedgerReplica ledger;
     private final Definitions definitions;
     private KeptOrders orders;
@@ -128,10 +123,8 @@ public final class KeptEvents {
         if (templateId == CalendarSetDecoder.TEMPLATE_ID) {
             calendars.onSet(new CalendarSetDecoder().wrapAndApplyHeader(buffer, offset, header), frame.engineTime());
         }
-        if (templateId == LoggedOutDecoder.TEMPLATE_ID || templateId == ParticipantClosedDecoder.TEMPLATE_ID) {
-            logOuts.onBegin(frame);
-            logOuts.onEvent(seq, topic, templateId, buffer, offset, length);
-        }
+        credentials.onBegin(frame);
+        credentials.onEvent(seq, topic, templateId, buffer, offset, length);
         EventKey key = take(seq, templateId, buffer, offset);
         if (key != null) {
             // The map keeps the order of the events' numbers.
@@ -172,16 +165,11 @@ public final class KeptEvents {
                 onAlert(templateId, buffer, offset);
             case TraderStatusChangedDecoder.TEMPLATE_ID ->
                 onStatus(new TraderStatusChangedDecoder().wrapAndApplyHeader(buffer, offset, header));
-            case KeyRegisteredDecoder.TEMPLATE_ID,
-                    KeyRevokedDecoder.TEMPLATE_ID,
-                    TokenRegisteredDecoder.TEMPLATE_ID,
-                    TokenRevokedDecoder.TEMPLATE_ID,
-                    LoggedOutDecoder.TEMPLATE_ID,
-                    RulesUpgradedDecoder.TEMPLATE_ID -> new EventKey(templateId, seq);
+            case LoggedOutDecoder.TEMPLATE_ID, RulesUpgradedDecoder.TEMPLATE_ID -> new EventKey(templateId, seq);
             default ->
                 IS_OF_INSTRUMENT.get(templateId)
                         ? EventKey.by("instrumentId", templateId, buffer, offset)
-                        : EventKey.of(templateId, buffer, offset);
+                        : KeptCredentials.keyOf(templateId, buffer, offset);
         };
     }
 
@@ -326,13 +314,13 @@ public final class KeptEvents {
         for (int left = in.getInt(); left > 0; left--) {
             EventKey saved = new EventKey(in.getInt(), in.getLong());
             KeptEvent event = new KeptEvent(in);
-            // Released versions saved a definition under the number of its event.
+            // Released versions saved definitions, keys and tokens under the numbers of their events.
             byKey.put(
                     Objects.requireNonNullElse(
-                            EventKey.of(saved.templateId(), new UnsafeBuffer(event.event()), 0), saved),
+                            KeptCredentials.keyOf(saved.templateId(), new UnsafeBuffer(event.event()), 0), saved),
                     event);
         }
-        replay(logOuts);
+        List.copyOf(byKey.values()).forEach(event -> event.tell(credentials));
         calendars.read(in);
         if (in.get() == 0) {
             orders = null;

@@ -81,6 +81,7 @@ public final class MarketReplica {
     private final List<Runnable> removals = new ArrayList<>();
 
     private int dueRemovals;
+    private long instrumentChanges;
     private ReplicaOrder onItsWay;
 
     /**
@@ -169,6 +170,7 @@ public final class MarketReplica {
                         new InstrumentAmendedDecoder().wrapAndApplyHeader(buffer, offset, header);
                 book(event.instrumentId()).amend(event);
                 bySymbol.sort(BY_SYMBOL);
+                instrumentChanges++;
             }
             case InstrumentDelistedDecoder.TEMPLATE_ID ->
                 delist(book(new InstrumentDelistedDecoder()
@@ -391,6 +393,7 @@ public final class MarketReplica {
         books.put(book.instrumentId, book);
         bySymbol.add(book);
         bySymbol.sort(BY_SYMBOL);
+        instrumentChanges++;
     }
 
     private void delist(ReplicaBook book) {
@@ -399,6 +402,7 @@ public final class MarketReplica {
         book.enter(TradingPhase.CLOSED);
         book.isDelisted = true;
         bySymbol.remove(book);
+        instrumentChanges++;
         removals.add(() -> books.remove(book.instrumentId));
     }
 
@@ -442,6 +446,11 @@ public final class MarketReplica {
      */
     public String accountName(int accountId) {
         return accountNames.get(accountId);
+    }
+
+    /** {@return a number that rises whenever an instrument is defined, amended or delisted} */
+    public long instrumentChanges() {
+        return instrumentChanges;
     }
 
     /** {@return a view of all books, by symbol} */

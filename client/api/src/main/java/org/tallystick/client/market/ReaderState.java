@@ -180,6 +180,11 @@ public final class ReaderState {
         return kept;
     }
 
+    /** {@return whether the last amendment allows prices or quantities that were off the tick or lot before it} */
+    public boolean hasFinerUnits() {
+        return state.hasFinerUnits;
+    }
+
     /** {@return the number of the last packet of the public feed} */
     public long packetSeq() {
         return packets.packetSeq;

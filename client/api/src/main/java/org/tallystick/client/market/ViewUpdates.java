@@ -9,9 +9,11 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.tallystick.client.ContradictingNodesException;
 import org.tallystick.client.EventStreamException;
 import org.tallystick.codecs.Rules;
+import org.tallystick.codecs.events.AccountDefinedDecoder;
 import org.tallystick.codecs.events.FrameHeaderDecoder;
 import org.tallystick.codecs.events.FrameHeaderEncoder;
 import org.tallystick.codecs.events.MessageHeaderDecoder;
+import org.tallystick.codecs.events.ParticipantDefinedDecoder;
 import org.tallystick.codecs.feed.BookChecksumDecoder;
 import org.tallystick.codecs.feed.BookStateDecoder;
 import org.tallystick.codecs.feed.EntryChangedDecoder;
@@ -22,6 +24,8 @@ import org.tallystick.codecs.feed.OwnTransactionDecoder;
 import org.tallystick.codecs.feed.PublicBustDecoder;
 import org.tallystick.codecs.feed.PublicTradeDecoder;
 import org.tallystick.codecs.feed.RecentTradeDecoder;
+import org.tallystick.codecs.schema.FieldKind;
+import org.tallystick.codecs.schema.Names;
 import org.tallystick.codecs.types.AggressorSide;
 
 /** Applies what a feed process sends to a state that has only a view of the market: the public one, or a participant's. */
@@ -58,12 +62,13 @@ final class ViewUpdates {
         long logPosition = state.logPosition;
         Long2LongHashMap counts = new Long2LongHashMap(0);
         counts.putAll(state.dropCopy.lastReportSeqs);
+        state.isPastDue = true;
         state.load(saved);
         loadedSeq = state.seq;
         loadedTimeNs = state.timeNs;
         loadedLogPosition = state.logPosition;
         loadedReportSeq = state.dropCopy.lastReportSeq(state.viewer);
-        if (loadedReportSeq < counts.get(state.viewer)) {
+        if (loadedReportSeq < counts.get(state.viewer) && !isViewerClosed()) {
             throw new ContradictingNodesException(
                     "the drop copy ends with report " + loadedReportSeq + ", and had " + counts.get(state.viewer));
         }
@@ -75,12 +80,18 @@ final class ViewUpdates {
 
     /** Tells reports and events from before the state. They change nothing in it. */
     void tellPast(DirectBuffer records) {
+        state.names.forgetEnded();
         state.isApplying = true;
         for (int at = 0; at < records.capacity(); at += record.length()) {
             record.wrap(records, at, RECORD, 0);
+            boolean isEvent = header.wrap(records, at + RECORD).schemaId() == FrameHeaderDecoder.SCHEMA_ID;
+            if (isEvent && Names.isDefinition(header.templateId())) {
+                learnEnded(header.templateId(), records, at + RECORD);
+                continue;
+            }
             state.seq = record.eventSeq();
             state.timeNs = record.engineTime();
-            if (header.wrap(records, at + RECORD).schemaId() == FrameHeaderDecoder.SCHEMA_ID) {
+            if (isEvent) {
                 describe(state.seq, 0, FrameHeaderEncoder.causeSessionIdNullValue());
                 state.tellBegin();
                 state.tellEvent(record.topic(), header.templateId(), records, at + RECORD, record.length() - RECORD);
@@ -92,11 +103,33 @@ final class ViewUpdates {
         commit();
     }
 
+    /** Past records follow the definitions of what they name and has ended. It may have ended after the snapshot. */
+    private void learnEnded(int templateId, DirectBuffer buffer, int offset) {
+        EventKey key = EventKey.of(templateId, buffer, offset);
+        if (state.definitions.get(key) == null) {
+            state.names.learn(templateId, buffer, offset);
+            FieldKind kind = switch (templateId) {
+                case AccountDefinedDecoder.TEMPLATE_ID -> FieldKind.ACCOUNT;
+                case ParticipantDefinedDecoder.TEMPLATE_ID -> FieldKind.PARTICIPANT;
+                default -> FieldKind.INSTRUMENT;
+            };
+            state.names.end(kind, (int) key.id());
+        }
+    }
+
+    private boolean isViewerClosed() {
+        return state.names.hasEnded(FieldKind.PARTICIPANT, state.viewer);
+    }
+
     void endPast() {
         state.seq = loadedSeq;
         state.timeNs = loadedTimeNs;
         state.logPosition = loadedLogPosition;
         state.dropCopy.count(state.viewer, loadedReportSeq);
+        state.isPastDue = false;
+        if (isViewerClosed()) {
+            state.dropCopy.onClosed(state.viewer);
+        }
         commit();
     }
 

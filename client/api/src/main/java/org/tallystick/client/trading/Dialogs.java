@@ -113,6 +113,13 @@ final class Dialogs {
         unanswered = live(order -> order.isSent && !order.isPlaced());
     }
 
+    /** Whether this round has found an order of another session, in an instrument that was defined meanwhile. */
+    boolean hasUnknownInstrument() {
+        return !live(order ->
+                        order.isHidden && order.round == round && catalogue.instrument(order.instrumentId) == null)
+                .isEmpty();
+    }
+
     /** Reports are lost, and the round for that has begun. */
     void onLoss() {
         lossRound = round;

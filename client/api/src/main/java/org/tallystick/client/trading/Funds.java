@@ -91,7 +91,8 @@ public final class Funds {
             if (position == null || position.quantity().signum() == 0) {
                 throw new TradingException("the account has no position in " + symbol, RejectReason.NOT_REDUCING);
             }
-            Tradable instrument = venue.catalogue.instrument(position.instrumentId());
+            Tradable instrument = venue.catalogue.newest(position.instrumentId());
+
             // The exchange cuts the least order to a position that is smaller still.
             long quantity = Math.max(
                     instrument.minQty(),

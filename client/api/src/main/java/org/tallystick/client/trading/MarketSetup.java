@@ -27,6 +27,7 @@ import org.tallystick.codecs.MessageLimits;
 import org.tallystick.codecs.clearing.ClearingTerms;
 import org.tallystick.codecs.entry.ListEndDecoder;
 import org.tallystick.codecs.entry.ListedAccountDecoder;
+import org.tallystick.codecs.entry.ListedDirectoryDecoder;
 import org.tallystick.codecs.entry.ListedInstrumentDecoder;
 import org.tallystick.codecs.entry.ListedParticipantDecoder;
 import org.tallystick.codecs.types.ClockMode;
@@ -218,6 +219,7 @@ public final class MarketSetup implements AutoCloseable {
 
     /** Defines what is missing, with a free id, and returns whether it did. Another program may take the id first. */
     private boolean define(ListKind kind, String name, IntToLongFunction definition) {
+        int leastId = 1;
         for (int attempt = 1; !read(kind).containsKey(name); attempt++) {
             BitSet taken = new BitSet();
             ids.values().forEach(taken::set);
@@ -225,18 +227,31 @@ public final class MarketSetup implements AutoCloseable {
                 // Assets have ids of instruments, but seldom low ones.
                 LedgerListing.ofDefinitions(session).read(client).assets().forEach(asset -> taken.set(asset.id()));
             }
-            int id = taken.nextClearBit(1);
+            int id = taken.nextClearBit(leastId);
             try {
                 ask("the definition of " + name, () -> definition.applyAsLong(id));
                 ids.put(name, id);
                 return true;
             } catch (TradingException e) {
-                if (e.reason() != RejectReason.DUPLICATE_ID || attempt == MAX_ATTEMPTS) {
+                if (e.reason() == RejectReason.ID_RETIRED && attempt < MAX_ATTEMPTS) {
+                    leastId = Math.max(1, unusedId(kind));
+                } else if (e.reason() != RejectReason.DUPLICATE_ID || attempt == MAX_ATTEMPTS) {
                     throw e;
                 }
             }
         }
         return false;
+    }
+
+    private int unusedId(ListKind kind) {
+        ListedDirectoryDecoder next = client.list(
+                        session.listing().begin(ListKind.DIRECTORY), ListedDirectoryDecoder::new)
+                .get(0);
+        return switch (kind) {
+            case INSTRUMENTS -> next.nextInstrumentId();
+            case PARTICIPANTS -> next.nextParticipantId();
+            default -> next.nextAccountId();
+        };
     }
 
     private Map<String, Integer> read(ListKind kind) {

@@ -177,6 +177,8 @@ final class PollLoop {
         }
         if (isCloseDue) {
             close();
+        } else {
+            await(() -> !venue.search.isRunning() || !venue.isReady());
         }
     }
 }

@@ -13,6 +13,7 @@ import org.tallystick.codecs.types.Side;
 final class Quotes {
     private final Dialogs dialogs;
     private final RequestQueue queue;
+    private final InstrumentSearch search;
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final MassQuoteDecoder message = new MassQuoteDecoder();
 
@@ -21,7 +22,8 @@ final class Quotes {
     private RefusalDecoder untoldRefusal;
     private long nextDialogId;
 
-    Quotes(Dialogs dialogs, RequestQueue queue) {
+    Quotes(Dialogs dialogs, RequestQueue queue, InstrumentSearch search) {
+        this.search = search;
         this.dialogs = dialogs;
         this.queue = queue;
     }
@@ -65,6 +67,7 @@ final class Quotes {
             side.takeRefusal(untoldRefusal);
             untoldRefusal = null;
         }
+        search.onRejected(answer.reason());
         dialogs.reject(side, answer.reason());
     }
 }

@@ -14,10 +14,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.tallystick.client.order.Listing;
 import org.tallystick.client.order.MassCancelBuilder;
-import org.tallystick.codecs.entry.ListEndDecoder;
-import org.tallystick.codecs.types.ListKind;
 import org.tallystick.codecs.types.RejectReason;
 
 /** Knows which shard of a {@link Router} has a symbol, and follows its mass cancels on several shards. */
@@ -49,7 +46,15 @@ final class ShardRoutes {
     }
 
     void add(String symbol, VenueSession shard) {
-        bySymbol.computeIfAbsent(symbol, any -> new ArrayList<>(1)).add(shard);
+        List<VenueSession> shards = bySymbol.computeIfAbsent(symbol, any -> new ArrayList<>(1));
+        // It may have moved from there.
+        shards.forEach(other -> other.search.check());
+        shards.add(shard);
+    }
+
+    void remove(String symbol, VenueSession shard) {
+        bySymbol.get(symbol).remove(shard);
+        bySymbol.remove(symbol, List.of());
     }
 
     VenueSession ofNumber(int number) {
@@ -73,6 +78,11 @@ final class ShardRoutes {
     /** Allocates nothing for a symbol that is known. */
     VenueSession ofSymbol(String symbol) {
         List<VenueSession> shards = bySymbol.get(symbol);
+        if (shards != null && shards.size() > 1 && !trader.loop.isInCallback()) {
+            List<VenueSession> all = List.copyOf(shards);
+            trader.loop.pollUntil(() -> hasListed(all), SEARCH_NS);
+            shards = bySymbol.get(symbol);
+        }
         if (shards == null) {
             shards = seek(symbol);
         }
@@ -109,7 +119,7 @@ final class ShardRoutes {
             return bySymbol.get(symbol);
         }
         for (VenueSession shard : trader.venues) {
-            if (!shard.isReady() || shard.search.isRunning && !trader.loop.isInCallback()) {
+            if (!shard.isReady() || shard.search.isRunning() && !trader.loop.isInCallback()) {
                 throw away("no shard that answers has the symbol '" + symbol + "', and ", shard);
             }
         }
@@ -122,7 +132,7 @@ final class ShardRoutes {
     }
 
     private static boolean hasListed(List<VenueSession> shards) {
-        return shards.stream().noneMatch(shard -> shard.isReady() && shard.search.isRunning);
+        return shards.stream().noneMatch(shard -> shard.isReady() && shard.search.isRunning());
     }
 
     /** Sends a mass cancel to each of these shards. */
@@ -179,45 +189,6 @@ final class ShardRoutes {
             } else {
                 missed.put(number, (TradingException) failure);
             }
-        }
-    }
-
-    /** Lists the instruments of one shard again. Unlike a refresh, it holds no request. */
-    static final class Search {
-        private final Listing listing;
-        private boolean isRunning;
-        private boolean isPageDue;
-
-        Search(Listing listing) {
-            this.listing = listing;
-        }
-
-        void begin() {
-            if (!isRunning) {
-                listing.begin(ListKind.INSTRUMENTS);
-                isRunning = true;
-                isPageDue = true;
-            }
-        }
-
-        int poll(boolean maySend) {
-            if (isPageDue && maySend && listing.requestPage() > 0) {
-                isPageDue = false;
-                return 1;
-            }
-            return 0;
-        }
-
-        void onListEnd(ListEndDecoder end) {
-            if (isRunning && listing.advance(end)) {
-                isRunning = !listing.isComplete();
-                isPageDue = isRunning;
-            }
-        }
-
-        /** The answer to the last page may never come. */
-        void onLoss() {
-            isPageDue = isRunning;
         }
     }
 }

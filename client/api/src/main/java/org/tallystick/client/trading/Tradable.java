@@ -1,5 +1,7 @@
 package org.tallystick.client.trading;
 
+import java.util.List;
+import org.tallystick.client.market.ReplicaBook;
 import org.tallystick.codecs.DecimalText;
 import org.tallystick.codecs.entry.ListedInstrumentDecoder;
 import org.tallystick.codecs.types.InstrumentKind;
@@ -62,6 +64,20 @@ public record Tradable(
     /** A quantity with its decimal point. */
     public String quantityText(long quantity) {
         return DecimalText.toString(quantity, qtyDecimals);
+    }
+
+    /** Whether the other is the same instrument, with no amendment between them. It may be null. */
+    boolean hasTermsOf(Tradable other) {
+        return other != null && id == other.id && terms().equals(other.terms());
+    }
+
+    boolean describes(ReplicaBook book) {
+        return terms().equals(List.of(
+                book.symbol(), book.description(), book.tickSize(), book.lotSize(), book.minQty(), book.maxQty()));
+    }
+
+    private List<Object> terms() {
+        return List.of(symbol, description, tickSize, lotSize, minQty, maxQty);
     }
 
     private long parse(String what, CharSequence text, int decimals) {

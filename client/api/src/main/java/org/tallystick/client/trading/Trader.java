@@ -111,7 +111,7 @@ public sealed class Trader implements AutoCloseable permits Router {
         return true;
     }
 
-    /** As of the last connect or {@link #refresh}. */
+    /** As of the last connect or {@link #refresh}, or the last change that the trader has noticed. */
     public final List<Tradable> instruments() {
         return Stream.of(venues)
                 .flatMap(venue -> venue.catalogue.instruments.all().stream())
@@ -120,7 +120,7 @@ public sealed class Trader implements AutoCloseable permits Router {
 
     /** An unknown symbol is an {@link IllegalArgumentException}, also for an order or an alert. Over shards, see {@link Router}. */
     public final Tradable instrument(String symbol) {
-        return venueOf(symbol).catalogue.instrument(symbol);
+        return venueOf(symbol).search.catalogueFor(symbol).show(symbol);
     }
 
     /** The id of an account of the participant, for a builder. At a router of venues, the name has its venue like a symbol. */
@@ -266,7 +266,12 @@ public sealed class Trader implements AutoCloseable permits Router {
     /** The same for the orders in one instrument. */
     public final MassCancelBuilder cancelWhere(String symbol) {
         VenueSession venue = venueOf(symbol);
-        return venue.writer.cancelWhere().instrument(venue.instrumentId(symbol));
+        return venue.writer
+                .cancelWhere()
+                .instrument(
+                        venue.hasBeenReady()
+                                ? venue.catalogue.instrument(symbol).id()
+                                : venue.instrumentId(symbol));
     }
 
     /** Sends a mass cancel by conditions. Completes after the ends of its orders, and fails if it is refused. */
@@ -334,7 +339,12 @@ public sealed class Trader implements AutoCloseable permits Router {
 
     /** Cancels an alert. Fails if it does not wait any more. */
     public final CompletableFuture<PriceAlert> cancel(PriceAlert alert) {
-        return alertAnswered(venueOf(alert.symbol()).writer.alert().cancel(alert.alertId()));
+        // Its instrument may have been renamed.
+        VenueSession venue = Stream.of(venues)
+                .filter(each -> each.alerts.all().contains(alert))
+                .findFirst()
+                .orElseGet(() -> venueOf(alert.symbol()));
+        return alertAnswered(venue.writer.alert().cancel(alert.alertId()));
     }
 
     /** The alerts that wait. */
@@ -417,10 +427,23 @@ public sealed class Trader implements AutoCloseable permits Router {
         return venues[0];
     }
 
-    final void onNewSymbol(String symbol, VenueSession venue) {
-        if (shards != null) {
-            shards.add(symbol, venue);
+    /** The first is null for a new instrument, the second for a delisted one. */
+    final void onChange(VenueSession venue, Tradable old, Tradable present) {
+        if (shards != null && old != null) {
+            shards.remove(old.symbol(), venue);
         }
+        if (shards != null && present != null) {
+            shards.add(present.symbol(), venue);
+        }
+        callbacks.tell(listener -> {
+            if (old == null) {
+                listener.onInstrument(present);
+            } else if (present == null) {
+                listener.onDelisted(old);
+            } else {
+                listener.onAmended(old, present);
+            }
+        });
     }
 
     /** Any venue ignores an unknown id. */

@@ -11,6 +11,12 @@ public interface TraderListener extends DialogListener {
     /** An instrument that is new to this client. It comes before any of its orders. */
     default void onInstrument(Tradable instrument) {}
 
+    /** An instrument has another symbol, name, tick size, lot size or quantity limit. Calls take only its new symbol from now on. */
+    default void onAmended(Tradable previous, Tradable instrument) {}
+
+    /** An instrument was delisted. If its symbol is listed again, {@link #onInstrument} follows with another id. */
+    default void onDelisted(Tradable instrument) {}
+
     /** Instruments and live orders agree with the exchange: after connecting, reconnecting, and a loss of reports. */
     default void onReady(String venue) {}
 

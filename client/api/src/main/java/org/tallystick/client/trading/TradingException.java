@@ -3,6 +3,7 @@ package org.tallystick.client.trading;
 import org.tallystick.client.ExchangeSession;
 import org.tallystick.client.protection.Refusal;
 import org.tallystick.codecs.types.RejectReason;
+import org.tallystick.codecs.types.TerminationReason;
 
 /** A request was refused, was not sent, or got no answer. The message says which. */
 public final class TradingException extends RuntimeException {
@@ -51,5 +52,25 @@ public final class TradingException extends RuntimeException {
     /** What the limit, block, collar or check of money says that refused; null for other reasons. */
     public Refusal refusal() {
         return refusal;
+    }
+
+    /** What follows the name of a session that could not attach. */
+    static String rejected(RejectReason reason) {
+        return "was rejected"
+                + switch (reason) {
+                    case NO_GENESIS -> ": the exchange is empty; add an instrument and a participant first";
+                    case UNKNOWN_PARTICIPANT, NOT_AUTHORIZED -> ": check the participant's name and key";
+                    default -> "";
+                };
+    }
+
+    /** The same for one that the exchange has ended. */
+    static String ended(TerminationReason reason) {
+        return "has ended: " + reason
+                + switch (reason) {
+                    case SUPERSEDED -> "; another program uses its name";
+                    case ACCESS_ENDED -> "; its participant was closed, or this connection may no longer act for it";
+                    default -> "";
+                };
     }
 }

@@ -17,17 +17,22 @@ final class VenueBooks {
 
     private final ExchangeEndpoint endpoint;
     private final String suffix;
+    private final Catalogue catalogue;
+    private final InstrumentSearch search;
     private final ArrayDeque<Watcher> joining = new ArrayDeque<>();
     private final Map<String, ReplicaBook> bySymbol = new HashMap<>();
     private MarketFeed feed;
+    private long instrumentChanges;
     private boolean isClosed;
 
     /** It has read to the newest event, and the feed has not noticed yet that it has caught up. */
     private boolean isAtBarrier;
 
-    VenueBooks(ExchangeEndpoint endpoint, String suffix) {
+    VenueBooks(ExchangeEndpoint endpoint, Catalogue catalogue, InstrumentSearch search) {
         this.endpoint = endpoint;
-        this.suffix = suffix;
+        this.catalogue = catalogue;
+        this.search = search;
+        suffix = catalogue.suffix;
     }
 
     void watch(MarketListener listener, List<String> symbols) {
@@ -48,6 +53,7 @@ final class VenueBooks {
         if (isClosed || !isCurrent()) {
             return null;
         }
+        followInstruments();
         ReplicaBook book = bySymbol.get(symbol);
         return book != null ? book : bySymbol.computeIfAbsent(symbol, name -> feed.book(withoutVenue(name)));
     }
@@ -96,7 +102,25 @@ final class VenueBooks {
         return isAtBarrier || feed.isCaughtUp();
     }
 
+    private void followInstruments() {
+        if (isCurrent() && instrumentChanges != feed.market().instrumentChanges()) {
+            instrumentChanges = feed.market().instrumentChanges();
+            bySymbol.clear();
+            List<ReplicaBook> books = feed.market().books();
+            if (books.size() != catalogue.instruments.names().size()
+                    || !books.stream().allMatch(this::isInCatalogue)) {
+                search.update();
+            }
+        }
+    }
+
+    private boolean isInCatalogue(ReplicaBook book) {
+        Tradable known = catalogue.instrument(book.instrumentId());
+        return known != null && known.describes(book);
+    }
+
     private void admit() {
+        followInstruments();
         isAtBarrier &= !feed.isCaughtUp();
         while (isCurrent() && !joining.isEmpty()) {
             Watcher watcher = joining.remove();
@@ -115,6 +139,7 @@ final class VenueBooks {
         feed = null;
         isAtBarrier = false;
         bySymbol.clear();
+        instrumentChanges = 0;
     }
 
     private String withoutVenue(String symbol) {

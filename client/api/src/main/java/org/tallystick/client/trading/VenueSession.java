@@ -24,6 +24,7 @@ import org.tallystick.codecs.entry.ListEndDecoder;
 import org.tallystick.codecs.entry.ListRequestDecoder;
 import org.tallystick.codecs.entry.ListedAccountDecoder;
 import org.tallystick.codecs.entry.ListedAssetDecoder;
+import org.tallystick.codecs.entry.ListedDirectoryDecoder;
 import org.tallystick.codecs.entry.ListedInstrumentDecoder;
 import org.tallystick.codecs.entry.MassCancelReportDecoder;
 import org.tallystick.codecs.entry.MassQuoteReportDecoder;
@@ -53,7 +54,7 @@ final class VenueSession implements SessionListener, ConnectionListener {
     final VenueBooks books;
     final VenueMoney money;
     final ExchangeConnection connection;
-    final ShardRoutes.Search search;
+    final InstrumentSearch search;
 
     /** As of the last comparison. */
     Rules rules = new Rules(0);
@@ -85,10 +86,10 @@ final class VenueSession implements SessionListener, ConnectionListener {
         this.trader = trader;
         this.config = config;
         callbacks = trader.callbacks;
-        catalogue = new Catalogue(name, trader.shards != null);
+        catalogue = new Catalogue(name, trader.shards != null, (old, now) -> trader.onChange(this, old, now));
         dialogs = new Dialogs(catalogue, callbacks, config.maxEnded);
         alerts = new WaitingAlerts(catalogue, callbacks, trader.alertFutures);
-        books = new VenueBooks(endpoint, catalogue.suffix);
+
         lists = List.of(
                 ListKind.INSTRUMENTS,
                 ListKind.ASSETS,
@@ -104,9 +105,10 @@ final class VenueSession implements SessionListener, ConnectionListener {
             throw e;
         }
         listing = session.listing();
-        search = new ShardRoutes.Search(session.listing());
+        search = new InstrumentSearch(session.listing(), catalogue);
+        books = new VenueBooks(endpoint, catalogue, search);
         queue = new RequestQueue(trader, connection, session, dialogs, alerts, config.maxHeld);
-        quotes = new Quotes(dialogs, queue);
+        quotes = new Quotes(dialogs, queue, search);
         writer = new RequestWriter(this, session, callbacks);
         money = new VenueMoney(this, session, endpoint);
     }
@@ -197,7 +199,7 @@ final class VenueSession implements SessionListener, ConnectionListener {
         if (!hasBeenReady) {
             return Integer.MAX_VALUE;
         }
-        int instrumentId = catalogue.instrument(symbol).id();
+        int instrumentId = search.catalogueFor(symbol).idToTrade(symbol);
         if (accountId == 0) {
             throw new TradingException(this + " has no account: define one, then call refresh().join()");
         }
@@ -224,16 +226,25 @@ final class VenueSession implements SessionListener, ConnectionListener {
     private void read(ListKind kind) {
         list = kind;
         listing.begin(kind);
+        catalogue.beginList(kind);
         isPageDue = true;
     }
 
     @Override
     public void onListedInstrument(ListedInstrumentDecoder report) {
-        Tradable instrument = Tradable.of(report, catalogue.suffix);
-        if (catalogue.instruments.put(instrument)) {
-            trader.onNewSymbol(instrument.symbol(), this);
-            callbacks.tell(listener -> listener.onInstrument(instrument));
+        if (!catalogue.add(Tradable.of(report, catalogue.suffix)) && list == null && !search.isRunning()) {
+            search.update();
         }
+    }
+
+    @Override
+    public void onListedDirectory(ListedDirectoryDecoder report) {
+        search.onRevision(report.instrumentRevision());
+    }
+
+    @Override
+    public void onRulesUpgraded(int rulesVersion) {
+        search.onRules(rulesVersion);
     }
 
     @Override
@@ -265,11 +276,12 @@ final class VenueSession implements SessionListener, ConnectionListener {
         int next = lists.indexOf(list == ListKind.INSTRUMENTS && !hasClearing() ? ListKind.ASSETS : list) + 1;
         if (!listing.isComplete()) {
             isPageDue = true;
-        } else if (next < lists.size()) {
+            return;
+        }
+        catalogue.endList(list, accountId);
+        if (next < lists.size()) {
             read(lists.get(next));
-        } else if (!dialogs.live(order -> order.isHidden && catalogue.instrument(order.instrumentId) == null)
-                .isEmpty()) {
-            // Another session trades an instrument that was defined meanwhile.
+        } else if (dialogs.hasUnknownInstrument()) {
             compare();
         } else {
             conclude();
@@ -325,6 +337,7 @@ final class VenueSession implements SessionListener, ConnectionListener {
 
     @Override
     public void onExecutionReport(ExecutionReportDecoder report) {
+        search.onReport(report);
         queue.onReport(report, list != null);
     }
 
@@ -371,6 +384,7 @@ final class VenueSession implements SessionListener, ConnectionListener {
 
     @Override
     public void onOrderCancelReject(OrderCancelRejectDecoder reject) {
+        search.onRejected(reject.reason());
         queue.onRefused(reject.header().clientSeq(), reject.reason(), reject.refusal());
     }
 
@@ -409,14 +423,7 @@ final class VenueSession implements SessionListener, ConnectionListener {
 
     @Override
     public void onRefused(RejectReason reason) {
-        stop(
-                "was rejected"
-                        + switch (reason) {
-                            case NO_GENESIS -> ": the exchange is empty; add an instrument and a participant first";
-                            case UNKNOWN_PARTICIPANT, NOT_AUTHORIZED -> ": check the participant's name and key";
-                            default -> "";
-                        },
-                reason);
+        stop(TradingException.rejected(reason), reason);
     }
 
     @Override
@@ -426,12 +433,7 @@ final class VenueSession implements SessionListener, ConnectionListener {
             stop("has no access: " + refusal.getMessage(), refusal.reason());
             return;
         }
-        stop(
-                isLeaving
-                        ? "is closed"
-                        : "has ended: " + reason
-                                + (reason == TerminationReason.SUPERSEDED ? "; another program uses its name" : ""),
-                null);
+        stop(isLeaving ? "is closed" : TradingException.ended(reason), null);
     }
 
     @Override

@@ -12,6 +12,7 @@ import org.tallystick.codecs.events.FrameHeaderDecoder;
 import org.tallystick.codecs.feed.OwnTransactionEncoder;
 import org.tallystick.codecs.feed.ReaderFrame;
 import org.tallystick.codecs.feed.ReaderPrefixEncoder;
+import org.tallystick.codecs.internal.MessageVersions;
 
 /** Gives each event to those who may see it: to the sessions that follow the market, and to its owner's history. */
 final class Followers implements EventHandler {
@@ -40,10 +41,18 @@ final class Followers implements EventHandler {
 
         private long toldSeq;
 
-        Follower(ReaderSession session, long seq) {
+        /** Null for a reader that follows amendments. */
+        private final OlderView older;
+
+        private boolean isMisled;
+
+        Follower(ReaderSession session, ReaderState state) {
             this.session = session;
             participantId = session.participantId();
-            toldSeq = seq;
+            toldSeq = state.feed().seq();
+            older = session.schemaVersion() > MessageVersions.LAST_UNSTATED
+                    ? null
+                    : new OlderView(state, participantId);
         }
 
         void open() {
@@ -53,9 +62,9 @@ final class Followers implements EventHandler {
             }
         }
 
-        /** A session that is too far behind is closed, and its reader resumes from a state. */
-        boolean isFull() {
-            return end > ReaderSession.MOST_QUEUED_BYTES;
+        /** A session that is too far behind, or misled, is closed, and its reader resumes from a state. */
+        boolean mustClose() {
+            return isMisled || end > ReaderSession.MOST_QUEUED_BYTES;
         }
     }
 
@@ -67,7 +76,7 @@ final class Followers implements EventHandler {
     }
 
     void add(ReaderSession session) {
-        all.add(new Follower(session, feed.seq()));
+        all.add(new Follower(session, state));
     }
 
     @Override
@@ -80,7 +89,8 @@ final class Followers implements EventHandler {
         boolean isForAll = event.isForAll();
         for (Follower each : all) {
             if ((isForAll || each.participantId == event.owner() || each.participantId == event.otherOwner())
-                    && !each.isFull()) {
+                    && !each.mustClose()) {
+                each.isMisled = each.older != null && each.older.isWrongAfter(templateId, buffer, offset);
                 each.open();
                 each.end += records.write(
                         each.frames, each.end, seq, feed.timeNs(), topic, event.bytesFor(each.participantId));
@@ -102,7 +112,7 @@ final class Followers implements EventHandler {
         DirectBuffer entries = state.changedEntries();
         int cause = feed.names().session(frame.causeSessionId()).participantId();
         for (Follower each : all) {
-            if ((each.begin != NONE || entries.capacity() > 0) && !each.isFull()) {
+            if ((each.begin != NONE || entries.capacity() > 0) && !each.mustClose()) {
                 finish(each, entries);
                 if (cause == each.participantId) {
                     transaction.causeSessionId(frame.causeSessionId()).causeClientSeq(frame.causeClientSeq());
@@ -139,10 +149,10 @@ final class Followers implements EventHandler {
     void handOver() {
         for (int i = all.size() - 1; i >= 0; i--) {
             Follower each = all.get(i);
-            if (each.toldSeq < feed.seq() && !each.isFull()) {
+            if (each.toldSeq < feed.seq() && !each.mustClose()) {
                 finish(each, null);
             }
-            if (each.isFull()) {
+            if (each.mustClose()) {
                 each.session.close();
             } else if (each.end > 0) {
                 each.session.queue(Arrays.copyOf(each.frames.byteArray(), each.end));

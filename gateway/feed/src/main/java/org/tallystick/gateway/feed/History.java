@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -15,6 +16,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import java.util.function.IntPredicate;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.agrona.DirectBuffer;
@@ -40,15 +42,19 @@ final class History {
     private static final String ENDS = "ends";
 
     final FeedFolder.HistoryStart start;
+    final EndedNames ended;
 
     private final long stateSeq;
     private final int segmentLength;
     private final Wanted wanted;
     private final Map<Integer, ParticipantHistory> byId = new ConcurrentHashMap<>();
-    private final Map<Integer, ParticipantHistory.End> savedEnds = new HashMap<>();
+    private final Map<Integer, ParticipantHistory.End> savedEnds = new ConcurrentHashMap<>();
     private final Map<Integer, DamageException> damages = new ConcurrentHashMap<>();
     private final Set<Integer> withGaps = ConcurrentHashMap.newKeySet();
     private final AtomicInteger keys = new AtomicInteger();
+
+    /** The participants whose histories were open, and so must not be cut back to the first snapshot again. Guarded by itself. */
+    private final BitSet released = new BitSet();
 
     /** Which records it keeps. */
     @FunctionalInterface
@@ -66,6 +72,7 @@ final class History {
         this.stateSeq = stateSeq;
         this.segmentLength = segmentLength;
         this.wanted = wanted;
+        ended = new EndedNames(start.folder().resolve("ended"));
         readEnds();
     }
 
@@ -92,9 +99,13 @@ final class History {
     }
 
     private ParticipantHistory open(int participantId) {
+        long lastSeq;
+        synchronized (released) {
+            lastSeq = released.get(participantId) ? Long.MAX_VALUE - 1 : stateSeq;
+        }
         try {
             ParticipantHistory history = new ParticipantHistory(
-                    folderOf(participantId), start, segmentLength, stateSeq, savedEnds.get(participantId));
+                    folderOf(participantId), start, segmentLength, lastSeq, savedEnds.get(participantId));
             keys.addAndGet(history.keys());
             if (history.damage() != null) {
                 report(participantId, history.damage());
@@ -123,7 +134,7 @@ final class History {
 
     /** Writes what is pending. The result must have run, on any thread, before a state after this event counts. */
     Runnable flush(long seq) {
-        List<Path> changed = new ArrayList<>();
+        List<Path> changed = new ArrayList<>(List.of(ended.file()));
         Map<Integer, ParticipantHistory.End> ends = new HashMap<>(savedEnds);
         try {
             for (Map.Entry<Integer, ParticipantHistory> each : byId.entrySet()) {
@@ -134,6 +145,20 @@ final class History {
             throw failure(e);
         }
         return () -> force(changed, seq, ends);
+    }
+
+    /** Frees the memory of closed participants, right after a {@link #flush}. A search opens their files again. */
+    void release(IntPredicate isAbsent) {
+        savedEnds.keySet().removeIf(isAbsent::test);
+        byId.forEach((participantId, history) -> {
+            if (isAbsent.test(participantId) && history.damage() == null && history.gap() == null) {
+                synchronized (released) {
+                    released.set(participantId);
+                }
+                byId.remove(participantId);
+                keys.addAndGet(-history.keys());
+            }
+        });
     }
 
     private void force(List<Path> changed, long seq, Map<Integer, ParticipantHistory.End> ends) {

@@ -101,7 +101,9 @@ final class HistorySearch {
                 sink.accept(new byte[0]);
             }
         }
-        if (reportSeq != state.reportSeq() && (reportSeq > 0 || firstSeq == 1)) {
+        if (state.reportSeq() != ServedMarket.Cut.UNCOUNTED
+                && reportSeq != state.reportSeq()
+                && (reportSeq > 0 || firstSeq == 1)) {
             throw new DamageException(null, "it ends with report " + reportSeq + " of " + state.reportSeq());
         }
         sink.accept(batch.toByteArray());

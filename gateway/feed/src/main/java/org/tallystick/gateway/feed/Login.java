@@ -251,7 +251,7 @@ final class Login {
 
     private RejectReason refusal(KeyTable.Entry entry, int participantId) {
         if (readers.config.isOpen() || entry != null && entry.allows(KeyRole.VIEW)) {
-            return wantsAll() || participantId > 0 && participantId <= MessageLimits.MAX_PARTICIPANTS
+            return wantsAll() || participantId > 0 && participantId <= MessageLimits.MAX_PARTICIPANT_ID
                     ? RejectReason.NONE
                     : RejectReason.NOT_AUTHORIZED;
         }

@@ -15,6 +15,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
 import org.agrona.CloseHelper;
+import org.tallystick.client.access.KeyTable;
 import org.tallystick.client.transport.ReaderLink;
 import org.tallystick.codecs.Rules;
 import org.tallystick.codecs.feed.ReaderFrame;
@@ -244,8 +245,9 @@ final class ReaderSession implements Runnable {
         ReentrantLock turn = takeTurn();
         try {
             search.readPast(request, state, records -> {
+                byte[] named = older == null ? market.history.ended.prependTo(records, participantId()) : records;
                 turn.unlock();
-                send(records.length == 0 ? ReaderFrame.WAIT : ReaderFrame.PAST, records);
+                send(named.length == 0 ? ReaderFrame.WAIT : ReaderFrame.PAST, named);
                 takeTurn();
             });
         } finally {
@@ -338,7 +340,12 @@ final class ReaderSession implements Runnable {
     }
 
     boolean isRevoked(KeyLookup keys) {
-        return reader.key != null && !readers.config.isOpen() && keys.live(reader.key.hex()) == null;
+        if (reader.key == null || readers.config.isOpen()) {
+            return false;
+        }
+        // A key that the exchange has forgotten may be registered for somebody else.
+        KeyTable.Entry key = keys.live(reader.key.hex());
+        return key == null || reader.holderId != 0 && key.participantId() != reader.holderId;
     }
 
     boolean isOverdue(long nowNs) {

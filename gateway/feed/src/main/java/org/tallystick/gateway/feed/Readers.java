@@ -101,8 +101,11 @@ final class Readers implements AutoCloseable {
         return own < MOST_OF_PARTICIPANT && admitted.size() < (own == 0 ? MOST : MOST / 2) && admitted.add(session);
     }
 
-    void remove(ReaderSession session) {
+    synchronized void remove(ReaderSession session) {
         admitted.remove(session);
+        if (admitted.stream().noneMatch(each -> each.holderId() == session.holderId())) {
+            searches.remove(session.holderId());
+        }
     }
 
     /** Held while a connection reads the history. So a participant's searches use one core, however many there are. */

@@ -3,6 +3,7 @@ package org.tallystick.gateway.feed;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteOrder;
 import java.util.List;
+import java.util.function.ObjLongConsumer;
 import java.util.zip.CRC32C;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
@@ -16,6 +17,10 @@ import org.tallystick.codecs.entry.ReportHeaderDecoder;
 import org.tallystick.codecs.entry.TradeBustReportDecoder;
 import org.tallystick.codecs.feed.OwnRecordDecoder;
 import org.tallystick.codecs.feed.OwnRecordEncoder;
+import org.tallystick.codecs.schema.FieldKind;
+import org.tallystick.codecs.schema.WireField;
+import org.tallystick.codecs.schema.WireMessage;
+import org.tallystick.codecs.schema.WireSchema;
 import org.tallystick.codecs.types.ExecType;
 import org.tallystick.codecs.types.OrderTermsDecoder;
 
@@ -137,6 +142,21 @@ final class Records {
         return isReport(ExecutionReportDecoder.TEMPLATE_ID)
                 ? execution.wrapAndApplyHeader(buffer, offset + MESSAGE, header)
                 : null;
+    }
+
+    WireMessage message() {
+        return (header.schemaId() == MessageHeaderDecoder.SCHEMA_ID ? WireSchema.orderEntry() : WireSchema.events())
+                .message(header.templateId());
+    }
+
+    /** Visits the instruments and accounts that it names. */
+    void forEachId(ObjLongConsumer<FieldKind> visitor) {
+        for (WireField field : message().flatFields()) {
+            if ((field.kind() == FieldKind.INSTRUMENT || field.kind() == FieldKind.ACCOUNT)
+                    && field.offset() < header.blockLength()) {
+                visitor.accept(field.kind(), field.number(buffer, offset + BODY));
+            }
+        }
     }
 
     private boolean isReport(int templateId) {

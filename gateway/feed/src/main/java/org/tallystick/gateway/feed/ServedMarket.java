@@ -15,6 +15,7 @@ import org.tallystick.codecs.events.HashReportedDecoder;
 import org.tallystick.codecs.events.KeyRevokedDecoder;
 import org.tallystick.codecs.events.MessageHeaderDecoder;
 import org.tallystick.codecs.feed.ReaderRequestKind;
+import org.tallystick.codecs.schema.FieldKind;
 import org.tallystick.gateway.common.KeyLookup;
 import org.tallystick.gateway.common.Turns;
 
@@ -73,7 +74,10 @@ final class ServedMarket implements AutoCloseable {
     }
 
     /** A state for a reader, with its last event and the participant's last report. */
-    record Cut(byte[] state, long seq, long reportSeq) {}
+    record Cut(byte[] state, long seq, long reportSeq) {
+        /** The snapshot does not have the participant, so only its history knows the last report. */
+        static final long UNCOUNTED = Long.MAX_VALUE;
+    }
 
     private record StateRequest(ReaderSession session, ReaderRequestKind kind, CompletableFuture<Cut> result) {}
 
@@ -119,6 +123,7 @@ final class ServedMarket implements AutoCloseable {
     }
 
     private void onEvent(long seq, int templateId, DirectBuffer buffer, int offset) {
+        history.ended.onEvent(feed, templateId, buffer, offset);
         if (templateId == KeyRevokedDecoder.TEMPLATE_ID) {
             readers.closeRevoked(keys);
         } else if (templateId == HashReportedDecoder.TEMPLATE_ID && firstSeq > 0) {
@@ -173,6 +178,13 @@ final class ServedMarket implements AutoCloseable {
     private void save() {
         savedSeq = feed.seq();
         folder.save(history.flush(savedSeq), state.save(), () -> history.expire(config.keep()));
+        history.release(this::isAbsent);
+    }
+
+    /** Whether a participant is closed, or not yet defined. */
+    private boolean isAbsent(int participantId) {
+        return feed.names().hasEnded(FieldKind.PARTICIPANT, participantId)
+                || feed.names().of(FieldKind.PARTICIPANT, participantId).text() == null;
     }
 
     void saveLast() {
@@ -205,7 +217,11 @@ final class ServedMarket implements AutoCloseable {
         if (request.kind == ReaderRequestKind.FOLLOW) {
             followers.add(session);
         }
-        request.result.complete(new Cut(saved, feed.seq(), feed.dropCopy().lastReportSeq(session.participantId())));
+        int id = session.participantId();
+        request.result.complete(new Cut(
+                saved,
+                feed.seq(),
+                isAbsent(id) ? Cut.UNCOUNTED : feed.dropCopy().lastReportSeq(id)));
     }
 
     /** Asks for a state between two transactions. A participant's session gets all transactions after it. For any thread. */

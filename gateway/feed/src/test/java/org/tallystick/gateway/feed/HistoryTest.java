@@ -3,6 +3,7 @@ package org.tallystick.gateway.feed;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotSame;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -118,6 +119,18 @@ class HistoryTest {
         assertEquals(
                 range(1_234, 2_000),
                 past(history, 2_000, terms -> terms.fromSeq(1).fromReportSeq(1_234)));
+    }
+
+    @Test
+    void shouldFreeAClosedParticipantAndStillServeItsHistory() throws IOException {
+        append(open(0), 1, 100);
+        History history = append(open(1_000), 101, 200);
+        ParticipantHistory before = history.of(FIRM);
+
+        history.release(participantId -> true);
+
+        assertNotSame(before, history.of(FIRM));
+        assertEquals(range(1, 200), past(history, 200, terms -> terms.fromSeq(1)));
     }
 
     @Test

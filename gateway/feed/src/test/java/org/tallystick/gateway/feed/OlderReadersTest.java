@@ -28,7 +28,9 @@ import org.tallystick.codecs.schema.OperatorCommand;
 import org.tallystick.codecs.schema.WireSchema;
 import org.tallystick.codecs.types.ClearingKind;
 import org.tallystick.codecs.types.ClockMode;
+import org.tallystick.codecs.types.InstrumentKind;
 import org.tallystick.codecs.types.MarkKind;
+import org.tallystick.codecs.types.TradingPhase;
 import org.tallystick.flow.run.EngineSession;
 
 /** What a reader of schema version 2 finds on the public feed and in a participant's view. */
@@ -36,6 +38,7 @@ final class OlderReadersTest {
     private static final int HEADER = MessageHeaderDecoder.ENCODED_LENGTH;
 
     private final List<String> items = new ArrayList<>();
+    private final ReaderState state = new ReaderState();
 
     @Test
     void shouldPublishANewKindOfMarkWithASubstitute() {
@@ -57,8 +60,39 @@ final class OlderReadersTest {
         assertEquals("AssetDefined, InstrumentDefined, ClearingSet, GIVEN 100, IndexSet", String.join(", ", items));
     }
 
+    @Test
+    void shouldEndAViewOnlyWhenItWouldBeWrong() {
+        EngineSession session = publish(4);
+        state.onPacket(packet -> {});
+        items.clear();
+        OlderView view = new OlderView(state, 1);
+        state.feed().tap((seq, topic, templateId, buffer, offset, length) -> {
+            if (view.isWrongAfter(templateId, buffer, offset)) {
+                items.add(WireSchema.events().nameOf(templateId));
+            }
+        });
+        session.defineAccount(1, 1, "a");
+        session.command(OperatorCommand.of("DepositRequest")
+                .set("assetId", 2)
+                .set("accountId", 1)
+                .set("amount", 1_000));
+        session.command(
+                OperatorCommand.of("AmendRequest").set("instrumentId", 1).set("tickSize", 2));
+        session.command(
+                OperatorCommand.of("AmendRequest").set("instrumentId", 1).set("tickSize", 1));
+        session.command(
+                OperatorCommand.of("RenameRequest").set("instrumentId", 1).set("newSymbol", "NEW"));
+        session.tradingPhase(1, TradingPhase.CONTINUOUS);
+        assertEquals(List.of(), items);
+
+        session.order(1).account(1).buy(1).limit(101).send();
+        session.defineInstrument(3, "PERP", "", InstrumentKind.SPOT, 0, 1, 0, 1, 1, 100);
+
+        assertEquals(List.of("OrderAccepted", "InstrumentDefined"), items);
+    }
+
     private EngineSession publish(int rulesVersion) {
-        ReaderState state = new ReaderState();
+
         state.onPacket(this::onPacket);
         EngineSession session = new EngineSession(new FrameReader(state.feed().input())::onFrame);
         session.open(GenesisParameters.of(7, ClockMode.FLOW, "OPERATOR").rulesVersion(rulesVersion));
