@@ -115,7 +115,10 @@ public record MoneyText(Names names) {
         long anchor = instrument.guard().anchor;
         return " anchor=" + price(instrument, anchor)
                 + (instrument.isProtected()
-                        ? " band=" + price(instrument, instrument.contract().band(anchor))
+                        ? " band="
+                                + names.instrument(instrument.id())
+                                        .price(instrument.contract().band(anchor)
+                                                * instrument.contract().units().tickSize())
                         : " UNPROTECTED");
     }
 

@@ -41,6 +41,9 @@ final class PaperScreen implements DropCopyListener, MarketListener {
     private final Consumer<List<String>> out;
     private final Set<AccountPosition> changed = new LinkedHashSet<>();
 
+    /** The feed forgets a position when its instrument is delisted, but its profit still counts. */
+    private final Set<AccountPosition> traded = new LinkedHashSet<>();
+
     PaperScreen(MarketFeed feed, boolean json, Consumer<List<String>> out) {
         this.feed = feed;
         this.json = json;
@@ -110,6 +113,7 @@ final class PaperScreen implements DropCopyListener, MarketListener {
                     List.of(EngineTime.text(feed.timeNs()) + "  " + deed + quantity + " " + instrument.text() + " at "
                             + price + fee));
             changed.add(position);
+            traded.add(position);
         }
     }
 
@@ -179,7 +183,9 @@ final class PaperScreen implements DropCopyListener, MarketListener {
         ArrayNode positions = event.putArray("positions");
         TextTable table =
                 new TextTable("account", "symbol", "qty", "average", "last", "realized", "unrealized", "profit");
-        for (AccountPosition position : feed.positions().all()) {
+        Set<AccountPosition> all = new LinkedHashSet<>(feed.positions().all());
+        all.addAll(traded);
+        for (AccountPosition position : all) {
             if (statements.isPaper(position.accountId())) {
                 table.row(cells(describe(position, positions.addObject())));
             }

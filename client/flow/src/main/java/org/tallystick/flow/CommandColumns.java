@@ -12,7 +12,7 @@ import org.tallystick.codecs.schema.OperatorCommand;
 
 /** The operator commands of the data dictionary in flow files: their actions, their columns, and their values as text. */
 public final class CommandColumns {
-    /** The only participant and the only session that a flow can name are its own. */
+    /** The flow's own participant and session. Only a change can name another participant. */
     static final String OWN = "FLOW";
 
     /** The anonymous account, in rows where an empty field stands for all accounts. */
@@ -26,7 +26,33 @@ public final class CommandColumns {
     private static final Set<String> OF_MONEY =
             Set.of("rate", "reference", "source", "to_account", "maker_fee_ppm", "taker_fee_ppm", "max_jump");
 
+    private static final Set<String> CHANGES = Set.of(
+            "AMEND",
+            "RENAME",
+            "DELIST",
+            "ROLES",
+            "REPRESENT",
+            "UNREPRESENT",
+            "FREEZE",
+            "UNFREEZE",
+            "CLOSE_ACCOUNT",
+            "CLOSE_PARTICIPANT",
+            "CAPACITY");
+
+    private static final Set<String> OF_CHANGES =
+            Set.of("tick", "lot", "max_qty", "name", "new_symbol", "roles", "represented");
+
     private CommandColumns() {}
+
+    /** Whether an action changes an instrument, a customer or a capacity limit. */
+    public static boolean isChange(String action) {
+        return CHANGES.contains(action);
+    }
+
+    /** Whether only changes have a column. Other rows may use one of that name for their own ends. */
+    static boolean isOfChanges(String header) {
+        return OF_CHANGES.contains(header);
+    }
 
     /** Whether only commands of clearing have a column. A flow without assets may have one of that name for its own ends. */
     static boolean isOfMoney(String header) {
@@ -65,13 +91,8 @@ public final class CommandColumns {
     }
 
     /** Writes the fields of a command's row into a file that has these columns, the time and the action first. */
-    static void write(
-            long timeNs,
-            OperatorCommand command,
-            List<String> headers,
-            Instruments instruments,
-            NameTable accounts,
-            CsvFile csv) {
+    static void write(FlowRow row, List<String> headers, Instruments instruments, NameTable accounts, CsvFile csv) {
+        OperatorCommand command = row.command;
         CommandParameter[] byColumn = new CommandParameter[headers.size()];
         for (CommandParameter parameter : command.definition().parameters()) {
             int column = headers.indexOf(parameter.flow());
@@ -81,12 +102,14 @@ public final class CommandColumns {
                 throw new IllegalArgumentException("the file has no column " + parameter.flow());
             }
         }
-        csv.number(timeNs);
+        csv.number(row.timeNs);
         csv.text(command.definition().flow());
         for (int column = 2; column < byColumn.length; column++) {
             CommandParameter parameter = byColumn[column];
             if (parameter == null) {
                 csv.empty();
+            } else if (row.participant(parameter) != null) {
+                csv.userText(row.participant(parameter));
             } else if (USER_TEXTS.contains(parameter.kind())) {
                 csv.userText(text(command, parameter, instruments, accounts));
             } else {

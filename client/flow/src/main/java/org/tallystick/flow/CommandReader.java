@@ -1,6 +1,8 @@
 package org.tallystick.flow;
 
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import org.tallystick.codecs.DecimalText;
@@ -12,6 +14,9 @@ import org.tallystick.codecs.types.RejectReason;
 
 /** Reads the rows of operator commands. Such a row fills only the time, the action and the columns of its parameters. */
 final class CommandReader {
+    /** Those that the last row has named, except the flow's own. */
+    final List<String> participants = new ArrayList<>();
+
     private final CsvRows rows;
     private final FieldReader fields;
 
@@ -32,6 +37,7 @@ final class CommandReader {
         fields.takeOnly(
                 definition.flow(),
                 definition.parameters().stream().map(CommandParameter::flow).toList());
+        participants.clear();
         OperatorCommand command = new OperatorCommand(definition);
         for (CommandParameter parameter : definition.parameters()) {
             int column = FieldReader.HEADERS.indexOf(parameter.flow());
@@ -67,10 +73,8 @@ final class CommandReader {
                     fields.funded(account);
                 }
             }
-            case PARTICIPANT, SESSION -> {
-                fields.namesOwn(column);
-                command.set(parameter, 1);
-            }
+            case PARTICIPANT, SESSION ->
+                command.set(parameter, owner(command.definition().flow(), column));
             case PRICE, QUANTITY, AMOUNT, RATE -> {
                 int decimals = CommandColumns.decimals(command, parameter, fields.instruments);
                 if (decimals < 0) {
@@ -81,6 +85,22 @@ final class CommandReader {
             case TIME -> command.set(parameter, fields.stepTime(column));
             default -> readPlain(command, parameter, column);
         }
+    }
+
+    private int owner(String action, int column) throws FlowFormatException {
+        String name = rows.userText(column);
+        if (!CommandColumns.isChange(action) || rows.isMissing(column) || CommandColumns.OWN.equalsIgnoreCase(name)) {
+            fields.namesOwn(column);
+            return 1;
+        }
+        if (!name.matches("[!-~]{1," + NameTable.MAX_LENGTH + "}")) {
+            throw rows.unexpected(
+                    column,
+                    "a participant's name of 1 to " + NameTable.MAX_LENGTH
+                            + " printable ASCII characters without spaces");
+        }
+        participants.add(name);
+        return participants.size() + 1;
     }
 
     /** A missing price has its row refused, as that of an order has. */

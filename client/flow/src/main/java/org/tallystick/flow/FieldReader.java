@@ -22,6 +22,7 @@ final class FieldReader {
 
     final CsvRows rows;
     final Instruments instruments;
+    final RowSymbols symbols;
     final NameTable accounts = NameTable.ofAccounts();
     private final BitSet trading = new BitSet();
 
@@ -31,6 +32,7 @@ final class FieldReader {
     FieldReader(CsvRows rows, Instruments instruments) {
         this.rows = rows;
         this.instruments = instruments;
+        symbols = new RowSymbols(instruments);
     }
 
     /** Refuses the row if it fills in a column that its action does not take. */
@@ -39,7 +41,8 @@ final class FieldReader {
             if (taken.contains(HEADERS.get(column))) {
                 rows.checkSpelling(column);
             } else if (!rows.isMissing(column)
-                    && (instruments.hasAssets() || !CommandColumns.isOfMoney(HEADERS.get(column)))) {
+                    && (instruments.hasAssets() || !CommandColumns.isOfMoney(HEADERS.get(column)))
+                    && (CommandColumns.isChange(action) || !CommandColumns.isOfChanges(HEADERS.get(column)))) {
                 String columns = taken.isEmpty() ? "a time" : String.join(", ", taken);
                 throw rows.unexpected(column, "empty: " + action + " takes only " + columns);
             }
@@ -66,7 +69,8 @@ final class FieldReader {
 
     /** Whether an optional symbol is stated. That of an instrument is never a word for no value. */
     boolean hasSymbol(int column) {
-        return !rows.isMissing(column) || instruments.find(rows.userText(column)) >= 0;
+        return !rows.isMissing(column)
+                || symbols.find(rows.buffer(), rows.userTextStart(column), rows.end(column)) >= 0;
     }
 
     /** Whether an optional account is stated. Orders take {@code NA} as a name, and a guess could kill the wrong owner. */
@@ -102,7 +106,7 @@ final class FieldReader {
     }
 
     int instrument(int column) throws FlowFormatException {
-        int index = instruments.find(rows.buffer(), rows.userTextStart(column), rows.end(column));
+        int index = symbols.find(rows.buffer(), rows.userTextStart(column), rows.end(column));
         if (index < 0) {
             throw rows.unexpected(column, "a symbol of the instruments file");
         }

@@ -120,7 +120,9 @@ public final class FlowReader implements AutoCloseable {
         if (row.action == null) {
             row.action = FlowAction.COMMAND;
             row.command = commands.read(ACTION);
+            row.participants = List.copyOf(commands.participants);
             link(row, before);
+            fields.symbols.follow(row);
         } else if (row.action.compareTo(FlowAction.COMMAND) > 0) {
             readDetail(row, before);
         } else {

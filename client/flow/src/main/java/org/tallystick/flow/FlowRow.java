@@ -66,9 +66,12 @@ public final class FlowRow implements Cloneable {
 
     /**
      * With {@link FlowAction#COMMAND} the command and all its values, else null. Its instrument and its account are their
-     * indexes plus 1, and its participant and its session are 1.
+     * indexes plus 1, and the flow's own participant and session are 1.
      */
     public OperatorCommand command;
+
+    /** The other participants that the command names; it numbers them from 2. */
+    List<String> participants;
 
     /** Of a quote, a mass cancel by conditions, a step of a calendar or new margin terms, else null. */
     public RowDetail detail;
@@ -151,6 +154,7 @@ public final class FlowRow implements Cloneable {
         selfTrade = SelfTradePrevention.NULL_VAL;
         statedTerms = 0;
         command = null;
+        participants = List.of();
         detail = null;
         isContinued = false;
         clOrdText = "";
@@ -251,6 +255,12 @@ public final class FlowRow implements Cloneable {
         CommandParameter parameter = command.definition().first(kind);
         long id = parameter == null ? ABSENT : command.number(parameter);
         return id == ABSENT ? -1 : (int) id - 1;
+    }
+
+    /** The participant that a parameter of its command names; null for the flow's own, and for any other parameter. */
+    public String participant(CommandParameter parameter) {
+        long number = parameter.kind() == FieldKind.PARTICIPANT ? command.number(parameter) : 1;
+        return number > 1 && number - 1 <= participants.size() ? participants.get((int) number - 2) : null;
     }
 
     /** False if further rows of its message follow. */

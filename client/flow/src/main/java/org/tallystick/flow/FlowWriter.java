@@ -74,7 +74,7 @@ public final class FlowWriter implements AutoCloseable {
                 csv.empty();
             }
         } else {
-            CommandColumns.write(row.timeNs, row.command, headers, instruments, accounts, csv);
+            CommandColumns.write(row, headers, instruments, accounts, csv);
         }
         csv.endRow();
     }

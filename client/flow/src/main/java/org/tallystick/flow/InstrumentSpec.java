@@ -159,6 +159,24 @@ public record InstrumentSpec(
                 priceAgeMs);
     }
 
+    /** The same instrument with other sizes. */
+    public InstrumentSpec sized(long tick, long lot, long least, long most) {
+        return new InstrumentSpec(
+                symbol,
+                name,
+                kind,
+                priceDecimals,
+                tick,
+                qtyDecimals,
+                lot,
+                least,
+                most,
+                priceBandPct,
+                clearing,
+                isAsset,
+                maxPriceAgeMs);
+    }
+
     /** Whether its prices become stale with age. */
     public boolean hasPriceAge() {
         return maxPriceAgeMs != ClearingTerms.ABSENT;
@@ -182,20 +200,7 @@ public record InstrumentSpec(
      * that the instruments file allows are still allowed.
      */
     public InstrumentSpec inWholeLots() {
-        return new InstrumentSpec(
-                symbol,
-                name,
-                kind,
-                priceDecimals,
-                tickSize,
-                qtyDecimals,
-                lotSize,
-                (minQty - 1) / lotSize * lotSize + lotSize,
-                maxQty / lotSize * lotSize,
-                priceBandPct,
-                clearing,
-                isAsset,
-                maxPriceAgeMs);
+        return sized(tickSize, lotSize, (minQty - 1) / lotSize * lotSize + lotSize, maxQty / lotSize * lotSize);
     }
 
     /** The greatest quantity there is. */

@@ -4,6 +4,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.agrona.collections.Int2ObjectHashMap;
 import org.agrona.collections.Long2LongHashMap;
 import org.agrona.collections.Long2ObjectHashMap;
 import org.agrona.collections.LongHashSet;
@@ -33,6 +34,9 @@ final class InvalidNumbers {
 
     private final Instruments instruments;
 
+    /** Only the engine knows whether an amendment applies, so it alone judges the sizes afterwards. */
+    private final Int2ObjectHashMap<InstrumentSpec> amended = new Int2ObjectHashMap<>();
+
     /** By the last row of the message, which a rejection names. */
     private final Long2ObjectHashMap<RejectReason> mistakes = new Long2ObjectHashMap<>();
 
@@ -52,10 +56,13 @@ final class InvalidNumbers {
         profiles = row.number == 1 ? profilesThatBeginWith(row) : profiles;
         sampleNs = row.number == SAMPLE_ROW ? row.timeNs : sampleNs;
         lastNs = row.timeNs;
+        if ("AMEND".equals(row.actionWord())) {
+            amended.put(row.symbol(), instruments.get(row.symbol()).sized(1, 1, 1, Long.MAX_VALUE));
+        }
         // The generator never refers to an order that it has planted.
         markAsEdited(plantedRowById.get(row.clOrdId));
         RejectReason reason = ORDERS.contains(row.action) && row.instrument >= 0
-                ? reasonOf(row, instruments.get(row.instrument))
+                ? reasonOf(row, amended.getOrDefault(row.instrument, instruments.get(row.instrument)))
                 : null;
         if (reason != null && !profiles.isEmpty() && looksPlanted(row)) {
             planted.put(row.number, reason);

@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.IntToLongFunction;
 import java.util.function.LongSupplier;
+import java.util.function.ToIntFunction;
 import org.agrona.CloseHelper;
-import org.agrona.collections.IntArrayList;
 import org.tallystick.client.ExchangeCommands;
 import org.tallystick.client.ExchangeSession;
 import org.tallystick.client.GenesisParameters;
@@ -18,14 +18,17 @@ import org.tallystick.client.SessionListener;
 import org.tallystick.client.access.ExchangeEndpoint;
 import org.tallystick.codecs.MessageLimits;
 import org.tallystick.codecs.entry.ListEndDecoder;
+import org.tallystick.codecs.entry.ListedDirectoryDecoder;
 import org.tallystick.codecs.schema.OperatorCommand;
 import org.tallystick.codecs.types.ClockMode;
+import org.tallystick.codecs.types.ListKind;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.engine.session.Participant;
 import org.tallystick.flow.FlowAction;
 import org.tallystick.flow.FlowRow;
 import org.tallystick.flow.FlowRules;
 import org.tallystick.flow.InstrumentSpec;
+import org.tallystick.flow.run.DefiningSender;
 import org.tallystick.flow.run.FlowGenesis;
 import org.tallystick.flow.run.FlowProtection;
 import org.tallystick.flow.run.ImpliedRows;
@@ -45,12 +48,14 @@ public final class FlowPlayer implements AutoCloseable {
     private final PaperFlow flow;
     private final ClockMode clock;
     private final FlowPace pace = new FlowPace();
-    private final IntArrayList flowAccounts = new IntArrayList();
-    private final Map<String, Integer> paperAccounts = new HashMap<>();
+
+    /** By the id of their participant. */
+    private final Map<Integer, Integer> paperAccounts = new HashMap<>();
+
     private final FlowRow next = new FlowRow();
     private final MarketClient client;
     private ExchangeSession session;
-    private RowSender sender;
+    private Sender sender;
     private ImpliedRows implied;
     private boolean hasNext;
     private int lastAccount;
@@ -96,17 +101,7 @@ public final class FlowPlayer implements AutoCloseable {
         session = client.attach(SessionConfig.of(FlowGenesis.OPERATOR, "flow"), new SessionListener() {});
         session.transactTimeNs(startNs);
         rowTimeNs = startNs;
-        sender = new RowSender(session) {
-            @Override
-            protected int accountId(int index) {
-                return flowAccounts.getInt(index);
-            }
-
-            @Override
-            protected long exchangeTime(long timeNs) {
-                return clock == ClockMode.LOG && timeNs != FlowRow.ABSENT ? timeOfDay(timeNs) : timeNs;
-            }
-        };
+        sender = new Sender();
         if (flow.clearing != null) {
             book("money of the paper market", flow.clearing.opening(OPERATOR_ID));
         }
@@ -131,17 +126,14 @@ public final class FlowPlayer implements AutoCloseable {
 
     /** Defines a trader with one account, both of this name, unless it did so before. Returns the account's number. */
     public int account(String name) throws IOException {
-        if (!paperAccounts.containsKey(checkName(name))) {
-            lastParticipant = define(
-                    "participant " + name,
-                    lastParticipant,
-                    id -> session.defineParticipant(id, name, Participant.TRADER));
-            paperAccounts.put(name, defineAccount(lastParticipant, name));
+        int participantId = sender.participant(checkName(name));
+        if (!paperAccounts.containsKey(participantId)) {
+            paperAccounts.put(participantId, defineAccount(participantId, name));
             if (flow.clearing != null) {
                 book("cash of " + name, flow.clearing.paperAccount(lastAccount));
             }
         }
-        return paperAccounts.get(name);
+        return paperAccounts.get(participantId);
     }
 
     /** Returns the name of a paper account, or throws an {@link IllegalArgumentException} if none can have it. */
@@ -155,16 +147,30 @@ public final class FlowPlayer implements AutoCloseable {
     }
 
     private int defineAccount(int participantId, String name) throws IOException {
-        lastAccount = define("account " + name, lastAccount, id -> session.defineAccount(id, participantId, name));
+        lastAccount = define(
+                "account " + name,
+                lastAccount,
+                ListedDirectoryDecoder::nextAccountId,
+                id -> session.defineAccount(id, participantId, name));
         return lastAccount;
     }
 
     /** Defines something under the next free number; an operator may have taken some meanwhile. */
-    private int define(String what, int lastId, IntToLongFunction definition) throws IOException {
-        for (int tried = lastId + 1; ; tried++) {
-            int id = tried;
+    private int define(
+            String what, int lastId, ToIntFunction<ListedDirectoryDecoder> nextId, IntToLongFunction definition)
+            throws IOException {
+        int candidate = lastId + 1;
+        while (true) {
+            int id = candidate;
             RejectReason reason = ask(() -> definition.applyAsLong(id));
-            if (reason != RejectReason.DUPLICATE_ID) {
+            if (reason == RejectReason.DUPLICATE_ID || reason == RejectReason.ID_RETIRED) {
+                candidate = flow.rulesVersion < FlowRules.SOLVENT
+                        ? id + 1
+                        : nextId.applyAsInt(
+                                client.list(session.listing().begin(ListKind.DIRECTORY), ListedDirectoryDecoder::new)
+                                        .get(0));
+            }
+            if (candidate == id) {
                 require(what, reason);
                 return id;
             }
@@ -217,14 +223,8 @@ public final class FlowPlayer implements AutoCloseable {
 
     private void sendNext() throws IOException {
 
-        while (flowAccounts.size() <= (next.command == null ? next.account : flow.accounts.count() - 1)) {
-            flowAccounts.addInt(defineAccount(OPERATOR_ID, flow.accounts.name(flowAccounts.size())));
-            if (flow.clearing != null) {
-                book(
-                        "money of a recorded account",
-                        flow.clearing.recordedAccount(flowAccounts.size() - 1, lastAccount));
-            }
-        }
+        sender.defineAccounts(next.command == null ? next.account + 1 : flow.accounts.count());
+        sender.defineFor(next);
         for (FlowRow row : implied.before(next)) {
             require("calendar or the price bands", ask(() -> sender.sendTimed(row)));
         }
@@ -234,7 +234,15 @@ public final class FlowPlayer implements AutoCloseable {
         }
         if (RowSender.isSent(next)) {
             FlowRules.check(next, flow.rulesVersion);
-            if (next.action != FlowAction.PHASE) {
+            if (DefiningSender.isClosure(next)) {
+                if (ask(() -> sender.sendTimed(next)) == RejectReason.NONE) {
+                    sender.onClosed(next);
+                }
+            } else if (flow.clearing != null && "AMEND".equals(next.actionWord())) {
+                if (ask(() -> sender.sendTimed(next)) == RejectReason.NONE) {
+                    flow.clearing.onAmended(next);
+                }
+            } else if (next.action != FlowAction.PHASE) {
                 client.send(() -> sender.sendTimed(next));
             } else if (ask(() -> sender.sendTimed(next)) == RejectReason.BOOK_CROSSED) {
                 // The recorded auction price need not clear the paper orders, and the market would never open.
@@ -299,5 +307,35 @@ public final class FlowPlayer implements AutoCloseable {
     @Override
     public void close() {
         CloseHelper.quietCloseAll(client, flow);
+    }
+
+    private final class Sender extends DefiningSender<IOException> {
+        Sender() {
+            super(FlowPlayer.this.session);
+        }
+
+        @Override
+        protected int newAccount(int index) throws IOException {
+            int id = FlowPlayer.this.defineAccount(OPERATOR_ID, flow.accounts.name(index));
+            if (flow.clearing != null) {
+                book("money of a recorded account", flow.clearing.recordedAccount(index, id));
+            }
+            return id;
+        }
+
+        @Override
+        protected int newParticipant(String name) throws IOException {
+            lastParticipant = FlowPlayer.this.define(
+                    "participant " + name,
+                    lastParticipant,
+                    ListedDirectoryDecoder::nextParticipantId,
+                    id -> session.defineParticipant(id, name, Participant.TRADER));
+            return lastParticipant;
+        }
+
+        @Override
+        protected long exchangeTime(long timeNs) {
+            return clock == ClockMode.LOG && timeNs != FlowRow.ABSENT ? timeOfDay(timeNs) : timeNs;
+        }
     }
 }

@@ -13,6 +13,7 @@ import org.tallystick.codecs.DecimalText;
 import org.tallystick.codecs.clearing.ClearingTerms;
 import org.tallystick.codecs.clearing.ClearingTerms.Tier;
 import org.tallystick.codecs.clearing.Contract;
+import org.tallystick.codecs.schema.FieldKind;
 import org.tallystick.codecs.schema.OperatorCommand;
 import org.tallystick.codecs.types.ClearingKind;
 import org.tallystick.codecs.types.InstrumentKind;
@@ -52,6 +53,7 @@ final class PaperClearing {
     private final InstrumentSpec added;
 
     private final Map<Integer, Recorded> recorded = new HashMap<>();
+    private final Map<Integer, Long> amendedTicks = new HashMap<>();
 
     /** What the rows have said of an instrument so far. Prices are in ticks, and 0 before the first. */
     private static final class Recorded {
@@ -198,6 +200,24 @@ final class PaperClearing {
                 .set("amount", amount);
     }
 
+    private long tickOf(int index) {
+        return amendedTicks.getOrDefault(index, instruments.get(index).tickSize());
+    }
+
+    /** The exchange has applied an amendment. */
+    void onAmended(FlowRow row) {
+        long tick = row.command.number(row.command.definition().first(FieldKind.PRICE));
+        if (tick == OperatorCommand.ABSENT) {
+            return;
+        }
+        Recorded seen = recorded.get(row.symbol());
+        if (seen != null && seen.highest > 0) {
+            seen.lowest = Math.max(1, seen.lowest * tickOf(row.symbol()) / tick);
+            seen.highest = Math.max(1, seen.highest * tickOf(row.symbol()) / tick);
+        }
+        amendedTicks.put(row.symbol(), tick);
+    }
+
     /** Notes a row, and answers the first mark of its instrument if it has the first price; else null. */
     OperatorCommand firstMark(FlowRow row) {
         if (row.command != null || !isCleared(row.symbol())) {
@@ -211,7 +231,7 @@ final class PaperClearing {
                 default -> null;
             };
         }
-        long tick = instruments.get(row.instrument).tickSize();
+        long tick = tickOf(row.instrument);
         long price = row.detail instanceof RowDetail.Quote quote
                 ? Math.max(quote.bidPrice(), quote.askPrice())
                 : row.price > 0 ? row.price : row.stopPrice;
@@ -235,7 +255,7 @@ final class PaperClearing {
         if (seen == null || seen.highest == 0) {
             return;
         }
-        long tick = instruments.get(row.instrument).tickSize();
+        long tick = tickOf(row.instrument);
         boolean isBuy = row.side == Side.BUY;
         boolean isForOneAuction = row.tif == TimeInForce.AT_THE_OPENING || row.tif == TimeInForce.AT_THE_CLOSE;
         boolean rests = row.tif != TimeInForce.IOC && row.tif != TimeInForce.FOK;

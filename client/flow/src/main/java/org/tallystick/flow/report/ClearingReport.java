@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -15,7 +16,9 @@ import org.tallystick.codecs.events.ClosedOutDecoder;
 import org.tallystick.codecs.events.FrameHeaderDecoder;
 import org.tallystick.codecs.events.HaircutAppliedDecoder;
 import org.tallystick.codecs.events.IndexSetDecoder;
+import org.tallystick.codecs.events.InstrumentAmendedDecoder;
 import org.tallystick.codecs.events.InstrumentDefinedDecoder;
+import org.tallystick.codecs.events.InstrumentDelistedDecoder;
 import org.tallystick.codecs.events.LiquidationEndedDecoder;
 import org.tallystick.codecs.events.MarkSetDecoder;
 import org.tallystick.codecs.events.MessageHeaderDecoder;
@@ -34,6 +37,7 @@ public final class ClearingReport implements EventHandler {
     public static final String FILE = "report.html";
 
     private final Names names = new Names();
+    private final Map<String, Integer> delisted = new HashMap<>();
     private final Int2ObjectHashMap<AssetBooks> assets = new Int2ObjectHashMap<>();
     private final Int2ObjectHashMap<DerivativeHistory> derivatives = new Int2ObjectHashMap<>();
     private final List<DerivativeHistory> running = new ArrayList<>();
@@ -95,14 +99,52 @@ public final class ClearingReport implements EventHandler {
                         .spent
                         .sum
                         .add(ended.spent());
-            case InstrumentDefinedDecoder.TEMPLATE_ID -> {
-                lotSize = new InstrumentDefinedDecoder()
-                        .wrapAndApplyHeader(buffer, offset, header)
-                        .lotSize();
-                names.follow(templateId, buffer, offset);
-            }
-            default -> names.follow(templateId, buffer, offset);
+            default -> learn(templateId, buffer, offset);
         }
+    }
+
+    /** The page covers the past, so what was delisted or closed keeps its name. */
+    private void learn(int templateId, DirectBuffer buffer, int offset) {
+        switch (templateId) {
+            case InstrumentDefinedDecoder.TEMPLATE_ID -> {
+                InstrumentDefinedDecoder event =
+                        new InstrumentDefinedDecoder().wrapAndApplyHeader(buffer, offset, header);
+                lotSize = event.lotSize();
+                take(event.symbol());
+                names.learn(templateId, buffer, offset);
+            }
+            case InstrumentAmendedDecoder.TEMPLATE_ID -> {
+                InstrumentAmendedDecoder event =
+                        new InstrumentAmendedDecoder().wrapAndApplyHeader(buffer, offset, header);
+                take(event.symbol());
+                names.rename(event.instrumentId(), event.symbol());
+                if (derivatives.containsKey(event.instrumentId())) {
+                    derivatives.get(event.instrumentId()).lotSize = event.lotSize();
+                }
+            }
+            case InstrumentDelistedDecoder.TEMPLATE_ID -> {
+                InstrumentDelistedDecoder event =
+                        new InstrumentDelistedDecoder().wrapAndApplyHeader(buffer, offset, header);
+                delisted.put(event.symbol(), event.instrumentId());
+            }
+            default -> {
+                if (!Names.isChange(templateId)) {
+                    names.follow(templateId, buffer, offset);
+                }
+            }
+        }
+    }
+
+    private void take(String symbol) {
+        Integer predecessor = delisted.remove(symbol);
+        if (predecessor != null) {
+            names.rename(predecessor, symbol + " #" + predecessor);
+        }
+    }
+
+    /** The latest symbol of an instrument. Where another has taken it since, its id follows: {@code ABC #7}. */
+    public String symbol(int instrumentId) {
+        return names.symbol(instrumentId);
     }
 
     private void onTerms(ClearingSetDecoder terms) {

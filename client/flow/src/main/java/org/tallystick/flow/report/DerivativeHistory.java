@@ -42,6 +42,7 @@ final class DerivativeHistory {
     final ExactNumber unpaid = new ExactNumber();
     final ExactNumber housePosition = new ExactNumber();
 
+    long lotSize;
     long runs;
     long closeOuts;
     long houseTrades;
@@ -56,7 +57,7 @@ final class DerivativeHistory {
     private final ExactNumber number = new ExactNumber();
     private final List<Total> totals =
             List.of(forfeited, fromPool, fromCommonPool, haircuts, spent, liquidatedLots, tradedLots, deleveragedLots);
-    private final long lotSize;
+
     private long closeOutsBefore;
 
     /** A sum, and how it grew. */

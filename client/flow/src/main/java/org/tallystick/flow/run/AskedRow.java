@@ -1,7 +1,9 @@
 package org.tallystick.flow.run;
 
 import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.StringJoiner;
 import org.tallystick.codecs.DecimalText;
@@ -10,6 +12,7 @@ import org.tallystick.codecs.events.CommandRejectedDecoder;
 import org.tallystick.codecs.schema.CommandParameter;
 import org.tallystick.codecs.schema.FieldKind;
 import org.tallystick.codecs.schema.OperatorCommand;
+import org.tallystick.codecs.schema.Reasons;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.flow.CommandColumns;
 import org.tallystick.flow.FlowAction;
@@ -30,6 +33,7 @@ import org.tallystick.flow.TermsColumns;
  * @param decimals of that number
  * @param refusal null unless the row was refused before it was sent
  * @param terms of a {@code TERMS} row, else null
+ * @param change the fields of a row that changes an instrument, a customer or a capacity limit, else null
  */
 record AskedRow(
         long row,
@@ -39,7 +43,8 @@ record AskedRow(
         long number,
         int decimals,
         RowRefusal refusal,
-        MarginTerms terms) {
+        MarginTerms terms,
+        String change) {
     private static final String DEFINITION = "definition of ";
     private static final Set<FlowAction> TOLD_BY_EVENTS = EnumSet.of(
             FlowAction.NEW,
@@ -57,11 +62,11 @@ record AskedRow(
             long number,
             int decimals,
             RowRefusal refusal) {
-        this(row, action, symbol, column, number, decimals, refusal, null);
+        this(row, action, symbol, column, number, decimals, refusal, null, null);
     }
 
     /** Of a row that is sent; null if its events say enough. */
-    static AskedRow of(FlowRow row, Instruments instruments) {
+    static AskedRow of(FlowRow row, Instruments instruments, List<String> accounts) {
         if (TOLD_BY_EVENTS.contains(row.action)) {
             return null;
         }
@@ -75,7 +80,12 @@ record AskedRow(
                     0,
                     instruments.amountDecimals(row.instrument),
                     null,
-                    stated.terms());
+                    stated.terms(),
+                    null);
+        }
+        if (CommandColumns.isChange(row.actionWord())) {
+            return new AskedRow(
+                    row.number, row.actionWord(), symbol, null, 0, 0, null, null, fieldsOf(row, instruments, accounts));
         }
         List<CommandParameter> parameters =
                 row.command == null ? List.of() : row.command.definition().parameters();
@@ -93,6 +103,42 @@ record AskedRow(
             }
         }
         return new AskedRow(row.number, row.actionWord(), symbol, null, 0, 0, null);
+    }
+
+    private static String fieldsOf(FlowRow row, Instruments instruments, List<String> accounts) {
+        StringBuilder text = new StringBuilder();
+        for (CommandParameter each : row.command.definition().parameters()) {
+            if (each.kind() != FieldKind.INSTRUMENT && row.command.text(each) != null) {
+                String name = each.kind() == FieldKind.ACCOUNT
+                        ? accounts.get(row.indexOf(FieldKind.ACCOUNT))
+                        : row.participant(each);
+                text.append(' ')
+                        .append(each.flow())
+                        .append('=')
+                        .append(name == null ? CommandColumns.text(row.command, each, instruments, null) : name);
+            }
+        }
+        return text.toString();
+    }
+
+    boolean isChange() {
+        return change != null;
+    }
+
+    /** The ids of accounts mean nothing to the author of a flow, so only a capacity limit shows its bound. */
+    private String textOfChange(CommandRejectedDecoder event) {
+        if (event.reason() == RejectReason.PRICE_OFF_TICK || event.reason() == RejectReason.PRICE_NOT_POSITIVE) {
+            return subject() + change + ": The final price must be a positive multiple of the tick.";
+        }
+        Map<String, String> facts = new HashMap<>(Map.of("field", event.badField()));
+        if ("CAPACITY".equals(action) && event.badFieldBound() != FlowRow.ABSENT) {
+            facts.put("event.badFieldBound", Long.toString(event.badFieldBound()));
+        }
+        return subject() + change + ": "
+                + Reasons.of(
+                                CommandColumns.find(action).message().name(),
+                                event.reason().name())
+                        .text(facts::get);
     }
 
     /** Of a definition, whose refusal may not even tell its number; {@code kind} is instrument or account. */
@@ -134,6 +180,9 @@ record AskedRow(
 
     /** Says why the exchange has refused the row. */
     String text(CommandRejectedDecoder event) {
+        if (isChange()) {
+            return textOfChange(event);
+        }
         RowRefusal ofKind = symbol == null ? null : RowRefusal.ofKind(action, symbol);
         if (ofKind != null && event.reason() == RejectReason.UNSUPPORTED) {
             return subject() + ": " + ofKind.detail();

@@ -20,15 +20,21 @@ import org.tallystick.codecs.events.AssetDefinedDecoder;
 import org.tallystick.codecs.events.ClearingSetDecoder;
 import org.tallystick.codecs.events.FrameHeaderDecoder;
 import org.tallystick.codecs.events.GenesisAppliedDecoder;
+import org.tallystick.codecs.events.InstrumentAmendedDecoder;
 import org.tallystick.codecs.events.InstrumentDefinedDecoder;
+import org.tallystick.codecs.events.InstrumentDelistedDecoder;
 import org.tallystick.codecs.events.MarginTermsSetDecoder;
+import org.tallystick.codecs.events.MarkSetDecoder;
 import org.tallystick.codecs.events.MessageHeaderDecoder;
+import org.tallystick.codecs.events.ParticipantClosedDecoder;
 import org.tallystick.codecs.events.ParticipantDefinedDecoder;
 import org.tallystick.codecs.events.RulesUpgradedDecoder;
 import org.tallystick.codecs.events.TradeDecoder;
 import org.tallystick.codecs.types.ClockMode;
+import org.tallystick.codecs.types.MarkKind;
 import org.tallystick.flow.ClearingColumns;
 import org.tallystick.flow.FlowRow;
+import org.tallystick.flow.FlowRules;
 import org.tallystick.flow.InstrumentSpec;
 import org.tallystick.flow.Instruments;
 
@@ -50,6 +56,8 @@ final class EarlierFlows implements EventHandler {
     final MarketReplica market = new MarketReplica(false);
     private final Map<Integer, InstrumentSpec> specById = new HashMap<>();
     private final Map<String, Integer> idBySymbol = new HashMap<>();
+    private final Map<String, Integer> participants = new HashMap<>();
+    private final BitSet expired = new BitSet();
     private ClockMode clockMode;
     private String operator;
     private int lastParticipant;
@@ -86,6 +94,7 @@ final class EarlierFlows implements EventHandler {
             }
             case ParticipantDefinedDecoder.TEMPLATE_ID -> {
                 participant.wrapAndApplyHeader(buffer, offset, header);
+                participants.put(participant.name(), participant.participantId());
                 lastParticipant = Math.max(lastParticipant, participant.participantId());
             }
             case AccountDefinedDecoder.TEMPLATE_ID -> {
@@ -105,10 +114,42 @@ final class EarlierFlows implements EventHandler {
                 onClearing(new ClearingSetDecoder().wrapAndApplyHeader(buffer, offset, header));
             case MarginTermsSetDecoder.TEMPLATE_ID ->
                 onMarginTerms(new MarginTermsSetDecoder().wrapAndApplyHeader(buffer, offset, header));
+            default -> onChange(templateId, buffer, offset);
+        }
+    }
+
+    private void onChange(int templateId, DirectBuffer buffer, int offset) {
+        switch (templateId) {
+            case InstrumentAmendedDecoder.TEMPLATE_ID ->
+                onAmended(new InstrumentAmendedDecoder().wrapAndApplyHeader(buffer, offset, header));
+            case InstrumentDelistedDecoder.TEMPLATE_ID ->
+                idBySymbol.remove(new InstrumentDelistedDecoder()
+                        .wrapAndApplyHeader(buffer, offset, header)
+                        .symbol());
+            case ParticipantClosedDecoder.TEMPLATE_ID ->
+                participants.remove(new ParticipantClosedDecoder()
+                        .wrapAndApplyHeader(buffer, offset, header)
+                        .name());
+            case MarkSetDecoder.TEMPLATE_ID -> {
+                MarkSetDecoder mark = new MarkSetDecoder().wrapAndApplyHeader(buffer, offset, header);
+                expired.set(mark.instrumentId(), mark.markKind() == MarkKind.FINAL);
+            }
             default -> {
                 // Told by the replica, or of no interest.
             }
         }
+    }
+
+    private void onAmended(InstrumentAmendedDecoder event) {
+        idBySymbol.remove(event.previousSymbol());
+        idBySymbol.put(event.symbol(), event.instrumentId());
+        InstrumentSpec old = specById.get(event.instrumentId());
+        ClearingTerms terms =
+                old.clearing() == null ? null : old.clearing().withFees(event.makerFeePpm(), event.takerFeePpm());
+        specById.put(
+                event.instrumentId(),
+                old.sized(event.tickSize(), event.lotSize(), event.minQty(), event.maxQty())
+                        .cleared(terms, old.maxPriceAgeMs()));
     }
 
     private void onMarginTerms(MarginTermsSetDecoder event) {
@@ -143,6 +184,9 @@ final class EarlierFlows implements EventHandler {
 
     /** Gives a flow its numbers in the exchange: those of instruments that it finds, and the next free ones. */
     FlowNumbers numbersFor(Instruments instruments, long startNs) throws IOException {
+        if (rulesVersion >= FlowRules.SOLVENT) {
+            idBySymbol.values().removeIf(expired::get);
+        }
         int[] ids = new int[instruments.count()];
         BitSet taken = new BitSet();
         specById.keySet().forEach(taken::set);
@@ -165,9 +209,11 @@ final class EarlierFlows implements EventHandler {
         if (taken.isEmpty() && lastParticipant == FlowNumbers.FIRST.participantId()) {
             // Nothing but the genesis: this flow's own, of which the answer was lost, or that of one that went no
             // further.
-            return new FlowNumbers(lastParticipant, lastAccount, null, taken, daysAfter(startNs), 0);
+            return new FlowNumbers(lastParticipant, lastAccount, null, taken, daysAfter(startNs), 0, Map.of());
         }
-        return new FlowNumbers(lastParticipant + 1, lastAccount, ids, taken, daysAfter(startNs), lastTrade);
+        participants.put(FlowNumbers.nameOf(lastParticipant + 1), lastParticipant + 1);
+        return new FlowNumbers(
+                lastParticipant + 1, lastAccount, ids, taken, daysAfter(startNs), lastTrade, participants);
     }
 
     private static InstrumentSpec spec(InstrumentDefinedDecoder event) {

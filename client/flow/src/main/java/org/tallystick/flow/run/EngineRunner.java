@@ -47,11 +47,17 @@ public final class EngineRunner {
 
         RowLedger ledger = new RowLedger();
         try (RowBatches batches = new RowBatches(reader, skipsUnreadable);
-                RunFiles files = new RunFiles(run, instruments, ledger, SESSION, 0, listener);
+                RunFiles files = new RunFiles(run, instruments, FlowNumbers.FIRST, ledger, SESSION, 0, listener);
                 FrameRelay relay = new FrameRelay(files)) {
             EngineSession session = new EngineSession(relay);
             RowFeed feed = new RowFeed(
-                    session, FlowNumbers.FIRST, ledger, implied, run.rulesOfNewExchange(), LongSupplier::getAsLong);
+                    session,
+                    FlowNumbers.FIRST,
+                    ledger,
+                    implied,
+                    run.rulesOfNewExchange(),
+                    LongSupplier::getAsLong,
+                    session::closes);
             RowBatches.Batch batch = batches.next();
             session.open(FlowGenesis.parameters(batch.startNs()).rulesVersion(run.rulesOfNewExchange()));
             session.transactTimeNs(batch.startNs());
@@ -70,7 +76,7 @@ public final class EngineRunner {
             listener.onAccountsWithoutOrders(reader.accountsWithoutOrders());
             MoneyFiles money = new MoneyFiles(instruments, feed, session::list);
             relay.drain();
-            money.write(run.out());
+            money.write(run.out(), files::symbol);
             files.endRefusals();
             long marketHash = session.engine().marketHash();
             long stateHash = session.engine().stateHash();

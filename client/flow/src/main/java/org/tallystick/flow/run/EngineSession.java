@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
@@ -110,6 +111,13 @@ public class EngineSession extends ExchangeCommands implements EgressSink {
             }
         }
         return entries;
+    }
+
+    /** Sends a closure, and returns whether it was applied. */
+    final boolean closes(LongSupplier closure) {
+        long before = engine.venue().ownerRevision();
+        closure.getAsLong();
+        return engine.venue().ownerRevision() != before;
     }
 
     private void submit(int length) {

@@ -120,7 +120,7 @@ final class FlowEntry implements AutoCloseable {
     }
 
     private void defineParticipant(ExchangeSession operator) throws IOException {
-        participant = FlowGenesis.OPERATOR + "-" + numbers.participantId();
+        participant = FlowNumbers.nameOf(numbers.participantId());
         RequestOutcome definition = client.request(() -> operator.defineParticipant(
                 numbers.participantId(), participant, Participant.OPERATOR | Participant.TRADER));
         if (definition.status() != RequestOutcome.Status.APPLIED) {

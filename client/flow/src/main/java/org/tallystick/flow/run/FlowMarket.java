@@ -6,6 +6,7 @@ import org.tallystick.client.FrameReader;
 import org.tallystick.client.market.MarketReplica;
 import org.tallystick.codecs.MessageLimits;
 import org.tallystick.codecs.events.FrameHeaderDecoder;
+import org.tallystick.engine.session.Participant;
 import org.tallystick.flow.FlowRow;
 import org.tallystick.flow.Instruments;
 import org.tallystick.flow.NameTable;
@@ -15,9 +16,8 @@ public final class FlowMarket {
     private final MarketReplica replica = new MarketReplica(true);
     private final Instruments instruments;
     private final NameTable accounts;
-    private final RowSender sender;
+    private final Sender sender;
     final EngineSession session;
-    private int definedAccounts;
 
     /** Defines the instruments, with ids from 1; accounts follow as the table grows. The listener gets each event. */
     public FlowMarket(Instruments instruments, NameTable accounts, EventHandler listener) {
@@ -41,7 +41,7 @@ public final class FlowMarket {
             }
         });
         session = new EngineSession(frames::onFrame);
-        sender = new RowSender(session);
+        sender = new Sender(session);
         session.open(FlowGenesis.parameters(0).rulesVersion(rulesVersion));
         session.transactTimeNs(0);
         for (int i = 0; i < instruments.count(); i++) {
@@ -58,13 +58,39 @@ public final class FlowMarket {
 
     /** Runs the message that ends with this row, if there is one. */
     public void run(FlowRow row) {
-        for (; definedAccounts < accounts.count(); definedAccounts++) {
-            sender.defineAccount(definedAccounts + 1, accounts.name(definedAccounts));
-        }
-        if (RowSender.isSent(row)) {
+        sender.defineAccounts(accounts.count());
+        sender.defineFor(row);
+        if (DefiningSender.isClosure(row)) {
+            if (session.closes(() -> sender.trySend(row))) {
+                sender.onClosed(row);
+            }
+        } else if (RowSender.isSent(row)) {
             sender.trySend(row);
         } else if (instruments.hasAssets() && row.endsMessage()) {
             sender.trySend(RowSender.waitInstead(row, instruments));
+        }
+    }
+
+    private final class Sender extends DefiningSender<RuntimeException> {
+        private int lastAccount;
+        private int lastParticipant = FlowNumbers.FIRST.participantId();
+
+        Sender(EngineSession session) {
+            super(session);
+        }
+
+        @Override
+        protected int newAccount(int index) {
+            lastAccount++;
+            defineAccount(lastAccount, accounts.name(index));
+            return lastAccount;
+        }
+
+        @Override
+        protected int newParticipant(String name) {
+            lastParticipant++;
+            session.defineParticipant(lastParticipant, name, Participant.TRADER);
+            return lastParticipant;
         }
     }
 }

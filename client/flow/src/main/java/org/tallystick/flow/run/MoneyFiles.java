@@ -8,6 +8,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.IntFunction;
 import java.util.function.Supplier;
 import org.agrona.sbe.MessageDecoderFlyweight;
 import org.tallystick.client.order.Listing;
@@ -35,6 +36,8 @@ final class MoneyFiles {
     private final Map<Integer, Integer> indexById = new HashMap<>();
     private final List<Row> balances = new ArrayList<>();
     private final List<Row> positions = new ArrayList<>();
+    private List<ListedBalanceDecoder> listedBalances = List.of();
+    private List<ListedPositionDecoder> listedPositions = List.of();
 
     /** Walks through a list of the exchange. */
     interface Lists {
@@ -54,18 +57,15 @@ final class MoneyFiles {
             indexById.put(feed.numbers.instrumentId(i), i);
         }
         Listing listing = feed.beginLists();
-        lists.all(listing.begin(ListKind.BALANCES), ListedBalanceDecoder::new).forEach(this::add);
-        lists.all(listing.begin(ListKind.POSITIONS), ListedPositionDecoder::new).forEach(this::add);
+        listedBalances = lists.all(listing.begin(ListKind.BALANCES), ListedBalanceDecoder::new);
+        listedPositions = lists.all(listing.begin(ListKind.POSITIONS), ListedPositionDecoder::new);
         feed.endLists();
     }
 
-    private void add(ListedBalanceDecoder entry) {
+    private void add(ListedBalanceDecoder entry, IntFunction<String> symbols) {
         String account = switch (entry.ledgerAccount()) {
             case CASH -> feed.accountName(entry.accountId());
-            case POOL ->
-                indexById.containsKey(entry.instrumentId())
-                        ? spec(entry.instrumentId()).symbol()
-                        : null;
+            case POOL -> indexById.containsKey(entry.instrumentId()) ? symbols.apply(entry.instrumentId()) : null;
             default -> "";
         };
         if (account == null || !indexById.containsKey(entry.assetId())) {
@@ -90,7 +90,7 @@ final class MoneyFiles {
                                 .toPlainString())));
     }
 
-    private void add(ListedPositionDecoder entry) {
+    private void add(ListedPositionDecoder entry, IntFunction<String> symbols) {
         boolean isHouse = entry.accountId() == Contract.HOUSE;
         String account = isHouse ? "" : feed.accountName(entry.accountId());
         if (account == null || !indexById.containsKey(entry.instrumentId())) {
@@ -104,7 +104,7 @@ final class MoneyFiles {
             positions.add(new Row(
                     isHouse ? "HOUSE" : "ACCOUNT",
                     account,
-                    spec.symbol(),
+                    symbols.apply(entry.instrumentId()),
                     List.of(
                             quantity.toPlainString(),
                             DecimalText.toString(entry.markPrice(), spec.priceDecimals()),
@@ -133,7 +133,10 @@ final class MoneyFiles {
                 decimals);
     }
 
-    void write(Path folder) throws IOException {
+    /** The symbols are those after the last row, by id. */
+    void write(Path folder, IntFunction<String> symbols) throws IOException {
+        listedBalances.forEach(entry -> add(entry, symbols));
+        listedPositions.forEach(entry -> add(entry, symbols));
         if (instruments.hasAssets()) {
             write(folder.resolve(BALANCES), "kind,account,asset,balance,hold,margin,available", balances);
             write(

@@ -48,7 +48,7 @@ final class RefusalsFile implements AutoCloseable {
 
     /** Learns the symbols, the decimals and the names. */
     void learn(int templateId, DirectBuffer buffer, int offset) {
-        if (Names.isDefinition(templateId)) {
+        if (Names.isDefinition(templateId) || Names.isChange(templateId)) {
             text.event(templateId, buffer, offset);
         }
     }
@@ -76,6 +76,14 @@ final class RefusalsFile implements AutoCloseable {
         report(
                 new FlowRun.Refusal(row, column(field), reason, printable, rule.contains("{") ? "" : rule),
                 RejectCauses.dependsOnState(reason, "OrderChangeRejected".equals(event)));
+    }
+
+    /** Adds a rejected change of an instrument or a customer, whose detail has the rule. */
+    void addChange(long row, RejectReason reason, String detail) {
+        // Whether a lot fits depends on the open positions.
+        report(
+                new FlowRun.Refusal(row, null, reason, write(row, reason, detail), ""),
+                reason == RejectReason.QUANTITY_OFF_LOT || RejectCauses.dependsOnState(reason, false));
     }
 
     private void report(FlowRun.Refusal rejection, boolean dependsOnState) {

@@ -15,6 +15,9 @@ final class RejectCauses {
     static boolean dependsOnState(RejectReason reason, boolean isChange) {
         return switch (reason) {
             case UNKNOWN_SESSION,
+                    NOT_AUTHORIZED,
+                    UNKNOWN_ACCOUNT,
+                    UNKNOWN_INSTRUMENT,
                     UNKNOWN_PARTICIPANT,
                     UNKNOWN_ORDER,
                     NOT_OWNER,
@@ -49,7 +52,14 @@ final class RejectCauses {
                     STALE_PRICE,
                     REFERENCE_TOO_OLD,
                     PRICE_JUMP,
-                    NO_HELD_PRICE -> true;
+                    NO_HELD_PRICE,
+                    FROZEN,
+                    OPEN_ORDERS,
+                    OPEN_POSITIONS,
+                    HAS_FUNDS,
+                    ID_RETIRED,
+                    BELOW_USAGE,
+                    INSUFFICIENT_MEMORY -> true;
             case PRICE_NOT_ALLOWED, FIELD_NOT_ALLOWED, QUANTITY_BELOW_MINIMUM, QUANTITY_ABOVE_MAXIMUM -> isChange;
             case NONE,
                     TOO_SHORT,
@@ -70,15 +80,12 @@ final class RejectCauses {
                     NOT_ATTACHED,
                     SUPERSEDED,
                     BAD_TOKEN,
-                    NOT_AUTHORIZED,
                     HISTORY_LOST,
                     STALE_ATTACH_ID,
                     BAD_SEQUENCE,
                     STALE_BLOCK,
                     UNKNOWN_BLOCK,
                     CONFLICTING_HASH,
-                    UNKNOWN_ACCOUNT,
-                    UNKNOWN_INSTRUMENT,
                     RESERVED_NAME,
                     PRICE_MISSING,
                     PRICE_NOT_POSITIVE,
@@ -117,6 +124,7 @@ final class RejectCauses {
                     TOO_MANY_TOKENS,
                     OTHER_CLUSTER,
                     TRANSFER_OUT_OF_ORDER,
+                    OPERATOR_NEEDED,
                     NULL_VAL -> false;
         };
     }

@@ -28,7 +28,10 @@ final class RowCommands {
                         switch (parameter.kind()) {
                             case INSTRUMENT -> numbers.instrumentId((int) value - 1);
                             case ACCOUNT -> to.accountId((int) value - 1);
-                            case PARTICIPANT -> numbers.participantId();
+                            case PARTICIPANT ->
+                                row.participant(parameter) == null
+                                        ? numbers.participantId()
+                                        : to.participantId(row.participant(parameter));
                             case SESSION -> to.sessionId();
                             case TIME -> to.exchangeTime(value);
                             default ->

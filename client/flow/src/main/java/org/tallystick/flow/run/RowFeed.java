@@ -9,6 +9,7 @@ import java.util.function.LongSupplier;
 import org.tallystick.client.ExchangeCommands;
 import org.tallystick.client.order.Listing;
 import org.tallystick.codecs.types.RejectReason;
+import org.tallystick.engine.session.Participant;
 import org.tallystick.flow.FlowAction;
 import org.tallystick.flow.FlowRow;
 import org.tallystick.flow.FlowRules;
@@ -16,20 +17,32 @@ import org.tallystick.flow.InstrumentSpec;
 import org.tallystick.flow.Instruments;
 
 /** Sends what a flow says through one session, counts its rows, and notes which row each message is made from. */
-final class RowFeed extends RowSender {
+final class RowFeed extends DefiningSender<IOException> {
     /** Sends a message again and again until the exchange takes it. */
     @FunctionalInterface
     interface Outlet {
         long send(LongSupplier message) throws IOException;
     }
 
+    /** Sends a closure, and waits to learn whether it was applied. */
+    @FunctionalInterface
+    interface Closer {
+        boolean closes(LongSupplier closure) throws IOException;
+    }
+
     private final RowLedger ledger;
     private final ImpliedRows implied;
     private final int rulesVersion;
     private final Outlet outlet;
+    private final Closer closer;
     private final long[] rowsByAction = new long[FlowAction.values().length];
     private final Map<RejectReason, Long> refused = new EnumMap<>(RejectReason.class);
     private final List<String> accounts = new ArrayList<>();
+
+    /** In the order of their ids. A name that was reused appears again. */
+    private final List<String> definedAccounts = new ArrayList<>();
+
+    private int definedParticipants;
     private Instruments instruments;
     private long rows;
 
@@ -39,7 +52,8 @@ final class RowFeed extends RowSender {
             RowLedger ledger,
             ImpliedRows implied,
             int rulesVersion,
-            Outlet outlet) {
+            Outlet outlet,
+            Closer closer) {
         super(session, numbers);
         this.ledger = ledger;
         this.implied = implied;
@@ -48,6 +62,7 @@ final class RowFeed extends RowSender {
             implied.keepReserve();
         }
         this.outlet = outlet;
+        this.closer = closer;
     }
 
     void define(Instruments instruments) throws IOException {
@@ -66,11 +81,24 @@ final class RowFeed extends RowSender {
     }
 
     void defineAccounts(List<String> names) throws IOException {
-        for (String name : names) {
-            accounts.add(name);
-            int id = accounts.size();
-            sendDefinition("account", name, () -> defineAccount(id, name));
-        }
+        accounts.addAll(names);
+        defineAccounts(accounts.size());
+    }
+
+    @Override
+    protected int newAccount(int index) throws IOException {
+        String name = accounts.get(index);
+        definedAccounts.add(name);
+        sendDefinition("account", name, () -> defineAccount(definedAccounts.size(), name));
+        return numbers.accountsBefore() + definedAccounts.size();
+    }
+
+    @Override
+    protected int newParticipant(String name) throws IOException {
+        definedParticipants++;
+        int id = numbers.participantId() + definedParticipants;
+        sendDefinition("participant", name, () -> session.defineParticipant(id, name, Participant.TRADER));
+        return id;
     }
 
     private void sendDefinition(String kind, String name, LongSupplier message) throws IOException {
@@ -82,7 +110,7 @@ final class RowFeed extends RowSender {
     /** The name of an account of the flow by its number in the exchange; null for that of another flow. */
     String accountName(int id) {
         int index = id - numbers.accountsBefore() - 1;
-        return index >= 0 && index < accounts.size() ? accounts.get(index) : null;
+        return index >= 0 && index < definedAccounts.size() ? definedAccounts.get(index) : null;
     }
 
     /** Lets the following messages have no row and no time, until {@link #endLists}. */
@@ -129,16 +157,24 @@ final class RowFeed extends RowSender {
         for (int i = 0; i < ahead.size(); i++) {
             send(ahead.get(i));
         }
+        if (row.command != null && isSent(row)) {
+            FlowRules.check(row, rulesVersion);
+        }
+        defineFor(row);
     }
 
     void send(FlowRow row) throws IOException {
         FlowRules.check(row, rulesVersion);
         ledger.sent(session.nextClientSeq(), row.number);
-        ledger.note(session.nextClientSeq(), AskedRow.of(row, instruments));
+        ledger.note(session.nextClientSeq(), AskedRow.of(row, instruments, accounts));
         if (row.detail != null) {
             ledger.sentTogether(session.nextClientSeq(), row.position());
         }
-        if (trySend(row) < 0) {
+        if (isClosure(row)) {
+            if (closer.closes(() -> trySend(row))) {
+                onClosed(row);
+            }
+        } else if (trySend(row) < 0) {
             outlet.send(() -> trySend(row));
         }
     }

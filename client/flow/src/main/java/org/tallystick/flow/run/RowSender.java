@@ -251,6 +251,11 @@ public class RowSender {
         return numbers.accountsBefore() + index + 1;
     }
 
+    /** The number of another participant that a row names. This sender knows none, so the exchange rejects the row. */
+    protected int participantId(String name) {
+        return Integer.MAX_VALUE;
+    }
+
     /** A session that has no number of its own feeds an engine in which it is the first. */
     final int sessionId() {
         return session instanceof ExchangeSession attached ? attached.sessionId() : 1;

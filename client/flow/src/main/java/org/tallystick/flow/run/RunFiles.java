@@ -6,6 +6,7 @@ import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -25,6 +26,7 @@ import org.tallystick.codecs.entry.NewOrderBracketDecoder;
 import org.tallystick.codecs.entry.NewOrderPairDecoder;
 import org.tallystick.codecs.events.CommandRejectedDecoder;
 import org.tallystick.codecs.events.FrameHeaderDecoder;
+import org.tallystick.codecs.events.InstrumentDelistedDecoder;
 import org.tallystick.codecs.events.MassCancelRejectedDecoder;
 import org.tallystick.codecs.events.MessageHeaderDecoder;
 import org.tallystick.codecs.events.OrderChangeRejectedDecoder;
@@ -57,10 +59,15 @@ final class RunFiles implements EventHandler, AutoCloseable {
     private final Instruments instruments;
     private final RefusalsFile refusals;
 
-    /** The decimals of the fees of each cleared instrument, by its symbol. */
-    private final Map<String, Integer> feeDecimals = new HashMap<>();
+    /** The decimals of the fees of each cleared instrument, by its id. */
+    private final Map<Integer, Integer> feeDecimals = new HashMap<>();
 
-    private final Map<String, Traded> tradedBefore = new HashMap<>();
+    private final Map<Integer, Traded> tradedBefore = new HashMap<>();
+
+    /** The books that this flow has delisted; {@link #depth} has seen the end of the first so many. */
+    private final List<ReplicaBook> delisted = new ArrayList<>();
+
+    private int delistedInDepth;
     private final Map<RejectReason, Long> rejected = new EnumMap<>(RejectReason.class);
 
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
@@ -98,6 +105,7 @@ final class RunFiles implements EventHandler, AutoCloseable {
     RunFiles(
             FlowRun run,
             Instruments instruments,
+            FlowNumbers numbers,
             RowLedger ledger,
             int sessionId,
             long lastSeqBefore,
@@ -117,7 +125,7 @@ final class RunFiles implements EventHandler, AutoCloseable {
         refusals = new RefusalsFile(folder, instruments.hasAssets(), listener);
         for (int i = 0; i < instruments.count(); i++) {
             if (instruments.get(i).clearing() != null) {
-                feeDecimals.put(instruments.get(i).symbol(), instruments.amountDecimals(i));
+                feeDecimals.put(numbers.instrumentId(i), instruments.amountDecimals(i));
             }
         }
         depth = run.depthLevels() > 0 ? new DepthFile(folder.resolve("depth.csv"), run.depthLevels()) : null;
@@ -157,7 +165,12 @@ final class RunFiles implements EventHandler, AutoCloseable {
             report.beginFlow();
             market.books()
                     .forEach(book -> tradedBefore.put(
-                            book.symbol(), new Traded(book.trades(), book.tradedQty(), book.tradedNotional())));
+                            book.instrumentId(), new Traded(book.trades(), book.tradedQty(), book.tradedNotional())));
+        }
+        if (templateId == InstrumentDelistedDecoder.TEMPLATE_ID && seq > lastSeqBefore && row != RowLedger.NONE) {
+            delisted.add(market.book(new InstrumentDelistedDecoder()
+                    .wrapAndApplyHeader(buffer, offset, header)
+                    .instrumentId()));
         }
         market.onEvent(templateId, buffer, offset);
         report.onEvent(seq, topic, templateId, buffer, offset, length);
@@ -168,6 +181,10 @@ final class RunFiles implements EventHandler, AutoCloseable {
         }
         boolean isCommand = asked != null && templateId == CommandRejectedDecoder.TEMPLATE_ID;
         String detail = isCommand ? asked.text(commandRejected) : refusals.line(templateId, buffer, offset);
+        if (isCommand && asked.isChange()) {
+            refusals.addChange(row, reason, detail);
+            return;
+        }
         switch (templateId) {
             case OrderRejectedDecoder.TEMPLATE_ID ->
                 refusals.add(row, reason, detail, "OrderRejected", orderRejected.rejectField());
@@ -245,7 +262,7 @@ final class RunFiles implements EventHandler, AutoCloseable {
     }
 
     private String fee(long fee, ReplicaBook book) {
-        Integer decimals = feeDecimals.get(book.symbol());
+        Integer decimals = feeDecimals.get(book.instrumentId());
         return decimals == null ? "" : DecimalText.toString(fee == FlowRow.ABSENT ? 0 : fee, decimals);
     }
 
@@ -317,6 +334,9 @@ final class RunFiles implements EventHandler, AutoCloseable {
         report.onCommit(frame);
         refusedQuotes.clear();
         if (depth != null && row != RowLedger.NONE) {
+            for (; delistedInDepth < delisted.size(); delistedInDepth++) {
+                depth.onRow(row, timeNs, delisted.get(delistedInDepth));
+            }
             for (ReplicaBook book : market.books()) {
                 depth.onRow(row, timeNs, book);
             }
@@ -358,6 +378,10 @@ final class RunFiles implements EventHandler, AutoCloseable {
         return summary;
     }
 
+    String symbol(int instrumentId) {
+        return report.symbol(instrumentId);
+    }
+
     private static String hex(long hash) {
         return String.format(Locale.ROOT, "%016x", hash);
     }
@@ -365,13 +389,16 @@ final class RunFiles implements EventHandler, AutoCloseable {
     /** What the flow made each instrument trade. */
     private Map<String, RunSummary.Traded> symbols() {
         Map<String, RunSummary.Traded> symbols = new LinkedHashMap<>();
-        for (ReplicaBook book : market.books()) {
-            Traded before = tradedBefore.getOrDefault(book.symbol(), new Traded(0, BigInteger.ZERO, BigInteger.ZERO));
+        List<ReplicaBook> books = new ArrayList<>(market.books());
+        books.addAll(delisted);
+        for (ReplicaBook book : books) {
+            Traded before =
+                    tradedBefore.getOrDefault(book.instrumentId(), new Traded(0, BigInteger.ZERO, BigInteger.ZERO));
             BigInteger quantity = book.tradedQty().subtract(before.quantity);
             BigInteger notional = book.tradedNotional().subtract(before.notional);
             int notionalDecimals = book.priceDecimals() + book.qtyDecimals();
             symbols.put(
-                    book.symbol(),
+                    symbol(book.instrumentId()),
                     new RunSummary.Traded(
                             book.trades() - before.trades,
                             new BigDecimal(quantity, book.qtyDecimals()).toPlainString(),

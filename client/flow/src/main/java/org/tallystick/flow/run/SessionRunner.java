@@ -3,8 +3,10 @@ package org.tallystick.flow.run;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.tallystick.client.EventStreamReader;
+import org.tallystick.client.RequestOutcome;
 import org.tallystick.codecs.types.ClockMode;
 import org.tallystick.flow.FlowReader;
 import org.tallystick.flow.FlowRow;
@@ -85,7 +87,13 @@ public final class SessionRunner {
                 entry = opened;
                 implied.after(entry.participant(), entry.earlierOpenOrders());
                 feed = new RowFeed(
-                        entry.session(), entry.numbers(), ledger, implied, entry.rulesVersion(), entry.client()::send);
+                        entry.session(),
+                        entry.numbers(),
+                        ledger,
+                        implied,
+                        entry.rulesVersion(),
+                        entry.client()::send,
+                        this::closes);
                 feed.isTimed = clock == ClockMode.FLOW;
                 feed.define(instruments);
                 firstRowNs = System.nanoTime();
@@ -136,6 +144,13 @@ public final class SessionRunner {
         bytesSent = batch.bytesRead;
     }
 
+    /** The reports of earlier rows could push its answer out of the ring, so they are awaited first. */
+    private boolean closes(LongSupplier closure) throws IOException {
+        entry.client().connection().endBundle();
+        entry.client().awaitAnswers();
+        return entry.client().request(closure).status() == RequestOutcome.Status.APPLIED;
+    }
+
     private boolean hasRate() {
         return ratePerSecond != 0 && !disruption.isOver();
     }
@@ -159,10 +174,16 @@ public final class SessionRunner {
     private RunSummary writeFiles(ExchangeAccess exchange, Instruments instruments, long wallNs) throws IOException {
         long last = roundTrips.lastEventSeq();
         try (RunFiles files = new RunFiles(
-                        run, instruments, ledger, entry.session().sessionId(), entry.lastSeqBefore(), listener);
+                        run,
+                        instruments,
+                        entry.numbers(),
+                        ledger,
+                        entry.session().sessionId(),
+                        entry.lastSeqBefore(),
+                        listener);
                 EventStreamReader events = exchange.events(files)) {
             readTo(last, events, exchange.patience, listener);
-            money.write(run.out());
+            money.write(run.out(), files::symbol);
             files.endRefusals();
             RunSummary.Log log = new RunSummary.Log(
                     exchange.durability, ratePerSecond, roundTrips.histogramNs, last, entry.earlier());

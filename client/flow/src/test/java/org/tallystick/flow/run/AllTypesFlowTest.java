@@ -10,6 +10,7 @@ import java.util.BitSet;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -151,8 +152,8 @@ final class AllTypesFlowTest {
         Instruments instruments = InstrumentsFile.read(fixture.instruments());
         FlowMarket market =
                 new FlowMarket(instruments, NameTable.ofAccounts(), (seq, topic, id, buffer, offset, length) -> {});
-        RowSender later =
-                new RowSender(market.session, new FlowNumbers(1, 0, null, new BitSet(), TimeUnit.DAYS.toNanos(1), 0));
+        RowSender later = new RowSender(
+                market.session, new FlowNumbers(1, 0, null, new BitSet(), TimeUnit.DAYS.toNanos(1), 0, Map.of()));
         later.defineAccount(1, "");
         List<Long> open = new ArrayList<>();
         try (FlowReader reader = FlowReader.open(fixture.flow(), instruments)) {

@@ -105,6 +105,7 @@ final class GoldenCasesTest {
         if (flow.getParent().endsWith("run-files")) {
             found.addAll(filesOfARun(flow, rules, "trades.csv", "busts.csv", "book.csv", "depth.csv"));
         } else if (flow.endsWith("clearing/bad-input" + FLOW)
+                || flow.getParent().endsWith("changes")
                 || flow.endsWith("solvency/bad-input" + FLOW)
                 || flow.endsWith("clearing/close-out" + FLOW)) {
             found.addAll(filesOfARun(flow, rules, "trades.csv", "refusals.csv", "balances.csv", "positions.csv"));
