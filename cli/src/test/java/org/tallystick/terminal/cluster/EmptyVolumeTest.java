@@ -20,15 +20,12 @@ import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.archive.source.NodeFolder;
 import org.tallystick.client.trading.Trader;
 import org.tallystick.client.trading.TraderConfig;
-import org.tallystick.codecs.JvmFlags;
 import org.tallystick.embedded.RemoteExchange;
 import org.tallystick.node.RunningFile;
 import org.tallystick.node.local.LocalNode;
 import org.tallystick.node.storage.CopyNote;
 import org.tallystick.node.storage.Reseed;
-import org.tallystick.terminal.Tally;
 import org.tallystick.testing.Polling;
-import org.tallystick.testing.TestJvm;
 
 /** {@code tally node run} with {@code whenEmpty=reseed}, in a cluster that has purged the beginning of its log. */
 @Timeout(600)
@@ -43,12 +40,7 @@ final class EmptyVolumeTest {
 
     @AfterEach
     void stop() throws InterruptedException {
-        for (Process process : processes) {
-            if (process != null) {
-                process.destroy();
-                process.waitFor();
-            }
-        }
+        nodes.stopLaunched();
     }
 
     @Test
@@ -100,18 +92,7 @@ final class EmptyVolumeTest {
     /** Waits until all three take part. */
     private void start(int... ids) throws IOException {
         for (int id : ids) {
-            List<String> flags = new ArrayList<>(List.of("-Xmx256m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"));
-            flags.addAll(JvmFlags.REQUIRED);
-            processes[id] = TestJvm.bare(
-                            flags,
-                            TestJvm.CLASS_PATH,
-                            Tally.class.getName(),
-                            "node",
-                            "run",
-                            node(id).settings().toString())
-                    .redirectErrorStream(true)
-                    .redirectOutput(node(id).log().toFile())
-                    .start();
+            processes[id] = nodes.launch("node run " + node(id).settings(), node(id).log());
         }
         Polling.await(
                 () -> "all take part: " + nodes.cluster.lastLines(ids[0], 10),

@@ -1,0 +1,203 @@
+package org.tallystick.terminal.cluster;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.tallystick.terminal.console.ExitCodes.DONE;
+import static org.tallystick.terminal.console.ExitCodes.FAILED;
+import static org.tallystick.terminal.console.ExitCodes.WRONG_USAGE;
+
+import java.io.IOException;
+import java.io.StringWriter;
+import java.net.DatagramSocket;
+import java.net.InetAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+import org.agrona.IoUtil;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.tallystick.archive.source.NodeFolder;
+import org.tallystick.node.ExchangeNode;
+import org.tallystick.node.NodeConfig;
+import org.tallystick.node.Threading;
+import org.tallystick.node.local.LocalCluster;
+import org.tallystick.node.local.LocalClusterConfig;
+import org.tallystick.node.local.TestPorts;
+import org.tallystick.node.storage.MemberCount;
+import org.tallystick.node.storage.Reseed;
+import org.tallystick.node.storage.StorageException;
+import org.tallystick.testing.Polling;
+
+/** {@code tally cluster resize} on a cluster of processes that trades. */
+@Timeout(900)
+@Tag("process")
+final class ResizeTest {
+    @TempDir
+    private Path dir;
+
+    private FolderOfNodes nodes;
+    private Path folder;
+
+    @BeforeEach
+    void prepare() {
+        folder = TestPorts.clusterFolder(dir);
+        nodes = new FolderOfNodes(
+                dir,
+                LocalClusterConfig.builder(folder)
+                        .nodes(1)
+                        .threading(Threading.QUIET)
+                        .jvmFlag("-XX:TieredStopAtLevel=1")
+                        .setting("requireKeys", "true")
+                        .setting("logTermLength", "128k")
+                        .setting("segmentLength", "128k"));
+    }
+
+    @AfterEach
+    void stop() throws InterruptedException {
+        nodes.stopLaunched();
+        cluster().close();
+    }
+
+    @Test
+    void shouldGrowToThreeAndSurviveTheLossOfTheFirst() throws Exception {
+        cluster(DONE, "start --no-feed");
+        SteadyTrading trading = new SteadyTrading(nodes);
+        NodeConfig alone = cluster().nodes().get(0).config();
+        cluster(WRONG_USAGE, "start --nodes 3", "tally cluster resize --nodes 3");
+        cluster(WRONG_USAGE, "resize --nodes 2", "1, 3 or 5");
+        try (DatagramSocket taken =
+                new DatagramSocket(alone.self().basePort() + 20, InetAddress.getLoopbackAddress())) {
+            cluster(FAILED, "resize --nodes 3", taken.getLocalPort() + " on, and one is in use");
+        }
+
+        trading.through("1 to 3", () -> resize(3));
+        trading.through("loss of the first node", () -> {
+            cluster().kill(0);
+            String refusal = assertThrows(StorageException.class, new ExchangeNode(alone)::onStart)
+                    .getMessage();
+            assertTrue(refusal.contains("belongs to a cluster of 3"), refusal);
+            IoUtil.delete(data(0).toFile(), false);
+        });
+
+        trading.assertNothingLost();
+        cluster(DONE, "stop");
+        nodes.expect(DONE, "log verify --dir " + data(1) + " --dir " + data(2), "verdict: clean");
+    }
+
+    @Test
+    @Tag("campaign")
+    void shouldKeepReadersOfAPurgedRecordWithoutAGap() throws Exception {
+        cluster(DONE, "start");
+        SteadyTrading trading = new SteadyTrading(nodes);
+        String export = "--dir @/b --to duckdb:@/store.duckdb";
+        List<String> readers = List.of("backup create --to @/b --cluster " + folder, "seal run --cluster " + folder);
+        while (NodeFolder.open(data(0)).log().startPosition() == 0) {
+            trading.through("purge", () -> {
+                cluster(DONE, "snapshot");
+                readers.forEach(line -> nodes.expect(DONE, line));
+                cluster(DONE, "purge --backup @/b");
+            });
+        }
+        for (int size : new int[] {3, 5, 3, 1}) {
+            trading.through("to " + size, () -> resize(size));
+            readers.forEach(line -> nodes.expect(DONE, line));
+            nodes.expect(DONE, "log export " + export);
+            cluster(DONE, "verify");
+            assertTrue(cluster().feed().pid().isPresent());
+        }
+        trading.assertNothingLost();
+        nodes.expect(DONE, "log export check " + export);
+        nodes.expect(DONE, "log verify --seal " + folder + "/seal --dir @/b --dir " + data(0), "verdict: clean");
+    }
+
+    @Test
+    @Tag("campaign")
+    void shouldFinishOrUndoAResizeThatWasKilled() throws Exception {
+        cluster(DONE, "start --no-feed");
+        SteadyTrading trading = new SteadyTrading(nodes);
+        trading.through("undone", () -> {
+            killResize(3, () -> Files.exists(folder.resolve("node-2.pid")));
+            cluster(FAILED, "status", "from 1 to 3 nodes has not finished");
+            cluster(DONE, "resize --nodes 1", "is undone");
+            assertFalse(Files.exists(data(1)));
+        });
+        trading.through("killed while growing", () -> {
+            killResize(3, () -> Reseed.hasStartedEmpty(data(1)));
+            killResize(3, () -> !cluster().glance().nodes().get(0).isRunning());
+            killResize(3, () -> MemberCount.read(data(0)).orElseThrow().members() == 3);
+            cluster(DONE, "kill --all");
+            resize(3);
+        });
+        trading.through("killed while shrinking", () -> {
+            killResize(1, () -> Files.exists(data(2).resolve("retired.txt")));
+            cluster(DONE, "kill --all");
+            killResize(1, () -> cluster().nodes().size() == 1);
+            resize(1);
+        });
+        trading.assertNothingLost();
+        nodes.expect(DONE, "log verify --dir " + data(0), "verdict: clean");
+    }
+
+    @Test
+    @Tag("campaign")
+    void shouldLeaveTheOldNodeAloneIfNewOnesCannotStart() {
+        cluster(
+                DONE,
+                "start --no-feed --set metrics=127.0.0.1:"
+                        + (cluster().members().get(0).basePort() + 5));
+        long pid = cluster().glance().nodes().get(0).pid();
+
+        cluster(FAILED, "resize --nodes 3", "is undone", "metrics");
+
+        cluster(DONE, "status");
+        assertEquals(pid, cluster().glance().nodes().get(0).pid());
+    }
+
+    @Test
+    @Tag("campaign")
+    void shouldResizeEveryShard() {
+        try {
+            nodes.expect(DONE, "cluster start --dir @/s --shards 2 --nodes 1 --threading quiet --no-feed");
+            nodes.expect(DONE, "instrument add ABC --cluster @/s --shard 1");
+            nodes.expect(DONE, "order sell 100 ABC at 10.05 gtc --cluster @/s");
+            nodes.expect(DONE, "cluster stop --dir @/s --shard 0");
+            nodes.expect(DONE, "cluster resize --dir @/s --nodes 3");
+            nodes.expect(DONE, "cluster kill --dir @/s --node 0");
+            nodes.expect(DONE, "order open --cluster @/s --timeout 60", "10.05");
+        } finally {
+            nodes.run("cluster stop --dir @/s", new StringWriter());
+        }
+    }
+
+    private void killResize(int size, BooleanSupplier when) throws IOException, InterruptedException {
+        Process resize = nodes.launch("cluster resize --nodes " + size + " --dir " + folder, dir.resolve("resize.log"));
+        Polling.await("the moment to kill", () -> when.getAsBoolean() || !resize.isAlive());
+        assertTrue(resize.isAlive(), Files.readString(dir.resolve("resize.log")));
+        resize.destroyForcibly().waitFor();
+    }
+
+    private void resize(int size) {
+        cluster(DONE, "resize --nodes " + size, "the whole log");
+        nodes.use(cluster().members());
+        assertEquals(size, cluster().nodes().size());
+    }
+
+    private void cluster(int exitCode, String command, String... parts) {
+        nodes.expect(exitCode, "cluster " + command + " --dir " + folder, parts);
+    }
+
+    private LocalCluster cluster() {
+        return LocalCluster.open(folder);
+    }
+
+    private Path data(int id) {
+        return folder.resolve("node-" + id);
+    }
+}
