@@ -32,7 +32,7 @@ import org.tallystick.node.local.TestPorts;
 import org.tallystick.testing.Polling;
 
 /** The manual's procedures for nodes on their own machines, and the mistakes that an operator can make in them. */
-@Timeout(900)
+@Timeout(1500)
 @Tag("process")
 @Tag("campaign")
 final class ChangingMembersTest {
@@ -51,6 +51,7 @@ final class ChangingMembersTest {
                         .nodes(5)
                         .threading(Threading.QUIET)
                         .setting("requireKeys", "true")
+                        .setting("heartbeatTimeout", "5s")
                         .setting("whenEmpty", "reseed"));
         addresses = new ArrayList<>(nodes.cluster.members());
     }

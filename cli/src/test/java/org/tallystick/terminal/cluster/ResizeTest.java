@@ -23,7 +23,15 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.tallystick.archive.replay.LogReplay;
 import org.tallystick.archive.source.NodeFolder;
+import org.tallystick.client.ConnectionListener;
+import org.tallystick.client.ExchangeConnection;
+import org.tallystick.client.GenesisParameters;
+import org.tallystick.codecs.types.ClockMode;
+import org.tallystick.embedded.RemoteExchange;
+import org.tallystick.engine.block.BlockHashes;
+import org.tallystick.engine.block.Blocks;
 import org.tallystick.node.ExchangeNode;
 import org.tallystick.node.NodeConfig;
 import org.tallystick.node.Threading;
@@ -174,6 +182,36 @@ final class ResizeTest {
         } finally {
             nodes.run("cluster stop --dir @/s", new StringWriter());
         }
+    }
+
+    @Test
+    @Tag("campaign")
+    void shouldCountTheNewMembersForHashesAndUpgrades() {
+        cluster(DONE, "start --no-feed");
+        try (RemoteExchange exchange = nodes.exchange();
+                ExchangeConnection operator = exchange.connect("OPERATOR", new ConnectionListener() {})) {
+            GenesisParameters older =
+                    GenesisParameters.of(1, ClockMode.LOG, "OPERATOR").rulesVersion(3);
+            Polling.await(() -> operator.sendGenesis(older) > 0, operator::poll);
+            Polling.await(
+                    "the genesis",
+                    () -> cluster().glance().nodes().get(0).market().rulesVersion() == 3);
+        }
+        resize(5);
+        Polling.await("five hashes of a block", () -> hasAgreedBlock(5));
+        resize(3);
+        Polling.await("three hashes of a block", () -> hasAgreedBlock(3));
+        cluster(DONE, "upgrade", "from now on");
+    }
+
+    private boolean hasAgreedBlock(int members) {
+        cluster().snapshot(Polling.TIMEOUT);
+        NodeFolder node = NodeFolder.open(data(members - 1));
+        Blocks blocks = LogReplay.engineOf(node, node.snapshots().get(0)).blocks();
+        BlockHashes last = blocks.report(blocks.judgedBlock());
+        assertEquals(Blocks.NONE, blocks.disputedBlock());
+        assertEquals(Blocks.NONE, blocks.divergedBlock(members - 1));
+        return last != null && last.memberCount() == members && last.reported() == members;
     }
 
     private void killResize(int size, BooleanSupplier when) throws IOException, InterruptedException {

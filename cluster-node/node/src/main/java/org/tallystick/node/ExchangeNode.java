@@ -155,9 +155,8 @@ public final class ExchangeNode implements Agent {
                     ? MachineCheck.checkWithoutDisk(config, Path.of(aeronFolder), null)
                     : MachineCheck.check(config, Path.of(aeronFolder), ownAddress);
             gate.onRoom(MachineCheck.measureRoom(config, Path.of(aeronFolder), log::warn));
-            if (!isScratch) {
-                new Membership(config).admit();
-            }
+            Membership membership = new Membership(config);
+            membership.admit();
             launchMetrics();
             if (!config.isSharedMemoryAlone()) {
                 statusServer = StatusServer.launch(
@@ -167,6 +166,9 @@ public final class ExchangeNode implements Agent {
             new RunningFile(ProcessHandle.current().pid(), config.memberId(), Path.of(aeronFolder))
                     .write(config.folder());
             storage = NodeStorage.open(folder, config, storageConfig, failStop, log::warn);
+            if (!isScratch) {
+                membership.note();
+            }
             if (!step.getAsBoolean()) {
                 onClose();
                 return false;

@@ -65,11 +65,15 @@ public final class Membership {
         this.listed = Math.max(1, node.members().size());
     }
 
-    /** Refuses a start with another size than the folder's, and notes the size of a new folder. The caller holds the folder. */
+    /** Refuses a start with another size than the folder's. */
     void admit() {
         if (needsAgreement()) {
             throw new StorageException(mismatch() + ". Only 'tally node run' can add members; see " + MANUAL);
         }
+    }
+
+    /** Notes the size in a folder that has none. The caller holds the folder, and has checked its data. */
+    void note() {
         if (MemberCount.read(folder).isEmpty()) {
             MemberCount.of(listed).write(folder);
         }
@@ -127,8 +131,9 @@ public final class Membership {
             return null;
         }
         return peer.isVoting()
-                ? peer + " is new, but does not wait for this cluster's log. Stop it, move its folder away, and"
-                        + " start it with whenEmpty=reseed"
+                ? peer
+                        + " does not wait for this cluster's log. If the cluster has grown already, this node's folder is"
+                        + " an old copy: move it away. Otherwise stop that member, and seed it in an empty folder"
                 : peer + " is starting";
     }
 
