@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.time.temporal.ChronoUnit;
@@ -74,8 +75,8 @@ public final class TokenStore {
             String plain = label.replaceAll("[^ -~]", "?");
             long createdNs;
             try {
-                createdNs = TimeUnit.SECONDS.toNanos(
-                        Math.max(0, Instant.parse(created).getEpochSecond()));
+                createdNs = Math.max(
+                        0, TimeUnit.NANOSECONDS.convert(Duration.between(Instant.EPOCH, Instant.parse(created))));
             } catch (DateTimeParseException e) {
                 createdNs = 0;
             }
@@ -127,7 +128,7 @@ public final class TokenStore {
             throw new IllegalArgumentException("a token has roles among " + ROLES + ", not " + roles);
         }
         String token = "tally_" + Secrets.random(SECRET_BYTES);
-        String created = Instant.now().truncatedTo(ChronoUnit.SECONDS).toString();
+        String created = Instant.now().truncatedTo(ChronoUnit.MILLIS).toString();
         return new Made(token, new Grant(idOf(token), participant, roles, label, created, TokenTable.hashOf(token)));
     }
 
