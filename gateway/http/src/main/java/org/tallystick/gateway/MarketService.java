@@ -31,6 +31,7 @@ import org.tallystick.gateway.entry.CommandTrail;
 import org.tallystick.gateway.entry.ExchangeLink;
 import org.tallystick.gateway.entry.OrderMessages;
 import org.tallystick.gateway.entry.OrderRequests;
+import org.tallystick.gateway.entry.TokenRoutes;
 import org.tallystick.gateway.history.EventSource;
 import org.tallystick.gateway.history.History;
 import org.tallystick.gateway.history.HistoryRoutes;
@@ -130,6 +131,7 @@ final class MarketService implements AutoCloseable {
         RequestAuthenticator entrance = new RequestAuthenticator(allowances, sites, identities, log, loss);
         OrderRequests orders = new OrderRequests(link, trail, market, new History(market, store));
         orders.addTo(routes);
+        new TokenRoutes(orders, identities.tokens(), credentials.tokens()).addTo(routes);
         OrderMessages messages = new OrderMessages(routes, OrderMessages.senders(orders, entrance), config.log());
         messages.addRoute();
         MarketRoutes.add(routes, market);
@@ -166,7 +168,12 @@ final class MarketService implements AutoCloseable {
         own(new TokenSync(config.folder(), credentials.tokens(), this::canRegister, link::send, config.log()))
                 .start();
         return new HistoryStore.Origin(
-                this::eventsForStore, true, market::savedFeed, keeper.filled(), keeper::filledSeq);
+                this::eventsForStore,
+                true,
+                market::savedFeed,
+                market::definitionRows,
+                keeper.filled(),
+                keeper::filledSeq);
     }
 
     private boolean canRegister(String participant) {

@@ -1,16 +1,28 @@
 package org.tallystick.gateway;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
+import java.util.function.ToLongFunction;
 import org.agrona.CloseHelper;
+import org.tallystick.client.BlockingClient;
+import org.tallystick.client.ConnectionListener;
+import org.tallystick.client.ExchangeSession;
 import org.tallystick.client.GenesisParameters;
+import org.tallystick.client.SessionConfig;
+import org.tallystick.client.SessionListener;
+import org.tallystick.client.access.ClientKey;
 import org.tallystick.client.access.ExchangeEndpoint;
 import org.tallystick.client.trading.MarketSetup;
 import org.tallystick.codecs.Rules;
+import org.tallystick.codecs.keys.KeyRole;
 import org.tallystick.codecs.types.ClockMode;
+import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.embedded.EmbeddedConfig;
 import org.tallystick.embedded.EmbeddedExchange;
 import org.tallystick.gateway.door.ApiTokens;
@@ -52,6 +64,40 @@ public final class GatewayFixture implements AutoCloseable {
         try (MarketSetup market = MarketSetup.on(admin())) {
             work.accept(market);
         }
+    }
+
+    /** Sends an operator's command through the binary protocol, and requires that it is applied. */
+    public void operate(ToLongFunction<ExchangeSession> command) {
+        operate(List.of(command));
+    }
+
+    public void operate(List<ToLongFunction<ExchangeSession>> commands) {
+        try (BlockingClient<IllegalStateException> client = new BlockingClient<>(
+                admin().connect(OPERATOR, new ConnectionListener() {}),
+                admin().idleStrategy()::idle,
+                Duration.ofSeconds(30),
+                IllegalStateException::new)) {
+            ExchangeSession session = client.attach(SessionConfig.of(OPERATOR, "fixture"), new SessionListener() {});
+            for (ToLongFunction<ExchangeSession> command : commands) {
+                assertEquals(
+                        RejectReason.NONE,
+                        client.request(() -> command.applyAsLong(session)).reason());
+            }
+        }
+    }
+
+    /** Starts a gateway of a participant, with a folder of its own and a key that only views and trades. */
+    public Gateway startAs(String participant) {
+        ClientKey key = ClientKey.generate(participant);
+        operate(session ->
+                session.registerKey(participant, "http", key.publicKey(), Set.of(KeyRole.VIEW, KeyRole.TRADE)));
+        Gateway gateway = Gateway.launch(
+                GatewayConfig.of(exchange.withKey(key), participant, folder().resolveSibling(participant))
+                        .port(TestPorts.free())
+                        .timeout(Duration.ofSeconds(30))
+                        .build());
+        gateways.add(gateway);
+        return gateway;
     }
 
     public Path folder() {

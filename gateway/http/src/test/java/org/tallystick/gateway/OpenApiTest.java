@@ -26,6 +26,7 @@ import org.tallystick.client.ExchangeSession;
 import org.tallystick.client.SessionConfig;
 import org.tallystick.client.SessionListener;
 import org.tallystick.codecs.schema.OperatorCommand;
+import org.tallystick.gateway.door.ApiTokens;
 import org.tallystick.gateway.http.ApiJson;
 import org.tallystick.gateway.http.Route;
 import org.tallystick.gateway.http.Routes;
@@ -81,6 +82,21 @@ class OpenApiTest {
             priceGuard {'maxJump':50}
             priceConfirmation {'price':160}
             finalPrice {'price':100}
+            amend {'name':'Last'}
+            rename {'newSymbol':'BRIEF'}
+            roles {'participant':'GATE','roles':['gateway']}
+            represent {'participant':'GATE','represented':'BOB'}
+            unrepresent {'participant':'GATE','represented':'BOB'}
+            freeze {'participant':'GATE'}
+            unfreeze {'participant':'GATE'}
+            accountClosure {'account':'GATE/main'}
+            participantClosure {'participant':'GONE'}
+            capacity {'limit':'participants','value':900}
+            addParticipant {'participant':'JOINED'}
+            addAccount {'participant':'JOINED','account':'main'}
+            addToken {'participant':'JOINED'}
+            tokens {'participant':'JOINED'}
+            revokeToken {'tokenID':'TOKEN'}
             """.replace("BID", BID)
             .lines()
             .map(line -> line.split(" ", 2))
@@ -209,7 +225,10 @@ class OpenApiTest {
 
     /** The operator is long in PERP, and has been closed out there before. */
     private void addMoney() {
-        fixture.setUp(market -> market.participant("TWO", "a", "b"));
+        fixture.setUp(market -> market.participant("TWO", "a", "b")
+                .participant("GATE")
+                .participant("GONE")
+                .instrument("BRIEF"));
         linkShard();
         for (String symbol : List.of("USD", "GOLD")) {
             user.post("/admin/currency", "{'decimals':2,'symbol':'" + symbol + "'}")
@@ -268,7 +287,10 @@ class OpenApiTest {
                         .ok());
         String path = route.path()
                 .substring(Routes.PREFIX.length())
-                .replace("{assetID}", "finalPrice".equals(name) ? "LAST" : asset)
+                .replace(
+                        "{assetID}",
+                        Map.of("finalPrice", "LAST", "rename", "BRIEF", "delist", "BRIEF")
+                                .getOrDefault(name, asset))
                 .replace("{clientOrderID}", clientId)
                 .replace("{calendar}", "all")
                 .replace(
@@ -295,6 +317,7 @@ class OpenApiTest {
                     "a held price");
         }
         String body = BODIES.getOrDefault(name.replaceFirst("By(Client)?Id.*", ""), "")
+                .replace("TOKEN", "revokeToken".equals(name) ? ApiTokens.idOf(fixture.token("BOB")) : "")
                 .replace("TRADE", user.get("/orders/by-client-id/mine").text("fills/0/tradeID"));
         if (!route.isPublic()) {
             WebClient.Answer refusal = new WebClient(gateway.address())

@@ -1,15 +1,21 @@
 package org.tallystick.archive.store;
 
+import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.tallystick.archive.table.Column;
+import org.tallystick.archive.table.ColumnKind;
+import org.tallystick.archive.table.EventRow;
 import org.tallystick.archive.table.ExportException;
 import org.tallystick.archive.table.ExportTable;
+import org.tallystick.archive.table.TableRows;
 
 /**
  * Deletes the old rows of an open {@linkplain RowStore#cache cache}, and knows where its history begins. An order keeps all its
@@ -23,6 +29,10 @@ public final class Retention {
 
     private static final Set<ExportTable> OF_ORDERS =
             Set.of(ExportTable.ORDERS, ExportTable.ORDER_EVENTS, ExportTable.TRADES, ExportTable.TRADE_BUSTS);
+
+    /** Their rows stay until the instrument's delisting is old. */
+    private static final Set<ExportTable> OF_LISTINGS =
+            Set.of(ExportTable.INSTRUMENTS, ExportTable.CLEARING_TERMS, ExportTable.AMENDMENTS);
 
     /** In this order, since each looks at what the ones before have left. */
     private static final List<String> DELETIONS = List.of(
@@ -79,8 +89,11 @@ public final class Retention {
     /** Notes where the history begins, and deletes the rows before that. */
     public void beginAt(HistoryStart next) {
         List<String> deletions = new ArrayList<>(DELETIONS);
+        OF_LISTINGS.forEach(table -> deletions.add("DELETE FROM " + table.tableName()
+                + " WHERE instrument_id IN (SELECT instrument_id FROM delistings WHERE seq <= %d)"));
         store.filledTables().stream()
-                .filter(table -> !OF_ORDERS.contains(table) && table != ExportTable.CONTROLS)
+                .filter(table ->
+                        !OF_ORDERS.contains(table) && !OF_LISTINGS.contains(table) && table != ExportTable.CONTROLS)
                 .forEach(table -> deletions.add("DELETE FROM " + table.tableName() + " WHERE seq <= %d"));
         try (Statement statement = store.connection().createStatement()) {
             store.begin();
@@ -94,6 +107,51 @@ public final class Retention {
             start = next;
         } catch (SQLException e) {
             throw failure(e);
+        }
+    }
+
+    /** Adds the rows of instruments that were listed before the history begins, unless it has them. */
+    public void keepListings(List<EventRow> listings) {
+        List<EventRow> old =
+                listings.stream().filter(row -> row.seq() <= start.afterSeq()).toList();
+        if (old.isEmpty()) {
+            return;
+        }
+        try (Statement statement = store.connection().createStatement()) {
+            Set<Long> stored = new HashSet<>();
+            try (ResultSet rows = statement.executeQuery(OF_LISTINGS.stream()
+                    .map(table -> "SELECT seq FROM " + table.tableName())
+                    .collect(Collectors.joining(" UNION ALL ")))) {
+                while (rows.next()) {
+                    stored.add(rows.getLong(1));
+                }
+            }
+            store.begin();
+            for (EventRow row : old) {
+                if (!stored.contains(row.seq())) {
+                    insert(row);
+                }
+            }
+            store.commit();
+        } catch (SQLException e) {
+            throw failure(e);
+        }
+    }
+
+    private void insert(EventRow row) throws SQLException {
+        List<Column> columns = row.table().columns();
+        String names = columns.stream().map(Column::storeName).collect(Collectors.joining(", "));
+        try (PreparedStatement insert = store.connection()
+                .prepareStatement("INSERT INTO " + row.table().tableName() + " (" + names + ") VALUES (?"
+                        + ", ?".repeat(columns.size() - 1) + ")")) {
+            for (int i = 0; i < columns.size(); i++) {
+                Column column = columns.get(i);
+                long number = row.number(column.name());
+                boolean isText =
+                        column.kind().isText() || column.kind() == ColumnKind.WORD || number == TableRows.ABSENT;
+                insert.setObject(i + 1, isText ? row.text(column.name()) : Long.valueOf(number));
+            }
+            insert.executeUpdate();
         }
     }
 

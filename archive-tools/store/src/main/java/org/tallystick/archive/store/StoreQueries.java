@@ -79,6 +79,27 @@ public final class StoreQueries {
         return rows(TRADES, is("instrument_id", instrumentId), range);
     }
 
+    /** The delistings of a symbol, or with null of all. */
+    public List<EventRow> delistings(String symbol, RowRange range) {
+        return symbol == null
+                ? rows(ExportTable.DELISTINGS, "true", range)
+                : rows(ExportTable.DELISTINGS, "symbol = ?", range, symbol);
+    }
+
+    /** The definitions, terms of clearing, last amendments and delistings of instruments, the oldest first. */
+    public List<EventRow> listingsOf(Collection<Long> instrumentIds, long lastSeq) {
+        String theirs = in("instrument_id", instrumentIds) + " AND seq <= " + lastSeq;
+        return merged(
+                RowRange.upTo(lastSeq, true, Integer.MAX_VALUE),
+                Stream.of(
+                        rows(ExportTable.INSTRUMENTS, theirs),
+                        rows(ExportTable.CLEARING_TERMS, theirs),
+                        rows(
+                                ExportTable.AMENDMENTS,
+                                "seq IN (SELECT max(seq) FROM amendments WHERE " + theirs + " GROUP BY instrument_id)"),
+                        rows(ExportTable.DELISTINGS, theirs)));
+    }
+
     /** Trades in which a participant is on one side or both. */
     public List<EventRow> tradesOf(int participantId, int instrumentId, long orderId, RowRange range) {
         return tradesOf(participantId, 0, instrumentId, orderId, range);

@@ -67,6 +67,10 @@ public final class Identities {
         limits = allowances.logins();
     }
 
+    public TokenStore tokens() {
+        return tokens;
+    }
+
     LogIns logIns() {
         return logIns;
     }
@@ -157,6 +161,7 @@ public final class Identities {
 
     private Caller caller(String credential, Holder holder, BooleanSupplier lasts) {
         Party party = holder == null ? null : market.participant(holder.participant());
+        BooleanSupplier isOpen = () -> market.participant(party.id()) != null;
         return party == null
                 ? null
                 : new Caller(
@@ -164,7 +169,7 @@ public final class Identities {
                         party.id(),
                         holder.roles(),
                         credential,
-                        () -> holder(credential) != null && lasts.getAsBoolean());
+                        () -> isOpen.getAsBoolean() && holder(credential) != null && lasts.getAsBoolean());
     }
 
     private Caller known(String credential, Holder holder) {

@@ -109,7 +109,7 @@ public final class RequestAuthenticator implements Entrance {
 
     private static void requireValid(Caller caller) {
         if (!caller.isValid()) {
-            throw new ApiException(401, "UNAUTHENTICATED", "the key, token or session has ended; nothing was done");
+            throw ApiException.accessEnded();
         }
     }
 

@@ -4,13 +4,15 @@ import java.math.BigDecimal;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.ToLongFunction;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.eclipse.jetty.http.HttpStatus;
+import org.tallystick.admin.Definition;
 import org.tallystick.client.ExchangeSession;
+import org.tallystick.client.clearing.ClearedInstrument;
 import org.tallystick.codecs.DecimalText;
 import org.tallystick.codecs.MessageLimits;
 import org.tallystick.codecs.Rules;
@@ -22,6 +24,7 @@ import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.gateway.http.ApiException;
 import org.tallystick.gateway.http.Call;
 import org.tallystick.gateway.http.CommandApi;
+import org.tallystick.gateway.http.RequestTurns;
 import org.tallystick.gateway.http.RouteRole;
 import org.tallystick.gateway.http.Routes;
 import org.tallystick.gateway.http.Scope;
@@ -29,10 +32,9 @@ import org.tallystick.gateway.market.Asset;
 import org.tallystick.gateway.market.Clearing;
 import org.tallystick.gateway.market.Currency;
 import org.tallystick.gateway.market.MarketRoutes;
-import org.tallystick.gateway.market.MarketState;
 
 /** Defines an asset, with or without clearing, and replaces a derivative's margin terms. The exchange judges whether terms go together. */
-record DefinitionRoutes(OrderRequests requests) {
+record DefinitionRoutes(OrderRequests requests, RequestTurns turns) {
     private static final String DEFAULT_MAX_QTY = "1000000000";
     private static final String TICKER = "ticker";
     private static final String ASSET_ID = "assetID";
@@ -64,11 +66,7 @@ record DefinitionRoutes(OrderRequests requests) {
 
     void addTo(Routes routes) {
         // After a barrier, so that the id that it chooses is free.
-        routes.post(
-                "/admin/asset",
-                RouteRole.MARKET,
-                Scope.NEW_ASSET,
-                call -> requests.link().catchUp().thenComposeAsync(now -> define(call), call.executor()));
+        routes.post("/admin/asset", RouteRole.MARKET, Scope.NEW_ASSET, requests.afterBarrier(this::define));
         routes.post("/assets/{assetID}/admin/terms", RouteRole.MONEY, Scope.ONE, requests.command(this::replaceTerms));
     }
 
@@ -80,7 +78,18 @@ record DefinitionRoutes(OrderRequests requests) {
         if (ageMs != ClearingTerms.ABSENT) {
             checkPriceAge(call, clearing, asset);
         }
-        CompletableFuture<?> defined = apply(call, fields, 0, asset, session -> send(asset, session));
+        CompletableFuture<?> defined = asset.id() > 0
+                ? apply(call, fields, 0, asset, session -> send(asset.id(), asset, session))
+                : turns.run(
+                                call,
+                                new NewDefinition(
+                                        requests,
+                                        call,
+                                        fields,
+                                        Definition.Kind.INSTRUMENT,
+                                        () -> isTaken(asset.ticker()),
+                                        id -> session -> send(id, asset, session))::send)
+                        .thenAccept(receipt -> requireApplied(receipt, fields, asset));
         return describe(
                 call,
                 asset,
@@ -105,7 +114,7 @@ record DefinitionRoutes(OrderRequests requests) {
 
     private CompletableFuture<?> addPriceAge(Call call, Fields fields, Asset asset, int ageMs) {
         // A repeated request has chosen another free id than the first.
-        int id = requests.market().asset(asset.ticker()).id();
+        int id = listed(asset).id();
         MarginTerms terms = MarginTerms.of(asset.clearing().terms(), ageMs);
         return apply(call, fields, 1, asset, session -> session.marginTerms(id, terms))
                 .exceptionally(failure -> {
@@ -140,28 +149,33 @@ record DefinitionRoutes(OrderRequests requests) {
     /** Completes when the market shows the command's effect. */
     private CompletableFuture<?> apply(
             Call call, Fields fields, int part, Asset asset, ToLongFunction<ExchangeSession> message) {
-        return requests.send(call, fields, "requestID", part, PendingCommand.Kind.OPERATOR, message)
-                .thenCompose(receipt -> {
-                    if (receipt.reason() != RejectReason.NONE) {
-                        throw refusal(receipt, fields, asset);
-                    }
-                    return requests.link().catchUp().exceptionally(failure -> {
-                        throw PendingCommand.statusUnknown();
-                    });
-                });
+        return requests.sendAndFollow(call, fields, part, message)
+                .thenAccept(receipt -> requireApplied(receipt, fields, asset));
+    }
+
+    private void requireApplied(PendingCommand.Receipt receipt, Fields fields, Asset asset) {
+        if (receipt.reason() != RejectReason.NONE) {
+            throw refusal(receipt, fields, asset);
+        }
+        if (receipt.isRepeated()
+                && requests.market().listedSeq(listed(asset))
+                        > requests.history().transaction(0, receipt.number()).seq()) {
+            throw Rejections.outlived();
+        }
+    }
+
+    private Asset listed(Asset asset) {
+        return Optional.ofNullable(requests.market().asset(asset.ticker())).orElseThrow(Rejections::outlived);
     }
 
     private CompletableFuture<?> describe(Call call, Asset asset, CompletableFuture<?> applied) {
-        return applied.thenApplyAsync(
-                now -> MarketRoutes.describe(
-                        requests.market(), requests.market().asset(asset.ticker())),
-                call.executor());
+        return applied.thenApplyAsync(now -> MarketRoutes.describe(requests.market(), listed(asset)), call.executor());
     }
 
-    private static long send(Asset asset, ExchangeSession session) {
+    private static long send(int id, Asset asset, ExchangeSession session) {
         return asset.clearing() == null
                 ? session.defineInstrument(
-                        asset.id(),
+                        id,
                         asset.ticker(),
                         asset.name(),
                         InstrumentKind.SPOT,
@@ -172,7 +186,7 @@ record DefinitionRoutes(OrderRequests requests) {
                         asset.minQty(),
                         asset.maxQty())
                 : session.defineClearedInstrument(
-                        asset.id(),
+                        id,
                         asset.ticker(),
                         asset.name(),
                         asset.priceDecimals(),
@@ -200,17 +214,18 @@ record DefinitionRoutes(OrderRequests requests) {
             throw fields.refusal(BAD_VALUE, "maxQty", "must be a multiple of lotSize, and at least minQty");
         }
         return new Asset(
-                fields.has(ASSET_ID) ? (int) fields.whole(ASSET_ID, 1, Integer.MAX_VALUE) : freeId(),
-                fields.ascii(TICKER, MessageLimits.MAX_NAME_LENGTH),
-                Objects.requireNonNullElse(fields.ascii("name", MessageLimits.MAX_DESCRIPTION_LENGTH), ""),
+                fields.has(ASSET_ID) ? (int) fields.whole(ASSET_ID, 1, Integer.MAX_VALUE) : 0,
                 InstrumentKind.SPOT.name(),
                 priceDecimals,
                 qtyDecimals,
-                positive(fields, "tickSize", priceDecimals, 0),
-                lot,
-                min,
-                max,
-                clearing == null ? null : clearing(clearing));
+                new Asset.Terms(
+                        fields.ascii(TICKER, MessageLimits.MAX_NAME_LENGTH),
+                        Objects.requireNonNullElse(fields.ascii("name", MessageLimits.MAX_DESCRIPTION_LENGTH), ""),
+                        positive(fields, "tickSize", priceDecimals, 0),
+                        lot,
+                        min,
+                        max,
+                        clearing == null ? null : clearing(clearing)));
     }
 
     private static long positive(Fields fields, String name, int decimals, long otherwise) {
@@ -219,14 +234,6 @@ record DefinitionRoutes(OrderRequests requests) {
             throw fields.refusal(BAD_VALUE, name, "must be above 0");
         }
         return units;
-    }
-
-    private int freeId() {
-        MarketState market = requests.market();
-        return market.read(() -> IntStream.iterate(1, id -> id + 1)
-                .filter(id -> market.asset(id) == null && market.currency(id) == null)
-                .findFirst()
-                .orElseThrow());
     }
 
     private Clearing clearing(Fields fields) {
@@ -280,6 +287,7 @@ record DefinitionRoutes(OrderRequests requests) {
         String blamed = receipt.outcome().badField();
         String key = switch (reason) {
             case BAD_TIERS -> TIERS;
+            case ID_RETIRED -> ASSET_ID;
             case DUPLICATE_ID -> isTaken(asset.ticker()) ? TICKER : ASSET_ID;
             default -> blamed == null ? null : KEYS.getOrDefault(blamed, blamed);
         };
@@ -310,8 +318,13 @@ record DefinitionRoutes(OrderRequests requests) {
 
     private boolean isTaken(String symbol) {
         Asset other = requests.market().asset(symbol);
-        return other != null && other.ticker().equals(symbol)
+        return other != null && other.ticker().equals(symbol) && !givesWay(other)
                 || requests.market().currency(symbol) != null;
+    }
+
+    private boolean givesWay(Asset other) {
+        ClearedInstrument cleared = requests.market().readLedger(ledger -> ledger.instrument(other.id()));
+        return cleared != null && cleared.isExpired() && requests.rules().has(Rules.Feature.CHANGES);
     }
 
     private static String fractional(Asset asset) {

@@ -16,6 +16,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.SystemNanoClock;
+import org.tallystick.admin.ShardChannel;
 import org.tallystick.client.ConnectionListener;
 import org.tallystick.client.ExchangeConnection;
 import org.tallystick.client.ExchangeSession;
@@ -25,11 +26,14 @@ import org.tallystick.client.SessionListener;
 import org.tallystick.client.access.IdleSessions;
 import org.tallystick.client.access.SessionLease;
 import org.tallystick.client.access.TokenTable;
+import org.tallystick.client.trading.NameDirectory;
 import org.tallystick.codecs.Rules;
+import org.tallystick.codecs.entry.ListedDirectoryDecoder;
 import org.tallystick.codecs.internal.WakingIdle;
 import org.tallystick.codecs.types.CancelOnDisconnect;
 import org.tallystick.codecs.types.ListKind;
 import org.tallystick.codecs.types.RejectReason;
+import org.tallystick.codecs.types.TerminationReason;
 import org.tallystick.gateway.GatewayConfig;
 import org.tallystick.gateway.door.Credentials;
 import org.tallystick.gateway.door.RequestAuthenticator;
@@ -78,6 +82,7 @@ public final class ExchangeLink implements RequestAuthenticator.Log, AutoCloseab
 
     private long historyCheckNs;
     private boolean areCommandsHeld;
+    private boolean hasEndedSessions;
     private volatile boolean isRunning = true;
     private volatile boolean isLost;
     private volatile boolean isSweeping;
@@ -109,6 +114,19 @@ public final class ExchangeLink implements RequestAuthenticator.Log, AutoCloseab
         }
         thread.setDaemon(true);
         thread.start();
+    }
+
+    /** The session of a closed participant must not keep its buffers. */
+    private final class Endings implements SessionListener {
+        @Override
+        public void onTerminated(TerminationReason reason) {
+            hasEndedSessions = true;
+        }
+
+        @Override
+        public void onRefused(RejectReason reason) {
+            hasEndedSessions = true;
+        }
     }
 
     private final class News implements ConnectionListener {
@@ -233,6 +251,32 @@ public final class ExchangeLink implements RequestAuthenticator.Log, AutoCloseab
                 .thenApply(receipt -> !receipt.checked().isRepeated());
     }
 
+    /** {@return the ids that were never used; below 1 under older rules, and for a participant that may not know them} */
+    public CompletableFuture<NameDirectory.NextIds> nextIds(String participant) {
+        if (!new Rules(market.rulesVersion()).has(Rules.Feature.CHANGES)) {
+            return CompletableFuture.completedFuture(new NameDirectory.NextIds(0, 0, 0));
+        }
+        return send(new PendingCommand(
+                        participant,
+                        PendingCommand.Kind.QUESTION,
+                        session -> session.listing().begin(ListKind.DIRECTORY).requestPage()))
+                .thenApply(receipt -> {
+                    ListedDirectoryDecoder ids = receipt.checked().outcome().first(ListedDirectoryDecoder::new);
+                    if (ids == null) {
+                        throw PendingCommand.notSent();
+                    }
+                    return new NameDirectory.NextIds(
+                            ids.nextInstrumentId(), ids.nextParticipantId(), ids.nextAccountId());
+                });
+    }
+
+    /** {@return an operator's requests, each of which blocks its thread} */
+    public ShardChannel channelOf(String operator) {
+        return writer -> send(new PendingCommand(operator, PendingCommand.Kind.OPERATOR, writer))
+                .join()
+                .outcome();
+    }
+
     private static long askNothing(ExchangeSession session) {
         return session.listing().begin(ListKind.NOTHING).requestPage();
     }
@@ -272,8 +316,8 @@ public final class ExchangeLink implements RequestAuthenticator.Log, AutoCloseab
                 Duration.ofMillis(500),
                 Duration.ofMinutes(1),
                 timeout);
-        RequestClient client = new RequestClient(
-                connection.openSession(config, new SessionListener() {}), timeout, SystemNanoClock.INSTANCE);
+        RequestClient client =
+                new RequestClient(connection.openSession(config, new Endings()), timeout, SystemNanoClock.INSTANCE);
         unswept.add(participant);
         return client;
     }
@@ -288,6 +332,10 @@ public final class ExchangeLink implements RequestAuthenticator.Log, AutoCloseab
                 busy.add(client);
             });
             unswept.clear();
+        }
+        if (hasEndedSessions && unswept.isEmpty()) {
+            hasEndedSessions = false;
+            clients.values().removeIf(client -> client.session().isEnded());
         }
     }
 

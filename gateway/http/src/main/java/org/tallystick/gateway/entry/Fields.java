@@ -145,6 +145,28 @@ final class Fields {
         return text == null ? null : means(name, text);
     }
 
+    /** {@return the words of an array, or of a text with commas or plus signs between them} */
+    List<String> words(String name) {
+        require(name);
+        return (value(name).isArray()
+                        ? array(name, MessageLimits.MAX_GROUP_ENTRIES)
+                                .valueStream()
+                                .map(JsonNode::asText)
+                        : Stream.of(text(name).split("[,+]", -1)))
+                .map(String::strip)
+                .toList();
+    }
+
+    /** {@return the name of a new participant or account} A slash would make OWNER/NAME ambiguous. */
+    String newName(String name) {
+        require(name);
+        String text = ascii(name, MessageLimits.MAX_NAME_LENGTH);
+        if (text.contains(" ") || text.contains("/")) {
+            throw refusal("BAD_TEXT", name, "must have no space and no slash");
+        }
+        return text;
+    }
+
     String id(String name) {
         return ascii(name, MessageLimits.MAX_CL_ORD_TEXT_LENGTH);
     }

@@ -1,12 +1,17 @@
 package org.tallystick.gateway.entry;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.tallystick.client.trading.NameDirectory;
 import org.tallystick.codecs.EngineTime;
 import org.tallystick.codecs.MessageLimits;
 import org.tallystick.codecs.Rules;
+import org.tallystick.codecs.entry.AmendRequestEncoder;
 import org.tallystick.codecs.schema.CommandDefinition;
 import org.tallystick.codecs.schema.CommandParameter;
 import org.tallystick.codecs.schema.FieldKind;
@@ -28,6 +33,8 @@ import org.tallystick.gateway.market.MarketState;
 
 /** Reads an operator command from a request. The answer repeats its parameters as they were understood. */
 final class OperatorForm {
+    private static final String ROLES = "roles";
+
     final Fields fields;
     final OperatorCommand command;
 
@@ -53,6 +60,10 @@ final class OperatorForm {
                 understood.put(name, command.set(parameter, fixed.get(name)).text(parameter));
             } else if (CommandApi.namesPool(definition, parameter)) {
                 readPool(parameter);
+            } else if (ROLES.equals(name)) {
+                understood.put(
+                        name,
+                        fields.means(name, command.set(parameter, roles(fields)).text(parameter)));
             } else if (fields.has(name)) {
                 read(parameter, fields.text(name));
                 fields.means(name, command.text(parameter));
@@ -66,6 +77,25 @@ final class OperatorForm {
         } else if (roles.contains(RouteRole.TRADE)) {
             owners.requireOwnOrReach(definition.first(FieldKind.PARTICIPANT) == null ? null : "participant");
         }
+    }
+
+    /** {@return the bits of a participant's roles} */
+    static int roles(Fields fields) {
+        Set<NameDirectory.Role> roles = EnumSet.noneOf(NameDirectory.Role.class);
+        for (String word : fields.words(ROLES)) {
+            roles.add(Stream.of(NameDirectory.Role.values())
+                    .filter(role -> role.name().replace("_", "").equalsIgnoreCase(word.replaceAll("[-_]", "")))
+                    .findFirst()
+                    .orElseThrow(() -> fields.refusal(
+                            "BAD_ENUM",
+                            ROLES,
+                            ApiException.quote(word) + " is not one of "
+                                    + String.join(", ", new NameDirectory.Participant(0, "", -1).roleNames()))));
+        }
+        if (roles.contains(NameDirectory.Role.ALL_TRADERS) && !roles.contains(NameDirectory.Role.GATEWAY)) {
+            throw fields.refusal("BAD_VALUE", ROLES, "has all-traders, which needs gateway too");
+        }
+        return NameDirectory.Role.bits(roles);
     }
 
     private void readAsset(CommandParameter parameter, Asset named) {
@@ -132,7 +162,10 @@ final class OperatorForm {
             throw fields.refusal("MISSING_FIELD", "assetID", "is missing, and " + key + " needs its decimals");
         }
         boolean isPrice = parameter.kind() == FieldKind.PRICE;
-        long units = isPrice ? fields.price(key, asset) : fields.quantity(key, asset);
+        // New terms need to fit only the decimals.
+        long units = command.definition().message().templateId() == AmendRequestEncoder.TEMPLATE_ID
+                ? fields.decimal(key, isPrice ? asset.priceDecimals() : asset.qtyDecimals(), "TOO_MANY_DECIMALS", 1)
+                : isPrice ? fields.price(key, asset) : fields.quantity(key, asset);
         command.set(parameter, units);
         understood.put(key, isPrice ? asset.price(units) : asset.quantity(units));
     }
@@ -190,6 +223,9 @@ final class OperatorForm {
             return isRepeated && CommandApi.movesMoney(command.definition())
                     ? understood.put("repeated", true)
                     : understood;
+        }
+        if (CommandApi.isChange(command.definition())) {
+            new ChangeRejection(market, command, fields, asset, receipt).throwIfKnown();
         }
         OrderField about = Rejections.fieldOf(reason, null);
         CommandParameter blamed = about == null || asset == null
@@ -249,5 +285,13 @@ final class OperatorForm {
                         || CommandApi.roles(command.definition()).contains(RouteRole.MONEY))) {
             error.body().put("message", Reasons.of(name, reason.name()).text(fact -> null));
         }
+    }
+
+    /** {@return the command that tells whether this closure would be applied} */
+    OperatorCommand closureCheck() {
+        CommandParameter account = command.definition().first(FieldKind.ACCOUNT);
+        return OperatorCommand.of("ClosureCheck")
+                .set("participantId", owners.named().id())
+                .set("accountId", account == null ? OperatorCommand.ABSENT : command.number(account));
     }
 }

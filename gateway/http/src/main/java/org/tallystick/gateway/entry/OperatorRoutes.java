@@ -15,9 +15,12 @@ import org.tallystick.client.calendar.CalendarMessage;
 import org.tallystick.client.calendar.TradingCalendar;
 import org.tallystick.client.protection.ScheduledStep;
 import org.tallystick.codecs.entry.CalendarRequestEncoder;
+import org.tallystick.codecs.entry.DelistRequestEncoder;
+import org.tallystick.codecs.entry.ParticipantClosureRequestEncoder;
 import org.tallystick.codecs.entry.UncrossRequestEncoder;
 import org.tallystick.codecs.schema.CommandDefinition;
 import org.tallystick.codecs.schema.DataDictionary;
+import org.tallystick.codecs.schema.OperatorCommand;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.gateway.http.ApiException;
 import org.tallystick.gateway.http.ApiJson;
@@ -34,16 +37,21 @@ import org.tallystick.gateway.market.OwnTransaction;
 /** A route for each operator command of the data dictionary, one that halts an asset, and one that loads a calendar. */
 record OperatorRoutes(OrderRequests requests) {
     /** Like cancels, these pass whatever the caller's limit of requests says. */
-    private static final Set<String> STOP_TRADING = Set.of("BlockRequest", "KillRequest");
+    private static final Set<String> STOP_TRADING = Set.of("BlockRequest", "KillRequest", "FreezeRequest");
 
     void addTo(Routes routes) {
         for (CommandDefinition command : CommandApi.commands()) {
             boolean isUncross = command.message().templateId() == UncrossRequestEncoder.TEMPLATE_ID;
             Route route = routes.post(
-                    command.http(), CommandApi.roles(command), CommandApi.scope(command), requests.command(call -> {
-                        OperatorForm form = new OperatorForm(requests.market(), call, command, Map.of());
-                        return isUncross ? uncross(call, form) : apply(call, form);
-                    }));
+                    command.http(),
+                    CommandApi.roles(command),
+                    CommandApi.scope(command),
+                    CommandApi.isChange(command)
+                            ? requests.afterBarrier(call -> change(call, command))
+                            : requests.command(call -> {
+                                OperatorForm form = new OperatorForm(requests.market(), call, command, Map.of());
+                                return isUncross ? uncross(call, form) : apply(call, form);
+                            }));
             if (STOP_TRADING.contains(command.message().name())) {
                 route.cancels();
             }
@@ -64,6 +72,28 @@ record OperatorRoutes(OrderRequests requests) {
 
     private CompletableFuture<?> apply(Call call, OperatorForm form) {
         return send(call, form, PendingCommand.Kind.OPERATOR).thenApplyAsync(form::answer, call.executor());
+    }
+
+    /** Answers once this gateway follows the change, so that the caller's next request finds the new names and terms. */
+    private CompletableFuture<?> change(Call call, CommandDefinition definition) {
+        OperatorForm form = new OperatorForm(requests.market(), call, definition, Map.of());
+        int template = definition.message().templateId();
+        if (template == DelistRequestEncoder.TEMPLATE_ID
+                && form.fields.has("price")
+                && !call.caller().may(RouteRole.MONEY)) {
+            throw new ApiException(403, "MISSING_ROLE", "a final price needs the role money too", "price");
+        }
+        if (ShardPlan.of(call).isCheck) {
+            OperatorCommand check = form.closureCheck();
+            return requests.sendUnkeyed(call, form.fields, session -> session.command(check))
+                    .thenApply(form::answer);
+        }
+        return requests.sendAndFollow(call, form.fields, 0, session -> session.command(form.command))
+                .thenApplyAsync(
+                        form::answer,
+                        template == ParticipantClosureRequestEncoder.TEMPLATE_ID
+                                ? OrderRequests.afterLag(call)
+                                : call.executor());
     }
 
     /** Answers with the price and the volume, which only the event has. */

@@ -2,6 +2,8 @@ package org.tallystick.gateway.entry;
 
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
 import org.tallystick.archive.table.EventRow;
@@ -13,10 +15,12 @@ import org.tallystick.codecs.Rules;
 import org.tallystick.codecs.entry.AdminReportDecoder;
 import org.tallystick.codecs.types.OrderField;
 import org.tallystick.codecs.types.RejectReason;
+import org.tallystick.gateway.door.Credentials;
 import org.tallystick.gateway.door.SignedRequest;
 import org.tallystick.gateway.history.History;
 import org.tallystick.gateway.http.ApiException;
 import org.tallystick.gateway.http.Call;
+import org.tallystick.gateway.http.RequestTurns;
 import org.tallystick.gateway.http.Route;
 import org.tallystick.gateway.http.Routes;
 import org.tallystick.gateway.market.Asset;
@@ -39,7 +43,8 @@ public record OrderRequests(ExchangeLink link, CommandTrail trail, MarketState m
         new OperatorRoutes(this).addTo(routes);
         new MassRoutes(this).addTo(routes);
         new LimitRoutes(this).addTo(routes);
-        new DefinitionRoutes(this).addTo(routes);
+        new DefinitionRoutes(this, new RequestTurns()).addTo(routes);
+        new CustomerRoutes(this, new RequestTurns()).addTo(routes);
         new PreviewRoute(this).addTo(routes);
     }
 
@@ -55,6 +60,53 @@ public record OrderRequests(ExchangeLink link, CommandTrail trail, MarketState m
                 return link.catchUp().thenComposeAsync(now -> action.apply(call), call.executor());
             }
         };
+    }
+
+    /** For a command that must not act on a name or a role that has just changed. */
+    Route.Action afterBarrier(Function<Call, CompletableFuture<?>> action) {
+        return call -> link.catchUp().thenComposeAsync(now -> action.apply(call), call.executor());
+    }
+
+    /** Sends an operator's command, and completes when the market shows its effect. */
+    CompletableFuture<PendingCommand.Receipt> sendAndFollow(
+            Call call, Fields fields, int part, ToLongFunction<ExchangeSession> message) {
+        return follow(call, send(call, fields, "requestID", part, PendingCommand.Kind.OPERATOR, message));
+    }
+
+    /** The same without a request key, for a command that is harmless to repeat. A key would also repeat its rejection. */
+    CompletableFuture<PendingCommand.Receipt> sendUnkeyed(
+            Call call, Fields fields, ToLongFunction<ExchangeSession> message) {
+        fields.id("requestID");
+        fields.end();
+        return follow(
+                call,
+                link.send(new PendingCommand(call.caller().participant(), PendingCommand.Kind.OPERATOR, message)));
+    }
+
+    private CompletableFuture<PendingCommand.Receipt> follow(
+            Call call, CompletableFuture<PendingCommand.Receipt> sent) {
+        return sent.thenCompose(receipt -> link.catchUp()
+                .handleAsync(
+                        (now, failure) -> {
+                            if (failure != null) {
+                                throw PendingCommand.statusUnknown();
+                            }
+                            return receipt;
+                        },
+                        call.executor()));
+    }
+
+    /** {@return what runs a task once no gateway accepts a credential that has just ended} */
+    static Executor afterLag(Call call) {
+        return CompletableFuture.delayedExecutor(Credentials.LAG.toMillis(), TimeUnit.MILLISECONDS, call.executor());
+    }
+
+    /** {@return the event in which the original of a repeated request created something for a participant} */
+    EventRow firstOutcome(PendingCommand.Receipt repeated, Party owner, ExportTable table) {
+        List<EventRow> rows = owner == null
+                ? List.of()
+                : history.transaction(owner.id(), repeated.number()).others();
+        return rows.stream().filter(row -> row.table() == table).findFirst().orElseThrow(Rejections::outlived);
     }
 
     Rules rules() {
@@ -83,7 +135,7 @@ public record OrderRequests(ExchangeLink link, CommandTrail trail, MarketState m
     /** {@return the caller's account that the request names, or else all of them, the oldest first} */
     List<Integer> accounts(Call call, Fields fields) {
         String name = fields.text("account");
-        Party own = market.participant(call.caller().participantId());
+        Party own = market.user(call.caller().participantId());
         return name == null
                 ? own.accounts().stream().map(Party.Holding::id).toList()
                 : List.of(own.accountId(name, fields.name("account")));
@@ -103,7 +155,7 @@ public record OrderRequests(ExchangeLink link, CommandTrail trail, MarketState m
 
     /** {@return the order that the path names by its id; another's is as unknown as one that never was} */
     OrderInfo order(Call call) {
-        Asset asset = asset(call);
+        Asset asset = pastAsset(call);
         long id = Call.wholeNumber("orderID", call.path("orderID"), 0, Long.MAX_VALUE);
         return found(history.order(call.caller().participantId(), id), asset, call, "orderID");
     }
@@ -122,9 +174,13 @@ public record OrderRequests(ExchangeLink link, CommandTrail trail, MarketState m
         int account = fields.has("account") ? account(call, fields) : 0;
         return found(
                 history.orderByClientId(call.caller().participantId(), account, name),
-                asset(call),
+                pastAsset(call),
                 call,
                 "clientOrderID");
+    }
+
+    private Asset pastAsset(Call call) {
+        return call.path("assetID") == null ? null : MarketRoutes.pastAsset(market, call.path("assetID"), "assetID");
     }
 
     private static OrderInfo found(OrderInfo order, Asset asset, Call call, String field) {

@@ -198,8 +198,8 @@ record OrderRoutes(OrderRequests requests) {
 
     private OrderInfo target(Call call, Fields fields) {
         OrderInfo order = requests.order(call, fields);
-        if (order.asset().ticker() == null) {
-            // It was rejected for its asset, so there is no book to ask.
+        if (order.asset().ticker() == null || order.asset().isDelisted()) {
+            // It was rejected for its asset, or that was delisted, so there is no book to ask.
             throw tooLate(call, order);
         }
         String name = call.path("clientOrderID");

@@ -49,7 +49,12 @@ final class Owners {
         }
     }
 
+    Party named() {
+        return named;
+    }
+
     int participant(String key) {
+        named = null;
         String text = fields.text(key);
         return find(
                 FieldKind.PARTICIPANT,

@@ -26,6 +26,14 @@ final class Rejections {
                                 : "; nothing was done"));
     }
 
+    /** {@return the error for a repeated request whose result no longer exists} A successor must not be taken for it. */
+    static ApiException outlived() {
+        return new ApiException(
+                409,
+                RejectReason.ID_RETIRED.name(),
+                "this request was applied, but what it created has been closed, revoked, renamed or delisted since");
+    }
+
     /** {@return the error for a reason; the field, with the fields and the asset of its request, may be null} */
     static ApiException of(RejectReason reason, String field, Fields fields, Asset asset) {
         String value = field == null ? null : fields.asSent(field);
@@ -38,6 +46,7 @@ final class Rejections {
             case MISSING_ROLE -> "The gateway's own key lacks the role for this.";
             case WORK_PENDING -> "An earlier mass cancel, kill or expiry has not ended; try again.";
             case DISPLAY_ABOVE_QUANTITY, MIN_QTY_ABOVE_QUANTITY -> field + " " + value + " is above qty.";
+            case FROZEN -> "An operator has frozen the money of the account or its participant.";
             case PRICE_COLLAR -> "The price is beyond the collar.";
             case LIMIT_EXCEEDED -> "A limit does not allow it.";
             case BLOCKED -> "The participant, account or session is blocked until an operator releases it.";

@@ -117,7 +117,9 @@ public final class History {
     long lastSeq(ChannelKind kind, Asset asset, int participantId) {
         return market.read(() -> Math.max(
                 market.start().afterSeq(),
-                kind.of(market, asset, null, participantId).seq()));
+                asset != null && asset.isDelisted()
+                        ? asset.delisting().seq()
+                        : kind.of(market, asset, null, participantId).seq()));
     }
 
     Map<Long, OrderInfo> orders(StoreQueries queries, Collection<Long> ids, long seq) {

@@ -71,6 +71,10 @@ public final class HistoryRoutes {
                 .csv("trades")
                 .lenient();
         new MoneyHistory(market, store).addTo(routes, action -> past.list(action, false));
+        DelistedAssets delisted = new DelistedAssets(market, store);
+        market.askForDelisted(delisted::find);
+        routes.get("/assets/delisted", RouteRole.PUBLIC, Scope.HISTORY, past.list(delisted::list, false))
+                .csv("assets");
         market.askForOldBusts(tradeId -> store.ask(market.seq(), queries -> queries.isBusted(tradeId)));
         routes.get("/fills", RouteRole.VIEW, Scope.HISTORY, past.list(past::fills, false))
                 .csv("fills")
@@ -98,7 +102,7 @@ public final class HistoryRoutes {
     }
 
     private ObjectNode candles(Call call) {
-        Asset asset = MarketRoutes.asset(market, call.path("assetID"));
+        Asset asset = MarketRoutes.pastAsset(market, call.path("assetID"), "assetID");
         Timescale scale = timescale(call);
         HistoryPage page = HistoryPage.ofIntervals(call, history.lastSeq(ChannelKind.TRADES, asset, 0));
         List<Candle> candles =
@@ -111,7 +115,7 @@ public final class HistoryRoutes {
 
     /** The store has a sample once its minute is over, so the present book stands for the interval of its last change. */
     private ObjectNode books(Call call) {
-        Asset asset = MarketRoutes.asset(market, call.path("assetID"));
+        Asset asset = MarketRoutes.pastAsset(market, call.path("assetID"), "assetID");
         Timescale scale = timescale(call);
         int depth = (int) call.number("depth", 1, HistoryStore.BOOK_DEPTH, HistoryStore.BOOK_DEPTH);
         TreeMap<Long, ObjectNode> books = new TreeMap<>();
@@ -132,8 +136,9 @@ public final class HistoryRoutes {
             }
         }
         if (last.timeNs != ABSENT && page.range().hasTime(scale.startNs(last.timeNs))) {
-            books.computeIfAbsent(scale.startNs(last.timeNs), HistoryRoutes::emptyBook)
-                    .setAll(present);
+            books.put(
+                    scale.startNs(last.timeNs),
+                    emptyBook(scale.startNs(last.timeNs)).setAll(present));
         }
         return page.putIntervals(
                 asset.named().put("timescale", scale.text()),
@@ -149,7 +154,7 @@ public final class HistoryRoutes {
     }
 
     private ObjectNode trades(Call call) {
-        Asset asset = MarketRoutes.asset(market, call.path("assetID"));
+        Asset asset = MarketRoutes.pastAsset(market, call.path("assetID"), "assetID");
         HistoryPage page = HistoryPage.ofEvents(call, history.lastSeq(ChannelKind.TRADES, asset, 0));
         List<EventRow> trades = ask(page, queries -> queries.trades(asset.id(), page.kept(store.start())));
         Predicate<EventRow> isListed = listed(call);

@@ -29,6 +29,7 @@ import org.tallystick.archive.store.HistoryStart;
 import org.tallystick.archive.store.Retention;
 import org.tallystick.archive.store.RowStore;
 import org.tallystick.archive.store.StoreQueries;
+import org.tallystick.archive.table.EventRow;
 import org.tallystick.archive.table.ExportCheckpoint;
 import org.tallystick.archive.table.ExportException;
 import org.tallystick.archive.table.ExportOptions;
@@ -98,6 +99,7 @@ public final class HistoryStore implements AutoCloseable {
      * @param events    makes a reader that begins at a place
      * @param canSeek   whether that place may be any other than the first
      * @param savedFeed gives the present books, with which a store begins where the events that it needs were purged
+     * @param listings  gives the rows that define the listed instruments, which such a store lacks
      * @param filled    completes when the market has its past, which the answers also depend on
      * @param filledSeq how far that past is read
      */
@@ -105,6 +107,7 @@ public final class HistoryStore implements AutoCloseable {
             BiFunction<Checkpoint, EventHandler, EventSource> events,
             boolean canSeek,
             Supplier<byte[]> savedFeed,
+            Supplier<List<EventRow>> listings,
             CompletableFuture<Void> filled,
             LongSupplier filledSeq) {
         /** For readers that always begin with the first event. */
@@ -113,6 +116,7 @@ public final class HistoryStore implements AutoCloseable {
                     (place, handler) -> sources.apply(handler),
                     false,
                     null,
+                    List::of,
                     CompletableFuture.completedFuture(null),
                     () -> 0);
         }
@@ -254,6 +258,7 @@ public final class HistoryStore implements AutoCloseable {
         ExportCheckpoint opened = store.open(OPTIONS);
         Retention retention = new Retention(store);
         ExportCheckpoint from = isPurged ? beginAtPresent(store, retention) : opened;
+        retention.keepListings(origin.listings.get());
         start = retention.start();
         deletedNs = Long.MIN_VALUE;
         queries = new StoreQueries(store);

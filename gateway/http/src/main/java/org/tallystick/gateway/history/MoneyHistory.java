@@ -47,7 +47,7 @@ record MoneyHistory(MarketState market, HistoryStore store) {
     }
 
     private ObjectNode statement(Call call) {
-        AskedAccounts asked = AskedAccounts.of(market, call);
+        AskedAccounts asked = AskedAccounts.ofPast(market, call);
         String symbol = call.param("currency");
         int currencyId = symbol == null
                 ? 0
@@ -92,7 +92,7 @@ record MoneyHistory(MarketState market, HistoryStore store) {
 
     private ObjectNode marginEvents(Call call) {
         int assetId = MarketRoutes.askedAssetId(market, call);
-        AskedAccounts asked = AskedAccounts.of(market, call);
+        AskedAccounts asked = AskedAccounts.ofPast(market, call);
         return page(
                 call,
                 "events",
@@ -102,7 +102,7 @@ record MoneyHistory(MarketState market, HistoryStore store) {
     }
 
     private ObjectNode marks(Call call, boolean isOfFunding) {
-        Asset asset = MarketRoutes.asset(market, call.path("assetID"));
+        Asset asset = MarketRoutes.pastAsset(market, call.path("assetID"), "assetID");
         return asset.named()
                 .setAll(page(
                         call,

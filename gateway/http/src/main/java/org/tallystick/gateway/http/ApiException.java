@@ -52,10 +52,15 @@ public final class ApiException extends RuntimeException {
         return new ApiException(503, "UNAVAILABLE", message);
     }
 
+    /** {@return status 401 for a caller whose credential or participant has ended since it was admitted} */
+    public static ApiException accessEnded() {
+        return new ApiException(401, "UNAUTHENTICATED", "the key, token or session has ended; nothing was done");
+    }
+
     /** {@return the status of the exchange's refusal} 400 is wrong at any time, and 409 for the market as it is now. */
     public static int statusOf(RejectReason reason) {
         return switch (reason) {
-            case NOT_AUTHORIZED, NOT_OWNER, MISSING_ROLE, BLOCKED -> 403;
+            case NOT_AUTHORIZED, NOT_OWNER, MISSING_ROLE, BLOCKED, FROZEN -> 403;
             case UNKNOWN_ORDER,
                     UNKNOWN_ALERT,
                     UNKNOWN_INSTRUMENT,
@@ -87,6 +92,15 @@ public final class ApiException extends RuntimeException {
                     PRICE_COLLAR,
                     ALREADY_BUSTED,
                     NO_NEXT_STEP,
+                    OPEN_ORDERS,
+                    OPEN_POSITIONS,
+                    HAS_FUNDS,
+                    ID_RETIRED,
+                    OPERATOR_NEEDED,
+                    BELOW_USAGE,
+                    INSUFFICIENT_MEMORY,
+                    MEMBERS_NOT_READY,
+                    TOO_MANY_TOKENS,
                     SESSION_IN_USE -> 409;
             default -> 400;
         };

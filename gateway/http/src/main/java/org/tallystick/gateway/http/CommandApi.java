@@ -2,9 +2,13 @@ package org.tallystick.gateway.http;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Stream;
+import org.tallystick.codecs.entry.AmendRequestEncoder;
 import org.tallystick.codecs.entry.AssetDefinitionEncoder;
+import org.tallystick.codecs.entry.CapacityRequestEncoder;
 import org.tallystick.codecs.entry.LiquidationBudgetRequestEncoder;
 import org.tallystick.codecs.keys.KeyRole;
 import org.tallystick.codecs.schema.CommandDefinition;
@@ -47,7 +51,16 @@ public final class CommandApi {
         if (command.message().templateId() == AssetDefinitionEncoder.TEMPLATE_ID) {
             return Scope.NEW_CURRENCY;
         }
+        if (command.message().name().endsWith("ClosureRequest")) {
+            return Scope.CLOSURE;
+        }
         return command.first(FieldKind.AMOUNT) == null ? Scope.ALL : Scope.ONE;
+    }
+
+    /** {@return whether it changes an instrument's definition, a participant or a capacity limit} */
+    public static boolean isChange(CommandDefinition command) {
+        int id = command.message().templateId();
+        return id >= AmendRequestEncoder.TEMPLATE_ID && id <= CapacityRequestEncoder.TEMPLATE_ID;
     }
 
     /** {@return whether it books an amount} */
@@ -127,6 +140,16 @@ public final class CommandApi {
             ObjectNode request = request(command);
             String reference =
                     operation.at("/requestBody" + JSON_SCHEMA).get(REF).asText();
+            if (command.message().templateId() == CapacityRequestEncoder.TEMPLATE_ID) {
+                // Its key is also that of the risk limits' kinds.
+                schemas.set(
+                        "CapacityKind",
+                        SharedTypes.inBothCases(new LinkedHashSet<>(
+                                command.first(FieldKind.ENUM).words())));
+                Stream.of(request, operation.withObject("/responses/200" + JSON_SCHEMA))
+                        .forEach(each ->
+                                each.withObject("/properties/limit").removeAll().put(REF, SCHEMAS + "CapacityKind"));
+            }
             schemas.set(reference.substring(SCHEMAS.length()), request);
             if (request.has(REQUIRED)) {
                 operation.withObjectProperty("requestBody").put(REQUIRED, true);
@@ -165,7 +188,8 @@ public final class CommandApi {
             case TIME -> schema.put(TYPE, STRING).put("format", "date-time");
             case TEXT ->
                 schema.put(TYPE, STRING).put("maxLength", parameter.wire().length());
-            case PARTICIPANT, ACCOUNT, SET -> schema.put(TYPE, STRING);
+            case SET -> schema.put(REF, SCHEMAS + "Words");
+            case PARTICIPANT, ACCOUNT -> schema.put(TYPE, STRING);
 
             default -> schema.putPOJO(TYPE, List.of(STRING, "integer"));
         };

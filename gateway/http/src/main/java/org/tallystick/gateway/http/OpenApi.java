@@ -50,7 +50,7 @@ public final class OpenApi {
     /** {@return what the resources, the dictionary and the lists among the routes say} */
     static ObjectNode document(Routes routes) {
         ObjectNode all = ApiJson.object();
-        for (String part : List.of("entry", "market", "protection", "money", "seal", "errors")) {
+        for (String part : List.of("entry", "market", "protection", "money", "changes", "seal", "errors")) {
             merge(all, part);
         }
         CommandApi.describe(all);

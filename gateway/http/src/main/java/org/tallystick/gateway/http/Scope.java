@@ -12,6 +12,8 @@ public enum Scope {
     FIRST,
     /** A command for all. */
     ALL,
+    /** A command for all, unless one would reject it. */
+    CLOSURE,
     /** The rows of all, in one answer. */
     ROWS,
     /** Rows that every shard has, so the list is complete even if one is unavailable. */
@@ -26,6 +28,8 @@ public enum Scope {
     HISTORY,
     /** A command for all, which gives the currency one id. */
     NEW_CURRENCY,
+    /** The first, and then all others, which copy its participant, account or token. */
+    NEW_OWNER,
     /** The named one, unless another has the symbol. */
     NEW_ASSET,
     /** Any that knows the caller; a log-out goes to all. */

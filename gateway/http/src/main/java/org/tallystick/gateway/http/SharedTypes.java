@@ -60,7 +60,7 @@ final class SharedTypes {
     }
 
     /** Answers have upper case, and requests either. Generators need a name for each spelling. */
-    private static ObjectNode inBothCases(Set<String> words) {
+    static ObjectNode inBothCases(Set<String> words) {
         ObjectNode schema = ApiJson.object().put(TYPE, "string").put("description", "Answers have upper case");
         ArrayNode values = schema.putArray(ENUM);
         ArrayNode names = schema.putArray("x-enum-varnames");

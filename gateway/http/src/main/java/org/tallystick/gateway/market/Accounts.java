@@ -22,6 +22,11 @@ final class Accounts {
     long positionsSeq;
     int computedRows;
 
+    /** An update cannot tell that a row has gone, so a reader before these events gets a snapshot. */
+    long closedSeq;
+
+    long redefinedSeq;
+
     private final NavigableMap<Integer, Holdings> byId = new TreeMap<>();
     private final MarketReplica replica;
     private final View allBalances = new View(false, ALL);
@@ -33,6 +38,29 @@ final class Accounts {
 
     Holdings of(int accountId) {
         return byId.computeIfAbsent(accountId, id -> new Holdings(id, this, replica));
+    }
+
+    /** Null for an account that is closed, or has had nothing yet. */
+    Holdings find(int accountId) {
+        return byId.get(accountId);
+    }
+
+    void close(int accountId, long seq) {
+        Holdings closed = byId.remove(accountId);
+        if (closed != null && (closed.moneySeq > 0 || closed.positionsSeq() > 0)) {
+            computedRows -= closed.computedRows();
+            closedSeq = seq;
+            redefinedSeq = seq;
+        }
+    }
+
+    /** An instrument was renamed or delisted. */
+    void redefine(Asset asset, long seq) {
+        for (Holdings holdings : byId.values()) {
+            if (holdings.redefine(asset)) {
+                redefinedSeq = seq;
+            }
+        }
     }
 
     void save(Capture out) {
@@ -74,9 +102,15 @@ final class Accounts {
         @Override
         public long seq() {
             if (accountId == ALL) {
-                return isOfPositions ? positionsSeq : balancesSeq;
+                return Math.max(gapSeq(), isOfPositions ? positionsSeq : balancesSeq);
             }
-            return isOfPositions ? of(accountId).positionsSeq() : of(accountId).moneySeq;
+            Holdings holdings = find(accountId);
+            return Math.max(
+                    gapSeq(), holdings == null ? 0 : isOfPositions ? holdings.positionsSeq() : holdings.moneySeq);
+        }
+
+        private long gapSeq() {
+            return isOfPositions ? redefinedSeq : closedSeq;
         }
 
         @Override
@@ -115,7 +149,12 @@ final class Accounts {
 
         @Override
         public boolean canContinue(long afterSeq) {
-            return !isTooLarge();
+            return !isTooLarge() && afterSeq >= gapSeq();
+        }
+
+        @Override
+        public String gap(long afterSeq) {
+            return afterSeq < gapSeq() ? REDEFINED : Channel.super.gap(afterSeq);
         }
 
         @Override

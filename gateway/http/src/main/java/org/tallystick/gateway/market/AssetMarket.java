@@ -5,6 +5,8 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.IntFunction;
+import java.util.stream.Stream;
 import org.tallystick.archive.store.Candle;
 import org.tallystick.archive.store.Timescale;
 import org.tallystick.archive.table.EventRow;
@@ -63,6 +65,14 @@ final class AssetMarket {
     final ItemChannel<EventRow> phases;
     final Map<Timescale, CandleChannel> candles = new EnumMap<>(Timescale.class);
     final Channel auction = new Auction();
+    final EventRow definition;
+    /** Null without clearing. */
+    EventRow clearingTerms;
+    /** The last one, or null. */
+    EventRow amendment;
+    /** The event of its last rename, or 0. */
+    long renamedSeq;
+
     private String phase = "CLOSED";
     private EventRow indicative;
     private EventRow uncross;
@@ -71,7 +81,8 @@ final class AssetMarket {
     /** Absent unless trades are lacking, so that there may be no candle of the last one. */
     private long lastPrice = TableRows.ABSENT;
 
-    AssetMarket(Asset asset, PublicBook book, Recent.Room room, RecentTrades recent) {
+    AssetMarket(EventRow definition, Asset asset, PublicBook book, Recent.Room room, RecentTrades recent) {
+        this.definition = definition;
         this.asset = asset;
         this.book = book;
         trades = new TradeChannel<>("trades", room, trade -> trade, asset::trade, recent);
@@ -148,6 +159,17 @@ final class AssetMarket {
         marks.load(in);
         phases.items.load(in, Format.ROW);
         candles.values().forEach(channel -> channel.load(in));
+    }
+
+    void delist(EventRow row, IntFunction<Currency> currencies) {
+        asset.delist(
+                Stream.of(definition, clearingTerms, amendment, row)
+                        .filter(Objects::nonNull)
+                        .toList(),
+                currencies);
+        book.retire();
+        trades.retire();
+        phases.items.retire();
     }
 
     boolean isCall() {

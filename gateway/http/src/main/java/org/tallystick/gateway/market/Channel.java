@@ -7,6 +7,9 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
  * in step, slow, or comes from another gateway. Used within {@link MarketState#read}.
  */
 public interface Channel {
+    /** The gap after an instrument was amended, renamed or delisted, or an account was closed. */
+    String REDEFINED = "REDEFINED";
+
     /** {@return the event of its last change; 0 before the first} */
     long seq();
 

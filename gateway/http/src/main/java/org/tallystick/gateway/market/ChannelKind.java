@@ -57,8 +57,8 @@ public enum ChannelKind {
     /** {@return the same for one account of the participant; 0 stands for all} */
     public Channel of(MarketState market, Asset asset, Timescale interval, int participantId, int accountId) {
         MarketModel model = market.model();
-        AssetMarket data = isOfAsset() ? model.assets.get(asset.id()) : null;
-        Portfolio own = model.portfolios.get(participantId);
+        AssetMarket data = isOfAsset() ? model.listed(asset) : null;
+        Portfolio own = isPrivate() ? model.user(participantId) : null;
         return switch (this) {
             case BOOK -> data.book.byLevel;
             case ORDERS -> data.book.byOrder;

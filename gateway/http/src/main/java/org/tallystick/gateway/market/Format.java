@@ -25,15 +25,26 @@ record Format<T>(BiConsumer<StateOutput, T> writer, Function<StateInput, T> read
         return number.signum() == 0 ? BigInteger.ZERO : number;
     });
 
-    /** The number 0 is followed by one that a refused order named. */
-    static final Format<Asset> ASSET =
-            new Format<>((out, asset) -> (asset.ticker() == null ? out.numbers(0) : out).number(asset.id()), in -> {
-                int id = in.integer();
-                return id == 0 ? Asset.unknown(in.integer()) : in.market(id).asset;
-            });
-
     static final Format<EventRow> ROW = shared(
             EventRow.class, (out, row) -> row.write(out::number, out::text), in -> new EventRow(in::number, in::text));
+
+    private static final Format<Asset> DELISTED = shared(
+            Asset.class, (out, asset) -> out.all(asset.past(), ROW), in -> Asset.delisted(in.all(ROW), in::currency));
+
+    /** The number 0 is followed by one that a refused order named, and -1 by a delisted instrument. */
+    static final Format<Asset> ASSET = new Format<>(
+            (out, asset) -> {
+                // The market continues while it is written, so the asset may have been delisted since.
+                if (asset.isDelisted() && asset.delisting().seq() <= out.seq) {
+                    out.numbers(-1).one(asset, DELISTED);
+                } else {
+                    (asset.ticker() == null ? out.numbers(0) : out).number(asset.id());
+                }
+            },
+            in -> {
+                int id = in.integer();
+                return id < 0 ? in.one(DELISTED) : id == 0 ? Asset.unknown(in.integer()) : in.market(id).asset;
+            });
 
     static final Format<OrderInfo> ORDER = shared(
             OrderInfo.class,

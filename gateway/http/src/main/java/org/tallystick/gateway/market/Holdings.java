@@ -91,6 +91,18 @@ final class Holdings {
         }
     }
 
+    /** Returns whether it had a position in an instrument, and drops that if the instrument was delisted. */
+    boolean redefine(Asset asset) {
+        Map<Integer, ?> positions = asset.isDerivative() ? margined : traded;
+        boolean isHeld = positions.containsKey(asset.id());
+        if (isHeld && asset.isDelisted()) {
+            positions.remove(asset.id());
+            all.computedRows -= asset.isDerivative() ? 1 : 0;
+            hasDerivatives = !margined.isEmpty();
+        }
+        return isHeld;
+    }
+
     void onMarginEvent(long seq) {
         marginEvents.add(seq);
         all.marginEvents.add(seq);

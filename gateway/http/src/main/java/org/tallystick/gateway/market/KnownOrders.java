@@ -55,6 +55,9 @@ final class KnownOrders {
         }
     }
 
+    /** Whether ended orders were dropped before the window was full. */
+    boolean isCut;
+
     private final Long2ObjectHashMap<Known> byId = new Long2ObjectHashMap<>();
     private final Map<ClientName, Known> byName = new HashMap<>();
     private final ArrayDeque<Known> ended = new ArrayDeque<>();
@@ -68,7 +71,7 @@ final class KnownOrders {
     }
 
     boolean hasForgotten() {
-        return ended.size() == endedKept;
+        return isCut || ended.size() == endedKept;
     }
 
     Known get(long orderId) {
@@ -119,12 +122,23 @@ final class KnownOrders {
         if (!known.order.isLive()) {
             ended.add(known);
             if (ended.size() > endedKept) {
-                Known oldest = ended.remove();
-                byId.remove(oldest.orderId);
-                oldest.names.forEach(name -> byName.remove(name, oldest));
+                dropOldest();
             }
         }
         return known;
+    }
+
+    private void dropOldest() {
+        Known oldest = ended.remove();
+        byId.remove(oldest.orderId);
+        oldest.names.forEach(name -> byName.remove(name, oldest));
+    }
+
+    void dropUpTo(long seq) {
+        while (!ended.isEmpty() && ended.peek().order.last().seq() <= seq) {
+            isCut = true;
+            dropOldest();
+        }
     }
 
     private void name(Known known) {

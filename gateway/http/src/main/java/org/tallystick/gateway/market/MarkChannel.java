@@ -109,6 +109,14 @@ final class MarkChannel implements Channel {
         }
     }
 
+    /** A new tick rounds the prices. The settlement cycle that follows states the mark price. */
+    void onAmendment(EventRow row) {
+        if (asset.isDerivative()) {
+            index = row.number("index_price");
+            changedSeq = row.seq();
+        }
+    }
+
     void onIndex(EventRow row) {
         index = row.get(Numeric.PRICE);
         changedSeq = row.seq();

@@ -34,6 +34,7 @@ import org.tallystick.codecs.events.SessionCreatedDecoder;
 import org.tallystick.codecs.events.SessionRemovedDecoder;
 import org.tallystick.codecs.schema.Names;
 import org.tallystick.codecs.types.Standing;
+import org.tallystick.gateway.http.ApiException;
 
 /** All that follows from the events up to one. It is the same at every gateway, its windows included. */
 final class MarketModel {
@@ -59,6 +60,7 @@ final class MarketModel {
     final RecentTrades recentTrades = new RecentTrades();
     final Calendars calendars;
     final MoneyModel money;
+    final VenueChanges changes = new VenueChanges(this);
     EventRow genesis;
     int rulesVersion;
     long seq;
@@ -108,8 +110,13 @@ final class MarketModel {
             replica.onEvent(templateId, buffer, offset);
         }
         switch (templateId) {
-            case InstrumentDefinedDecoder.TEMPLATE_ID -> open(Asset.of(row));
-            case ClearingSetDecoder.TEMPLATE_ID -> open(assetOf(row).with(money.clearing(row.get(Id.INSTRUMENT_ID))));
+            case InstrumentDefinedDecoder.TEMPLATE_ID -> open(row, Asset.of(row));
+            case ClearingSetDecoder.TEMPLATE_ID -> {
+                AssetMarket market = assets.get(row.get(Id.INSTRUMENT_ID));
+                market.clearingTerms = row;
+                market.asset.amend(market.definition, money.clearing(market.asset.id()));
+                money.follow(market);
+            }
             case AssetDefinedDecoder.TEMPLATE_ID -> money.onCurrency(row);
             case ParticipantDefinedDecoder.TEMPLATE_ID -> {
                 Portfolio portfolio = new Portfolio(row, replica, reportRoom, fillRoom, marginRoom, recentTrades);
@@ -130,12 +137,13 @@ final class MarketModel {
         }
     }
 
-    private void open(Asset asset) {
+    private void open(EventRow definition, Asset asset) {
         PublicBook book = new PublicBook(asset, replica.book(asset.id()), bookRoom, id -> orders.get(id).order);
-        AssetMarket market = new AssetMarket(asset, book, tradeRoom, recentTrades);
+        AssetMarket market = new AssetMarket(definition, asset, book, tradeRoom, recentTrades);
         assets.put(asset.id(), market);
-        byTicker.put(asset.ticker(), market);
-        money.follow(market);
+        // A successor takes the ticker only with its own event, since a recorded day defines it in advance.
+        byTicker.putIfAbsent(asset.ticker(), market);
+        money.termsSeq = definition.seq();
     }
 
     /** Takes an event after the definitions of its transaction. */
@@ -149,6 +157,7 @@ final class MarketModel {
             money.onRow(row);
             return;
         }
+        changes.onEvent(row, templateId, buffer, offset);
         switch (row.table()) {
             case ORDERS -> onOrder(orders.onAccepted(OrderInfo.entered(assetOf(row), row)));
             case ORDER_EVENTS -> onOrder(orders.onEvent(row.get(Numeric.ORDER_ID), row));
@@ -157,10 +166,14 @@ final class MarketModel {
                 onOrder(orders.onEvent(row.get(Numeric.BUY_ORDER_ID), row));
                 onOrder(orders.onEvent(row.get(Numeric.SELL_ORDER_ID), row));
             }
-            case INSTRUMENTS, PHASES -> touch(row).onPhase(row);
+            case INSTRUMENTS -> {
+                byTicker.put(assetOf(row).ticker(), touch(row));
+                touch(row).onPhase(row);
+            }
+            case PHASES -> touch(row).onPhase(row);
             case ALERTS -> portfolios.get(row.get(Id.PARTICIPANT_ID)).onAlert(new AlertInfo(assetOf(row), row));
             case AUCTIONS -> touch(row).onAuction(row);
-            case PROTECTIONS -> touch(row);
+            case PROTECTIONS, AMENDMENTS -> touch(row);
             case MARKS -> touch(row).marks.onMark(row);
             case INDEX_PRICES -> touch(row).marks.onIndex(row);
             case TRADE_BUSTS -> onBust(row);
@@ -190,12 +203,16 @@ final class MarketModel {
     private void onTrade(EventRow trade) {
         touch(trade).onTrade(trade);
         EventRow oldest = recentTrades.add(trade);
-        if (oldest != null) {
-            AssetMarket market = assets.get(oldest.get(Id.INSTRUMENT_ID));
+        AssetMarket market = oldest == null ? null : assets.get(oldest.get(Id.INSTRUMENT_ID));
+        if (market != null) {
             market.onFinal(oldest);
             if (!market.asset.isDerivative()) {
-                OwnFill.of(market.asset, oldest)
-                        .forEach(fill -> portfolios.get(fill.participantId()).onFinal(fill));
+                for (OwnFill fill : OwnFill.of(market.asset, oldest)) {
+                    Portfolio owner = portfolios.get(fill.participantId());
+                    if (owner != null) {
+                        owner.onFinal(fill);
+                    }
+                }
             }
         }
     }
@@ -255,6 +272,13 @@ final class MarketModel {
             replica.onCommit();
         }
         publish();
+        changes.onCommit();
+    }
+
+    /** Shortens all windows. */
+    void dropUpTo(long lastSeq) {
+        rooms().forEach(room -> room.dropUpTo(lastSeq));
+        orders.dropUpTo(lastSeq);
     }
 
     private void publish() {
@@ -269,7 +293,12 @@ final class MarketModel {
             known.displayed = displayed;
         }
         for (AssetMarket market : touchedAssets) {
-            market.protection.onCommit(seq, replica.book(market.asset.id()));
+            ReplicaBook book = replica.book(market.asset.id());
+            if (book == null) {
+                // This transaction has delisted it.
+                continue;
+            }
+            market.protection.onCommit(seq, book);
             AssetMarket.Ticker ticker = market.ticker();
             if (!ticker.equals(tickers.get(market.asset.id()))) {
                 tickers.put(market.asset.id(), seq, ticker);
@@ -360,11 +389,13 @@ final class MarketModel {
         money.save(out);
         steps.save(out, Step.FORMAT);
         rooms().forEach(room -> room.save(out));
+        changes.save(out);
         return out;
     }
 
     static MarketModel load(int window, StateInput in) {
         MarketModel model = defined(window, ReaderState.restore(in.bytes()));
+        model.replayKept(model.changes::onEvent);
         in.into(model);
         model.start = new HistoryStart(in.number(), in.number());
         model.rulesVersion = in.integer();
@@ -376,6 +407,10 @@ final class MarketModel {
         model.money.load(in);
         model.steps.load(in, Step.FORMAT);
         model.rooms().forEach(room -> room.load(in));
+        // The files of release 0.2 end here.
+        if (in.hasMore()) {
+            model.changes.load(in);
+        }
         return model;
     }
 
@@ -385,7 +420,27 @@ final class MarketModel {
 
     Asset assetOf(EventRow row) {
         AssetMarket market = assets.get(row.get(Id.INSTRUMENT_ID));
-        return market == null ? Asset.unknown(row.get(Id.INSTRUMENT_ID)) : market.asset;
+        return market == null
+                ? changes.delisted.getOrDefault(row.get(Id.INSTRUMENT_ID), Asset.unknown(row.get(Id.INSTRUMENT_ID)))
+                : market.asset;
+    }
+
+    /** The instrument may have been delisted since a request named it. */
+    AssetMarket listed(Asset asset) {
+        AssetMarket market = assets.get(asset.id());
+        if (market == null) {
+            throw asset.gone("assetID");
+        }
+        return market;
+    }
+
+    /** The participant may have been closed since its request was admitted. */
+    Portfolio user(int participantId) {
+        Portfolio portfolio = portfolios.get(participantId);
+        if (portfolio == null) {
+            throw ApiException.accessEnded();
+        }
+        return portfolio;
     }
 
     /** The steps of the transaction with an event; null where they are not all kept. */

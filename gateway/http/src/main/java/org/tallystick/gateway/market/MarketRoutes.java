@@ -48,7 +48,7 @@ public final class MarketRoutes {
                         "/assets/{assetID}",
                         RouteRole.PUBLIC,
                         Scope.ONE,
-                        call -> read(market, call, data -> new Described(data).json()))
+                        call -> describe(market, pastAsset(market, call.path("assetID"), "assetID")))
                 .lenient();
         routes.get("/assets/{assetID}/data/LOBSnapshot", RouteRole.PUBLIC, Scope.ONE, call -> {
                     int depth = (int) call.number("depth", 1, MAX_DEPTH, DEFAULT_DEPTH);
@@ -142,8 +142,9 @@ public final class MarketRoutes {
 
     /** {@return all that everybody may know of an asset now} */
     public static ObjectNode describe(MarketState market, Asset asset) {
-        return market.read(() -> new Described(market.model().assets.get(asset.id())))
-                .json();
+        return asset.isDelisted()
+                ? asset.json()
+                : market.read(() -> new Described(market.model().listed(asset))).json();
     }
 
     /** {@return the asset that a user names; an {@link ApiException} where there is none} */
@@ -155,6 +156,10 @@ public final class MarketRoutes {
     public static Asset asset(MarketState market, String tickerOrId, String field) {
         Asset asset = market.asset(tickerOrId);
         if (asset == null) {
+            Asset gone = market.justDelisted(tickerOrId);
+            if (gone != null) {
+                throw gone.gone(field);
+            }
             throw new ApiException(
                     404,
                     RejectReason.UNKNOWN_INSTRUMENT.name(),
@@ -163,6 +168,14 @@ public final class MarketRoutes {
                     field);
         }
         return asset;
+    }
+
+    /** {@return the same, or a delisted one by its id} It may ask the store. */
+    public static Asset pastAsset(MarketState market, String tickerOrId, String field) {
+        Asset past = market.asset(tickerOrId) == null && !market.wasTicker(tickerOrId)
+                ? market.assetOf(Asset.idIn(tickerOrId))
+                : null;
+        return past != null && past.isDelisted() ? past : asset(market, tickerOrId, field);
     }
 
     /** {@return the currency that a user names in a field; an {@link ApiException} where there is none} */
@@ -192,7 +205,7 @@ public final class MarketRoutes {
     /** {@return the asset that a list is limited to; null where the request names none} */
     public static Asset askedAsset(MarketState market, Call call) {
         String field = call.param("assetID") == null ? "asset" : "assetID";
-        return call.param(field) == null ? null : asset(market, call.param(field), field);
+        return call.param(field) == null ? null : pastAsset(market, call.param(field), field);
     }
 
     /** {@return its id, or else 0} */
@@ -209,8 +222,8 @@ public final class MarketRoutes {
     }
 
     private static ObjectNode read(MarketState market, Call call, Function<AssetMarket, ObjectNode> reading) {
-        int id = asset(market, call.path("assetID")).id();
-        return market.read(() -> reading.apply(market.model().assets.get(id)));
+        Asset asset = asset(market, call.path("assetID"));
+        return market.read(() -> reading.apply(market.model().listed(asset)));
     }
 
     private static ObjectNode steps(MarketState market, Call call) {

@@ -12,6 +12,7 @@ import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.function.IntFunction;
 import java.util.function.LongPredicate;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -20,6 +21,7 @@ import java.util.stream.Stream;
 import org.agrona.DirectBuffer;
 import org.tallystick.archive.store.HistoryStart;
 import org.tallystick.archive.table.EventRow;
+import org.tallystick.archive.table.ExportColumn.Id;
 import org.tallystick.archive.table.ExportColumn.Text;
 import org.tallystick.client.EventHandler;
 import org.tallystick.client.EventStreamConfig.Checkpoint;
@@ -29,9 +31,10 @@ import org.tallystick.client.market.ReaderState;
 import org.tallystick.client.protection.Owner;
 import org.tallystick.codecs.events.FrameHeaderDecoder;
 import org.tallystick.codecs.internal.Doorbell;
+import org.tallystick.codecs.types.CapacityKind;
 import org.tallystick.codecs.types.Side;
 
-/** The market for any thread. It changes a transaction at a time, and what it hands out never changes. */
+/** The market for any thread. It changes a transaction at a time, and of what it hands out, only the terms of an {@link Asset} change. */
 public final class MarketState {
     /** Trades and reports that are kept for readers who resume; of changes of books, twice as many. */
     public static final int WINDOW = 100_000;
@@ -50,6 +53,8 @@ public final class MarketState {
     private long jumps;
     private volatile long appliedNs;
     private boolean isPlaced = true;
+    private volatile long termsSeq;
+    private volatile IntFunction<Asset> storedAssets = Asset::unknown;
     private volatile LongPredicate storedBusts = tradeId -> false;
 
     public MarketState() {
@@ -180,6 +185,7 @@ public final class MarketState {
                 isPlaced = false;
             }
             transaction.moveTo(model);
+            termsSeq = model.money.termsSeq;
             appliedNs = System.nanoTime();
             takeDue(forSeq, model.seq, due);
             takeDue(forPosition, model.logPosition, due);
@@ -197,6 +203,7 @@ public final class MarketState {
     synchronized void jumpTo(MarketModel other) {
         model = other;
         jumps++;
+        termsSeq = model.money.termsSeq;
     }
 
     /** {@return a number that changes when channels must be looked up anew} */
@@ -273,12 +280,8 @@ public final class MarketState {
     }
 
     /** {@return a number that changes with the terms in the {@link #definitions}} */
-    public synchronized long termsSeq() {
-        return model.money.termsSeq;
-    }
-
-    public synchronized int assetCount() {
-        return model.assets.size();
+    public long termsSeq() {
+        return termsSeq;
     }
 
     /** {@return the row of the genesis; null before it} */
@@ -287,7 +290,12 @@ public final class MarketState {
     }
 
     /** {@return a capacity limit by its field in the genesis; null if there is none} */
-    public String capacityLimit(String field) {
+    public synchronized String capacityLimit(String field) {
+        for (Map.Entry<CapacityKind, Long> changed : model.changes.capacities.entrySet()) {
+            if (changed.getKey().name().replace("_", "").equalsIgnoreCase(field.replaceFirst("^max", ""))) {
+                return changed.getValue().toString();
+            }
+        }
         return Stream.of(genesis().get(Text.BOUNDS).split(" "))
                 .filter(limit -> limit.startsWith(field + '='))
                 .map(limit -> limit.substring(field.length() + 1))
@@ -303,9 +311,48 @@ public final class MarketState {
     /** {@return an asset; null where there is none. A ticker wins, since some are numbers} */
     public synchronized Asset asset(String tickerOrId) {
         AssetMarket market = model.byTicker.get(tickerOrId);
-        return market != null
-                ? market.asset
-                : tickerOrId.matches("[1-9]\\d{0,8}") ? asset(Integer.parseInt(tickerOrId)) : null;
+        return market != null ? market.asset : wasTicker(tickerOrId) ? null : asset(Asset.idIn(tickerOrId));
+    }
+
+    /** {@return whether a number was a ticker, so that it never counts as an id} */
+    public synchronized boolean wasTicker(String number) {
+        return model.changes.wasTicker(number);
+    }
+
+    /** {@return the last of the recently delisted instruments that had a ticker or id, or null} */
+    public synchronized Asset justDelisted(String tickerOrId) {
+        return model.changes.delisted.values().stream()
+                .filter(asset -> asset.ticker().equals(tickerOrId))
+                .reduce((earlier, later) -> later)
+                .orElseGet(() -> model.changes.delisted.get(Asset.idIn(tickerOrId)));
+    }
+
+    /** {@return an event after which nothing was delisted} */
+    public synchronized long delistedSeq() {
+        return Math.max(model.changes.delistedSeq, model.start.afterSeq());
+    }
+
+    /** {@return the last event that amended, renamed or delisted any instrument} */
+    public synchronized long redefinedSeq() {
+        return model.tickers.redefinedSeq;
+    }
+
+    /** {@return the event that listed an instrument} */
+    public synchronized long listedSeq(Asset asset) {
+        return model.listed(asset).definition.seq();
+    }
+
+    /** {@return the event of its last rename, or 0} */
+    public synchronized long renamedSeq(Asset asset) {
+        return model.listed(asset).renamedSeq;
+    }
+
+    /** {@return the rows that define the listed instruments} */
+    public synchronized List<EventRow> definitionRows() {
+        return model.assets.values().stream()
+                .flatMap(each -> Stream.of(each.definition, each.clearingTerms, each.amendment))
+                .filter(Objects::nonNull)
+                .toList();
     }
 
     public synchronized Asset asset(int id) {
@@ -329,28 +376,44 @@ public final class MarketState {
 
     /** {@return the best price of a side of a book; {@link Long#MIN_VALUE} where it is empty} */
     public synchronized long bestPrice(Asset asset, Side side) {
-        return model.assets.get(asset.id()).book.bestPrice(side);
+        return model.listed(asset).book.bestPrice(side);
     }
 
     /** {@return whether an asset collects orders for an auction} */
     public synchronized boolean isInCall(Asset asset) {
-        return model.assets.get(asset.id()).isCall();
+        return model.listed(asset).isCall();
     }
 
     /** {@return where the marks of an asset lie, or only those with funding} */
     public synchronized Span marks(Asset asset, boolean isOfFunding) {
-        MarkChannel channel = model.assets.get(asset.id()).marks;
+        if (asset.isDelisted()) {
+            return Span.between(asset.past().get(0).seq(), asset.delisting().seq());
+        }
+        MarkChannel channel = model.listed(asset).marks;
         return (isOfFunding ? channel.fundings : channel.marks).copy();
     }
 
-    /** {@return the asset that an event names, or a stand-in without ticker} */
-    public synchronized Asset assetOf(EventRow event) {
-        return model.assetOf(event);
+    /** {@return the asset that an event names, or a stand-in without ticker} It may ask the store. */
+    public Asset assetOf(EventRow event) {
+        return assetOf(event.get(Id.INSTRUMENT_ID));
+    }
+
+    public Asset assetOf(int id) {
+        Asset known = read(() -> asset(id) == null ? model.changes.delisted.get(id) : asset(id));
+        return known == null ? storedAssets.apply(id) : known;
+    }
+
+    /** Names who knows the delisted instruments that memory lacks. */
+    public void askForDelisted(IntFunction<Asset> store) {
+        storedAssets = store;
     }
 
     /** Adds the best levels of a book; returns the engine time of its last change, {@link Long#MIN_VALUE} for none. */
     public synchronized long putLevels(Asset asset, ObjectNode json, int depth) {
-        PublicBook book = model.assets.get(asset.id()).book;
+        if (asset.isDelisted()) {
+            return asset.delisting().timeNs();
+        }
+        PublicBook book = model.listed(asset).book;
         book.putLevels(json, depth);
         return book.changedNs();
     }
@@ -364,26 +427,43 @@ public final class MarketState {
         return model.portfolios.containsKey(id) ? model.portfolios.get(id).party() : null;
     }
 
+    /** {@return the participant of a caller; an {@link ApiException} once it is closed} */
+    public synchronized Party user(int id) {
+        return model.user(id).party();
+    }
+
+    /** {@return null where there is no such account} */
+    public synchronized Party ownerOf(int accountId) {
+        Portfolio owner = model.money.ownerOf(accountId);
+        return owner == null ? null : owner.party();
+    }
+
     /** {@return the participants whose names one may know: an operator all, any other only its own} */
     public synchronized List<Party> visibleTo(int participantId) {
-        Portfolio own = model.portfolios.get(participantId);
-        return own.isOperator()
-                ? model.portfolios.values().stream().map(Portfolio::party).toList()
-                : List.of(own.party());
+        Portfolio own = model.user(participantId);
+        return own.isOperator() ? participants() : List.of(own.party());
+    }
+
+    /** {@return all participants, by id} */
+    public synchronized List<Party> participants() {
+        return model.portfolios.values().stream().map(Portfolio::party).toList();
     }
 
     public synchronized boolean isOperator(int participantId) {
-        return model.portfolios.get(participantId).isOperator();
+        return model.user(participantId).isOperator();
     }
 
     /** {@return the names of a participant's sessions, by their ids} */
     public synchronized Map<Integer, String> sessions(int participantId) {
-        return Map.copyOf(model.portfolios.get(participantId).sessions);
+        return participant(participantId) == null ? Map.of() : Map.copyOf(model.user(participantId).sessions);
     }
 
     /** {@return a new object that names the owner of a limit or block} */
     public synchronized ObjectNode named(Owner owner) {
-        return model.portfolios.get(owner.participantId()).named(owner);
+        Portfolio portfolio = model.portfolios.get(owner.participantId());
+        return portfolio == null
+                ? Sparse.object().put("participant", "participant:" + owner.participantId())
+                : portfolio.named(owner);
     }
 
     /** {@return whether a trade was busted; for an old one it may ask the store} */
@@ -416,8 +496,7 @@ public final class MarketState {
     public synchronized List<OrderInfo> openOrders(
             int participantId, long afterOrderId, int limit, Predicate<OrderInfo> filter) {
         List<OrderInfo> found = new ArrayList<>();
-        for (Map.Entry<Long, OrderInfo> open :
-                model.portfolios.get(participantId).open.entrySet()) {
+        for (Map.Entry<Long, OrderInfo> open : model.user(participantId).open.entrySet()) {
             if (found.size() == limit) {
                 break;
             }
@@ -429,7 +508,7 @@ public final class MarketState {
     }
 
     public synchronized List<AlertInfo> alerts(int participantId) {
-        return List.copyOf(model.portfolios.get(participantId).alerts.values());
+        return List.copyOf(model.user(participantId).alerts.values());
     }
 
     /** {@return a live or recently ended order, whoever owns it; else null} */
@@ -451,7 +530,7 @@ public final class MarketState {
     /** {@return the live or else the newest recent order with a text id; account 0 is any} */
     public synchronized OrderInfo orderNamed(int participantId, int accountId, String name) {
         IntStream accounts = accountId == 0
-                ? participant(participantId).accounts().stream().mapToInt(Party.Holding::id)
+                ? user(participantId).accounts().stream().mapToInt(Party.Holding::id)
                 : IntStream.of(accountId);
         return accounts.mapToObj(account -> model.orders.named(account, name))
                 .filter(order -> order != null && order.participantId() == participantId)

@@ -31,7 +31,7 @@ final class MoneyModel implements LedgerListener {
     final Map<Integer, Currency> byId = new HashMap<>();
     final LedgerReplica ledger;
 
-    /** Changes with the {@link MarkChannel.State#terms} of any derivative. */
+    /** Changes with the definition of any instrument, and with the {@link MarkChannel.State#terms} of any derivative. */
     long termsSeq;
 
     private final MarketModel model;
@@ -61,6 +61,17 @@ final class MoneyModel implements LedgerListener {
 
     void onOwner(int accountId, Portfolio owner) {
         owners.put(accountId, owner);
+    }
+
+    Portfolio ownerOf(int accountId) {
+        return owners.get(accountId);
+    }
+
+    void onClosed(int accountId) {
+        owners.remove(accountId).closeAccount(accountId, model.seq);
+        if (accountId < known.length) {
+            known[accountId] = null;
+        }
     }
 
     private Holdings holdings(int accountId) {
@@ -137,6 +148,14 @@ final class MoneyModel implements LedgerListener {
     }
 
     private void refresh(AssetMarket market) {
+        if (market == null) {
+            return;
+        }
+        if (ledger.instrument(market.asset.id()) == null) {
+            // This transaction has delisted it.
+            market.marks.onPool(0, model.seq);
+            return;
+        }
         market.marks.onPool(
                 ledger.instrument(market.asset.id()).pool().unscaledValue().longValueExact(), model.seq);
         follow(market);

@@ -3,16 +3,21 @@ package org.tallystick.gateway.market;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.tallystick.archive.table.EventRow;
 import org.tallystick.archive.table.ExportColumn.Id;
 import org.tallystick.archive.table.ExportColumn.Text;
 import org.tallystick.client.market.MarketReplica;
 import org.tallystick.client.protection.Owner;
+import org.tallystick.client.trading.NameDirectory;
 import org.tallystick.codecs.types.TraderStatus;
 
 /** The private data of one participant. */
@@ -59,6 +64,8 @@ final class Portfolio {
 
     private final List<Party.Holding> accounts = new ArrayList<>();
     private Party party;
+    private int roles;
+    private List<Integer> represented;
 
     /**
      * The channel number of the last report, {@code reportSeq} in JSON. It counts the events of orders and alerts. Unlike
@@ -74,6 +81,7 @@ final class Portfolio {
             Recent.Room marginRoom,
             RecentTrades recent) {
         this.definition = definition;
+        onRoles(definition);
         holdings = new Accounts(replica);
         marginEvents = new ItemChannel<>(
                 "events",
@@ -87,13 +95,46 @@ final class Portfolio {
     }
 
     boolean isOperator() {
-        String roles = definition.get(Text.ROLES);
-        return roles != null && roles.contains("OPERATOR");
+        return party().has(NameDirectory.Role.OPERATOR);
+    }
+
+    /** Takes its definition or a change. */
+    void onRoles(EventRow row) {
+        roles = NameDirectory.Role.bits(
+                words(row.get(Text.ROLES)).map(NameDirectory.Role::valueOf).toList());
+        represented = words(row.text("represents")).map(Integer::valueOf).toList();
+        party = null;
+    }
+
+    private static Stream<String> words(String text) {
+        return text == null || text.isEmpty() ? Stream.empty() : Stream.of(text.split(" "));
+    }
+
+    void closeAccount(int accountId, long seq) {
+        accounts.removeIf(account -> account.id() == accountId);
+        party = null;
+        holdings.close(accountId, seq);
+        Owner owner = new Owner(party().id(), accountId, Owner.NO_ID);
+        boolean wasFrozen = blocks.frozen.remove(owner);
+        if (blocks.statuses.remove(owner) != null || wasFrozen) {
+            blocks.changedSeq = seq;
+        }
+    }
+
+    void retire() {
+        reports.items.retire();
+        fills.retire();
+        marginEvents.items.retire();
     }
 
     Party party() {
         if (party == null) {
-            party = new Party(definition.get(Id.PARTICIPANT_ID), definition.get(Text.NAME), List.copyOf(accounts));
+            party = new Party(
+                    definition.get(Id.PARTICIPANT_ID),
+                    definition.get(Text.NAME),
+                    roles,
+                    represented,
+                    List.copyOf(accounts));
         }
         return party;
     }
@@ -120,7 +161,10 @@ final class Portfolio {
     }
 
     void onFinal(OwnFill fill) {
-        holdings.of(fill.accountId()).onFinal(fill);
+        Holdings account = holdings.find(fill.accountId());
+        if (account != null) {
+            account.onFinal(fill);
+        }
     }
 
     /** Takes the asset's recent trades that still stand. In a derivative, the exchange books the opposite trade. */
@@ -206,10 +250,21 @@ final class Portfolio {
         }
     }
 
-    /** Who of the participant is blocked or killed. Every message has all of them. */
+    /** Who of the participant is blocked, killed or frozen. Every message has all of them. */
     final class Blocks implements Channel {
         private final Map<Owner, TraderStatus> statuses = new LinkedHashMap<>();
+        private final Set<Owner> frozen = new TreeSet<>(Comparator.comparingInt(Owner::accountId));
         private long changedSeq;
+
+        void onFreeze(EventRow row) {
+            changedSeq = row.seq();
+            Owner owner = new Owner(row.get(Id.PARTICIPANT_ID), idOrNone(row, Id.ACCOUNT_ID), Owner.NO_ID);
+            if (row.number("frozen") == 0) {
+                frozen.remove(owner);
+            } else {
+                frozen.add(owner);
+            }
+        }
 
         void onStatus(EventRow row) {
             changedSeq = row.seq();
@@ -232,6 +287,7 @@ final class Portfolio {
         public long update(ObjectNode message, long afterSeq) {
             ArrayNode array = message.putArray("blocks");
             statuses.forEach((owner, status) -> array.add(named(owner).put("status", status.name())));
+            frozen.forEach(owner -> message.withArrayProperty("freezes").add(named(owner)));
             return changedSeq;
         }
     }

@@ -247,4 +247,8 @@ final class PublicBook {
             return entries > MAX_IN_SNAPSHOT;
         }
     }
+
+    void retire() {
+        changes.retire();
+    }
 }

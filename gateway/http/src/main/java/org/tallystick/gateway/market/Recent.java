@@ -21,7 +21,18 @@ final class Recent<T> {
 
         /** To be called after all its lists are saved. */
         void save(Capture out) {
-            out.all(new ArrayList<>(owners), OWNER);
+            out.all(
+                    owners.stream()
+                            .filter(owner -> !owner.isRetired)
+                            .map(Object.class::cast)
+                            .toList(),
+                    OWNER);
+        }
+
+        void dropUpTo(long seq) {
+            while (!owners.isEmpty() && owners.peek().oldestInRoom() <= seq) {
+                owners.remove().giveWay();
+            }
         }
 
         void load(StateInput in) {
@@ -39,6 +50,7 @@ final class Recent<T> {
     private int inRoom;
     private long droppedSeq;
     private long lastSeq;
+    private boolean isRetired;
 
     Recent(Room room, int alwaysKept, ToLongFunction<T> seqOf) {
         this.room = room;
@@ -58,6 +70,15 @@ final class Recent<T> {
         if (room.owners.size() > room.capacity) {
             room.owners.remove().giveWay();
         }
+    }
+
+    private long oldestInRoom() {
+        return seqs[items.size() - inRoom];
+    }
+
+    /** Its instrument or participant has ended. Readers may still take its last items, but it is not saved. */
+    void retire() {
+        isRetired = true;
     }
 
     private void giveWay() {

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.NavigableSet;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.IntPredicate;
 import org.tallystick.archive.table.EventRow;
 import org.tallystick.archive.table.ExportColumn.Id;
 import org.tallystick.archive.table.ExportColumn.Numeric;
@@ -58,6 +59,11 @@ final class RecentTrades {
         return trades.stream()
                 .filter(trade -> trade.get(Id.INSTRUMENT_ID) == asset.id() && !isBusted(trade))
                 .toList();
+    }
+
+    /** The trades of a delisted instrument can no longer be busted. */
+    void retainListed(IntPredicate isListed) {
+        trades.removeIf(trade -> !isListed.test(trade.get(Id.INSTRUMENT_ID)));
     }
 
     void forgetUpTo(long tradeId) {

@@ -109,7 +109,7 @@ public final class SavedMarket {
         if (!isReadable(head, window)) {
             throw new IllegalArgumentException("it is of another release, or has windows of another size");
         }
-        return new MarketState(window, MarketModel.load(window, new StateInput(in)));
+        return new MarketState(window, MarketModel.load(window, new StateInput(in.limit(bytes.length - Long.BYTES))));
     }
 
     /** Deletes the file, and says why. */
@@ -163,7 +163,7 @@ public final class SavedMarket {
             try (CheckedOutputStream checked =
                     new CheckedOutputStream(Files.newOutputStream(next.draft()), new CRC32())) {
                 checked.write(taken.head.bytes());
-                StateOutput out = new StateOutput(checked);
+                StateOutput out = new StateOutput(checked, taken.head.seq);
                 taken.market.write(out);
                 out.flush();
                 checked.write(ByteBuffer.allocate(Long.BYTES)

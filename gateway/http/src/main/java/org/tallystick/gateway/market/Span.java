@@ -5,6 +5,13 @@ public final class Span {
     private long firstSeq;
     private long lastSeq;
 
+    static Span between(long firstSeq, long lastSeq) {
+        Span span = new Span();
+        span.add(firstSeq);
+        span.add(lastSeq);
+        return span;
+    }
+
     void add(long seq) {
         firstSeq = firstSeq == 0 ? seq : firstSeq;
         lastSeq = seq;

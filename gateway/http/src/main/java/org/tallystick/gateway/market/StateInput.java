@@ -25,6 +25,14 @@ final class StateInput {
         return model.assets.get(assetId);
     }
 
+    Currency currency(int id) {
+        return model.money.byId.get(id);
+    }
+
+    boolean hasMore() {
+        return file.hasRemaining();
+    }
+
     long number() {
         long bits = 0;
         int digit = StateOutput.MORE;

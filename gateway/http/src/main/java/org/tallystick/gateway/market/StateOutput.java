@@ -20,12 +20,16 @@ final class StateOutput {
 
     private static final int MAX_NUMBER_LENGTH = 10;
 
+    /** The last event of the market that is written. */
+    final long seq;
+
     private final OutputStream file;
     private final byte[] buffer = new byte[1 << 16];
     private final Map<Object, Integer> shared = new IdentityHashMap<>();
     private int length;
 
-    StateOutput(OutputStream file) {
+    StateOutput(OutputStream file, long seq) {
+        this.seq = seq;
         this.file = file;
     }
 

@@ -78,4 +78,9 @@ final class TradeChannel<T> extends ItemChannel<T> {
                 (out, bust) -> out.one(bust.event, Format.ROW).one(bust.item, item),
                 in -> new Bust<>(in.one(Format.ROW), in.one(item)));
     }
+
+    void retire() {
+        items.retire();
+        busts.retire();
+    }
 }

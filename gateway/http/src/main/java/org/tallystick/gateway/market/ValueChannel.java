@@ -10,6 +10,9 @@ import java.util.function.Function;
 class ValueChannel<T> implements Channel {
     private record Changed<T>(long seq, T value) {}
 
+    /** An update cannot tell that a value has gone or has another name, so a reader before this event gets a snapshot. */
+    long redefinedSeq;
+
     private final TreeMap<Long, Changed<T>> values = new TreeMap<>();
     private final String field;
     private final int capacity;
@@ -66,7 +69,12 @@ class ValueChannel<T> implements Channel {
 
     @Override
     public boolean canContinue(long afterSeq) {
-        return afterSeq >= droppedSeq;
+        return afterSeq >= droppedSeq && afterSeq >= redefinedSeq;
+    }
+
+    @Override
+    public String gap(long afterSeq) {
+        return afterSeq < redefinedSeq ? REDEFINED : Channel.super.gap(afterSeq);
     }
 
     final void save(Capture out, Format<T> format) {

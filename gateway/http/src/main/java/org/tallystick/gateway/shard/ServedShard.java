@@ -41,7 +41,8 @@ public record ServedShard(
 
     /** The request as this shard's route takes it. */
     Call copyOf(Call call) {
-        Call copy = call.copy(routes.get(call.route().method() + call.route().path()));
+        Call copy = call.copy(
+                routes.getOrDefault(call.route().method() + call.route().path(), call.route()));
         for (String name : List.of(ShardDirectory.SHARD, ShardReplies.PARTIAL)) {
             copy.query().remove(name);
             copy.body().remove(name);

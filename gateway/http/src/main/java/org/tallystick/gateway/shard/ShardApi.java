@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
+import java.util.Set;
 import org.tallystick.codecs.MessageLimits;
 import org.tallystick.gateway.http.ApiJson;
 import org.tallystick.gateway.http.OpenApi;
@@ -59,7 +60,9 @@ final class ShardApi {
             }
             properties.putObject(ShardReplies.MISSING).put(OpenApi.REF, SCHEMAS + "MissingShards");
         }
-        if (isUnited || scope == Scope.ALL || scope == Scope.NEW_CURRENCY) {
+        if (isUnited
+                || Set.of(Scope.ALL, Scope.CLOSURE, Scope.NEW_CURRENCY, Scope.NEW_OWNER)
+                        .contains(scope)) {
             properties.putObject("shards").put(OpenApi.REF, SCHEMAS + "ShardAnswers");
         }
     }

@@ -4,9 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Semaphore;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import org.tallystick.admin.Definition;
 import org.tallystick.admin.ShardException;
 import org.tallystick.admin.ShardRules;
@@ -15,22 +13,22 @@ import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.gateway.http.ApiException;
 import org.tallystick.gateway.http.ApiJson;
 import org.tallystick.gateway.http.Call;
+import org.tallystick.gateway.http.RequestTurns;
 
-/** Carries out what {@link ShardRules} decide about new instruments and currencies, one request at a time. */
+/** Carries out what {@link ShardRules} decide about the symbols of instruments and currencies, one request at a time. */
 final class ShardDefinitions {
     /** As the shard of a new instrument, it lets the rules choose. */
     private static final String AUTO = "auto";
 
     private static final String ID = "id";
     private static final String SYMBOL = "symbol";
+    private static final String NEW_SYMBOL = "newSymbol";
     private static final String TICKER = "ticker";
     private static final String DECIMALS = "decimals";
-    private static final int MAX_WAITING = 1024;
 
     private final ShardDirectory directory;
     private final ShardReplies replies;
-    private final Semaphore places = new Semaphore(MAX_WAITING);
-    private CompletableFuture<?> last = CompletableFuture.completedFuture(null);
+    private final RequestTurns turns = new RequestTurns();
 
     ShardDefinitions(ShardDirectory directory, ShardReplies replies) {
         this.directory = directory;
@@ -43,38 +41,59 @@ final class ShardDefinitions {
         if (named == null && !isAuto) {
             throw directory.needsShard("an instrument stays on one shard. Give its number, or " + AUTO);
         }
-        return replies.admitAnywhere(call).thenCompose(caller -> inTurn(call, away -> place(call, named, away)));
+        return replies.admitAnywhere(call).thenCompose(caller -> inTurn(call, known -> place(call, named, known)));
     }
 
     CompletableFuture<Object> defineCurrency(Call call) {
         ShardSlot named = directory.named(call);
-        return replies.admitAnywhere(call).thenCompose(caller -> inTurn(call, away -> define(call, named, away, 0)));
+        return replies.admitAnywhere(call).thenCompose(caller -> inTurn(call, known -> define(call, named, known, 0)));
     }
 
-    /** Two concurrent requests would both find a symbol or an id free. The job gets the shards that are unavailable. */
-    private synchronized CompletableFuture<Object> inTurn(
-            Call call, Function<List<Integer>, CompletableFuture<Object>> job) {
-        if (!places.tryAcquire()) {
-            throw new ApiException(503, "OVERLOADED", "too many definitions are waiting; nothing was done");
-        }
-        CompletableFuture<Object> answer = last.thenComposeAsync(
-                        before -> directory.catchUp(call.executor()), call.executor())
-                .thenComposeAsync(job, call.executor());
-        last = answer.handle((done, failure) -> null).thenRun(places::release);
-        return answer;
+    /** The new symbol must be free on all shards. */
+    CompletableFuture<Object> rename(Call call) {
+        return replies.admitAnywhere(call)
+                .thenCompose(caller -> inTurn(
+                        call,
+                        known -> directory.narrow(call).thenCompose(slot -> {
+                            String symbol = Objects.requireNonNullElse(call.param(NEW_SYMBOL), "");
+                            try {
+                                known.rules(null).checkRename(slot.number(), symbol);
+                            } catch (ShardException e) {
+                                return CompletableFuture.failedFuture(refusal(e, known, NEW_SYMBOL, symbol));
+                            }
+                            return replies.ask(slot, call, ShardReplies.Change.NONE)
+                                    .thenApply(reply -> ShardReplies.alone(reply, call));
+                        })));
     }
 
-    private ShardRules rules(ShardSlot named, List<Integer> away) {
-        return new ShardRules(
-                directory.all.stream().collect(Collectors.toMap(ShardSlot::number, ShardSlot::names)),
-                away,
-                named == null ? null : named.number());
+    CompletableFuture<Object> move(Call call) {
+        return replies.admitAnywhere(call)
+                .thenCompose(caller -> inTurn(call, known -> {
+                    Object answer = new ShardMove(directory, known, call).run();
+                    return directory.catchUp(call.executor()).thenApply(now -> answer);
+                }));
     }
 
-    private CompletableFuture<Object> place(Call call, ShardSlot named, List<Integer> away) {
+    private CompletableFuture<Object> inTurn(Call call, Function<ShardNames, CompletableFuture<Object>> job) {
+        return turns.run(call, () -> read(call).thenComposeAsync(job, call.executor()));
+    }
+
+    private CompletableFuture<ShardNames> read(Call call) {
+        return ShardNames.read(directory, call, Definition.Kind.INSTRUMENT);
+    }
+
+    private ApiException refusal(ShardException cause, ShardNames known, String field, String symbol) {
+        return cause.is(RejectReason.DUPLICATE_ID)
+                ? conflict(cause, field)
+                : directory.slot(known.away().get(0)).away(", which may have " + ApiException.quote(symbol) + ",");
+    }
+
+    private CompletableFuture<Object> place(Call call, ShardSlot named, ShardNames known) {
         String ticker = Objects.requireNonNullElse(call.param(TICKER), "");
         List<ShardSlot> holders = directory.holders(ticker, false);
-        if (holders.size() == 1 && (named == null || holders.contains(named))) {
+        if (holders.size() == 1
+                && (named == null || holders.contains(named))
+                && !known.byShard().get(holders.get(0).number()).givesWay(ticker)) {
             // Only the shard can tell a repeated request from a duplicate, and it needs the same id for that.
             return send(
                     call,
@@ -85,14 +104,11 @@ final class ShardDefinitions {
                             .asInt());
         }
         try {
-            ShardRules.Placement place = rules(named, away)
+            ShardRules.Placement place = known.rules(named)
                     .place(ticker, call.body().at("/clearing/currency").asText(null));
             return send(call, directory.slot(place.shard()), place.id());
         } catch (ShardException e) {
-            return CompletableFuture.failedFuture(
-                    e.is(RejectReason.DUPLICATE_ID)
-                            ? conflict(e, TICKER)
-                            : directory.slot(away.get(0)).away(", which may have " + ApiException.quote(ticker) + ","));
+            return CompletableFuture.failedFuture(refusal(e, known, TICKER, ticker));
         }
     }
 
@@ -109,13 +125,13 @@ final class ShardDefinitions {
     }
 
     /** {@code triedId} is the id that another client took during the previous attempt, or 0. */
-    private CompletableFuture<Object> define(Call call, ShardSlot named, List<Integer> away, int triedId) {
+    private CompletableFuture<Object> define(Call call, ShardSlot named, ShardNames known, int triedId) {
         ShardSlot first = named == null ? directory.all.get(0) : named;
         if (call.param(SYMBOL) == null || call.param(DECIMALS) == null) {
             return replies.ask(first, call, ShardReplies.Change.NONE)
                     .thenApply(reply -> ShardReplies.alone(reply, call));
         }
-        ShardRules rules = rules(named, away);
+        ShardRules rules = known.rules(named);
         Definition wanted =
                 Definition.asset(call.param(SYMBOL), (int) call.number(DECIMALS, 0, DecimalText.MAX_DECIMALS, 0), (int)
                         call.number(ID, 1, Integer.MAX_VALUE, 0));
@@ -135,7 +151,7 @@ final class ShardDefinitions {
                             && id != triedId
                             && !reply.isGood()
                             && "DUPLICATE_ID".equals(reply.error().code())) {
-                        return directory.catchUp(call.executor()).thenCompose(now -> define(call, named, now, id));
+                        return read(call).thenCompose(now -> define(call, named, now, id));
                     }
                     if (named != null || isNew && !reply.isGood()) {
                         return CompletableFuture.completedFuture(ShardReplies.alone(reply, call));

@@ -7,11 +7,13 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import org.tallystick.admin.ShardResults;
+import org.tallystick.client.order.Listing;
 import org.tallystick.codecs.MessageLimits;
 import org.tallystick.codecs.schema.OrderNumber;
 import org.tallystick.gateway.http.ApiException;
 import org.tallystick.gateway.http.Call;
 import org.tallystick.gateway.http.Routes;
+import org.tallystick.gateway.market.Asset;
 import org.tallystick.gateway.socket.ShardFeeds;
 
 /** Finds the shard that a number, a symbol or an id names. */
@@ -107,9 +109,33 @@ final class ShardDirectory implements ShardFeeds {
         if (named != null && !isElsewhere(asset, named)) {
             return CompletableFuture.completedFuture(named);
         }
-        return named == null && !holders(asset).isEmpty()
+        return named == null && holders(asset).size() == 1
                 ? CompletableFuture.completedFuture(holder(asset, field, null))
-                : catchUp(executor).thenApply(now -> holder(asset, field, named));
+                : catchUp(executor).thenApplyAsync(now -> pastHolder(asset, field, named), executor);
+    }
+
+    /** The id may be that of a delisted instrument, for which each shard may have to ask its store. */
+    private ShardSlot pastHolder(String asset, String field, ShardSlot named) {
+        List<ShardSlot> past = !isId(asset) || named == null && !holders(asset).isEmpty()
+                ? List.of()
+                : (named == null ? all : List.of(named))
+                        .stream()
+                                .filter(slot -> slot.test(market ->
+                                        market.assetOf(Asset.idIn(asset)).isDelisted()))
+                                .toList();
+        if (past.size() > 1) {
+            throw onSeveral(
+                    "the id " + ApiException.quote(asset) + " was used on " + numbers(past) + ". Name one with shard",
+                    field,
+                    past);
+        }
+        return past.isEmpty() ? holder(asset, field, named) : past.get(0);
+    }
+
+    private boolean isId(String asset) {
+        return Asset.idIn(asset) > 0
+                && holders(asset, false).isEmpty()
+                && all.stream().noneMatch(slot -> slot.test(market -> market.wasTicker(asset)));
     }
 
     /** Waits until the gateway knows what each shard has defined, and returns the shards that did not answer. */
@@ -130,7 +156,7 @@ final class ShardDirectory implements ShardFeeds {
     /** A ticker wins, since some are numbers. */
     List<ShardSlot> holders(String asset) {
         List<ShardSlot> ofTicker = holders(asset, false);
-        return ofTicker.isEmpty() ? holders(asset, true) : ofTicker;
+        return ofTicker.isEmpty() && isId(asset) ? holders(asset, true) : ofTicker;
     }
 
     List<ShardSlot> holders(String name, boolean isId) {
@@ -200,11 +226,14 @@ final class ShardDirectory implements ShardFeeds {
 
     @Override
     public Listing listing(String asset, Integer shard) {
-        if (holders(asset).isEmpty() || shard != null) {
-            all.forEach(ShardSlot::refresh);
-        }
+
         ShardSlot slot = holder(asset, "asset", shard == null ? null : slot(shard));
-        return new Listing(slot.number(), instrument(slot, asset).get("ticker").asText());
+        JsonNode found = instrument(slot, asset);
+        if (found == null) {
+            throw unknown(ApiException.quote(asset), "asset");
+        }
+        return new Listing(
+                slot.number(), found.get(ASSET).asInt(), found.get("ticker").asText());
     }
 
     @Override

@@ -39,6 +39,7 @@ public final class ShardRoutes implements Request.Handler, AutoCloseable {
     private final ShardCommands commands;
     private final ShardDefinitions definitions;
     private final ShardOrders orders;
+    private final ShardOwners owners;
     private final SocketHub sockets;
     private final Sites sites;
     private final Consumer<String> log;
@@ -57,6 +58,7 @@ public final class ShardRoutes implements Request.Handler, AutoCloseable {
         commands = new ShardCommands(directory, replies);
         definitions = new ShardDefinitions(directory, replies);
         orders = new ShardOrders(directory, replies);
+        owners = new ShardOwners(directory, replies);
         table = tableOf(List.of());
         sockets = new SocketHub(directory, config.socketLimits(), log, onFailure);
     }
@@ -70,7 +72,11 @@ public final class ShardRoutes implements Request.Handler, AutoCloseable {
 
     private Table tableOf(Collection<Route> ofCluster) {
         Routes routes = new Routes();
-        ofCluster.forEach(route -> routes.addLike(route, call -> answer(route.scope(), call)));
+        ofCluster.forEach(route -> routes.addLike(
+                route,
+                route.path().endsWith("/admin/rename") ? definitions::rename : call -> answer(route.scope(), call)));
+        routes.post("/admin/move", RouteRole.MARKET, Scope.GATEWAY, definitions::move)
+                .once();
         routes.get(
                         SHARDS,
                         RouteRole.PUBLIC,
@@ -148,6 +154,7 @@ public final class ShardRoutes implements Request.Handler, AutoCloseable {
             case SOCKET -> replies.admitAnywhere(call).thenApply(reply -> upgrade(call, messages(reply)));
             case NEW_ASSET -> definitions.defineInstrument(call);
             case NEW_CURRENCY -> definitions.defineCurrency(call);
+            case NEW_OWNER -> owners.create(call);
             case QUOTES -> commands.ofQuotes(call).thenCompose(slot -> alone(slot, call));
             default ->
                 directory.narrow(call).thenCompose(slot -> slot == null ? unnamed(scope, call) : alone(slot, call));
@@ -188,6 +195,7 @@ public final class ShardRoutes implements Request.Handler, AutoCloseable {
             case FIRST ->
                 replies.ask(directory.all, call, ShardReplies.Change.NONE)
                         .thenApply(all -> ShardReplies.alone(ShardReplies.firstGood(all), call));
+            case CLOSURE -> owners.close(call);
             case ALL -> commands.toAll(call);
             default -> lists.unite(scope, call);
         };

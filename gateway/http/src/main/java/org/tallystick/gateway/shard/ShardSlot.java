@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.tallystick.client.clearing.LedgerView;
 import org.tallystick.client.trading.NameDirectory;
@@ -19,8 +20,10 @@ import org.tallystick.client.trading.Tradable;
 import org.tallystick.codecs.internal.AtomicFile;
 import org.tallystick.gateway.http.ApiException;
 import org.tallystick.gateway.http.ApiJson;
+import org.tallystick.gateway.market.Asset;
 import org.tallystick.gateway.market.HistoryLoss;
 import org.tallystick.gateway.market.MarketState;
+import org.tallystick.gateway.market.Party;
 import org.tallystick.gateway.market.Sparse;
 import org.tallystick.gateway.socket.ShardFeeds;
 
@@ -58,7 +61,7 @@ public final class ShardSlot {
     private volatile Instruments instruments;
 
     private boolean areCurrent;
-    private long termsSeq;
+    private volatile long termsSeq;
     private Instruments saved;
 
     /** The folder is the shard's own. A shard is away when it has been silent for as long as a request waits. */
@@ -87,7 +90,7 @@ public final class ShardSlot {
 
     /** Gives it the requests from now on. */
     public synchronized void serve(ServedShard next) {
-        instruments = listed(next);
+        list(next);
         areCurrent = true;
         loss = next.loss();
         served = next;
@@ -100,18 +103,17 @@ public final class ShardSlot {
         areCurrent = false;
     }
 
-    /** Learns the instruments that were defined or got new terms since the last time. */
+    /** Learns the instruments that were defined, changed or delisted since the last time. */
     public synchronized void refresh() {
-        if (areCurrent
-                && (served.market().assetCount() != instruments.byTicker.size()
-                        || served.market().termsSeq() != termsSeq)) {
-            instruments = listed(served);
+        if (areCurrent && served.market().termsSeq() != termsSeq) {
+            list(served);
         }
     }
 
-    private Instruments listed(ServedShard shard) {
-        termsSeq = shard.market().termsSeq();
-        return Instruments.of(shard.market().definitions().stream());
+    private void list(ServedShard shard) {
+        long seq = shard.market().termsSeq();
+        instruments = Instruments.of(shard.market().definitions().stream());
+        termsSeq = seq;
     }
 
     /** Writes the instruments for the gateway's next start, if they have changed. For one thread. */
@@ -179,11 +181,33 @@ public final class ShardSlot {
         if (shard != null) {
             MarketState market = shard.market();
             market.readLedger(LedgerView::assets).forEach(names.assets()::put);
-            market.readLedger(LedgerView::instruments)
-                    .forEach(it -> names.putQuoteAsset(it.id(), it.quote().id()));
+            market.readLedger(LedgerView::instruments).forEach(it -> {
+                names.putQuoteAsset(it.id(), it.quote().id());
+                if (it.isExpired()) {
+                    names.putExpired(it.id());
+                }
+            });
             names.genesis(market.rulesVersion(), Integer.parseInt(market.capacityLimit("maxInstruments")), 0);
         }
         return names;
+    }
+
+    /** {@return its participants and accounts; none if the gateway has no market of it} */
+    NameDirectory owners() {
+        NameDirectory names = new NameDirectory();
+        ServedShard shard = served;
+        for (Party party : shard == null ? List.<Party>of() : shard.market().participants()) {
+            names.participants().put(party.listed());
+            party.accounts()
+                    .forEach(account -> names.put(new NameDirectory.Account(account.id(), party.id(), account.name())));
+        }
+        return names;
+    }
+
+    /** {@return false if the gateway has no market of it} */
+    boolean test(Predicate<MarketState> question) {
+        ServedShard shard = served;
+        return shard != null && question.test(shard.market());
     }
 
     boolean wasSeen() {
@@ -197,7 +221,13 @@ public final class ShardSlot {
 
     /** {@return the definition of an instrument, or null} */
     JsonNode instrument(String name, boolean isId) {
-        return wasSeen() ? (isId ? instruments.byId : instruments.byTicker).get(name) : null;
+        if (test(market -> market.termsSeq() != termsSeq)) {
+            refresh();
+        }
+        if (!wasSeen()) {
+            return null;
+        }
+        return isId ? instruments.byId.get(Integer.toString(Asset.idIn(name))) : instruments.byTicker.get(name);
     }
 
     ObjectNode json() {

@@ -1,14 +1,22 @@
 package org.tallystick.gateway.socket;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import org.tallystick.gateway.http.ApiJson;
 import org.tallystick.gateway.market.Asset;
 import org.tallystick.gateway.market.Channel;
+import org.tallystick.gateway.market.MarketRoutes;
 
 /** A subscription: how far one reader has got in one channel. */
 final class ChannelCursor {
     private final ChannelName name;
     private final int participantId;
     private final long subscribedNs;
+
+    /** Null if the instrument was already gone when the cursor opened. */
     private Channel channel;
+
+    private Asset asset;
+    private long toldSeq;
     private long jumps;
     private long seq;
     private boolean isFirstDue = true;
@@ -21,17 +29,31 @@ final class ChannelCursor {
         this.subscribedNs = tick.nowNs;
         this.seq = resumeSeq;
         open(tick);
+        toldSeq = resumeSeq == Tick.SNAPSHOT ? tick.seq : resumeSeq;
+        // The reader's data may be that of another instrument, which had the ticker then.
+        if (asset != null
+                && tick.day == null
+                && seq < tick.market.redefinedSeq()
+                && (seq > 0 && seq < tick.market.listedSeq(asset) || seq >= 0 && seq < tick.market.renamedSeq(asset))) {
+            restart(Channel.REDEFINED);
+        }
     }
 
     private void open(Tick tick) {
-        Asset asset = name.ticker() == null ? null : tick.market.asset(name.ticker());
-        channel = name.kind().of(tick.market, asset, name.interval(), participantId, name.accountId());
+        asset = tick.market.asset(name.assetId());
+        channel = name.kind().isOfAsset() && asset == null
+                ? null
+                : name.kind().of(tick.market, asset, name.interval(), participantId, name.accountId());
         jumps = tick.jumps;
     }
 
     /** Whether the reader has missed what must not be dropped. */
     boolean isOverrun(Tick tick) {
-        return !isFirstDue && jumps == tick.jumps && channel.isLossless() && !channel.canContinue(seq);
+        return !isFirstDue
+                && jumps == tick.jumps
+                && channel != null
+                && channel.isLossless()
+                && !channel.canContinue(seq);
     }
 
     /** Moves on by one message; null where none is due, or it must wait. */
@@ -43,6 +65,9 @@ final class ChannelCursor {
             } else if (seq != Tick.SNAPSHOT && name.kind().showsPast()) {
                 restart("FILLED");
             }
+        }
+        if (channel == null) {
+            return ending(tick);
         }
         if (seq > tick.seq) {
             if (tick.day == null
@@ -64,9 +89,40 @@ final class ChannelCursor {
             seq = message.seq();
             isFirstDue = false;
             gap = null;
+        } else if (asset != null) {
+            message = news(tick);
         }
         completeTick = seq >= channel.seq() ? tick.number : completeTick;
         return message;
+    }
+
+    /** What has happened to the instrument itself, or null. It comes after the channel's updates, so that none is lost. */
+    private Tick.Encoded news(Tick tick) {
+        if (asset.isDelisted() || !asset.ticker().equals(name.ticker())) {
+            return ending(tick);
+        }
+        if (asset.amendedSeq() <= toldSeq) {
+            return null;
+        }
+        toldSeq = asset.amendedSeq();
+        return new Tick.Encoded(
+                ApiJson.bytes(
+                        tick.message(name, "amended").set("instrument", MarketRoutes.describe(tick.market, asset))),
+                seq);
+    }
+
+    /** Messages name their channel by the ticker, which another instrument may take now. */
+    private Tick.Encoded ending(Tick tick) {
+        boolean isRenamed = asset != null && !asset.isDelisted();
+        ObjectNode error = tick.message(name, "error")
+                .put("code", isRenamed ? "RENAMED" : "DELISTED")
+                .put("ticker", isRenamed ? asset.ticker() : null)
+                .put(
+                        "message",
+                        name.ticker() + (isRenamed ? " was renamed to " + asset.ticker() : " was delisted")
+                                + ", and the subscription has ended")
+                .put("seq", channel == null ? null : Long.valueOf(tick.seq));
+        return new Tick.Encoded(ApiJson.bytes(error), Tick.SNAPSHOT);
     }
 
     /** The event of its last message, or that from which it resumes. */

@@ -1,8 +1,8 @@
 package org.tallystick.gateway.socket;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.tallystick.archive.store.Timescale;
@@ -10,6 +10,7 @@ import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.gateway.http.ApiException;
 import org.tallystick.gateway.http.Caller;
 import org.tallystick.gateway.http.RouteRole;
+import org.tallystick.gateway.market.Asset;
 import org.tallystick.gateway.market.ChannelKind;
 import org.tallystick.gateway.market.MarketRoutes;
 import org.tallystick.gateway.market.MarketState;
@@ -17,17 +18,21 @@ import org.tallystick.gateway.market.Party;
 import org.tallystick.gateway.market.Sparse;
 
 /** A channel as a client names it; what its kind does not need is null, and the account 0 stands for all. */
-record ChannelName(ChannelKind kind, String ticker, Timescale interval, int accountId) {
+record ChannelName(ChannelKind kind, int assetId, String ticker, Timescale interval, int accountId) {
     static ChannelName of(ObjectNode request, MarketState market, Caller caller) {
         return of(
                 request,
                 caller,
-                asset -> MarketRoutes.asset(market, asset, "asset").ticker(),
-                () -> market.participant(caller.participantId()));
+                text -> {
+                    Asset asset = MarketRoutes.asset(market, text, "asset");
+                    return new ShardFeeds.Listing(0, asset.id(), asset.ticker());
+                },
+                () -> market.user(caller.participantId()));
     }
 
     /** {@code tickers} knows an asset by its ticker or id, and {@code user} is asked only where an account is named. */
-    static ChannelName of(ObjectNode request, Caller caller, UnaryOperator<String> tickers, Supplier<Party> user) {
+    static ChannelName of(
+            ObjectNode request, Caller caller, Function<String, ShardFeeds.Listing> tickers, Supplier<Party> user) {
         String text = required(request, "channel");
         ChannelKind kind = Stream.of(ChannelKind.values())
                 .filter(each -> each.text().equals(text))
@@ -45,9 +50,12 @@ record ChannelName(ChannelKind kind, String ticker, Timescale interval, int acco
             throw ApiException.badValue(
                     "account", "the channel " + text + " is not for one account: leave out account");
         }
+        ShardFeeds.Listing listing =
+                kind.isOfAsset() ? tickers.apply(required(request, "asset")) : new ShardFeeds.Listing(0, 0, null);
         return new ChannelName(
                 kind,
-                kind.isOfAsset() ? tickers.apply(required(request, "asset")) : null,
+                listing.id(),
+                listing.ticker(),
                 kind == ChannelKind.CANDLES ? MarketRoutes.timescale("interval", required(request, "interval")) : null,
                 caller != null && caller.may(RouteRole.VIEW) && request.hasNonNull("account")
                         ? user.get().accountId(request.get("account").asText(), "account")
@@ -67,6 +75,7 @@ record ChannelName(ChannelKind kind, String ticker, Timescale interval, int acco
                 .put("type", type)
                 .put("channel", kind.text())
                 .put("asset", ticker)
+                .put("assetID", assetId == 0 || "update".equals(type) ? null : Integer.valueOf(assetId))
                 .put("interval", interval == null ? null : interval.text())
                 .put("accountID", accountId == 0 ? null : Integer.valueOf(accountId));
     }

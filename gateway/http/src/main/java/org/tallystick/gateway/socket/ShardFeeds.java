@@ -17,7 +17,7 @@ public interface ShardFeeds {
     record Feed(int shard, boolean isServing, MarketState market, HistoryLoss loss, UnaryOperator<Caller> callers) {}
 
     /** An instrument and its shard. */
-    record Listing(int shard, String ticker) {}
+    record Listing(int shard, int id, String ticker) {}
 
     /** {@return all shards, by rising number} */
     List<Feed> feeds();

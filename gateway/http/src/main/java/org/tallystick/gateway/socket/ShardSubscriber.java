@@ -140,12 +140,28 @@ final class ShardSubscriber extends Subscriber {
         ObjectNode answer = topic.message("subscribed");
         for (int shard : topic.shards) {
             byShard.computeIfAbsent(shard, ShardSubscriptions::new)
-                    .subscribe(topic.name, resumes.getOrDefault(shard, Tick.SNAPSHOT), history);
+                    .subscribe(
+                            topic.name,
+                            resumes.getOrDefault(shard, Tick.SNAPSHOT),
+                            history,
+                            mayHaveMoved(request, topic));
             if (!shards.feed(shard).isServing()) {
                 answer.withArrayProperty("missingShards").add(shard);
             }
         }
         return answer;
+    }
+
+    /** A number to resume from that names no shard may be of the shard that had the ticker before. */
+    private boolean mayHaveMoved(ObjectNode request, Topic topic) {
+        return request.hasNonNull(RESUME)
+                && !request.get(RESUME).isObject()
+                && !request.hasNonNull(SHARD)
+                && topic.name.ticker() != null
+                && shards.feeds().stream()
+                        .anyMatch(feed -> feed.market() != null
+                                && !topic.shards.contains(feed.shard())
+                                && feed.market().justDelisted(topic.name.ticker()) != null);
     }
 
     private Map<Integer, Long> resumes(JsonNode resume, List<Integer> wanted) {
@@ -193,7 +209,7 @@ final class ShardSubscriber extends Subscriber {
                 asset -> {
                     ShardFeeds.Listing listing = shards.source.listing(asset, named);
                     wanted.add(listing.shard());
-                    return listing.ticker();
+                    return listing;
                 },
                 this::party);
         if (wanted.isEmpty()) {

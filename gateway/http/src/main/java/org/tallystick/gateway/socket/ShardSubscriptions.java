@@ -10,6 +10,7 @@ import org.tallystick.gateway.http.ApiJson;
 import org.tallystick.gateway.http.ApiText;
 import org.tallystick.gateway.http.Caller;
 import org.tallystick.gateway.http.RouteRole;
+import org.tallystick.gateway.market.Channel;
 import org.tallystick.gateway.market.Sparse;
 
 /** One client's subscriptions on one shard. They wait while it is away, and go on with the gateway's next market of it. */
@@ -20,6 +21,7 @@ final class ShardSubscriptions {
         long history;
         ChannelCursor cursor;
         boolean isRefused;
+        boolean mayHaveMoved;
     }
 
     /** The user as this shard knows him; null for the public, and where it does not. */
@@ -40,10 +42,11 @@ final class ShardSubscriptions {
         return all.keySet();
     }
 
-    void subscribe(ChannelName name, long resume, long history) {
+    void subscribe(ChannelName name, long resume, long history, boolean mayHaveMoved) {
         Subscription subscription = new Subscription();
         subscription.resume = resume;
         subscription.history = history;
+        subscription.mayHaveMoved = mayHaveMoved;
         all.put(name, subscription);
     }
 
@@ -94,6 +97,9 @@ final class ShardSubscriptions {
         RejectReason lack = lackOf(name);
         if (lack == RejectReason.NONE) {
             subscription.cursor = Subscriber.open(name, user, subscription.resume, subscription.history, tick);
+            if (subscription.mayHaveMoved) {
+                subscription.cursor.restart(Channel.REDEFINED);
+            }
         } else if (!subscription.isRefused) {
             subscription.isRefused = true;
             subscriber.add(
@@ -104,17 +110,16 @@ final class ShardSubscriptions {
                                     .put(
                                             "message",
                                             "shard " + shard
-                                                    + " does not know the user, account or instrument of this channel;"
+                                                    + " does not know the user or account of this channel;"
                                                     + " its data comes when it does. 'tally shards check' shows what differs")));
         }
     }
 
     private RejectReason lackOf(ChannelName name) {
         if (!name.kind().isPrivate()) {
-            boolean isKnown = name.ticker() == null || tick.market.asset(name.ticker()) != null;
-            return isKnown ? RejectReason.NONE : RejectReason.UNKNOWN_INSTRUMENT;
+            return RejectReason.NONE;
         }
-        if (user == null || !user.may(RouteRole.VIEW)) {
+        if (user == null || !user.isValid() || !user.may(RouteRole.VIEW)) {
             return RejectReason.UNKNOWN_PARTICIPANT;
         }
         boolean isOwn = name.accountId() == 0

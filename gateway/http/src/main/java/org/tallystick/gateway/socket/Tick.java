@@ -7,6 +7,7 @@ import java.util.concurrent.TimeUnit;
 import org.tallystick.archive.store.HistoryStart;
 import org.tallystick.gateway.http.ApiJson;
 import org.tallystick.gateway.http.ApiText;
+import org.tallystick.gateway.market.Asset;
 import org.tallystick.gateway.market.Channel;
 import org.tallystick.gateway.market.HistoryLoss;
 import org.tallystick.gateway.market.MarketState;
@@ -29,7 +30,7 @@ final class Tick {
     /** A message, and the event up to which it brings its reader; {@link #SNAPSHOT} for a refusal. */
     record Encoded(byte[] bytes, long seq) {}
 
-    private record Wanted(Channel channel, long afterSeq, String gap) {}
+    private record Wanted(Channel channel, String ticker, long afterSeq, String gap) {}
 
     final MarketState market;
     final RecordedDay day;
@@ -87,7 +88,7 @@ final class Tick {
         if (pendingBytes > (isInStep ? 2 : 1) * limits.pendingBytes() || channel.isComputed() && computingNs != nowNs) {
             return null;
         }
-        Wanted wanted = new Wanted(channel, afterSeq, gap);
+        Wanted wanted = new Wanted(channel, name.ticker(), afterSeq, gap);
         Encoded encoded = messages.get(wanted);
         boolean isExtra = !isInStep || channel.isComputed();
         if (encoded == null && (!isExtra || hasTimeForExtras())) {
@@ -119,8 +120,10 @@ final class Tick {
         if (name.kind().showsPast()) {
             message.set("keptFrom", Sparse.keptFrom(start));
         }
-        // The channel's last change may lie before the market's history.
-        long reached = Math.max(channel.seq(), start.afterSeq());
+        // The channel's last change may lie before the market's history, or before it got its ticker.
+        Asset asset = market.asset(name.assetId());
+        long reached =
+                Math.max(Math.max(channel.seq(), start.afterSeq()), asset == null ? 0 : market.renamedSeq(asset));
         return new Encoded(ApiJson.bytes(message.put("seq", reached)), reached);
     }
 

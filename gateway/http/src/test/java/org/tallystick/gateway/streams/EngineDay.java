@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.tallystick.client.EventHandler;
 import org.tallystick.client.EventStreamConfig.Checkpoint;
@@ -16,6 +17,7 @@ import org.tallystick.codecs.EngineTime;
 import org.tallystick.codecs.clearing.ClearingTerms;
 import org.tallystick.codecs.schema.OperatorCommand;
 import org.tallystick.codecs.types.ClearingKind;
+import org.tallystick.codecs.types.InstrumentKind;
 import org.tallystick.codecs.types.Standing;
 import org.tallystick.codecs.types.TradingPhase;
 import org.tallystick.engine.book.Orders;
@@ -34,6 +36,7 @@ final class EngineDay {
     static final List<String> TICKERS = List.of("ELM", "FIR");
     static final int FIRST_LONG = 100_001;
 
+    static final int SUCCESSOR = 9;
     private static final int FUTURE = 3;
     private static final int USD = 4;
 
@@ -134,6 +137,33 @@ final class EngineDay {
     void mark(long price) {
         session.command(
                 OperatorCommand.of("MarkRequest").set("instrumentId", FUTURE).set("price", price));
+    }
+
+    /** After {@link #openPositions}: one change of each kind. FIR is delisted, and another instrument is renamed to it. */
+    void changeVenue() {
+        session.defineInstrument(SUCCESSOR, "NEXT", "", InstrumentKind.SPOT, 0, 1, 0, 1, 1, 1);
+        session.defineParticipant(SUCCESSOR, "BRIEF", Participant.TRADER);
+        session.defineAccount(FIRST_LONG - 2, SUCCESSOR, "main");
+        Stream.of(
+                        OperatorCommand.of("AmendRequest")
+                                .set("instrumentId", 1)
+                                .set("tickSize", 2),
+                        OperatorCommand.of("AmendRequest")
+                                .set("instrumentId", FUTURE)
+                                .set("takerFeePpm", 10),
+                        OperatorCommand.of("DelistRequest").set("instrumentId", 2),
+                        OperatorCommand.of("RenameRequest")
+                                .set("instrumentId", SUCCESSOR)
+                                .set("newSymbol", "FIR"),
+                        OperatorCommand.of("RolesRequest")
+                                .set("participantId", 2)
+                                .set("roles", "trader,operator"),
+                        OperatorCommand.of("FreezeRequest").set("participantId", 2),
+                        OperatorCommand.of("ParticipantClosureRequest").set("participantId", SUCCESSOR),
+                        OperatorCommand.of("CapacityRequest")
+                                .set("capacityKind", "instruments")
+                                .set("capacity", 77))
+                .forEach(session::command);
     }
 
     /** Runs rows; false at the end of the day. */

@@ -35,6 +35,7 @@ final class EveryEventTest {
         day.run(2_000);
         day.openPositions(2);
         day.mark(80);
+        day.changeVenue();
         Set<Integer> seen = new HashSet<>();
         FrameReader reader = new FrameReader((seq, topic, templateId, buffer, offset, length) -> seen.add(templateId));
         day.frames.forEach(frame -> reader.onFrame(new UnsafeBuffer(frame), 0, frame.length));
@@ -51,7 +52,8 @@ final class EveryEventTest {
             // The history answers once it has all that the market has.
             assertEquals(
                     5,
-                    server.get("/assets/ELM/data/trades?limit=5").path("trades").size());
+                    server.get("/assets/ELM/data/trades?limit=5").path("trades").size(),
+                    server.log::toString);
             assertEquals(List.of(), server.log);
         }
     }

@@ -111,6 +111,57 @@ final class MarketFromStateTest {
     }
 
     @Test
+    void shouldFollowChangesOfTheVenueAcrossRestarts() throws Exception {
+        EngineDay day = busyDay();
+        SavedMarket file = new SavedMarket(folder, log::add);
+        try (StreamServer steady = new StreamServer(day, WINDOW, SocketLimits.DEFAULT)) {
+            day.changeVenue();
+            file.save(steady.catchUp().market);
+            try (StreamServer restarted = new StreamServer(day, file.load(WINDOW), SocketLimits.DEFAULT);
+                    StreamServer late = new StreamServer(day, fromFeed(day), SocketLimits.DEFAULT)) {
+                assertEquals(EngineDay.SUCCESSOR, steady.market.asset("FIR").id());
+                assertEquals(everything(steady), everything(restarted));
+                for (StreamServer other : List.of(restarted, late)) {
+                    assertEquals(steady.market.definitions(), other.market.definitions());
+                    assertEquals(steady.market.participants(), other.market.participants());
+                    assertEquals(
+                            steady.get("/positions").findValues("qty"),
+                            other.get("/positions").findValues("qty"));
+                    assertEquals(
+                            1,
+                            snapshot(other.market, ChannelKind.BLOCKS, ELM, null)
+                                    .get("freezes")
+                                    .size());
+                    assertEquals("77", other.market.capacityLimit("maxInstruments"));
+                }
+                day.run(1_000);
+                assertEquals(everything(steady.catchUp()), everything(restarted.catchUp()));
+            }
+        }
+        assertEquals(List.of(), log);
+    }
+
+    @Test
+    void shouldKnowADelistedInstrumentThatIsOlderThanItsHistory() throws Exception {
+        EngineDay day = EngineDay.empty();
+        day.openPositions(1);
+        try (StreamServer late = new StreamServer(day, fromFeed(day), SocketLimits.DEFAULT)) {
+            late.withHistory(store(day, late.market, Duration.ofHours(1), day.seq() + 1))
+                    .get(TRADES);
+            day.trade(1, 10_00);
+            day.at("2026-01-30T12:00:00Z")
+                    .session
+                    .command(OperatorCommand.of("DelistRequest")
+                            .set("instrumentId", 3)
+                            .set("price", 100));
+            assertEquals(
+                    "FUT USD",
+                    Watcher.fields(late.catchUp().get("/assets/delisted").get("assets"), "ticker clearing/currency"),
+                    log::toString);
+        }
+    }
+
+    @Test
     void shouldKeepNewTermsAndLetPricesBecomeStaleAfterARestart() throws Exception {
         EngineDay day = EngineDay.empty();
         day.openPositions(1);
@@ -163,7 +214,7 @@ final class MarketFromStateTest {
             saved.save(server.market);
             ByteBuffer bytes = ByteBuffer.wrap(Files.readAllBytes(file));
             assertEquals(
-                    5_885_344_306_250_275_904L,
+                    -320_800_910_663_692_685L,
                     bytes.getLong(Long.BYTES),
                     "the tables have changed: SavedMarket must still read the files of every release");
 
@@ -345,6 +396,7 @@ final class MarketFromStateTest {
                 },
                 true,
                 market::savedFeed,
+                market::definitionRows,
                 CompletableFuture.completedFuture(null),
                 market::seq);
         return new HistoryStore(folder, origin, new HistoryStore.Limits(keep, RowStore.CACHE_MB), log::add);

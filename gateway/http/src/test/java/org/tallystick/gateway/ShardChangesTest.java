@@ -1,0 +1,116 @@
+package org.tallystick.gateway;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.tallystick.gateway.ShardFixture.column;
+import static org.tallystick.gateway.ShardFixture.order;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
+import org.tallystick.testing.WebClient;
+
+/** Customers and instruments that change, at a gateway over two shards. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class ShardChangesTest {
+    private ShardFixture fixture;
+    private WebClient operator;
+
+    @BeforeAll
+    void start(@TempDir Path folder) throws IOException {
+        fixture = new ShardFixture(folder);
+        operator = fixture.user("OPERATOR", fixture.start(), "SERVING SERVING");
+    }
+
+    @AfterAll
+    void stop() {
+        fixture.close();
+    }
+
+    private JsonNode participants(int shard) {
+        return operator.get("/admin/participants?shard=" + shard).ok().get("participants");
+    }
+
+    @Test
+    void shouldCreateAndCloseACustomerOnAllShardsOrNone() {
+        operator.post("/admin/participant", "{'participant':'SHOP','roles':'signup'}")
+                .ok();
+        WebClient shop = operator.bearing(
+                operator.post("/admin/token", "{'participant':'SHOP'}").text("token"));
+        IntStream.range(0, 8)
+                .mapToObj(i -> shop.send("POST", "/admin/participant", "{'participant':'C" + i + "'}"))
+                .toList()
+                .forEach(answer -> answer.join().ok());
+        // As after a request that the second shard has missed.
+        String account = "{'participant':'C1','account':'main','requestID':'a'}";
+        assertEquals(
+                shop.post("/admin/account?shard=0", account).text("accountID"),
+                shop.post("/admin/account", account).text("shards/1/accountID"));
+        String token = "{'participant':'C1','requestID':'t'}";
+        WebClient customer =
+                shop.bearing(shop.post("/admin/token?shard=0", token).text("token"));
+        assertEquals("", shop.post("/admin/token", token).text("token"));
+        order(customer, "XYZ", "buy", "1").ok();
+
+        String named = "{'participant':'C1'}";
+        assertEquals(
+                "409 DUPLICATE_ID participant",
+                shop.post("/admin/participant", named).error());
+        assertEquals(
+                "409 OPEN_ORDERS",
+                operator.post("/admin/closeParticipant", named).error());
+        assertEquals(
+                "409 OPEN_ORDERS account",
+                operator.post("/admin/closeAccount", "{'account':'C1/main'}").error());
+        assertEquals(participants(0), participants(ShardFixture.FAR));
+        operator.post("/admin/freeze", named).ok();
+        assertEquals("0 5", column(operator.get("/freezes").ok().get("freezes"), "shard"));
+        operator.post("/admin/closeAccount", "{'account':'C1/main'}").ok();
+        operator.post("/admin/closeParticipant?shard=0", named).ok();
+        assertEquals(409, shop.post("/admin/participant", named).status());
+        operator.post("/admin/closeParticipant", named).ok();
+        shop.post("/admin/participant", named).ok();
+        operator.post("/admin/roles", "{'participant':'C2','roles':'gateway'}").ok();
+        operator.post("/admin/represent", "{'participant':'C2','represented':'C1'}")
+                .ok();
+        assertEquals(participants(0), participants(ShardFixture.FAR));
+        assertEquals(401, customer.get("/orders/open").status());
+    }
+
+    @Test
+    void shouldMoveAnInstrumentAndKeepItsHistory() {
+        WebClient alice = operator.bearing(fixture.token("ALICE"));
+        final String id = operator.post("/admin/asset", "{'ticker':'MOV','tickSize':'0.25','lotSize':1,'shard':0}")
+                .text("assetID");
+        operator.post("/assets/MOV/admin/phase", "{'phase':'continuous'}").ok();
+        order(operator, "MOV", "sell", "2").ok();
+        order(alice, "MOV", "buy", "2").ok();
+        assertEquals(
+                "409 DUPLICATE_ID newSymbol",
+                operator.post("/assets/MOV/admin/rename", "{'newSymbol':'XYZ'}").error());
+        String move = "{'ticker':'MOV','toShard':5}";
+        assertEquals(403, alice.post("/admin/move", move).status());
+        try (SocketClient socket = new SocketClient(alice)) {
+            socket.send("{'op':'subscribe','channel':'trades','asset':'MOV'}");
+            socket.await("type=snapshot shard=0");
+            operator.post("/admin/move", move).ok();
+            socket.send("{'op':'subscribe','channel':'trades','asset':'MOV','resume':"
+                    + socket.await("code=DELISTED").get("seq") + "}");
+            socket.await("type=snapshot shard=5 gap=REDEFINED");
+        }
+        assertEquals("5 0.25 CONTINUOUS", alice.get("/assets/MOV").text("shard", "tickSize", "phase"));
+        assertEquals("5", order(alice, "MOV", "buy", "2").text("shard"));
+        assertEquals(
+                alice.get("/assets/MOV").text("assetID"),
+                operator.post("/admin/move", move).text("assetID"));
+        assertEquals(id + " 0", alice.get("/assets/delisted").text("assets/0/assetID", "assets/0/shard"));
+        assertEquals("MOV 2.00", alice.get("/assets/" + id + "/data/trades").text("ticker", "trades/0/price"));
+        operator.post("/assets/MOV/admin/rename", "{'newSymbol':'VOM'}").ok();
+        assertEquals(0, alice.get("/assets/VOM/data/trades").ok().get("trades").size());
+    }
+}
