@@ -70,7 +70,7 @@ class ReseedTest {
         Reseed.delete(copy.path, 2);
 
         try (Stream<Path> left = Files.list(copy.path)) {
-            assertEquals(3, left.count(), "the lock, the vote's folder and the note");
+            assertEquals(4, left.count(), "the lock, the vote's folder, the member count and the note");
         }
     }
 
