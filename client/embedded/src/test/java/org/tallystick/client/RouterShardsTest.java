@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -24,6 +25,7 @@ import org.tallystick.client.trading.Tradable;
 import org.tallystick.client.trading.TraderConfig;
 import org.tallystick.client.trading.TraderListener;
 import org.tallystick.client.trading.TradingException;
+import org.tallystick.codecs.schema.OperatorCommand;
 import org.tallystick.codecs.schema.OrderNumber;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.codecs.types.Side;
@@ -52,6 +54,37 @@ class RouterShardsTest {
         TradingException refusal = assertThrows(TradingException.class, call);
         Stream.of(parts).forEach(part -> assertTrue(refusal.getMessage().contains(part), refusal::getMessage));
         return refusal;
+    }
+
+    @Test
+    void shouldFollowAnInstrumentToAnotherShard() {
+        try (var first = EmbeddedExchange.launch(CONFIG);
+                var second = EmbeddedExchange.launch(CONFIG)) {
+            List<Shard> shards = List.of(new Shard(0, first), new Shard(1, second));
+            define(shards.get(0), "ABC");
+            define(shards.get(1));
+            try (Router router = new Router(new TraderListener() {}).addShards(shards, DESK);
+                    var operator = new BlockingClient<>(
+                            first.connect("OPERATOR", new ConnectionListener() {}),
+                            first.idleStrategy()::idle,
+                            Duration.ofSeconds(30),
+                            IllegalStateException::new)) {
+                router.await(router::isReady);
+                ExchangeSession session =
+                        operator.attach(SessionConfig.of("OPERATOR", "move"), new SessionListener() {});
+                operator.request(() ->
+                        session.command(OperatorCommand.of("DelistRequest").set("instrumentId", 1)));
+                define(shards.get(1), "ABC");
+
+                Dialog stale = router.ended(
+                                router.order("ABC").buy(5).limit(100).send())
+                        .join();
+                router.catchUp();
+
+                assertEquals(RejectReason.UNKNOWN_INSTRUMENT, stale.rejectReason());
+                assertEquals(1, OrderNumber.shardOf(bid(router, "ABC").orderId()));
+            }
+        }
     }
 
     @Test

@@ -487,28 +487,9 @@ public final class MarketReplica {
         hash.begin();
         for (ReplicaBook book : bySymbol) {
             hash.instrument(book.symbol, book.phase, book.lastPrice);
-            book.forEachResting(order -> add(hash, order));
-            book.waitingOrders().forEach(order -> add(hash, order));
+            book.forEachResting(order -> order.addTo(hash, accountName(order.accountId)));
+            book.waitingOrders().forEach(order -> order.addTo(hash, accountName(order.accountId)));
         }
         return hash.value();
-    }
-
-    private void add(MarketHash hash, ReplicaOrder order) {
-        hash.order(
-                accountNames.get(order.accountId),
-                order.clOrdId,
-                order.side,
-                order.price,
-                order.leavesQty,
-                order.cumQty,
-                order.ordType,
-                order.timeInForce,
-                order.flags);
-        if (order.terms() != null) {
-            hash.terms(order.terms().buffer(), 0);
-        }
-        if (order.taggedTerms() != null) {
-            hash.taggedTerms(order.taggedTerms());
-        }
     }
 }

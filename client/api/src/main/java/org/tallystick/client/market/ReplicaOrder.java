@@ -1,6 +1,7 @@
 package org.tallystick.client.market;
 
 import org.agrona.concurrent.UnsafeBuffer;
+import org.tallystick.codecs.MarketHash;
 import org.tallystick.codecs.TaggedTerms;
 import org.tallystick.codecs.events.OrderStateDecoder;
 import org.tallystick.codecs.types.OrdType;
@@ -226,5 +227,15 @@ public final class ReplicaOrder {
     /** {@return the order behind it at its level, null where it is the last} */
     public ReplicaOrder next() {
         return next;
+    }
+
+    void addTo(MarketHash hash, String accountName) {
+        hash.order(accountName, clOrdId, side, price, leavesQty, cumQty, ordType, timeInForce, flags);
+        if (terms() != null) {
+            hash.terms(terms().buffer(), 0);
+        }
+        if (taggedTerms() != null) {
+            hash.taggedTerms(taggedTerms());
+        }
     }
 }

@@ -80,6 +80,30 @@ final class HttpVenueTest implements DialogListener {
     }
 
     @Test
+    void shouldFindASymbolThatWasListedAgain() throws IOException {
+        fixture.setUp(market -> market.instrument("AGAIN"));
+        try (HttpVenue venue =
+                        HttpVenue.connect(List.of(gateway.address()), HttpCredentials.token(fixture.token("BOB")));
+                PollingConnector connector = new PollingConnector(venue, ConnectorConfig.defaults(), this)) {
+            OrderTicket bid = OrderTicket.limit("AGAIN", Side.BUY, 5, 10_05);
+            connector.place(bid);
+            expect(connector, "placed");
+            fixture.user(GatewayFixture.OPERATOR, gateway).post("/assets/AGAIN/admin/delist", "{}");
+            expect(connector, "DELISTED");
+            fixture.setUp(market -> market.instrument("AGAIN", 3, 1, 0, 1));
+            connector.place(bid);
+            expect(connector, "UNKNOWN_INSTRUMENT");
+
+            long id = connector.place(bid);
+
+            expect(connector, "placed");
+            assertEquals(10_05, connector.dialog(id).price());
+            connector.cancel(id);
+            expect(connector, "REQUESTED");
+        }
+    }
+
+    @Test
     void shouldTradeWithSignedRequests() throws IOException {
         ClientKey key = ClientKey.generate("BOB");
         try (ExchangeConnection admin = fixture.admin().connect(GatewayFixture.OPERATOR, new ConnectionListener() {})) {
