@@ -142,7 +142,7 @@ class MemoryNeedTest {
         long bytes = growth(
                 OTHERS,
                 i -> log.participant(
-                        i + 2, name(i), Participant.ALL_ROLES, i < represented.length ? new int[0] : represented));
+                        i + 2, name(i), Participant.GATEWAY, i < represented.length ? new int[0] : represented));
         assertEquals(OTHERS + 1, engine.venue().participants().count());
         long alertList = HeapSize.of(new Object[MessageLimits.MAX_ALERTS_PER_PARTICIPANT * 5 / 4]);
         assertEstimate("participants", bytes + OTHERS * alertList, OTHERS, count -> MemoryNeed.ofOwners(count, 0));

@@ -168,15 +168,15 @@ public record ClearingTerms(
         return at;
     }
 
-    /** The same with other fees. */
+    /** The same with other fees. One that is absent stays. */
     public ClearingTerms withFees(int makerPpm, int takerPpm) {
         return new ClearingTerms(
                 kind,
                 quoteAssetId,
                 baseAssetId,
                 multiplier,
-                makerPpm,
-                takerPpm,
+                makerPpm == ABSENT ? makerFeePpm : makerPpm,
+                takerPpm == ABSENT ? takerFeePpm : takerPpm,
                 tiers,
                 markIntervalMs,
                 houseRangePpm,

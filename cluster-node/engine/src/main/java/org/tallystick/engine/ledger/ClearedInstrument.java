@@ -252,7 +252,9 @@ public final class ClearedInstrument {
 
     /** The contract after an amendment that has passed the {@link ContractRules}. */
     public Contract amended(InstrumentDefinition next, Amendment amendment) {
-        return new Contract(amendment.applyTo(contract.terms()), ContractRules.units(next, quote, base));
+        return new Contract(
+                contract.terms().withFees(amendment.makerFeePpm(), amendment.takerFeePpm()),
+                ContractRules.units(next, quote, base));
     }
 
     /** Converts its ticks and lots. Where they change, its orders must be converted too, and a settlement cycle must follow. */

@@ -48,7 +48,8 @@ public final class ContractRules {
     /** The new definition has passed the checks of every instrument. */
     public static Problem checkAmendment(
             ClearedInstrument instrument, InstrumentDefinition next, Amendment amendment, Map<Integer, Asset> assets) {
-        Problem problem = check(next, amendment.applyTo(instrument.contract().terms()), assets);
+        Problem problem = check(
+                next, instrument.contract().terms().withFees(amendment.makerFeePpm(), amendment.takerFeePpm()), assets);
         if (problem != null || !instrument.hasMark()) {
             return problem;
         }

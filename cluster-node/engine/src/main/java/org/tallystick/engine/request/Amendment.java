@@ -1,7 +1,5 @@
 package org.tallystick.engine.request;
 
-import org.tallystick.codecs.clearing.ClearingTerms;
-
 /** New terms of an instrument. What is absent or empty stays as it is. */
 public record Amendment(
         String symbol,
@@ -13,9 +11,10 @@ public record Amendment(
         int makerFeePpm,
         int takerFeePpm) {
     private static final long ABSENT = NewOrder.ABSENT;
+    private static final int NO_FEE = Integer.MIN_VALUE;
 
     public static Amendment ofSymbol(String symbol) {
-        return new Amendment(symbol, "", ABSENT, ABSENT, ABSENT, ABSENT, ClearingTerms.ABSENT, ClearingTerms.ABSENT);
+        return new Amendment(symbol, "", ABSENT, ABSENT, ABSENT, ABSENT, NO_FEE, NO_FEE);
     }
 
     /** A minimum of one lot stays one lot. Other limits that are not stated are rounded inward. */
@@ -36,18 +35,12 @@ public record Amendment(
                 or(maxQty, old.maxQty() / step * step));
     }
 
-    public ClearingTerms applyTo(ClearingTerms old) {
-        return old.withFees(
-                makerFeePpm == ClearingTerms.ABSENT ? old.makerFeePpm() : makerFeePpm,
-                takerFeePpm == ClearingTerms.ABSENT ? old.takerFeePpm() : takerFeePpm);
-    }
-
     /** The name of a fee that it states, or null. */
     public String statedFee() {
-        if (makerFeePpm != ClearingTerms.ABSENT) {
+        if (makerFeePpm != NO_FEE) {
             return "makerFeePpm";
         }
-        return takerFeePpm == ClearingTerms.ABSENT ? null : "takerFeePpm";
+        return takerFeePpm == NO_FEE ? null : "takerFeePpm";
     }
 
     private static long or(long stated, long otherwise) {
