@@ -202,7 +202,7 @@ public final class FlowMaker {
         if (controls != null) {
             controls.opening().forEach(request -> add(requests, request));
         }
-        Runnable changes = changesVenue ? changes(requests) : () -> {};
+        Runnable changes = solvency == null ? () -> {} : changes(requests);
         while (requests.size() < count) {
             changes.run();
             if (solvency != null && dice.percent(10)) {
@@ -236,8 +236,13 @@ public final class FlowMaker {
 
     /** What may change the venue between two other steps of a flow. */
     private Runnable changes(List<Request> requests) {
-        ChangeScript script = new ChangeScript(dice, shadow, request -> add(requests, request));
+        ChangeScript script =
+                new ChangeScript(changesVenue ? dice : new Dice(0), shadow, request -> add(requests, request));
         ListingMaker listings = new ListingMaker(script, orders, terms.listings(), contracts, money);
+        if (!changesVenue) {
+            // Any definition can delist an expired derivative.
+            return listings::follow;
+        }
         CustomerMaker customers = new CustomerMaker(script, orders, terms, contracts, money);
         List<Runnable> makers = List.of(listings::act, customers::act, script::changeCapacity);
         int[] weights = {dice.between(2, 12), dice.between(0, 12), dice.between(1, 4)};

@@ -65,6 +65,13 @@ final class ListingMaker {
 
     /** Takes over amended sizes, and gives each delisted instrument a successor. */
     void follow() {
+        // A successor may take the symbol or the room of another that has expired.
+        do {
+            followEach();
+        } while (listings.stream().anyMatch(each -> shadow.phase(each.id()) == null));
+    }
+
+    private void followEach() {
         for (int i = 0; i < listings.size(); i++) {
             MarketTerms.Listing old = listings.get(i);
             MarketTerms.Listing next = shadow.listing(shadow.phase(old.id()) == null ? relist(old) : old.id());
