@@ -9,6 +9,10 @@ import org.tallystick.engine.reference.RareCase;
 
 /** Says which outcomes the flows that change the venue must reach. */
 final class ChangeOutcomes {
+    /** Only a long run is sure to reach these, so {@link RareFlowsTest} has them too. */
+    static final List<String> SELDOM =
+            List.of(ControlOutcomes.name(RareCase.DELISTED_FOR_AGE), "AmendRequest refused: FRACTIONAL_VALUE");
+
     /** A command, and the reasons for which it is rejected. */
     private static final String REJECTED = """
             AmendRequest NOT_AUTHORIZED UNKNOWN_INSTRUMENT EXPIRED MISSING_FIELD BAD_VALUE FIELD_NOT_ALLOWED

@@ -49,12 +49,13 @@ class RandomFlowsTest {
             throw new AssertionError(failure.get());
         }
         if (FLOWS >= (FIRST_SEED == 1 ? ENOUGH_FLOWS : MANY_FLOWS)) {
-            assertEquals(
-                    List.of(),
-                    ALL_WITH_MONEY
-                            ? outcomes.missing(ALL_WITH_CHANGES ? ChangeOutcomes.expected() : MoneyOutcomes.expected())
-                            : outcomes.missing(),
-                    "outcomes that never occurred");
+            List<String> missing = ALL_WITH_MONEY
+                    ? outcomes.missing(ALL_WITH_CHANGES ? ChangeOutcomes.expected() : MoneyOutcomes.expected())
+                    : outcomes.missing();
+            if (FLOWS < MANY_FLOWS) {
+                missing.removeAll(ChangeOutcomes.SELDOM);
+            }
+            assertEquals(List.of(), missing, "outcomes that never occurred");
         }
         System.out.printf(
                 Locale.ROOT,

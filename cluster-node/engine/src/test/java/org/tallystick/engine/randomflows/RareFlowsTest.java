@@ -10,6 +10,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.tallystick.codecs.types.CancelReason;
 import org.tallystick.codecs.types.ChangeKind;
+import org.tallystick.codecs.types.ClearingKind;
 import org.tallystick.codecs.types.InstrumentKind;
 import org.tallystick.codecs.types.LimitKind;
 import org.tallystick.codecs.types.ListKind;
@@ -42,6 +43,9 @@ class RareFlowsTest {
     private static final StatedTerms AT_THE_BID = StatedTerms.NONE.with(StatedTerm.PEG_TYPE, PegType.BID.value());
     private static final Request OPEN = new Request.ChangePhase(1, TradingPhase.CONTINUOUS);
     private static final Fields OPERATOR = Fields.of("").with("participantId", VenueAccess.OPERATOR);
+
+    private static final Request DOLLAR =
+            command("AssetDefinition", Fields.of("").with("symbol", "USD").with("decimals", 0));
 
     private long lastName;
 
@@ -241,6 +245,60 @@ class RareFlowsTest {
                 .toList();
 
         assertEquals(List.of(22L, 21L, 20L, 19L, 18L, 17L, 16L, 15L, 1L), prices);
+    }
+
+    @Test
+    void shouldKeepThe32DerivativesThatExpiredLast() {
+        List<Request> requests = new ArrayList<>(List.of(DOLLAR));
+        for (int id = 50; id > 16; id--) {
+            requests.addAll(List.of(
+                    new Request.Wait(100 - id),
+                    future(id),
+                    command(
+                            "FinalPriceRequest",
+                            Fields.of("").with("instrumentId", id).with("price", 10))));
+        }
+        requests.addAll(List.of(
+                command("DelistRequest", Fields.of("").with("instrumentId", 1)), new Request.Restore(1), future(51)));
+
+        List<String> events = assertAlikeUnderNewestRules(requests.toArray(Request[]::new)).stream()
+                .map(event -> ((Event.Told) event).fields())
+                .map(event -> event.message() + " " + event.id("instrumentId"))
+                .toList();
+
+        assertEquals(
+                List.of("InstrumentDelisted 50", "InstrumentDelisted 49", "InstrumentDefined 51", "ClearingSet 51"),
+                events);
+    }
+
+    @Test
+    void shouldRejectANewTickThatIsWorthAFractionOfTheAsset() {
+        List<Event> events = assertAlikeUnderNewestRules(
+                DOLLAR,
+                future(3),
+                command("AmendRequest", Fields.of("").with("instrumentId", 3).with("tickSize", 5)));
+
+        assertEquals(new Event.Refused(RejectReason.FRACTIONAL_VALUE), events.get(0));
+    }
+
+    /** Its tick is worth one dollar. */
+    private static Request future(int id) {
+        Fields tier =
+                Fields.of("tiers").with("fromValue", 0).with("initialPpm", 2).with("maintenancePpm", 1);
+        return command(
+                "ClearedInstrumentDefinition",
+                new MarketTerms.Listing(id, InstrumentKind.SPOT, 10, 1, 1, 100)
+                        .in("")
+                        .with("symbol", "F" + id)
+                        .with("priceDecimals", 1)
+                        .with("qtyDecimals", 0)
+                        .with("clearingKind", ClearingKind.FUTURE)
+                        .with("quoteAssetId", MarketTerms.MAX_INSTRUMENTS)
+                        .with("multiplier", 1)
+                        .with("multiplierDecimals", 0)
+                        .with("makerFeePpm", 0)
+                        .with("takerFeePpm", 0)
+                        .with("tiers", List.of(tier)));
     }
 
     private Request.New limit(int account, Side side, long price, long quantity) {

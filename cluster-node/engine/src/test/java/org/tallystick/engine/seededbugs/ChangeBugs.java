@@ -14,10 +14,13 @@ final class ChangeBugs {
 
     static void addTo(List<SeededBug> bugs) {
         bug(bugs, "a stop price may be off the new tick")
+                .fromSeed(5)
                 .in("market/Listings.java", "&& divides(tick, terms.get(order, Term.STOP_PRICE))", "");
         bug(bugs, "holds keep the old fee")
+                .fromSeed(9)
                 .in("market/Listings.java", "forEachLive(byAge, order -> live.recount(instrument, order));", "");
         bug(bugs, "a cancelled linked order still needs the new fee")
+                .fromSeed(35)
                 .in("ledger/Holds.java", "int i = Math.max(0, place - 2)", "int i = place");
         bug(bugs, "the anchor stays in old ticks")
                 .in("ledger/ClearedInstrument.java", "guard.anchor = convert.applyAsLong(guard.anchor);", "");
@@ -35,8 +38,10 @@ final class ChangeBugs {
         bug(bugs, "an account with money can be closed")
                 .in("CustomerChanges.java", "ledger().hasFunds(accountId)", "accountId < 0");
         bug(bugs, "a freeze outlives its account")
+                .fromSeed(9)
                 .in("CustomerChanges.java", "venue.exchange().blocks().freeze(owner, false);", "");
         bug(bugs, "a new limit of auction orders waits for a restart")
+                .fromSeed(14)
                 .in("TradingVenue.java", "exchange.boundAuctions(next.maxAuctionOrders());", "");
     }
 }
