@@ -7,6 +7,8 @@ work=$(mktemp -d)
 cd "$work"
 unset "${!TALLY_@}"
 export PATH=$installed/bin:$PATH TALLYSTICK_WARM_UP=off XDG_CACHE_HOME=$work/no-cache no_proxy=127.0.0.1
+# The servers live for seconds, in which the optimizing compiler only costs time.
+export JAVA_TOOL_OPTIONS=-XX:TieredStopAtLevel=1
 trap '(($? == 0)) || { tail -n 20 venue/*.log venue/logs/* || true; tally venue down; }; rm -rf "$work"' EXIT
 
 die() {
@@ -35,7 +37,7 @@ for command in "${commands[@]}"; do
         sed -i.old "$ports" venue/venue.conf
     fi
 done
-[[ $(<printed) == "$(block docs/venue.md text)" ]] || die "the last command printed something else than the manual"
+[[ $(grep -v JAVA_TOOL_OPTIONS printed) == "$(block docs/venue.md text)" ]] || die "the last command printed something else than the manual"
 
 tally keys list | tee printed
 (($(grep -cE 'VENUE-.* live +(view|view,trade,risk)$' printed) == 6)) || die "expected six keys without admin or money"

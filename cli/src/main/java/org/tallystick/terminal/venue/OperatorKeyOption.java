@@ -13,7 +13,8 @@ final class OperatorKeyOption extends SharedOptions {
     @Option(
             names = "--key",
             paramLabel = "FILE",
-            description = "An operator's admin key; default: TALLY_KEY, else the one in the venue's directory.")
+            description =
+                    "An operator's key with admin, money and market; default: TALLY_KEY, else the one in the venue's directory.")
     private Path key;
 
     /** Connects only when it is first used. */

@@ -29,6 +29,9 @@ final class Venue {
     /** The venue file as {@code up} last applied it. */
     static final String APPLIED = "venue.applied";
 
+    /** In a cluster's directory once it has a record. */
+    static final String BEGUN = "venue.begun";
+
     private static final int PORTS_PER_NODE = 10;
 
     // Offsets from a node's first port.

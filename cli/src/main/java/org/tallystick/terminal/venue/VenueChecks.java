@@ -26,6 +26,7 @@ import org.tallystick.gateway.common.Tls;
 import org.tallystick.node.Member;
 import org.tallystick.node.NodeSettings;
 import org.tallystick.node.local.ClusterResize;
+import org.tallystick.node.storage.Reseed;
 import org.tallystick.terminal.console.CommandTree;
 import org.tallystick.terminal.console.Failures;
 import org.tallystick.terminal.desk.Wording;
@@ -245,6 +246,21 @@ final class VenueChecks {
                                     + (line == 0 || key.equals(other.getKey()) ? "" : "; see also line " + line),
                             null);
                 }
+            }
+        }
+    }
+
+    /** Empty nodes would silently begin a new exchange, for example if their disk is not mounted. */
+    void checkRecordExists() {
+        for (int shard = 0; shard < file.shards; shard++) {
+            Path mark = venue.folder(shard).resolve(Venue.BEGUN);
+            if (Files.exists(mark)
+                    && venue.cluster(shard).stream()
+                            .flatMap(cluster -> cluster.nodes().stream())
+                            .allMatch(node -> Reseed.isEmpty(node.folder()))) {
+                throw new IllegalStateException(
+                        venue.folder(shard)
+                                + ": no node has its data any more, so nothing was started. Bring it back, or run 'tally backup restore'. For a new exchange, use a new directory");
             }
         }
     }

@@ -93,6 +93,7 @@ final class VenueUpCommand extends VenueJob {
         VenueChecks checks = new VenueChecks(venue);
         checks.checkFile(commands());
         checks.checkPortsFree(running());
+        checks.checkRecordExists();
     }
 
     private List<PartProcess> running() throws IOException {
@@ -124,6 +125,9 @@ final class VenueUpCommand extends VenueJob {
                 .filter(node -> !started.contains(node) && (due.contains(node) || !nodes.isCurrent(node, running)))
                 .toList());
         failures.addAll(nodes.await());
+        for (int shard = 0; shard < venue.file.shards; shard++) {
+            Files.writeString(venue.folder(shard).resolve(Venue.BEGUN), "");
+        }
         PartProcess.stop(running.stream().filter(this::isRemoved).toList(), this::report);
         due.addAll(setUp(desk));
         startServers(due);
@@ -159,7 +163,14 @@ final class VenueUpCommand extends VenueJob {
                     .filter(part -> renewed.contains(part.key()))
                     .toList();
         } catch (IllegalArgumentException | IllegalStateException e) {
-            throw new IllegalStateException("cannot set up the venue's keys and instruments: " + e.getMessage(), e);
+            String failure = "cannot set up the venue's keys and instruments: " + e.getMessage();
+            if (!venue.parts.stream()
+                    .allMatch(part -> part.isNode() || Files.exists(part.key().file(venue.folder)))) {
+                throw new IllegalStateException(failure, e);
+            }
+            // After a crash, the parts must come back even if the operator's key is not at hand.
+            failures.add(failure);
+            return List.of();
         }
     }
 
@@ -180,12 +191,13 @@ final class VenueUpCommand extends VenueJob {
                                 .map(Part::name),
                         running.stream().filter(this::isRemoved).map(PartProcess::name))
                 .toList();
-        report("Settings and keys are up to date. systemd runs this venue, so nothing was started or stopped.");
+        failures.forEach(this::warn);
+        report("systemd runs this venue, so this command only updates settings and keys.");
         if (!differing.isEmpty()) {
             warn("install the output of " + command("units") + " again, and use systemctl to restart or stop: "
                     + String.join(", ", differing));
         }
-        return differing.isEmpty() ? ExitCodes.DONE : ExitCodes.FAILED;
+        return differing.isEmpty() && failures.isEmpty() ? ExitCodes.DONE : ExitCodes.FAILED;
     }
 
     /** Missing parts start together. Running ones restart in turn, so that a second gateway keeps serving. */

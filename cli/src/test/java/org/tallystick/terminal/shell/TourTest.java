@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.node.local.LocalCluster;
+import org.tallystick.terminal.console.VenueFolder;
 
 /** The README's tour and the runbook: every command works in order, and prints what the page shows. */
 @Tag("process")
@@ -22,6 +23,10 @@ final class TourTest {
     private static final Pattern TOKEN_LOOKUP =
             Pattern.compile("id=\\$\\((.*) \\| awk '\\$2 == \"(\\w+)\" \\{ print \\$1 }'\\)");
     private static final Pattern NEEDS_NO_CLUSTER = Pattern.compile("--dir |--cluster |--from |keys new ");
+
+    /** No recipe needs these parts. {@code scripts/check-venue.sh} starts them all. */
+    private static final String SMALL_VENUE =
+            "venue init --set http=off --set fix=off --set backup=off --set seal=off --set export=off";
 
     @TempDir
     private Path dir;
@@ -32,6 +37,9 @@ final class TourTest {
 
     @AfterEach
     void stopWhatRuns() {
+        if (cluster != null && VenueFolder.owns(Path.of(cluster))) {
+            Typed.alone("venue down --dir " + cluster);
+        }
         if (cluster != null && Files.exists(Path.of(cluster, "cluster.properties"))) {
             LocalCluster.open(Path.of(cluster)).close();
         }
@@ -98,7 +106,8 @@ final class TourTest {
         String command = call.group(2).replace("$seq", seq).replace("$id", tokenId)
                 + (NEEDS_NO_CLUSTER.matcher(line).find() ? "" : " --dir " + cluster);
         if (call.group(1) == null) {
-            return Typed.alone(command.replace("--nodes ", "--threading quiet --nodes "))
+            return Typed.alone(command.replace("--nodes ", "--threading quiet --nodes ")
+                            .replace("venue init", SMALL_VENUE))
                     .done();
         }
         Typed.alone(command + " --out " + dir.resolve("row")).done();

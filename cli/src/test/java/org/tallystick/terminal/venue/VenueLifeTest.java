@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.tallystick.client.access.ClientKey;
 import org.tallystick.node.local.LocalCluster;
 import org.tallystick.node.local.LocalShards;
 import org.tallystick.terminal.shell.Typed;
@@ -89,6 +90,32 @@ final class VenueLifeTest {
         Files.writeString(
                 dir.resolve("node-0.pid"), Long.toString(ProcessHandle.current().pid()));
         tally("venue status").fails(3);
+
+        write("nodes = 1");
+        Files.move(dir.resolve("node-0"), dir.resolve("lost"));
+        tally("venue up").fails(1, "tally backup restore");
+    }
+
+    @Test
+    @Tag("campaign")
+    void shouldContinueFromItsLastBackupAndRestartWithoutTheOperatorsKey() throws IOException {
+        write("nodes = 1", "feeds = 0", "backup = backup", "seal = on", "instruments = ABC");
+        tally("venue up").done();
+        tally("venue customer ALICE").done();
+        tally("participant close ALICE").done();
+        tally("venue customer ALICE").says("tally_");
+        tally("order buy 7 ABC at 10.05 gtc --as ALICE").done();
+        tally("venue down").done();
+        Files.move(dir.resolve("node-0"), dir.resolve("lost"));
+        Typed.alone("backup restore --from " + dir.resolve("backup") + " --cluster " + dir)
+                .done();
+        tally("venue up").done();
+        tally("order status 1 --as ALICE").says("10.05");
+
+        kill("seal");
+        ClientKey.generate().write(dir.resolve("stranger.key"));
+        tally("venue up --key " + dir.resolve("stranger.key")).fails(1, "UNKNOWN_KEY");
+        tally("venue status").done();
     }
 
     @Test
