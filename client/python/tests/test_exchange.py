@@ -6,7 +6,7 @@ from decimal import Decimal
 import httpx
 import pytest
 from conftest import PATIENCE, free_port, tally, wait_until
-from tallystick import Backtest, BacktestFailed, Client, Refused, Tier
+from tallystick import Backtest, BacktestFailed, Client, HistoryLost, Refused, Tier
 
 INSTRUMENTS = """\
 symbol,kind,price_decimals,tick_size,qty_decimals,lot_size,quote_asset,base_asset,maker_fee_ppm,taker_fee_ppm,initial_ppm,maintenance_ppm
@@ -196,7 +196,7 @@ def test_steps_and_counts_profit_and_fees(test, me):
 
 @pytest.fixture(scope="module")
 def operator(test):
-    token = tally("gateway", "token", "new", "FLOW", "--roles=view,trade,money,risk", "--cluster", test.cluster)
+    token = tally("gateway", "token", "new", "FLOW", "--roles=trade,money,risk,market", "--cluster", test.cluster)
     with Client(test.url, token) as client:
         yield client
 
@@ -252,3 +252,34 @@ def test_guards_a_derivative_and_reports_a_liquidation(me, operator):
     assert (mine.event, mine.signed_qty, mine.remaining_qty, mine.charge) == ("CLOSE_OUT", -7, 3, 7)
     assert (theirs.event, theirs.signed_qty, theirs.remaining_qty, theirs.price) == ("DELEVERAGING", 7, -3, 93)
     assert me.margin_events() == [mine]
+
+
+def test_stays_with_an_instrument_through_a_rename_and_never_takes_its_successor(me, operator):
+    def list_old():
+        operator.post("/admin/asset", ticker="OLD", tick_size="0.01", lot_size=1)
+        operator.post("/assets/OLD/admin/phase", phase="continuous")
+
+    def trade(ticker, price):
+        me.sell(ticker, 1, limit=price, self_trade_prevention="none")
+        me.buy(ticker, 1, limit=price, self_trade_prevention="none")
+
+    list_old()
+    with me.watch_book("OLD") as book, me.watch_trades("OLD") as trades:
+        trade("OLD", 1)
+        assert [each.price for each in trades.poll(PATIENCE)] == [1]
+        before = trades.seq
+        operator.post("/assets/OLD/admin/amend", tick_size="0.5")
+        assert me.asset("OLD").tick_size == Decimal("0.5")
+        operator.post("/assets/OLD/admin/rename", new_symbol="NEW")
+        list_old()
+        trade("OLD", 9)
+        trade("NEW", 2)
+        assert [each.price for each in trades.poll(PATIENCE)] == [2]
+        wait_until(lambda: book.current().ticker == "NEW")
+        operator.post("/assets/NEW/admin/delist")
+        for _ in range(2):
+            with pytest.raises(Refused, match="DELISTED"):
+                trades.poll(PATIENCE)
+    assert [each.price for each in me.trades(f"instrument:{me.delisted('NEW')[0].asset_id}")] == [1, 2]
+    with me.watch_trades("OLD", after=before) as resumed, pytest.raises(HistoryLost):
+        resumed.poll(PATIENCE)

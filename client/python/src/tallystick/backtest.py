@@ -171,6 +171,9 @@ class Backtest:
             key: [row for row in state.get(key, ()) if row["account"] == self._account]
             for key in ("positions", "balances", "margins", "close_outs", "deleveragings")
         }
+        if any(row["symbol"] not in self._clearing for row in own["positions"] + own["margins"]):
+            # The flow has renamed an instrument.
+            self._clearing |= {asset.ticker: asset.clearing for asset in self.client.delisted() + self.client.assets()}
         positions = dict.fromkeys(self._clearing, Decimal(0))
         with localcontext() as context:
             context.prec = _EXACT_DIGITS

@@ -70,6 +70,10 @@ class Reader:
     def asset(self, ticker: str) -> Asset:
         return Asset.from_json(self.get(f"/assets/{segment(ticker)}"))
 
+    def delisted(self, ticker: str | None = None) -> Rows[Asset]:
+        """The delisted instruments. History queries name one by its `asset_id`, as in instrument:7."""
+        return self._past(Asset, "/assets/delisted", "assets", None, None, None, ticker=ticker)
+
     def book(self, ticker: str, depth: int = 10) -> Book:
         """Returns the best levels now."""
         book = self.get(f"/assets/{segment(ticker)}/data/LOBSnapshot", depth=depth)
@@ -234,7 +238,7 @@ class Reader:
 
     def watch_trades(self, ticker: str, *, after: int | None = None) -> Stream[Trade]:
         """Returns everybody's trades in an instrument from now on, or those after an event."""
-        return self._watch(Trade, f"/assets/{segment(ticker)}/data/trades", "trades", after, asset=ticker)
+        return self._watch(Trade, "/assets/{}/data/trades", "trades", after, asset=ticker)
 
     def watch_margin_events(self, *, after: int | None = None, shard: int | None = None) -> Stream[MarginEvent]:
         """Returns your margin events, as `watch_fills` returns your fills."""
@@ -244,8 +248,9 @@ class Reader:
         field, busted = ("events", None) if channel == "margin" else (channel, True)
 
         def history(after: int, last: int) -> Items:
-            query = {"after": after, "before": last + 1, "limit": _PAGE_ROWS, "shard": request.get("shard")}
-            rows, is_whole = self._forward(path, field, busted=busted, **query)
+            named = request | subscription._instrument
+            query = {"after": after, "before": last + 1, "limit": _PAGE_ROWS, "shard": named.get("shard")}
+            rows, is_whole = self._forward(path.format(segment(named.get("asset", ""))), field, busted=busted, **query)
             if not is_whole:
                 raise HistoryLost(f"the gateway no longer keeps the {field} after event {after}")
             return rows
@@ -253,7 +258,8 @@ class Reader:
         start = self._newest_event(**request) if after is None else after
         # An event number of an earlier run may be from before a restore. Without a history, the gateway checks that.
         known = self._gateways.history if after is None else None
-        return Stream(kind, field, Subscription(self._gateways, {"channel": channel, **request}, start, known), history)
+        subscription = Subscription(self._gateways, {"channel": channel, **request}, start, known)
+        return Stream(kind, field, subscription, history)
 
     def _newest_event(self, asset: str | None = None, shard: int | None = None) -> int:
         """Each shard counts its own events."""

@@ -33,7 +33,7 @@ class Stream(Generic[M]):
         self._history = history
         self._pending: deque[dict[str, Any]] = deque()
         self._seq = subscription.seq or 0
-        self._is_lost = False
+        self._loss = ""
 
     @property
     def seq(self) -> int:
@@ -54,8 +54,8 @@ class Stream(Generic[M]):
     def _await_items(self, timeout: float | None) -> bool:
         deadline = math.inf if timeout is None else time.monotonic() + timeout
         while not self._pending:
-            if self._is_lost:
-                raise HistoryLost("the exchange was restored from a backup: discard your state and restart")
+            if self._loss:
+                raise HistoryLost(self._loss)
             message = self._subscription.receive(deadline - time.monotonic())
             if message is None:
                 self._seq = max(self._seq, self._subscription.seq or 0)
@@ -73,7 +73,10 @@ class Stream(Generic[M]):
         if message["type"] == "update":
             items = [item for item in message[self._field] if item["seq"] > self._seq]
         elif message.get("gap") == "OTHER_HISTORY":
-            self._is_lost = True
+            self._loss = "the exchange was restored from a backup: discard your state and restart"
+            return
+        elif message.get("gap") == "REDEFINED" and self._seq > 0 and self._subscription._is_by_ticker:
+            self._loss = f"at event {self._seq}, {message['asset']} was not this instrument: name it as instrument:ID"
             return
         elif len(busts) >= _BUSTS_IN_SNAPSHOT:
             raise HistoryLost(f"too many trades were busted since event {self._seq} to report them all")

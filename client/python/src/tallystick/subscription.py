@@ -12,6 +12,7 @@ import websocket
 
 from .errors import HistoryLost, Refused, Unavailable
 from .gateways import Backoff, Gateways, log
+from .values import to_json
 
 _SILENCE_SECONDS = 5.0
 """A gateway sends a heartbeat each second."""
@@ -28,6 +29,8 @@ class Subscription:
     """The snapshots and updates of a channel, as JSON. It connects in `receive`, and resumes automatically.
 
     A snapshot replaces what you have. If it has a `gap`, updates were missed. For one thread at a time.
+
+    It stays with its instrument: it follows a rename, and after a delisting raises Refused with the code DELISTED.
     """
 
     def __init__(
@@ -41,6 +44,9 @@ class Subscription:
         self._gateways = gateways
         self._request = request
         self._history = history
+        self._instrument: dict[str, Any] = {}
+        """Names the instrument by its id, since another may take its ticker."""
+        self._is_by_ticker = True
         self._cluster: str | None = None
         self._hello: dict[str, Any] = {}
         self._socket: websocket.WebSocket | None = None
@@ -96,9 +102,14 @@ class Subscription:
         kind = message["type"]
         if kind == "hello":
             self._subscribe(message)
+        elif kind == "subscribed" and "assetID" in message:
+            self._instrument = {"asset": f"instrument:{message['assetID']}", "shard": message.get("shard")}
+        elif kind == "error" and message["code"] == "RENAMED":
+            self.restart(message["seq"])
         elif kind == "error":
             self.restart(self.seq)
-            raise Refused(message)
+            is_gone = self._instrument and message["code"] == "UNKNOWN_INSTRUMENT"
+            raise Refused({**message, "code": "DELISTED"} if is_gone else message)
         elif kind == "heartbeat":
             self._on_heartbeat(message)
         elif kind in ("snapshot", "update"):
@@ -120,8 +131,12 @@ class Subscription:
         if "shards" in hello and not {"asset", "shard"} & self._request.keys():
             self.restart(self.seq)
             raise ValueError("this exchange has shards, and a subscription follows one: pass shard")
+        if self._hello.get("clusterID") != hello["clusterID"] or self._hello["history"] < hello["history"]:
+            # Another history may give the id to another instrument.
+            self._instrument = {}
         self._hello = hello
-        request = {"op": "subscribe", **self._request}
+        request = {"op": "subscribe", **self._request, **to_json(self._instrument)}
+        self._is_by_ticker = not str(request.get("asset")).startswith("instrument:")
         if self.seq is not None:
             request["resume"] = self.seq
             if self._history is not None:
