@@ -16,6 +16,9 @@ export const phaseOf = (asset) => (isAway(asset) ? "AWAY" : asset.phase);
 export const onShard = (path, shard) =>
   shard === undefined ? path : `${path}${path.includes("?") ? "&" : "?"}shard=${shard}`;
 
+/** Names an instrument on its shard, and never a later one with its ticker. */
+export const exactName = ({ assetID }) => `instrument:${assetID % IDS_A_SHARD}`;
+
 /** The rows that a snapshot of one shard does not replace. */
 export const ofOtherShards = (rows, shard) => [...rows].filter((row) => row.shard !== shard);
 

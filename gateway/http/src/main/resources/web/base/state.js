@@ -34,7 +34,7 @@ export const state = {
   statement: [],
   /** One page of ended orders, in the same way. */
   history: [],
-  /** The user's own blocks and kills. */
+  /** The user's own blocks, kills and freezes. */
   blocks: [],
   /** The limits and blocks that the user may see. They are only loaded while they are shown. */
   limits: [],
@@ -86,6 +86,9 @@ export const hasControls = () => state.session.rulesVersion >= 3;
 
 /** Whether they hold marks near the index, and let reduce-only orders rest. */
 export const hasSafeguards = () => state.session.rulesVersion >= 4;
+
+/** Whether instruments can be amended, renamed and delisted. */
+export const hasChanges = () => state.session.rulesVersion >= 4;
 
 export const commandNamed = (name) =>
   isRecorded() ? undefined : state.session.user?.commands.find((command) => command.name === name);

@@ -83,6 +83,9 @@ const REASONS = {
   NOT_REDUCING: "it is reduce-only and found no opposite position",
   POSITION_BOUND: "the exchange has reached its capacity limit on positions",
   FINAL_PRICE: "its instrument has expired",
+  AMENDED: "it does not fit the new terms of its instrument",
+  DELISTED: "its instrument was delisted",
+  FROZEN: "your money is frozen",
 };
 
 export const reasonText = (code) => REASONS[code] ?? words(code).toLowerCase();

@@ -150,6 +150,11 @@ function onMargin({ events, shard }, isSnapshot) {
   set({ marginEvents: [...kept, ...events].sort(byTime).slice(-KEPT_MARGIN_EVENTS) });
 }
 
+function onBlocks({ blocks, freezes = [], shard }) {
+  const frozen = freezes.map((freeze) => ({ ...freeze, status: "FROZEN" }));
+  set({ blocks: [...ofOtherShards(state.blocks, shard), ...frozen, ...blocks] });
+}
+
 const tooMany = (what) => () => problem(`You have too many accounts for this page to show their ${what}`);
 
 follow(["session", "exchange"], () => {
@@ -169,9 +174,7 @@ follow(["session", "exchange"], () => {
     subscribe({ channel: "positions" }, onPositions, tooMany("positions")),
     subscribe({ channel: "balances" }, onBalances, tooMany("balances")),
     subscribe({ channel: "margin" }, onMargin),
-    subscribe({ channel: "blocks" }, ({ blocks, shard }) =>
-      set({ blocks: [...ofOtherShards(state.blocks, shard), ...blocks] }),
-    ),
+    subscribe({ channel: "blocks" }, onBlocks),
   ];
   changed("owner");
 });

@@ -1,7 +1,7 @@
 // Requests to the present gateway.
 
-import { markRows } from "../base/shards.js";
-import { follow, state } from "../base/state.js";
+import { exactName, markRows } from "../base/shards.js";
+import { follow, hasChanges, state } from "../base/state.js";
 
 const TIMEOUT_MS = 15_000;
 const underWay = new Set();
@@ -22,6 +22,7 @@ class RequestError extends Error {
 
 /** The id fits any path. But the gateway tries tickers first, and one may look like that id. Among shards, only the ticker names it. */
 export function assetName({ assetID, ticker, shard }) {
+  if (hasChanges() && shard === undefined) return exactName({ assetID });
   const isTaken = [...state.assets.values()].some((asset) => asset.ticker === String(assetID));
   return isTaken || shard !== undefined ? ticker : String(assetID);
 }

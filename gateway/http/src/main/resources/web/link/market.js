@@ -6,7 +6,7 @@ import { changed, follow, set, state } from "../base/state.js";
 import { preferences } from "../base/storage.js";
 import { checksum, update } from "./book.js";
 import { read } from "./http.js";
-import { problem } from "./messages.js";
+import { post, problem } from "./messages.js";
 import { subscribe } from "./socket.js";
 
 const KEPT_TRADES = 50;
@@ -76,6 +76,26 @@ function selectAny() {
   select(all.find((asset) => asset.ticker === remembered) ?? all.find((asset) => !isAway(asset)) ?? all[0]);
 }
 
+const termsOf = ({ ticker, name, tickSize, lotSize, minQty, maxQty, clearing }) =>
+  JSON.stringify([ticker, name, tickSize, lotSize, minQty, maxQty, clearing?.makerFeePpm, clearing?.takerFeePpm]);
+
+/** An amended instrument is a new object, so that every view of it starts again. */
+function define(asset) {
+  const old = state.assets.get(asset.assetID);
+  if (old && termsOf(old) === termsOf(asset)) return;
+  quote(asset);
+  state.assets.set(asset.assetID, asset);
+  if (!old) return;
+  for (const row of [...state.orders.values(), ...state.fills]) {
+    if (row.assetID === asset.assetID) row.ticker = asset.ticker;
+  }
+  changed("orders", "fills");
+  if (old !== state.asset) return;
+  const terms = `Its terms were amended. The tick size is ${asset.tickSize}, and the lot size ${asset.lotSize}`;
+  post({ subject: old.ticker, text: old.ticker === asset.ticker ? terms : `Renamed to ${asset.ticker}`, tone: "warn" });
+  select(asset);
+}
+
 /** A ticker lacks tick, lot and bounds. A shard that is away sends no tickers, but the gateway remembers its instruments. */
 async function loadDefinitions() {
   const mine = tickers;
@@ -84,12 +104,7 @@ async function loadDefinitions() {
   const count = mine.size;
   const assets = await read("/assets/all", () => mine === tickers).catch((error) => problem(error.message));
   if (!assets) return;
-  for (const asset of assets.filter(
-    ({ assetID }) => (hasShards() || tickers.has(assetID)) && !state.assets.has(assetID),
-  )) {
-    quote(asset);
-    state.assets.set(asset.assetID, asset);
-  }
+  for (const asset of assets) if (hasShards() || tickers.has(asset.assetID)) define(asset);
   selectAny();
   changed("assets");
   loadingFor = undefined;
@@ -105,11 +120,14 @@ function onTickers(message, isSnapshot) {
   }
   if (isSnapshot) {
     state.assets = new Map([...state.assets].filter(([id, asset]) => asset.shard !== shard || tickers.has(id)));
+    if (message.gap === "REDEFINED" && state.asset && !state.assets.has(state.asset.assetID)) {
+      post({ subject: state.asset.ticker, text: "Delisted. Its orders were cancelled", tone: "warn" });
+    }
     selectAny();
   }
   changed("assets");
   const hasNew = message.tickers.some(({ assetID }) => !state.assets.has(assetID));
-  if (hasNew || (isSnapshot && hasShards())) loadDefinitions();
+  if (hasNew || isSnapshot) loadDefinitions();
 }
 
 follow(["exchange"], () => {

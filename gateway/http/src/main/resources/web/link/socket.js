@@ -1,7 +1,7 @@
 // One WebSocket to whichever gateway answers. Subscriptions outlive it, and resume where they were.
 
-import { hasShards, isAway, markRows } from "../base/shards.js";
-import { changed, isRecorded, set, state } from "../base/state.js";
+import { exactName, hasShards, isAway, markRows } from "../base/shards.js";
+import { changed, hasChanges, isRecorded, set, state } from "../base/state.js";
 import { request } from "./http.js";
 import { post, problem } from "./messages.js";
 
@@ -36,7 +36,7 @@ export function send(message) {
 export function subscribe({ channel, asset, interval }, apply, onTooLarge) {
   const key = keyOf({ channel, asset: asset?.ticker, interval });
   const subscription = {
-    topic: { channel, asset: asset?.ticker, interval, shard: asset?.shard },
+    topic: { channel, asset: asset && (hasChanges() ? exactName(asset) : asset.ticker), interval, shard: asset?.shard },
     apply,
     onTooLarge,
     parts: new Map(),
@@ -45,7 +45,8 @@ export function subscribe({ channel, asset, interval }, apply, onTooLarge) {
   start(subscription);
   return () => {
     subscriptions.delete(key);
-    send({ op: "unsubscribe", ...subscription.topic });
+    // With an id, the error for an instrument that was delisted is ignored.
+    send({ op: "unsubscribe", id: ++lastId, ...subscription.topic });
   };
 }
 
@@ -155,7 +156,11 @@ function onShardError(error) {
 function onAnswer(answer) {
   const { type, id, code, message, shard } = answer;
   const subscription = id && [...subscriptions.values()].find((candidate) => candidate.id === id);
-  if (!subscription) {
+  if (code === "DELISTED" || code === "RENAMED") {
+    // The tickers tell what became of the instrument.
+    const ended = subscriptions.get(keyOf(answer));
+    if (ended) distrust(ended, message);
+  } else if (!subscription) {
     if (type === "error" && !id) return shard === undefined ? problem(message) : onShardError(answer);
   } else if (code === "TOO_LARGE" && subscription.onTooLarge) {
     subscription.stale = undefined;
@@ -242,8 +247,10 @@ setInterval(async () => {
   const session = state.link.open && (await request("GET", "/session").catch(() => undefined));
   if (!session) return;
   set({ laterPeers: session.peers.filter((peer) => !gateways.has(peer)) });
-  // An upgrade of the rules brings other commands and fields.
-  if (session.rulesVersion > state.session.rulesVersion) connect();
+  // An upgrade of the rules brings other commands and fields, and an operator may have changed the user.
+  const rightsOf = ({ user }) => JSON.stringify([user?.operator, user?.accounts.map(({ accountID }) => accountID)]);
+  const isChanged = session.user && state.session.user && rightsOf(session) !== rightsOf(state.session);
+  if (session.rulesVersion > state.session.rulesVersion || isChanged) connect();
 }, 10_000);
 
 setInterval(() => {

@@ -148,7 +148,7 @@ function* ofBlocks(order, { shard }) {
     .find(({ accountID = account, sessionID }) => accountID === account && !sessionID);
   if (!block || order.type === "ALERT") return;
   const [who, whom] = block.accountID ? ["This account is", "it"] : ["You are", "you"];
-  const how = block.status === "KILLED" ? " by a kill switch" : "";
+  const how = { KILLED: " by a kill switch", FROZEN: " by a freeze" }[block.status] ?? "";
   yield error(`${who} blocked${how}. New orders are rejected until an operator releases ${whom}.`);
 }
 

@@ -69,6 +69,10 @@ function unrealized({ assetID, qty, averagePrice, unrealizedProfit }) {
   return round(gain, asset.clearing?.currencyDecimals ?? asset.priceDecimals + asset.qtyDecimals);
 }
 
+/** The page does not know the multiplier of a delisted instrument. */
+const fillValue = ({ assetID, feeCurrency, qty, price }) =>
+  feeCurrency && !state.assets.has(assetID) ? undefined : tradeValue(state.assets.get(assetID), qty, price);
+
 function causeOf({ kind, amount, otherAccountID, tradeID, orderID, reference }) {
   const other = otherAccountID && `${sign(amount) < 0 ? "to" : "from"} account ${accountName(otherAccountID)}`;
   const run = {
@@ -174,7 +178,7 @@ export const TABLES = [
       SIDE,
       number("Quantity", (fill) => grouped(fill.qty)),
       number("Price", (fill) => fill.price),
-      number("Value", (fill) => grouped(tradeValue(state.assets.get(fill.assetID), fill.qty, fill.price))),
+      number("Value", (fill) => grouped(fillValue(fill))),
       { ...number("Fee", (fill) => (fill.feeCurrency ? money(fill.fee, fill.feeCurrency) : "")), optional: true },
       { title: "Liquidity", text: (fill) => (fill.busted ? "Busted" : words(fill.liquidity)) },
       ACCOUNT,

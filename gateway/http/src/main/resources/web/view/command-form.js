@@ -67,6 +67,13 @@ const DRASTIC = {
     `${assetID} takes the price ${price} despite its guard. Positions that then lack margin are liquidated.`,
   FINAL_PRICE: ({ assetID, price }) =>
     `${assetID} is settled at ${price} and closed permanently. All its orders and positions end.`,
+  AMEND: ({ assetID }) => `Orders in ${assetID} that do not fit the new terms are cancelled.`,
+  DELIST: ({ assetID }) => `${assetID} is removed, and all its orders and positions end. This cannot be undone.`,
+  MOVE: ({ ticker, toShard }) => `${ticker} is listed again on shard ${toShard}. All its orders and positions end.`,
+  ROLES: ({ participant, roles }) => `${participant} loses every role but ${roles}.`,
+  FREEZE: (values) => `All orders of ${ownerOf(values)} are cancelled. New orders and payments are rejected.`,
+  ACCOUNT_CLOSURE: ({ account }) => `Account ${account} is closed. This cannot be undone.`,
+  PARTICIPANT_CLOSURE: ({ participant }) => `${participant} is closed, with its accounts, keys and API tokens.`,
 };
 
 const assetNamed = (wanted) => [...state.assets.values()].find(({ ticker }) => ticker === wanted);
@@ -87,7 +94,8 @@ function symbolsFor(name, parameter) {
 }
 
 function createField(name, parameter, assetOf) {
-  const kind = KINDS[parameter.kind] ?? "text";
+  // New terms need not fit the present tick and lot.
+  const kind = (name === "AMEND" && !isSymbol(parameter) ? undefined : KINDS[parameter.kind]) ?? "text";
   const label = parameter.kind === "CURRENCY" ? "Currency" : words(parameter.label);
   const input = createInput("command", { ...parameter, kind, label }, assetOf);
   input.control.title = parameter.description;
@@ -106,6 +114,8 @@ function createField(name, parameter, assetOf) {
     );
   } else if (parameter.kind === "ACCOUNT" && !parameter.optional) {
     input.control.placeholder = "OWNER/name";
+  } else if (parameter.kind === "SET") {
+    input.control.placeholder = parameter.words.join(",").toLowerCase();
   } else if (kind === "rate") {
     input.control.placeholder = "computed, or like 0.0001";
   } else if (parameter.name === "tradeID") {
@@ -132,22 +142,33 @@ function faultOfField(name, input, symbol) {
   return text === "0" ? undefined : faultOf({ kind: input.kind, label: input.label }, text, asset);
 }
 
+async function showToken({ tokenID, token }) {
+  const note = token ? "Copy it now. It cannot be shown again." : "The answer with its secret was lost. Revoke it.";
+  const secret = element("input", { value: token ?? "", readOnly: true, ariaLabel: "API token" });
+  await ask({ title: `API token ${tokenID}`, body: [element("p", {}, note), secret], yes: "Done" });
+  secret.remove();
+}
+
 /** Sends a command, after a second question if it is drastic. The values are texts, by the names of the parameters. */
 export async function confirmAndSend({ name, path }, values) {
+  const asset = assetNamed(values.assetID);
   const effect = DRASTIC[name]?.(values);
   const body = [element("p", { className: "warn" }, effect)];
   if (effect && !(await ask({ title: `${words(name)}?`, body, yes: words(name), isDrastic: true }))) return;
   const { assetID, ...others } = values;
   const isInPath = path.startsWith(ASSET_PATH);
-  const route = isInPath ? assetPath(assetNamed(assetID)) + path.slice(ASSET_PATH.length) : path;
+  if (isInPath && !asset) return problem(`Not sent: ${assetID} was renamed or delisted`, words(name));
+  const route = isInPath ? assetPath(asset) + path.slice(ASSET_PATH.length) : path;
   const subject = [words(name), ...Object.values(values)].join(" ");
-  if (await command(route, isInPath ? others : values, subject)) post({ subject, text: "Done" });
+  const answer = await command(route, isInPath ? others : values, subject);
+  if (answer) post({ subject, text: answer.notes?.length > 0 ? `Done. ${answer.notes.join(" ")}` : "Done" });
+  if (answer?.tokenID && !answer.revoked) showToken(answer);
   loadLimits();
 }
 
 /** Money is on one shard. Any other command finds its shard, or goes to all, unless one is chosen. */
 function shardParameter({ name, path, parameters }) {
-  if (!hasShards() || path.startsWith(ASSET_PATH)) return [];
+  if (!hasShards() || name === "MOVE" || path.startsWith(ASSET_PATH)) return [];
   const optional = OF_POOLS.includes(name) || !parameters.some(({ kind }) => kind === "AMOUNT");
   const numbers = [...state.shards.keys()].map(String);
   return [{ name: "shard", label: "shard", kind: "ENUM", optional, words: numbers, description: "Only this shard" }];

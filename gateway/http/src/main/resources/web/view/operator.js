@@ -9,6 +9,7 @@ import { post } from "../link/messages.js";
 import { command } from "../link/requests.js";
 import { ask } from "./ask.js";
 import { askCommand } from "./command-form.js";
+import { gatewayCommands } from "./gateway-commands.js";
 
 const COLLECTS = "Orders are collected. Nothing trades until the uncross.";
 const PHASES = {
@@ -74,7 +75,7 @@ const HAVE_BUTTONS = ["TRADING_PHASE", "UNCROSS", ...[bust, ...riskButtons].map(
 const otherCommands = () =>
   isRecorded() || !["market", "risk", "money", "admin"].some(may)
     ? []
-    : state.session.user.commands.filter(({ name }) => !HAVE_BUTTONS.includes(name));
+    : [...state.session.user.commands.filter(({ name }) => !HAVE_BUTTONS.includes(name)), ...gatewayCommands()];
 
 /** A form that replaces settings begins with the present ones. */
 const presetsOf = ({ name }) =>
@@ -89,7 +90,7 @@ byId("operator-open").onclick = () => {
   const chosen = otherCommands()[chooser.selectedIndex];
   askCommand(chosen, presetsOf(chosen));
 };
-follow(["session"], () => {
+follow(["session", "exchange"], () => {
   chooser.replaceChildren(...otherCommands().map(({ name }) => element("option", { value: name }, words(name))));
 });
 
