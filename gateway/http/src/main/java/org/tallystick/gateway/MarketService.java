@@ -171,7 +171,7 @@ final class MarketService implements AutoCloseable {
                 this::eventsForStore,
                 true,
                 market::savedFeed,
-                market::definitionRows,
+                market.listings()::definitionRows,
                 keeper.filled(),
                 keeper::filledSeq);
     }

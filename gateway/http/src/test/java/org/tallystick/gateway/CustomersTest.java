@@ -13,6 +13,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.tallystick.testing.Polling;
@@ -20,6 +21,7 @@ import org.tallystick.testing.WebClient;
 
 /** Customers who sign up, change and leave, at a public gateway whose key only views and trades. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("slow")
 class CustomersTest {
     private static final String PARTICIPANT = "/admin/participant";
     private static final String ACCOUNT = "/admin/account";

@@ -11,6 +11,7 @@ import java.util.function.ToLongFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.tallystick.client.ExchangeSession;
@@ -20,6 +21,7 @@ import org.tallystick.testing.WebClient;
 
 /** Amendments, renames and delistings, as HTTP and the WebSocket show them. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("slow")
 class InstrumentChangesTest {
     private static final String FUTURE =
             ",'clearing':{'kind':'future','currency':'USD','takerFeePpm':10000,'tiers':[{'fromValue':0,'initialPpm':100000,'maintenancePpm':50000}]}";

@@ -50,6 +50,12 @@ public final class RowBatch {
         rows.values().forEach(TableRows::commit);
     }
 
+    /** Drops the rows once they are written, and the memory that a burst has taken. */
+    public void release() {
+        rows.replaceAll((table, kept) -> kept.hasGrown() ? new TableRows(table) : kept);
+        rows.values().forEach(each -> each.truncate(0));
+    }
+
     public void rollback() {
         rows.values().forEach(TableRows::rollback);
     }

@@ -81,6 +81,10 @@ public final class TableRows {
                 : decimal.movePointRight(FieldKind.DECIMALS).longValue();
     }
 
+    boolean hasGrown() {
+        return capacity > FIRST_CAPACITY;
+    }
+
     void truncate(int rows) {
         count = rows;
     }

@@ -26,7 +26,10 @@ public final class Buckets {
     }
 
     public synchronized double left(String name) {
-        Level level = levels.get(name);
+        return left(levels.get(name));
+    }
+
+    private double left(Level level) {
         return level == null
                 ? size
                 : Math.min(size, level.tokens() + Math.abs(clock.millis() - level.timeMs()) * perSecond / 1000.0);
@@ -39,7 +42,9 @@ public final class Buckets {
             return false;
         }
         levels.put(name, new Level(tokens - 1, clock.millis()));
-        if (levels.size() > MAX_NAMES) {
+        // A full bucket is the same as none.
+        while (levels.size() > MAX_NAMES
+                || levels.size() > 1 && left(levels.values().iterator().next()) >= size) {
             levels.remove(levels.keySet().iterator().next());
         }
         return true;

@@ -158,7 +158,7 @@ record DefinitionRoutes(OrderRequests requests, RequestTurns turns) {
             throw refusal(receipt, fields, asset);
         }
         if (receipt.isRepeated()
-                && requests.market().listedSeq(listed(asset))
+                && requests.market().listings().listedSeq(listed(asset))
                         > requests.history().transaction(0, receipt.number()).seq()) {
             throw Rejections.outlived();
         }

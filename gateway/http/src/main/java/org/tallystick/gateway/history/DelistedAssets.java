@@ -35,7 +35,7 @@ final class DelistedAssets {
 
     /** {@return a stand-in without ticker if no delisted instrument had the id} */
     Asset find(int id) {
-        long seq = market.delistedSeq();
+        long seq = market.listings().delistedSeq();
         if (seq == 0 || id < 1 || id > MessageLimits.MAX_INSTRUMENTS) {
             return Asset.unknown(id);
         }
@@ -67,7 +67,7 @@ final class DelistedAssets {
     }
 
     ObjectNode list(Call call) {
-        HistoryPage page = HistoryPage.ofEvents(call, market.delistedSeq());
+        HistoryPage page = HistoryPage.ofEvents(call, market.listings().delistedSeq());
         long seq = page.range().lastSeq();
         List<EventRow> rows =
                 store.ask(seq, queries -> queries.delistings(call.param("ticker"), page.kept(store.start())));

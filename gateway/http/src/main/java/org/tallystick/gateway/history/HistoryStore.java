@@ -265,6 +265,7 @@ public final class HistoryStore implements AutoCloseable {
         damage = null;
         RowSink sink = batch -> publish(batch.checkpoint().lastSeq(), () -> {
             store.write(batch);
+            batch.release();
             deleteOld(retention, batch.checkpoint().engineTimeNs());
         });
         try (ExportFeed feed = new ExportFeed(OPTIONS, new Names(), from, sink, BATCH_EVENTS)

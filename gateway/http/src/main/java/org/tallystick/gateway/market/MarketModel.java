@@ -203,7 +203,13 @@ final class MarketModel {
     private void onTrade(EventRow trade) {
         touch(trade).onTrade(trade);
         EventRow oldest = recentTrades.add(trade);
-        AssetMarket market = oldest == null ? null : assets.get(oldest.get(Id.INSTRUMENT_ID));
+        if (oldest != null) {
+            onFinal(oldest);
+        }
+    }
+
+    void onFinal(EventRow oldest) {
+        AssetMarket market = assets.get(oldest.get(Id.INSTRUMENT_ID));
         if (market != null) {
             market.onFinal(oldest);
             if (!market.asset.isDerivative()) {

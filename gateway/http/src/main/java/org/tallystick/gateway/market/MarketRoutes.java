@@ -156,7 +156,7 @@ public final class MarketRoutes {
     public static Asset asset(MarketState market, String tickerOrId, String field) {
         Asset asset = market.asset(tickerOrId);
         if (asset == null) {
-            Asset gone = market.justDelisted(tickerOrId);
+            Asset gone = market.listings().justDelisted(tickerOrId);
             if (gone != null) {
                 throw gone.gone(field);
             }
@@ -172,7 +172,7 @@ public final class MarketRoutes {
 
     /** {@return the same, or a delisted one by its id} It may ask the store. */
     public static Asset pastAsset(MarketState market, String tickerOrId, String field) {
-        Asset past = market.asset(tickerOrId) == null && !market.wasTicker(tickerOrId)
+        Asset past = market.asset(tickerOrId) == null && !market.listings().wasTicker(tickerOrId)
                 ? market.assetOf(Asset.idIn(tickerOrId))
                 : null;
         return past != null && past.isDelisted() ? past : asset(market, tickerOrId, field);

@@ -7,8 +7,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.PriorityQueue;
-import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
@@ -17,7 +15,6 @@ import java.util.function.LongPredicate;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.agrona.DirectBuffer;
 import org.tallystick.archive.store.HistoryStart;
 import org.tallystick.archive.table.EventRow;
@@ -31,7 +28,6 @@ import org.tallystick.client.market.ReaderState;
 import org.tallystick.client.protection.Owner;
 import org.tallystick.codecs.events.FrameHeaderDecoder;
 import org.tallystick.codecs.internal.Doorbell;
-import org.tallystick.codecs.types.CapacityKind;
 import org.tallystick.codecs.types.Side;
 
 /** The market for any thread. It changes a transaction at a time, and of what it hands out, only the terms of an {@link Asset} change. */
@@ -40,13 +36,11 @@ public final class MarketState {
     public static final int WINDOW = 100_000;
 
     private static final long LIVE_FOR_NS = TimeUnit.SECONDS.toNanos(3);
-    private static final int WAITERS_BEFORE_SWEEP = 1024;
+
     private static final int MAX_PLACE_WAITS = 100;
 
-    private record Waiter(long place, CompletableFuture<Void> future) {}
-
-    private final Queue<Waiter> forSeq = new PriorityQueue<>(Comparator.comparingLong(Waiter::place));
-    private final Queue<Waiter> forPosition = new PriorityQueue<>(Comparator.comparingLong(Waiter::place));
+    private final Waiters forSeq = new Waiters();
+    private final Waiters forPosition = new Waiters();
     private final Doorbell changes = new Doorbell();
     private final int window;
     private MarketModel model;
@@ -178,7 +172,7 @@ public final class MarketState {
 
     /** The header is null for a recorded day. */
     private void apply(PendingEvents transaction, FrameHeaderDecoder commit) {
-        List<Waiter> due = new ArrayList<>();
+        List<CompletableFuture<Void>> due = new ArrayList<>();
         synchronized (this) {
             if (commit != null) {
                 transaction.tell(feed().input(), commit);
@@ -187,16 +181,10 @@ public final class MarketState {
             transaction.moveTo(model);
             termsSeq = model.money.termsSeq;
             appliedNs = System.nanoTime();
-            takeDue(forSeq, model.seq, due);
-            takeDue(forPosition, model.logPosition, due);
+            forSeq.takeDue(model.seq, due);
+            forPosition.takeDue(model.logPosition, due);
         }
-        due.forEach(waiter -> waiter.future.complete(null));
-    }
-
-    private static void takeDue(Queue<Waiter> waiters, long place, List<Waiter> due) {
-        while (!waiters.isEmpty() && waiters.peek().place <= place) {
-            due.add(waiters.remove());
-        }
+        due.forEach(waiter -> waiter.complete(null));
     }
 
     /** Shows another moment of a recorded day. */
@@ -223,24 +211,12 @@ public final class MarketState {
 
     /** {@return what completes, on the thread of the market, once it has an event} */
     public synchronized CompletableFuture<Void> reached(long seq) {
-        return await(forSeq, seq, model.seq);
+        return forSeq.await(seq, model.seq);
     }
 
     /** {@return the same for the events of a command, or later ones} */
     public synchronized CompletableFuture<Void> reachedPosition(long logPosition) {
-        return await(forPosition, logPosition, model.logPosition);
-    }
-
-    private static CompletableFuture<Void> await(Queue<Waiter> waiters, long wanted, long present) {
-        if (wanted <= present) {
-            return CompletableFuture.completedFuture(null);
-        }
-        Waiter waiter = new Waiter(wanted, new CompletableFuture<>());
-        waiters.add(waiter);
-        if (waiters.size() % WAITERS_BEFORE_SWEEP == 0) {
-            waiters.removeIf(each -> each.future.isDone());
-        }
-        return waiter.future;
+        return forPosition.await(logPosition, model.logPosition);
     }
 
     public synchronized long seq() {
@@ -291,16 +267,7 @@ public final class MarketState {
 
     /** {@return a capacity limit by its field in the genesis; null if there is none} */
     public synchronized String capacityLimit(String field) {
-        for (Map.Entry<CapacityKind, Long> changed : model.changes.capacities.entrySet()) {
-            if (changed.getKey().name().replace("_", "").equalsIgnoreCase(field.replaceFirst("^max", ""))) {
-                return changed.getValue().toString();
-            }
-        }
-        return Stream.of(genesis().get(Text.BOUNDS).split(" "))
-                .filter(limit -> limit.startsWith(field + '='))
-                .map(limit -> limit.substring(field.length() + 1))
-                .findFirst()
-                .orElse(null);
+        return model.changes.capacityLimit(field);
     }
 
     /** {@return the id of the cluster; 0 before its genesis} */
@@ -311,48 +278,13 @@ public final class MarketState {
     /** {@return an asset; null where there is none. A ticker wins, since some are numbers} */
     public synchronized Asset asset(String tickerOrId) {
         AssetMarket market = model.byTicker.get(tickerOrId);
-        return market != null ? market.asset : wasTicker(tickerOrId) ? null : asset(Asset.idIn(tickerOrId));
+        return market != null
+                ? market.asset
+                : model.changes.wasTicker(tickerOrId) ? null : asset(Asset.idIn(tickerOrId));
     }
 
-    /** {@return whether a number was a ticker, so that it never counts as an id} */
-    public synchronized boolean wasTicker(String number) {
-        return model.changes.wasTicker(number);
-    }
-
-    /** {@return the last of the recently delisted instruments that had a ticker or id, or null} */
-    public synchronized Asset justDelisted(String tickerOrId) {
-        return model.changes.delisted.values().stream()
-                .filter(asset -> asset.ticker().equals(tickerOrId))
-                .reduce((earlier, later) -> later)
-                .orElseGet(() -> model.changes.delisted.get(Asset.idIn(tickerOrId)));
-    }
-
-    /** {@return an event after which nothing was delisted} */
-    public synchronized long delistedSeq() {
-        return Math.max(model.changes.delistedSeq, model.start.afterSeq());
-    }
-
-    /** {@return the last event that amended, renamed or delisted any instrument} */
-    public synchronized long redefinedSeq() {
-        return model.tickers.redefinedSeq;
-    }
-
-    /** {@return the event that listed an instrument} */
-    public synchronized long listedSeq(Asset asset) {
-        return model.listed(asset).definition.seq();
-    }
-
-    /** {@return the event of its last rename, or 0} */
-    public synchronized long renamedSeq(Asset asset) {
-        return model.listed(asset).renamedSeq;
-    }
-
-    /** {@return the rows that define the listed instruments} */
-    public synchronized List<EventRow> definitionRows() {
-        return model.assets.values().stream()
-                .flatMap(each -> Stream.of(each.definition, each.clearingTerms, each.amendment))
-                .filter(Objects::nonNull)
-                .toList();
+    public ListingHistory listings() {
+        return new ListingHistory(this);
     }
 
     public synchronized Asset asset(int id) {

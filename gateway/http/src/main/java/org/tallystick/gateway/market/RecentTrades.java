@@ -6,7 +6,9 @@ import java.util.List;
 import java.util.NavigableSet;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.function.IntPredicate;
+import java.util.function.Predicate;
 import org.tallystick.archive.table.EventRow;
 import org.tallystick.archive.table.ExportColumn.Id;
 import org.tallystick.archive.table.ExportColumn.Numeric;
@@ -64,6 +66,16 @@ final class RecentTrades {
     /** The trades of a delisted instrument can no longer be busted. */
     void retainListed(IntPredicate isListed) {
         trades.removeIf(trade -> !isListed.test(trade.get(Id.INSTRUMENT_ID)));
+    }
+
+    /** Makes the oldest trades final, up to the first that can still be busted. */
+    void finishWhile(Predicate<EventRow> isFinal, Consumer<EventRow> onFinal) {
+        while (!trades.isEmpty() && isFinal.test(trades.element())) {
+            EventRow oldest = trades.remove();
+            if (!isBusted(oldest)) {
+                onFinal.accept(oldest);
+            }
+        }
     }
 
     void forgetUpTo(long tradeId) {

@@ -9,12 +9,15 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.agrona.DirectBuffer;
 import org.tallystick.archive.table.EventRow;
 import org.tallystick.archive.table.ExportColumn.Id;
 import org.tallystick.archive.table.ExportColumn.Text;
 import org.tallystick.archive.table.ExportTable;
 import org.tallystick.codecs.MessageLimits;
+import org.tallystick.codecs.clearing.Contract;
 import org.tallystick.codecs.events.AccountClosedDecoder;
 import org.tallystick.codecs.events.CapacitySetDecoder;
 import org.tallystick.codecs.events.FreezeChangedDecoder;
@@ -45,7 +48,7 @@ final class VenueChanges {
     final Map<Integer, Asset> delisted = new LinkedHashMap<>();
 
     /** The limits that differ from the genesis. */
-    final Map<CapacityKind, Long> capacities = new EnumMap<>(CapacityKind.class);
+    private final Map<CapacityKind, Long> capacities = new EnumMap<>(CapacityKind.class);
 
     long delistedSeq;
 
@@ -109,6 +112,19 @@ final class VenueChanges {
         }
     }
 
+    String capacityLimit(String field) {
+        for (Map.Entry<CapacityKind, Long> changed : capacities.entrySet()) {
+            if (changed.getKey().name().replace("_", "").equalsIgnoreCase(field.replaceFirst("^max", ""))) {
+                return changed.getValue().toString();
+            }
+        }
+        return Stream.of(model.genesis.get(Text.BOUNDS).split(" "))
+                .filter(limit -> limit.startsWith(field + '='))
+                .map(limit -> limit.substring(field.length() + 1))
+                .findFirst()
+                .orElse(null);
+    }
+
     boolean wasTicker(String text) {
         return freedNumbers.get(numberIn(text));
     }
@@ -128,12 +144,20 @@ final class VenueChanges {
         if (!ending.isEmpty()) {
             ending.forEach(this::end);
             ending.clear();
+            model.recentTrades.finishWhile(this::hasEnded, model::onFinal);
             endings.add(new long[] {model.seq, model.timeNs});
         }
         while (endings.size() > MOST_ENDINGS
                 || endings.size() > ENDINGS_IN_WINDOWS && model.timeNs - endings.element()[1] > LEAST_WINDOW_NS) {
             model.dropUpTo(endings.remove()[0]);
         }
+    }
+
+    /** Whether its instrument or one of its accounts has, so that it can no longer be busted. */
+    private boolean hasEnded(EventRow trade) {
+        return !model.assets.containsKey(trade.get(Id.INSTRUMENT_ID))
+                || IntStream.of(trade.get(Id.BUY_ACCOUNT_ID), trade.get(Id.SELL_ACCOUNT_ID))
+                        .anyMatch(id -> id != Contract.HOUSE && model.money.ownerOf(id) == null);
     }
 
     private void end(EventRow row) {

@@ -135,7 +135,8 @@ final class ShardDirectory implements ShardFeeds {
     private boolean isId(String asset) {
         return Asset.idIn(asset) > 0
                 && holders(asset, false).isEmpty()
-                && all.stream().noneMatch(slot -> slot.test(market -> market.wasTicker(asset)));
+                && all.stream()
+                        .noneMatch(slot -> slot.test(market -> market.listings().wasTicker(asset)));
     }
 
     /** Waits until the gateway knows what each shard has defined, and returns the shards that did not answer. */

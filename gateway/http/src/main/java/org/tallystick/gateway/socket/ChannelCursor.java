@@ -33,8 +33,9 @@ final class ChannelCursor {
         // The reader's data may be that of another instrument, which had the ticker then.
         if (asset != null
                 && tick.day == null
-                && seq < tick.market.redefinedSeq()
-                && (seq > 0 && seq < tick.market.listedSeq(asset) || seq >= 0 && seq < tick.market.renamedSeq(asset))) {
+                && tick.market.listings().hasRedefinitions()
+                && (seq > 0 && seq < tick.market.listings().listedSeq(asset)
+                        || seq >= 0 && seq < tick.market.listings().renamedSeq(asset))) {
             restart(Channel.REDEFINED);
         }
     }

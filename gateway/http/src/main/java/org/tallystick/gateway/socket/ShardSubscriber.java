@@ -161,7 +161,7 @@ final class ShardSubscriber extends Subscriber {
                 && shards.feeds().stream()
                         .anyMatch(feed -> feed.market() != null
                                 && !topic.shards.contains(feed.shard())
-                                && feed.market().justDelisted(topic.name.ticker()) != null);
+                                && feed.market().listings().justDelisted(topic.name.ticker()) != null);
     }
 
     private Map<Integer, Long> resumes(JsonNode resume, List<Integer> wanted) {

@@ -122,8 +122,9 @@ final class Tick {
         }
         // The channel's last change may lie before the market's history, or before it got its ticker.
         Asset asset = market.asset(name.assetId());
-        long reached =
-                Math.max(Math.max(channel.seq(), start.afterSeq()), asset == null ? 0 : market.renamedSeq(asset));
+        long reached = Math.max(
+                Math.max(channel.seq(), start.afterSeq()),
+                asset == null ? 0 : market.listings().renamedSeq(asset));
         return new Encoded(ApiJson.bytes(message.put("seq", reached)), reached);
     }
 

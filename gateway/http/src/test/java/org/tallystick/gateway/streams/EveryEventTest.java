@@ -11,6 +11,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.client.FrameReader;
+import org.tallystick.client.access.ClientKey;
 import org.tallystick.codecs.EventStreamFormat;
 import org.tallystick.codecs.Xxh64;
 import org.tallystick.codecs.events.CalendarSetEncoder;
@@ -25,6 +26,7 @@ import org.tallystick.gateway.socket.SocketLimits;
 /** Market and history of a gateway take every event of the schema. */
 final class EveryEventTest {
     private static final WireSchema SCHEMA = WireSchema.events();
+    private static final String KEY = ClientKey.generate().publicKey().hex();
     private static final int HEADER = MessageHeaderEncoder.ENCODED_LENGTH;
     private static final int EMPTY_GROUP = CalendarSetEncoder.StepsEncoder.HEADER_SIZE;
     private static final int EVENTS = HEADER + FrameHeaderEncoder.BLOCK_LENGTH;
@@ -78,6 +80,9 @@ final class EveryEventTest {
                 value++;
             }
             frame.putByte(at + HEADER + field.offset(), (byte) value);
+            if ("publicKey".equals(field.name()) || "sha256".equals(field.name())) {
+                frame.putStringWithoutLengthAscii(at + HEADER + field.offset(), KEY);
+            }
         }
         FrameHeaderEncoder header = new FrameHeaderEncoder().wrap(frame, HEADER);
         header.firstSeq(reader.nextSeq()).count(1).runningHash(Xxh64.hash(frame, EVENTS, length, reader.runningHash()));

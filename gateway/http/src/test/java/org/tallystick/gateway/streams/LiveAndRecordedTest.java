@@ -6,6 +6,7 @@ import static org.tallystick.gateway.streams.Watcher.fields;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.net.URI;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -75,6 +76,43 @@ class LiveAndRecordedTest {
                             .port(TestPorts.free())
                             .build())) {
                 assertPlays(recorded.address(), fixture.token("ALICE"), trades);
+            }
+        }
+    }
+
+    @Test
+    @Tag("campaign")
+    void shouldPlayADayOnWhichATickerAndANameAreReused() {
+        try (GatewayFixture fixture = new GatewayFixture()) {
+            List<JsonNode> days = new ArrayList<>();
+            try (Gateway live = fixture.start()) {
+                WebClient operator = fixture.user("OPERATOR", live);
+                for (int count = 1; count <= 2; count++) {
+                    fixture.setUp(market -> market.instrument("ABC").participant("BOB"));
+                    operator.post(ORDER, order("sell", count)).ok();
+                    operator.bearing(operator.post("/admin/token?participant=BOB", "")
+                                    .text("token"))
+                            .post(ORDER, order("buy", count))
+                            .ok();
+                    days.add(operator.get(TRADES).ok());
+                    Stream.of(
+                                    "/assets/ABC/admin/amend?lotSize=5",
+                                    "/assets/ABC/admin/rename?newSymbol=OLD",
+                                    "/assets/OLD/admin/delist",
+                                    "/admin/closeParticipant?participant=BOB")
+                            .forEach(path -> operator.post(path, "").ok());
+                }
+            }
+            try (Gateway recorded =
+                    Gateway.launch(GatewayConfig.ofRecorded(fixture.exchange().folder(), fixture.folder())
+                            .port(TestPorts.free())
+                            .build())) {
+                Watcher viewer = new Watcher(recorded.address(), null);
+                for (int day : List.of(0, 1, 0)) {
+                    viewer.send("{'op':'replay','seek':" + days.get(day).at("/trades/0/time") + "}");
+                    new WebClient(recorded.address())
+                            .await(TRADES, answer -> answer.json().equals(days.get(day)));
+                }
             }
         }
     }

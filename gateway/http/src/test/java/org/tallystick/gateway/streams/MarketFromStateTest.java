@@ -32,6 +32,7 @@ import org.tallystick.codecs.EngineTime;
 import org.tallystick.codecs.clearing.ClearingTerms;
 import org.tallystick.codecs.clearing.MarginTerms;
 import org.tallystick.codecs.schema.OperatorCommand;
+import org.tallystick.codecs.types.InstrumentKind;
 import org.tallystick.codecs.types.TradingPhase;
 import org.tallystick.gateway.history.EventSource;
 import org.tallystick.gateway.history.HistoryStore;
@@ -136,6 +137,15 @@ final class MarketFromStateTest {
                 }
                 day.run(1_000);
                 assertEquals(everything(steady.catchUp()), everything(restarted.catchUp()));
+                for (int id = 100; id < 700; id++) {
+                    day.session.defineInstrument(id, "X", "", InstrumentKind.SPOT, 0, 1, 0, 1, 1, 1);
+                    day.session.command(OperatorCommand.of("DelistRequest").set("instrumentId", id));
+                }
+                day.at("2100-01-01T00:00:00Z").trade(100, 10_00);
+                file.save(restarted.catchUp().market);
+            }
+            try (StreamServer shortened = new StreamServer(day, file.load(WINDOW), SocketLimits.DEFAULT)) {
+                assertEquals(everything(steady.catchUp()), everything(shortened));
             }
         }
         assertEquals(List.of(), log);
@@ -396,7 +406,7 @@ final class MarketFromStateTest {
                 },
                 true,
                 market::savedFeed,
-                market::definitionRows,
+                market.listings()::definitionRows,
                 CompletableFuture.completedFuture(null),
                 market::seq);
         return new HistoryStore(folder, origin, new HistoryStore.Limits(keep, RowStore.CACHE_MB), log::add);
