@@ -9,6 +9,7 @@ import java.util.function.Supplier;
 import org.agrona.SystemUtil;
 import org.agrona.concurrent.IdleStrategy;
 import org.tallystick.codecs.JvmFlags;
+import org.tallystick.node.driver.CrowdedSockets;
 import org.tallystick.node.driver.DriverRounds;
 import org.tallystick.node.driver.FollowingEndpoint;
 import org.tallystick.node.driver.HostNames;
@@ -48,6 +49,7 @@ public final class ClientDriver implements AutoCloseable {
             sharedMemory.close();
             throw e;
         }
+        CrowdedSockets.install(driver);
         idle = waiting.apply(driver);
     }
 

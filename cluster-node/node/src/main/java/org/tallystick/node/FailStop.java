@@ -4,6 +4,7 @@ import io.aeron.archive.client.ArchiveException;
 import io.aeron.exceptions.AeronException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.NoSuchFileException;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiConsumer;
@@ -12,6 +13,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.agrona.ErrorHandler;
 import org.agrona.concurrent.AgentTerminationException;
+import org.tallystick.node.room.DriverGuard;
 
 /**
  * Stops the node at the first thing that must not happen: Aeron logs what a callback throws and goes on, and a replica
@@ -107,7 +109,14 @@ public final class FailStop {
     }
 
     private static boolean isFatal(Throwable error) {
-        return hasCause(error, e -> isEnd(e) || isOfDisk(e));
+        return !hasCause(error, FailStop::isOfEndedStream) && hasCause(error, e -> isEnd(e) || isOfDisk(e));
+    }
+
+    /** A client's stream can come and go before a busy part has mapped its buffer. */
+    private static boolean isOfEndedStream(Throwable e) {
+        return e instanceof AeronException
+                && e.getCause() instanceof NoSuchFileException
+                && String.valueOf(e.getMessage()).contains(DriverGuard.OF_CLIENT);
     }
 
     private static boolean hasCause(Throwable error, Predicate<Throwable> condition) {

@@ -28,6 +28,7 @@ import org.tallystick.node.consensus.OwnConnection;
 import org.tallystick.node.consensus.RulesStatement;
 import org.tallystick.node.consensus.TermGuard;
 import org.tallystick.node.driver.AeronFields;
+import org.tallystick.node.driver.CrowdedSockets;
 import org.tallystick.node.driver.DatagramWait;
 import org.tallystick.node.driver.DriverRounds;
 import org.tallystick.node.driver.LastDatagrams;
@@ -151,6 +152,7 @@ final class NodeParts {
 
     void launchDriver(NodeContexts contexts, InetAddress ownAddress) {
         driver = MediaDriver.launch(contexts.driver(failStop.network(DRIVER), ownAddress, log::warn));
+        CrowdedSockets.install(driver);
         AgentInvoker driverInvoker = driver.sharedAgentInvoker();
         if (driverInvoker != null && config.isSharedMemoryAlone()) {
             dutyCycle.addServing(DRIVER, DRIVER_EVERY, step(driverInvoker, driverInvoker::invoke));

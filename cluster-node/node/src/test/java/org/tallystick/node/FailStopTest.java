@@ -7,10 +7,12 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 import io.aeron.archive.client.ArchiveException;
 import io.aeron.driver.exceptions.InvalidChannelException;
 import io.aeron.exceptions.AeronEvent;
+import io.aeron.exceptions.AeronException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.NoRouteToHostException;
 import java.net.UnknownHostException;
+import java.nio.file.NoSuchFileException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -18,6 +20,7 @@ import org.agrona.concurrent.AgentTerminationException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.tallystick.node.room.DriverGuard;
 
 /** What endangers the node's own data stops it; what the network does, does not. */
 class FailStopTest {
@@ -44,6 +47,16 @@ class FailStopTest {
     static Stream<Throwable> ofAnything() {
         return Stream.of(
                 new InternalError("a fault occurred in an unsafe memory access"), new AgentTerminationException());
+    }
+
+    @Test
+    void shouldGoOnWhereOnlyTheBufferOfAClientHasGone() {
+        Throwable gone = new NoSuchFileException("images/1.logbuffer");
+        failStop.consensus(PART).onError(new AeronException("channel=aeron:udp?" + DriverGuard.OF_CLIENT, gone));
+        assertNull(failStop.failure());
+
+        failStop.consensus(PART).onError(new AeronException("channel=aeron:udp?alias=log", gone));
+        assertSame(gone, failStop.failure().getCause().getCause());
     }
 
     @ParameterizedTest

@@ -1,5 +1,6 @@
 package org.tallystick.node.access;
 
+import io.aeron.Aeron;
 import io.aeron.Image;
 import io.aeron.Subscription;
 import io.aeron.archive.client.ArchiveException;
@@ -16,6 +17,7 @@ import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.tallystick.codecs.EventStreamFormat;
 import org.tallystick.node.driver.AeronFields;
+import org.tallystick.node.driver.DriverNotices;
 import org.tallystick.node.room.EverySecond;
 import org.tallystick.node.room.IdleImages;
 import org.tallystick.node.room.Room;
@@ -64,7 +66,11 @@ public final class ArchiveRoom {
         tasks = AeronFields.get(AeronFields.of("archive.SessionWorker", "sessions"), conductor);
         requests = AeronFields.get(AeronFields.of("archive.ArchiveConductor", "controlSubscription"), conductor);
         if (requests != null) {
-            EverySecond.install("archive.ArchiveConductor", conductor, this::onSecond);
+            Aeron aeron = AeronFields.get(AeronFields.of("archive.ArchiveConductor", "aeron"), conductor);
+            EverySecond.install("archive.ArchiveConductor", conductor, () -> {
+                DriverNotices.readAll(aeron);
+                onSecond();
+            });
         }
     }
 

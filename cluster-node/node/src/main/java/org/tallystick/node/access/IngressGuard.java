@@ -27,6 +27,7 @@ import org.agrona.ExpandableArrayBuffer;
 import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.tallystick.node.driver.AeronFields;
+import org.tallystick.node.driver.DriverNotices;
 import org.tallystick.node.room.EverySecond;
 
 /**
@@ -79,7 +80,10 @@ public final class IngressGuard implements ControlledFragmentHandler {
         room = hasPort ? new IngressRoom(gate.room(), sessions, adapter, context.sessionTimeoutNs()) : null;
         if (hasPort) {
             ((IngressAuthenticator) context.authenticatorSupplier().get()).admitBy(room::admit);
-            EverySecond.install("cluster.ConsensusModuleAgent", agent, room::onSecond);
+            EverySecond.install("cluster.ConsensusModuleAgent", agent, () -> {
+                DriverNotices.readAll(context.aeron());
+                room.onSecond();
+            });
         }
         AeronFields.set(first, adapter, new ControlledFragmentAssembler(this));
         AeronFields.set(second, adapter, new ControlledFragmentAssembler(this));

@@ -9,6 +9,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
+import org.tallystick.node.driver.DriverNotices;
 
 /** A node's own connection to the leader, as any client has one. It connects by itself, again and again. */
 public final class OwnConnection implements AutoCloseable {
@@ -61,7 +62,7 @@ public final class OwnConnection implements AutoCloseable {
 
     /** Drives its client of the media driver, and connects to nobody. */
     public int keepClient() {
-        return aeron.conductorAgentInvoker().invoke();
+        return DriverNotices.readAll(aeron);
     }
 
     public boolean offer(DirectBuffer buffer, int length) {

@@ -1,5 +1,6 @@
 package org.tallystick.node.driver;
 
+import java.util.function.LongSupplier;
 import org.agrona.concurrent.AgentInvoker;
 
 /**
@@ -13,10 +14,19 @@ public final class DriverRounds {
     /** Rounds of the thread with work in a row, after which it is busy: fewer come from one message alone. */
     static final int BUSY_AFTER = 8;
 
+    /** With hundreds of streams some heartbeat is always due, and the other parts must get their turn. */
+    static final long LONGEST_NS = 5_000_000;
+
     private final AgentInvoker driver;
+    private final LongSupplier clock;
     private int roundsWithWork;
 
     public DriverRounds(AgentInvoker driver) {
+        this(driver, System::nanoTime);
+    }
+
+    DriverRounds(AgentInvoker driver, LongSupplier clock) {
+        this.clock = clock;
         this.driver = driver;
     }
 
@@ -24,7 +34,8 @@ public final class DriverRounds {
         int most = roundsWithWork < BUSY_AFTER ? 1 : MOST;
         int work = 0;
         int last = 1;
-        for (int i = 0; i < most && last > 0; i++) {
+        long beganNs = most > 1 ? clock.getAsLong() : 0;
+        for (int i = 0; i < most && last > 0 && (i == 0 || clock.getAsLong() - beganNs < LONGEST_NS); i++) {
             last = driver.invoke();
             work += last;
         }

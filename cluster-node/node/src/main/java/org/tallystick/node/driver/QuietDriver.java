@@ -26,7 +26,9 @@ public final class QuietDriver implements IdleStrategy {
     private volatile long longestMs = DatagramWait.LONGEST_SLEEP_MS;
     private DatagramWait datagrams;
     private AtomicCounter bytesSent;
+    private AtomicCounter bytesReceived;
     private long sentBefore;
+    private long receivedBefore;
 
     /** The driver need not be launched yet. */
     public QuietDriver(MediaDriver.Context context) {
@@ -49,11 +51,14 @@ public final class QuietDriver implements IdleStrategy {
         if (datagrams == null) {
             datagrams = new DatagramWait(context);
             bytesSent = context.systemCounters().get(SystemCounterDescriptor.BYTES_SENT);
+            bytesReceived = context.systemCounters().get(SystemCounterDescriptor.BYTES_RECEIVED);
         }
         long sent = bytesSent.get() - sentBefore;
         sentBefore += sent;
         // Sending counts its bytes, and one for the publication's new limit. That is no news for a client.
-        if (workCount > sent + Long.signum(sent)) {
+        // The work count leaves out what CrowdedSockets reads.
+        if (workCount > sent + Long.signum(sent) || bytesReceived.get() != receivedBefore) {
+            receivedBefore = bytesReceived.get();
             arrivals.ring();
         }
         requests.listen();

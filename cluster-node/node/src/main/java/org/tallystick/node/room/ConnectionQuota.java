@@ -97,7 +97,8 @@ public final class ConnectionQuota {
         if (NodePrincipal.isReserved(name) && own < OF_NODES) {
             return null;
         }
-        boolean isOperator = known.isOperator().getOrDefault(name, false);
+        // Where keys are not required, an operator's terminal first connects without a name.
+        boolean isOperator = known.isOperator().getOrDefault(name, name.isEmpty());
         String holds = "; '" + name + "' has " + own + " of the " + open.size() + " connections. Close one, or ";
         if (isOperator ? open.size() >= plan.maxConnections() : !shares.allows(seatsOfTraders(), open.size(), own, 1)) {
             return "the leader allows " + plan.maxConnections() + " connections"

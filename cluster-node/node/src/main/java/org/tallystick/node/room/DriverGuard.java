@@ -24,6 +24,7 @@ import org.agrona.collections.Long2ObjectHashMap;
 import org.agrona.collections.LongHashSet;
 import org.tallystick.codecs.internal.ClientTerms;
 import org.tallystick.node.driver.AeronFields;
+import org.tallystick.node.driver.CrowdedSockets;
 import org.tallystick.node.driver.KnownSenders;
 
 /**
@@ -63,6 +64,7 @@ public final class DriverGuard implements LogFactory {
     private final LongHashSet areDraining = new LongHashSet();
     private LogFactory memory;
     private LogFactory disk;
+    private List<PublicationImage> images = List.of();
     private long seconds;
 
     private DriverGuard(Room room, MediaDriver.Context driver, Path overflowFolder) {
@@ -80,6 +82,7 @@ public final class DriverGuard implements LogFactory {
         AeronFields.set(AeronFields.of("driver.MediaDriver$Context", "logFactory"), driver, guard);
         driver.termBufferSparseFile(false).counterValuesBufferLength(room.plan.countersLength());
 
+        driver.unicastFeedbackDelayGenerator(CrowdedSockets.nakDelays(driver, () -> guard.images.size()));
         KnownSenders.install(driver, guard::mayBegin);
     }
 
@@ -134,11 +137,11 @@ public final class DriverGuard implements LogFactory {
     private void watchConductor() {
         Object proxy = AeronFields.get(AeronFields.of("driver.MediaDriver$Context", "driverConductorProxy"), driver);
         Object conductor = AeronFields.get(AeronFields.of("driver.DriverConductorProxy", "driverConductor"), proxy);
-        List<PublicationImage> images = AeronFields.get(AeronFields.of(CONDUCTOR, "publicationImages"), conductor);
+        images = AeronFields.get(AeronFields.of(CONDUCTOR, "publicationImages"), conductor);
         List<NetworkPublication> publications =
                 AeronFields.get(AeronFields.of(CONDUCTOR, "networkPublications"), conductor);
         EverySecond.install(CONDUCTOR, conductor, () -> {
-            renewClaims(images);
+            renewClaims();
             room.answers.onSecond();
             seconds++;
             if (seconds % (Room.LINGER_S / 2) == 0) {
@@ -175,7 +178,7 @@ public final class DriverGuard implements LogFactory {
         return true;
     }
 
-    private synchronized void renewClaims(List<PublicationImage> images) {
+    private synchronized void renewClaims() {
         for (int i = images.size() - 1; i >= 0; i--) {
             SourceQuota.Claim claim =
                     claims.get(keyOf(images.get(i).streamId(), images.get(i).sessionId()));

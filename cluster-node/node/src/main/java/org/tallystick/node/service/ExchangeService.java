@@ -23,6 +23,7 @@ import org.tallystick.engine.ExchangeEngine;
 import org.tallystick.node.FailStop;
 import org.tallystick.node.NodeStorage;
 import org.tallystick.node.access.Gate;
+import org.tallystick.node.driver.DriverNotices;
 import org.tallystick.node.memory.MemoryWatch;
 import org.tallystick.node.storage.EventStreamPoint;
 
@@ -207,6 +208,7 @@ public final class ExchangeService implements ClusteredService {
             watch.onThrottle(gate.throttle());
             gate.room().connections().onTimer(cluster, engine);
             watch.onRoom(gate.room());
+            DriverNotices.readAll(cluster.aeron());
             watch.onTimer(beganNs, logPosition, connections, engine, egress, recordingLag);
             timer.schedule(timestamp);
         } catch (Throwable e) {

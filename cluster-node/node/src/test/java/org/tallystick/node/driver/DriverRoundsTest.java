@@ -10,6 +10,7 @@ import org.junit.jupiter.api.Test;
 class DriverRoundsTest {
     private int waiting;
     private int rounds;
+    private long roundNs;
     private DriverRounds driver;
 
     @BeforeEach
@@ -27,7 +28,7 @@ class DriverRoundsTest {
             }
         });
         invoker.start();
-        driver = new DriverRounds(invoker);
+        driver = new DriverRounds(invoker, () -> rounds * roundNs);
     }
 
     @Test
@@ -61,6 +62,17 @@ class DriverRoundsTest {
         waiting = 5;
         driver.run();
         assertEquals(1, rounds);
+    }
+
+    @Test
+    void shouldReturnSoonerWhereRoundsAreLong() {
+        keepBusy(DriverRounds.BUSY_AFTER);
+        waiting = 1_000;
+        roundNs = DriverRounds.LONGEST_NS / 2;
+
+        driver.run();
+
+        assertEquals(2, rounds);
     }
 
     private void keepBusy(int times) {

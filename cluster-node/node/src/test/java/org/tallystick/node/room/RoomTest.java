@@ -77,6 +77,7 @@ class RoomTest {
         assertNull(connect("BOB", RELEASED_CLIENT));
         assertTrue(connect("BOB", RELEASED_CLIENT).contains("KiB are left"));
         assertEquals(8, fill("operator"));
+        assertNull(connect(""));
         assertNull(connect(NodePrincipal.of(1)));
     }
 

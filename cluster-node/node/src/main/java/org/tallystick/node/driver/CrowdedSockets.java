@@ -1,0 +1,104 @@
+package org.tallystick.node.driver;
+
+import io.aeron.driver.DutyCycleTracker;
+import io.aeron.driver.FeedbackDelayGenerator;
+import io.aeron.driver.MediaDriver;
+import io.aeron.driver.media.UdpTransportPoller;
+import io.aeron.driver.status.SystemCounterDescriptor;
+import java.lang.reflect.Field;
+import java.util.function.IntConsumer;
+import java.util.function.IntSupplier;
+import org.agrona.concurrent.status.AtomicCounter;
+
+/**
+ * Lets a media driver with many streams read more datagrams in a round. Aeron takes one from each socket, and then visits
+ * every stream. With hundreds of streams on one socket, their heartbeats alone can then come faster than they are read.
+ */
+public final class CrowdedSockets extends DutyCycleTracker {
+    /** With fewer streams, a round is short and stays as Aeron has it. */
+    private static final int CROWD = 32;
+
+    private static final int READS_A_STREAM = 2;
+    private static final int COUNT_EVERY = 256;
+    private static final long NAK_RETRY_NS_A_STREAM = 200_000;
+
+    private final Object agent;
+    private final Field streams;
+    private final UdpTransportPoller poller;
+    private final DutyCycleTracker next;
+
+    /** Changes when Aeron's own read finds something. */
+    private final AtomicCounter received;
+
+    private final IntConsumer onBytes;
+    private long lastReceived;
+    private long rounds;
+    private int reads;
+
+    private CrowdedSockets(
+            Object agent, String streamsField, String pollerField, AtomicCounter received, IntConsumer onBytes) {
+        this.agent = agent;
+        this.received = received;
+        this.onBytes = onBytes;
+        streams = AeronFields.of(agent.getClass(), streamsField);
+        poller = fieldOf(agent, pollerField);
+        next = fieldOf(agent, "dutyCycleTracker");
+    }
+
+    /** For data, and for the status messages that answer it. */
+    public static void install(MediaDriver driver) {
+        AtomicCounter bytes = driver.context().systemCounters().get(SystemCounterDescriptor.BYTES_RECEIVED);
+        Object receiver = fieldOf(fieldOf(driver.context(), "receiverProxy"), "receiver");
+        new CrowdedSockets(receiver, "publicationImages", "dataTransportPoller", bytes, bytes::getAndAddRelease)
+                .install();
+        AtomicCounter messages =
+                driver.context().systemCounters().get(SystemCounterDescriptor.STATUS_MESSAGES_RECEIVED);
+        Object sender = fieldOf(fieldOf(driver.context(), "senderProxy"), "sender");
+        new CrowdedSockets(sender, "networkPublications", "controlTransportPoller", messages, read -> {}).install();
+    }
+
+    /** Aeron asks for lost data again after 0.1 ms. After a crowded socket has overflowed, that would swamp all senders. */
+    public static FeedbackDelayGenerator nakDelays(MediaDriver.Context driver, IntSupplier streams) {
+        return new FeedbackDelayGenerator() {
+            @Override
+            public long generateDelayNs() {
+                return driver.nakUnicastDelayNs();
+            }
+
+            @Override
+            public long retryDelayNs() {
+                int count = streams.getAsInt();
+                return Math.max(
+                        generateDelayNs() * driver.nakUnicastRetryDelayRatio(),
+                        count < CROWD ? 0 : count * NAK_RETRY_NS_A_STREAM);
+            }
+        };
+    }
+
+    private static <T> T fieldOf(Object owner, String name) {
+        return AeronFields.get(AeronFields.of(owner.getClass(), name), owner);
+    }
+
+    private void install() {
+        AeronFields.set(AeronFields.of(agent.getClass(), "dutyCycleTracker"), agent, this);
+    }
+
+    @Override
+    public void reportMeasurement(long durationNs) {
+        // The first measurement has no beginning.
+        next.reportMeasurement(rounds == 0 ? 0 : durationNs);
+        rounds++;
+        if (rounds % COUNT_EVERY == 0) {
+            int count = AeronFields.<Object[]>get(streams, agent).length;
+            reads = count < CROWD ? 0 : count * READS_A_STREAM;
+        }
+        if (reads > 0 && received.getPlain() != lastReceived) {
+            int bytes = 1;
+            for (int i = 0; i < reads && bytes > 0; i++) {
+                bytes = poller.pollTransports();
+                onBytes.accept(bytes);
+            }
+            lastReceived = received.getPlain();
+        }
+    }
+}
