@@ -145,6 +145,9 @@ public final class MessageLimits {
     /** API tokens in one answer: they fit the smallest ring. */
     public static final int TOKENS_PER_PAGE = 16;
 
+    /** An attached session whose name begins with this gets a {@code ListedDirectory} when an instrument changes or an account closes. */
+    public static final String FIX_GATEWAY_SESSION = "fixgw";
+
     /** The first digits of an API token's hash, which name it. */
     public static final int TOKEN_ID_LENGTH = 12;
 

@@ -10,6 +10,7 @@ import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import org.tallystick.client.access.TokenTable;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.gateway.common.TokenStore;
@@ -96,6 +97,12 @@ final class TokenCommand extends CommandGroup {
             return ExitCodes.DONE;
         }
 
+        static List<TokenTable.Entry> unlogged(TokenStore files, TokenTable logged) {
+            return files.entries().stream()
+                    .filter(token -> logged.find(token.id()) == null)
+                    .toList();
+        }
+
         static void awaitGateways() throws InterruptedException {
             Thread.sleep(Credentials.LAG.toMillis());
         }
@@ -149,7 +156,10 @@ final class TokenCommand extends CommandGroup {
                 return isTaken;
             }
             RejectReason reason = answers.get(0).reason();
-            if (isFolderEnough() && reason != RejectReason.TOO_MANY_TOKENS && reason != RejectReason.BOUND_REACHED) {
+            if (isFolderEnough()
+                    && reason != RejectReason.TOO_MANY_TOKENS
+                    && reason != RejectReason.BOUND_REACHED
+                    && reason != RejectReason.TOKEN_REVOKED) {
                 warn("the token is only in " + folder() + ", until a gateway on that folder takes it to the log: "
                         + failures);
                 return false;
@@ -172,9 +182,13 @@ final class TokenCommand extends CommandGroup {
         @Override
         public Integer call() {
             Path folder = folder();
+            Set<String> forgotten;
             List<TokenLogs.Answer> answers;
             try (TokenLogs logs = openLogs()) {
                 answers = logs == null ? List.of() : logs.read();
+                forgotten = logs == null || folder == null
+                        ? Set.of()
+                        : logs.findForgotten(unlogged(new TokenStore(folder), TokenLogs.union(answers)));
             }
             String failures = failures(answers);
             if (failures != null && !isFolderEnough() && answers.stream().allMatch(answer -> answer.tokens() == null)) {
@@ -187,7 +201,9 @@ final class TokenCommand extends CommandGroup {
                                     .filter(token -> !token.isRevoked())
                                     .map(TokenStore.Grant::of)
                                     .toList()
-                            : ofFolder(folder, logged));
+                            : ofFolder(folder, logged).stream()
+                                    .filter(grant -> !forgotten.contains(grant.id()))
+                                    .toList());
             if (folder != null) {
                 new TokenStore(folder)
                         .entries().stream()
@@ -302,6 +318,9 @@ final class TokenCommand extends CommandGroup {
                 check(logs != null, "To which exchange? Give --cluster, --members or --shard-file");
                 TokenTable all = TokenLogs.union(logs.read());
                 if (files != null) {
+                    for (String id : logs.findForgotten(unlogged(files, all))) {
+                        files.forget(id);
+                    }
                     files.entries().stream().filter(token -> !all.covers(token)).forEach(all::put);
                 }
                 // Revocations come first: they make room among the live tokens.

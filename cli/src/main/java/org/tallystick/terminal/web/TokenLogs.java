@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import org.agrona.CloseHelper;
@@ -22,6 +23,8 @@ import org.tallystick.client.access.TokenTable;
 import org.tallystick.codecs.MessageLimits;
 import org.tallystick.codecs.Rules;
 import org.tallystick.codecs.entry.ListEndDecoder;
+import org.tallystick.codecs.entry.ListedDirectoryDecoder;
+import org.tallystick.codecs.types.ListKind;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.embedded.RemoteExchange;
 import org.tallystick.embedded.RemoteShards;
@@ -46,6 +49,7 @@ final class TokenLogs implements AutoCloseable {
     private final ConnectionOptions connection;
     private final Map<String, ExchangeEndpoint> exchanges = new LinkedHashMap<>();
     private final Map<String, String> silent = new ConcurrentHashMap<>();
+    private final Set<String> forgotten = ConcurrentHashMap.newKeySet();
     private final Deque<AutoCloseable> opened = new ArrayDeque<>();
 
     TokenLogs(ConnectionOptions connection) {
@@ -68,6 +72,14 @@ final class TokenLogs implements AutoCloseable {
 
     List<Answer> read() {
         return write(List.of());
+    }
+
+    /** The ids of those tokens that any log has forgotten and never registers again, such as a closed participant's. */
+    Set<String> findForgotten(List<TokenTable.Entry> tokens) {
+        if (!tokens.isEmpty()) {
+            write(tokens.stream().map(TokenTable.Entry::probe).toList());
+        }
+        return Set.copyOf(forgotten);
     }
 
     /** Gives each log those of these tokens that it lacks. One that has not answered before is not waited for again. */
@@ -110,13 +122,21 @@ final class TokenLogs implements AutoCloseable {
             TokenTable table = end != null && new Rules(end.rulesVersion()).has(Rules.Feature.TOKENS)
                     ? TokenTable.read(client)
                     : null;
+            if (table != null
+                    && new Rules(end.rulesVersion()).has(Rules.Feature.CHANGES)
+                    && client.list(client.session().listing().begin(ListKind.DIRECTORY), ListedDirectoryDecoder::new)
+                                    .get(0)
+                                    .ownerRevision()
+                            > 0) {
+                table.doubtOlderTokens();
+            }
             return table == null
                     ? new Answer(null, name + OLD_RULES, RejectReason.UNSUPPORTED_RULES, 0)
                     : send(name, client, table, tokens);
         }
     }
 
-    private static Answer send(
+    private Answer send(
             String name,
             BlockingClient<IllegalStateException> client,
             TokenTable table,
@@ -125,10 +145,15 @@ final class TokenLogs implements AutoCloseable {
         RejectReason reason = RejectReason.NONE;
         int changes = 0;
         for (TokenTable.Entry token : tokens) {
-            if (table.covers(token)) {
+            if (table.covers(token)
+                    || token.equals(token.probe()) && !table.doubts(token)
+                    || isForgotten(client, table, token)) {
                 continue;
             }
             RequestOutcome outcome = client.request(() -> token.send(client.session()));
+            if (outcome.reason() == RejectReason.TOKEN_REVOKED) {
+                forgotten.add(token.id());
+            }
             if (outcome.status() == RequestOutcome.Status.APPLIED) {
                 table.put(token);
                 changes++;
@@ -140,6 +165,15 @@ final class TokenLogs implements AutoCloseable {
         return new Answer(table, failure, reason, changes);
     }
 
+    /** A log needs no revocation of a token that it has forgotten. One that was never registered has no known age. */
+    private static boolean isForgotten(
+            BlockingClient<IllegalStateException> client, TokenTable table, TokenTable.Entry token) {
+        return token.isRevoked()
+                && !token.roles().isEmpty()
+                && table.doubts(token)
+                && client.request(() -> token.probe().send(client.session())).reason() == RejectReason.TOKEN_REVOKED;
+    }
+
     private static String refusal(TokenTable.Entry token, RejectReason reason) {
         String why = switch (reason) {
             case NONE -> "the exchange has not answered";
@@ -147,6 +181,9 @@ final class TokenLogs implements AutoCloseable {
             case UNKNOWN_PARTICIPANT -> "the exchange has no such participant; 'tally participant add' defines one";
             case NOT_AUTHORIZED -> "your key is not an operator's admin key, and does not represent this participant";
             case MISSING_ROLE -> "your key needs every role of the token, and the role admin unless it is a gateway's";
+            case TOKEN_REVOKED ->
+                "it is older than a closure or a forgotten token, so it counts as revoked."
+                        + " Revoke it on the other shards too; if it is new, check this machine's clock";
             case TOO_MANY_TOKENS ->
                 "the participant has " + MessageLimits.MAX_LIVE_TOKENS + " live tokens; revoke one first";
             case BOUND_REACHED ->

@@ -4,6 +4,7 @@ import org.agrona.DirectBuffer;
 import org.tallystick.codecs.CommandFields;
 import org.tallystick.codecs.CommandValidator;
 import org.tallystick.codecs.MessageLimits;
+import org.tallystick.codecs.entry.AccountClosureRequestDecoder;
 import org.tallystick.codecs.entry.AccountDefinitionDecoder;
 import org.tallystick.codecs.entry.AlertCancelRequestDecoder;
 import org.tallystick.codecs.entry.HashRequestDecoder;
@@ -164,6 +165,8 @@ final class CommandDispatcher {
                 }
             }
             default -> {
+                long instrumentRevision = exchange.instruments().ids().revision();
+                long accountRevision = accounts.ids().revision();
                 if (ControlCommands.include(templateId)) {
                     controls.dispatch(session, templateId, buffer, body);
                 } else if (ClearingCommands.include(templateId)) {
@@ -172,6 +175,11 @@ final class CommandDispatcher {
                     changes.dispatch(session, templateId, buffer, body);
                 } else {
                     admin.dispatch(session, templateId, version, blockLength, buffer, body);
+                }
+                if (instrumentRevision != exchange.instruments().ids().revision()
+                        || templateId == AccountClosureRequestDecoder.TEMPLATE_ID
+                                && accountRevision != accounts.ids().revision()) {
+                    lists.announceDirectory();
                 }
             }
         }

@@ -201,13 +201,13 @@ final class ControlLists {
         return true;
     }
 
-    boolean listDirectory(TradingVenue venue, boolean showsIds) {
+    ListedDirectoryEncoder directory(TradingVenue venue, boolean showsIds) {
         IdRegistry instruments = venue.exchange().instruments().ids();
-        return page.offer(reports.wrap(new ListedDirectoryEncoder())
+        return reports.wrap(new ListedDirectoryEncoder())
                 .instrumentRevision(instruments.revision())
                 .ownerRevision(venue.ownerRevision())
                 .nextInstrumentId(showsIds ? instruments.nextFree() : Owner.NO_ID)
                 .nextParticipantId(showsIds ? venue.participants().ids().nextFree() : Owner.NO_ID)
-                .nextAccountId(showsIds ? venue.accounts().ids().nextFree() : Owner.NO_ID));
+                .nextAccountId(showsIds ? venue.accounts().ids().nextFree() : Owner.NO_ID);
     }
 }

@@ -7,6 +7,7 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import org.agrona.sbe.MessageEncoderFlyweight;
+import org.tallystick.codecs.MessageLimits;
 import org.tallystick.codecs.entry.AlertReportEncoder;
 import org.tallystick.codecs.entry.ExecutionReportEncoder;
 import org.tallystick.codecs.entry.ListEndEncoder;
@@ -88,6 +89,15 @@ final class ListPages implements LedgerLists.Page {
         shardLists = new ShardLists(reports, this);
     }
 
+    /** FIX gateways resolve symbols and account names without the event stream, so they are told when those change. */
+    void announceDirectory() {
+        for (Session session : engine.venue().sessions().all()) {
+            if (session.isAttached() && session.name().startsWith(MessageLimits.FIX_GATEWAY_SESSION)) {
+                reports.append(session.id(), controls.directory(engine.venue(), false));
+            }
+        }
+    }
+
     /** Answers why there is no page, or {@code NONE}. */
     RejectReason answer(Session session, ListRequestDecoder message) {
         venue = engine.venue();
@@ -135,8 +145,8 @@ final class ListPages implements LedgerLists.Page {
                     case CAPACITY ->
                         controls.listCapacities(new Capacities(venue, engine.connections(), engine.blocks()));
                     case DIRECTORY ->
-                        controls.listDirectory(
-                                venue, own().has(SEES_ALL | Participant.ALL_TRADERS | Participant.SIGNUP));
+                        offer(controls.directory(
+                                venue, own().has(SEES_ALL | Participant.ALL_TRADERS | Participant.SIGNUP)));
                     case LIMITS, BLOCKS, FREEZES ->
                         listIds(1, venue.participants().lastId());
                     case PROTECTIONS, SCHEDULE ->

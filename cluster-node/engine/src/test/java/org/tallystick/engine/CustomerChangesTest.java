@@ -173,7 +173,7 @@ class CustomerChangesTest {
         log.participant(4, ALICE, Participant.TRADER).registerToken(ALICE, hash(1), TRADE);
         expect("ParticipantDefined", "CommandRejected TOKEN_REVOKED");
         assertNull(scenario.engine.connections().keys().find(hash(11)));
-        log.tokenCreatedNs++;
+        log.tokenCreatedNs = Long.MAX_VALUE;
         log.registerToken(ALICE, hash(2), TRADE);
         expect("TokenRegistered");
         scenario.assertSameFromAnySnapshot();

@@ -165,8 +165,7 @@ final class MarketService implements AutoCloseable {
         loss = served.check(before);
         keeper.start();
         link.beginSweeps();
-        own(new TokenSync(config.folder(), credentials.tokens(), this::canRegister, link::send, config.log()))
-                .start();
+        syncTokens();
         return new HistoryStore.Origin(
                 this::eventsForStore,
                 true,
@@ -174,6 +173,19 @@ final class MarketService implements AutoCloseable {
                 market.listings()::definitionRows,
                 keeper.filled(),
                 keeper::filledSeq);
+    }
+
+    private void syncTokens() {
+        TokenSync sync =
+                own(new TokenSync(config.folder(), credentials.tokens(), this::canRegister, link::send, config.log()));
+        CompletableFuture<Boolean> isInDoubt = link.mayHaveForgottenTokens();
+        await(isInDoubt, () -> {});
+        if (isInDoubt.join()) {
+            credentials.tokens().doubtOlderTokens();
+            sync.start().awaitFirstPass();
+        } else {
+            sync.start();
+        }
     }
 
     private boolean canRegister(String participant) {

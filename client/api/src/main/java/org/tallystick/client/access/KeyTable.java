@@ -168,6 +168,17 @@ public final class KeyTable implements EventHandler {
                 key.revoked() != 0);
     }
 
+    /**
+     * Takes a newer list, and drops the keys that it lacks. The others can be found throughout.
+     *
+     * @param listed all keys that the session may see
+     */
+    public void replaceWith(KeyTable listed) {
+        byName.keySet().retainAll(listed.byName.keySet());
+        listed.byName.forEach((name, key) ->
+                byName.merge(name, key, (old, next) -> old.isRevoked() && old.keyId() == next.keyId() ? old : next));
+    }
+
     private void put(
             int id, int participantId, String participant, String client, String hex, int roles, boolean isRevoked) {
         VerifyingKey key = new VerifyingKey(hex);

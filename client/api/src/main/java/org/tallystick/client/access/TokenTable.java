@@ -5,11 +5,15 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.Comparator;
 import java.util.HexFormat;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
 import org.agrona.DirectBuffer;
 import org.tallystick.client.BlockingClient;
 import org.tallystick.client.EventHandler;
@@ -20,13 +24,18 @@ import org.tallystick.codecs.MessageLimits;
 import org.tallystick.codecs.entry.AdminReportDecoder;
 import org.tallystick.codecs.entry.TokenReportDecoder;
 import org.tallystick.codecs.events.MessageHeaderDecoder;
+import org.tallystick.codecs.events.ParticipantClosedDecoder;
 import org.tallystick.codecs.events.TokenRegisteredDecoder;
 import org.tallystick.codecs.events.TokenRevokedDecoder;
 import org.tallystick.codecs.keys.KeyRole;
+import org.tallystick.codecs.types.RejectReason;
 
 /**
  * The API tokens of an exchange, from its events of topic {@code ACCOUNTS} or from the answers to {@code listTokens}. One thread
  * feeds it, any may read it.
+ *
+ * <p>The exchange forgets tokens, above all those of a closed participant. From then on, an older token that the table lacks is
+ * <em>in doubt</em> until the exchange has been asked about it.
  */
 @InternalApi
 public final class TokenTable implements EventHandler {
@@ -63,10 +72,31 @@ public final class TokenTable implements EventHandler {
                     ? session.revokeToken(sha256, participant)
                     : session.registerToken(sha256, participant, roles, label, createdNs);
         }
+
+        /** {@return a registration that always fails: with {@code TOKEN_REVOKED} if the real one would} */
+        public Entry probe() {
+            return new Entry(sha256, participant, Set.of(), label, createdNs, false);
+        }
     }
+
+    /** The exchange gives these only after it has found that a token is not a forgotten one. */
+    private static final Set<RejectReason> CLEARING_ANSWERS = Set.of(
+            RejectReason.KEY_REQUIRED,
+            RejectReason.NOT_AUTHORIZED,
+            RejectReason.MISSING_ROLE,
+            RejectReason.TOO_MANY_TOKENS);
 
     private final Map<String, Entry> byId = new ConcurrentHashMap<>();
     private final AtomicLong changes = new AtomicLong();
+
+    /** Tokens that the log lacks: true if the exchange has not called them revoked, false while it is being asked. */
+    private final Map<Entry, Boolean> cleared = new ConcurrentHashMap<>();
+
+    /** Ids from events, the oldest first. */
+    private final Set<String> revoked = new LinkedHashSet<>();
+
+    private final AtomicLong doubtedUntilNs = new AtomicLong(-1);
+    private volatile boolean isPartial;
     private int nextChange = 1;
 
     /**
@@ -145,11 +175,83 @@ public final class TokenTable implements EventHandler {
         return reports.size() < MessageLimits.TOKENS_PER_PAGE;
     }
 
-    /** Forgets all, as it must where the exchange may have another history. */
-    public void clear() {
-        byId.clear();
-        nextChange = 1;
+    /**
+     * Takes a newer list, and drops the tokens that it lacks. The others can be found throughout.
+     *
+     * @param listed all tokens that the session may see
+     */
+    public void replaceWith(TokenTable listed) {
+        isPartial = true;
+        cleared.clear();
+        byId.putAll(listed.byId);
+        byId.keySet().retainAll(listed.byId.keySet());
+        nextChange = listed.nextChange;
         changes.incrementAndGet();
+    }
+
+    /** {@return whether it follows lists, which lack the participants that a gateway does not represent} */
+    public boolean isPartial() {
+        return isPartial;
+    }
+
+    /** Notes that the exchange may have forgotten tokens that were created until now. Any thread may call it. */
+    public void doubtOlderTokens() {
+        doubtedUntilNs.accumulateAndGet(TimeUnit.MILLISECONDS.toNanos(System.currentTimeMillis()), Math::max);
+        changes.incrementAndGet();
+    }
+
+    /**
+     * {@return whether the exchange may have revoked and forgotten a token}
+     *
+     * @param token of a file
+     */
+    public boolean doubts(Entry token) {
+        return token.createdNs() <= doubtedUntilNs.get()
+                && find(token.id()) == null
+                && !cleared.getOrDefault(token, false);
+    }
+
+    /**
+     * {@return the exchange's answer to a token, which may end the doubt about it} Any thread may call it.
+     *
+     * @param token  of a file
+     * @param sender gives the answer to {@link Entry#send}
+     */
+    public CompletableFuture<RejectReason> submit(
+            Entry token, Function<Entry, CompletableFuture<RejectReason>> sender) {
+        // A closure removes the entry, so an answer from before it clears nothing.
+        cleared.putIfAbsent(token, false);
+        return sender.apply(token).whenComplete((answer, failure) -> {
+            if (answer != null && CLEARING_ANSWERS.contains(answer) && !token.isRevoked()) {
+                cleared.replace(token, true);
+            } else if (answer == RejectReason.TOKEN_REVOKED) {
+                cleared.remove(token);
+            } else {
+                cleared.remove(token, false);
+            }
+        });
+    }
+
+    /**
+     * Forgets the answers about all other tokens.
+     *
+     * @param unlogged those that have a file, and are not in the log
+     */
+    public void retainAnswers(Set<Entry> unlogged) {
+        cleared.keySet().retainAll(unlogged);
+    }
+
+    private void forget(String id) {
+        revoked.remove(id);
+        byId.remove(id);
+    }
+
+    private void onClosed(String participant) {
+        doubtOlderTokens();
+        cleared.keySet().removeIf(token -> token.participant().equals(participant));
+        byId.values().stream()
+                .filter(token -> token.participant().equals(participant))
+                .forEach(token -> forget(token.id()));
     }
 
     @Override
@@ -174,6 +276,15 @@ public final class TokenTable implements EventHandler {
                     token.label(),
                     token.created(),
                     true));
+            revoked.add(idOf(token.sha256()));
+            if (revoked.size() > MessageLimits.MAX_TOKENS) {
+                doubtOlderTokens();
+                forget(revoked.iterator().next());
+            }
+        } else if (templateId == ParticipantClosedDecoder.TEMPLATE_ID) {
+            onClosed(new ParticipantClosedDecoder()
+                    .wrapAndApplyHeader(buffer, offset, new MessageHeaderDecoder())
+                    .name());
         }
     }
 

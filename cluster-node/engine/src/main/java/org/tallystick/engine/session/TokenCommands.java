@@ -65,7 +65,13 @@ public record TokenCommands(
         boolean isSame = known != null && known.sha256().equals(asked.sha256());
         Token token = asked.isRevoked() && isSame ? known.revoked() : asked;
         RejectReason reason = isHash ? checkSender(sender, token) : RejectReason.BAD_TEXT;
-        if (reason == RejectReason.NONE) {
+        if (isHash
+                && known == null
+                && tokens().mayBeForgotten(token)
+                && (reason != RejectReason.NOT_AUTHORIZED || seesNames(sender))) {
+            // A gateway that may not register the token would otherwise accept its file.
+            reason = RejectReason.TOKEN_REVOKED;
+        } else if (reason == RejectReason.NONE) {
             reason = known == null ? checkNew(sender, token) : checkKnown(token, known);
         }
         if (reason != RejectReason.NONE) {
@@ -82,6 +88,12 @@ public record TokenCommands(
             events.tokenChanged(token);
         }
         events.adminApplied(session.id(), templateId, SessionEvents.NO_ENTITY);
+    }
+
+    private boolean seesNames(Connection sender) {
+        int roles = Participant.OPERATOR | Participant.AUDITOR | Participant.CONSUMER | Participant.ALL_TRADERS;
+        return sender.has(KeyRole.VIEW)
+                || (participants.byName(sender.principal()).roles() & roles) != 0;
     }
 
     /** A token gives nothing that the connection's key could not do for that participant itself. */
@@ -107,9 +119,7 @@ public record TokenCommands(
         if (!token.isRevoked() && token.roles() == 0) {
             return RejectReason.BAD_VALUE;
         }
-        if (tokens().mayBeForgotten(token)) {
-            return RejectReason.TOKEN_REVOKED;
-        }
+
         if (!hasRoom(sender, token) && findForgettable(sender, token) == null) {
             return RejectReason.BOUND_REACHED;
         }

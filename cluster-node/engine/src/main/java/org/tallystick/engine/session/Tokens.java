@@ -153,8 +153,10 @@ public final class Tokens {
         horizons.merge(token.owner.id(), token.roles == 0 ? nowNs : Math.min(token.createdNs, nowNs), Math::max);
     }
 
+    /** A token without an owner is judged as if that were defined now. */
     boolean mayBeForgotten(Token token) {
-        return token.createdNs > 0 && token.createdNs <= horizons.getOrDefault(token.owner.id(), 0L);
+        Long horizon = horizons.get(token.owner == null ? FUTURE_OWNERS : token.owner.id());
+        return !token.isRevoked && horizon != null && token.createdNs <= horizon;
     }
 
     /** A new participant may have the name of a closed one, and folders know tokens by that name. */
@@ -162,12 +164,11 @@ public final class Tokens {
         horizons.compute(participantId, (id, none) -> horizons.get(FUTURE_OWNERS));
     }
 
+    /** The horizon is now, because a folder may have tokens of the participant that were never registered. */
     void onClosed(Participant owner, long nowNs) {
-        of(owner).forEach(token -> forget(token, nowNs));
-        Long horizon = horizons.remove(owner.id());
-        if (horizon != null) {
-            horizons.merge(FUTURE_OWNERS, horizon, Math::max);
-        }
+        of(owner).forEach(this::remove);
+        horizons.remove(owner.id());
+        horizons.merge(FUTURE_OWNERS, nowNs, Math::max);
     }
 
     void onChanged(Participant owner) {

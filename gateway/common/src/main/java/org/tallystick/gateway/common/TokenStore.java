@@ -46,6 +46,7 @@ public final class TokenStore {
             .toList();
 
     private static final int SECRET_BYTES = 24;
+    private static final int LEAST_SWEPT = 64;
     private static final ObjectMapper JSON = new ObjectMapper()
             .enable(JsonParser.Feature.STRICT_DUPLICATE_DETECTION)
             .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
@@ -101,6 +102,9 @@ public final class TokenStore {
     private final Path revoked;
     private final TokenTable log;
     private final Map<String, Grant> ofFiles = new ConcurrentHashMap<>();
+
+    /** Other processes delete files, so the cache is swept whenever it has doubled. */
+    private volatile int sweepSize = LEAST_SWEPT;
 
     /** The tokens of a folder alone. */
     public TokenStore(Path gatewayFolder) {
@@ -255,24 +259,50 @@ public final class TokenStore {
             return null;
         }
         String id = grant.id();
-        // The log's table is empty while it is read again, so only a revocation ends one of its tokens.
-        BooleanSupplier holds = log.find(id) == null ? () -> byId(id) != null : () -> !isRevoked(id);
+        // A doubt that arises later ends no session: the exchange ends those of a closed participant.
+        BooleanSupplier holds = log.find(id) == null
+                ? () -> !isRevoked(id) && (log.find(id) != null || ofFile(id) != null)
+                : () -> !isRevoked(id) && log.find(id) != null;
         return new Credential(entry.participant(), entry.roles(), "token " + id, holds);
     }
 
     /** {@return null where there is no such token any more} */
     public Grant byId(String id) {
-        if (isRevoked(id)) {
-            return null;
-        }
         TokenTable.Entry logged = log.find(id);
-        Grant grant = logged == null ? ofFile(id) : Grant.of(logged);
+        if (logged != null) {
+            return logged.isRevoked() || isRevoked(id) ? null : Grant.of(logged);
+        }
+        Grant grant = ofFile(id);
+        TokenTable.Entry entry = grant == null ? null : grant.entry();
         // The file may have been revoked while it was looked for.
-        return logged == null && isRevoked(id) ? null : grant;
+        return entry != null && log.doubts(entry) || isRevoked(id) ? null : grant;
+    }
+
+    /** {@return a token whose file lets nobody in until the exchange has been asked about it; else null} */
+    public TokenTable.Entry doubted(String token) {
+        TokenTable.Entry entry = entry(idOf(token));
+        return entry != null
+                        && !entry.isRevoked()
+                        && Secrets.areEqual(entry.sha256(), TokenTable.hashOf(token))
+                        && log.doubts(entry)
+                ? entry
+                : null;
+    }
+
+    /** Deletes the files of a token that the exchange has forgotten, and never registers again. */
+    public void forget(String id) throws IOException {
+        for (Path folder : List.of(waiting, moved, revoked)) {
+            Files.deleteIfExists(folder.resolve(id));
+        }
+        ofFiles.remove(id);
     }
 
     /** A file only ever goes from one of these folders to a later one. */
     private Grant ofFile(String id) {
+        if (ofFiles.size() > sweepSize) {
+            ofFiles.keySet().retainAll(names(waiting, moved, revoked).collect(Collectors.toSet()));
+            sweepSize = LEAST_SWEPT + 2 * ofFiles.size();
+        }
         for (Path folder : waiting == null ? List.<Path>of() : List.of(waiting, moved, revoked)) {
             File file = folder.resolve(id).toFile();
             Grant grant = file.exists() ? ofFiles.computeIfAbsent(id, same -> read(file)) : null;

@@ -4,7 +4,9 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -16,7 +18,8 @@ import org.tallystick.codecs.types.RejectReason;
 
 /**
  * Takes the tokens and revocations of a gateway's folder to the log. A file moves only after the log has shown its token, and
- * both commands may be repeated. So a crash loses nothing, and any number of gateways may do this at once.
+ * both commands may be repeated. So a crash loses nothing, and any number of gateways may do this at once. The file of a token that the
+ * exchange has forgotten is revoked, and deleted once the other shards have had time to see that.
  */
 public final class TokenSync implements AutoCloseable {
     private static final long LOOK_NS = TimeUnit.MILLISECONDS.toNanos(100);
@@ -26,7 +29,7 @@ public final class TokenSync implements AutoCloseable {
     /** Each refusal is an event, so what keeps failing is tried ever more seldom. */
     private static final long LAST_RETRY_NS = TimeUnit.HOURS.toNanos(1);
 
-    private record Attempt(long atNs, long pauseNs, String told) {}
+    private record Attempt(long atNs, long pauseNs, String told, RejectReason answer, boolean wasKnown) {}
 
     private final TokenStore folder;
     private final TokenTable logged;
@@ -35,6 +38,7 @@ public final class TokenSync implements AutoCloseable {
     private final Consumer<String> log;
     private final Map<TokenTable.Entry, Attempt> attempts = new HashMap<>();
     private final CompletableFuture<RejectReason> closed = new CompletableFuture<>();
+    private final CompletableFuture<Void> firstPass = new CompletableFuture<>();
     private final Worker worker;
     private boolean isFolderTold;
 
@@ -67,6 +71,11 @@ public final class TokenSync implements AutoCloseable {
         return this;
     }
 
+    /** Waits a few seconds at most until the exchange has been asked about every file. */
+    public void awaitFirstPass() {
+        firstPass.completeOnTimeout(null, FIRST_RETRY_NS, TimeUnit.NANOSECONDS).join();
+    }
+
     private void run() {
         long stamp = 0;
         long passedNs = System.nanoTime() - PASS_NS;
@@ -74,6 +83,7 @@ public final class TokenSync implements AutoCloseable {
             if (folder.stamp() != stamp || System.nanoTime() - passedNs >= PASS_NS) {
                 stamp = folder.stamp();
                 pass();
+                firstPass.complete(null);
                 passedNs = System.nanoTime();
             }
             LockSupport.parkNanos(LOOK_NS);
@@ -81,19 +91,27 @@ public final class TokenSync implements AutoCloseable {
     }
 
     private void pass() {
+        Set<TokenTable.Entry> unlogged = new HashSet<>();
         for (TokenTable.Entry token : folder.entries()) {
             if (logged.covers(token)) {
-                attempts.remove(token);
-                follow(logged.find(token.id()));
-            } else if (!worker.isClosed() && canRegister.test(token.participant())) {
-                send(token);
+                follow(logged.find(token.id()), false);
+            } else if (!worker.isClosed()) {
+                unlogged.add(token);
+                boolean isKnown = canRegister.test(token.participant());
+                if (isKnown || logged.doubts(token)) {
+                    send(token, isKnown);
+                }
             }
         }
+        attempts.keySet().retainAll(unlogged);
+        logged.retainAnswers(unlogged);
     }
 
-    private void follow(TokenTable.Entry token) {
+    private void follow(TokenTable.Entry token, boolean isForgotten) {
         try {
-            if (token != null) {
+            if (isForgotten) {
+                folder.forget(token.id());
+            } else if (token != null) {
                 folder.follow(token);
             }
         } catch (IOException | UncheckedIOException e) {
@@ -104,23 +122,44 @@ public final class TokenSync implements AutoCloseable {
         }
     }
 
-    private void send(TokenTable.Entry token) {
+    private void send(TokenTable.Entry token, boolean isKnown) {
         Attempt last = attempts.get(token);
-        if (last != null && System.nanoTime() - last.atNs < last.pauseNs) {
+        if (last != null && last.wasKnown == isKnown && System.nanoTime() - last.atNs < last.pauseNs) {
             return;
         }
-        RejectReason answer = sender.apply(token)
-                .exceptionally(unanswered -> null)
-                .applyToEither(closed, reason -> reason)
-                .join();
+        RejectReason answer = ask(token);
+        if (answer == RejectReason.TOKEN_REVOKED) {
+            follow(token.revoked(), token.isRevoked() && last != null && last.answer == answer);
+        }
         String told = last == null ? "" : last.told;
-        boolean isRefused = answer != null && answer != RejectReason.NONE && answer != RejectReason.TOKEN_REVOKED;
-        String news = isRefused ? refusal(token, answer) : told;
+        boolean isRefused = answer != null && answer != RejectReason.NONE;
+        // The log may well have the token of a firm that this gateway does not represent.
+        boolean isUnseen = answer == RejectReason.NOT_AUTHORIZED && logged.isPartial();
+        String news = isRefused && isKnown && !isUnseen && answer != RejectReason.TOKEN_REVOKED
+                ? refusal(token, answer)
+                : told;
         if (!news.equals(told)) {
             log.accept(news);
         }
         long pauseNs = isRefused && last != null ? Math.min(2 * last.pauseNs, LAST_RETRY_NS) : FIRST_RETRY_NS;
-        attempts.put(token, new Attempt(System.nanoTime(), pauseNs, news));
+        attempts.put(token, new Attempt(System.nanoTime(), pauseNs, news, answer, isKnown));
+    }
+
+    /** The revocation of a forgotten token would bring it back into the log, and push another out. */
+    private RejectReason ask(TokenTable.Entry token) {
+        if (token.isRevoked() && logged.doubts(token)) {
+            RejectReason answer = await(sender.apply(token.probe()));
+            if (answer == null || answer == RejectReason.TOKEN_REVOKED) {
+                return answer;
+            }
+        }
+        return await(logged.submit(token, sender));
+    }
+
+    private RejectReason await(CompletableFuture<RejectReason> answer) {
+        return answer.exceptionally(unanswered -> null)
+                .applyToEither(closed, reason -> reason)
+                .join();
     }
 
     private static String refusal(TokenTable.Entry token, RejectReason reason) {

@@ -18,6 +18,7 @@ import org.tallystick.client.ExchangeConnection;
 import org.tallystick.client.access.ExchangeEndpoint;
 import org.tallystick.client.access.SessionLease;
 import org.tallystick.client.access.TokenTable;
+import org.tallystick.codecs.MessageLimits;
 import org.tallystick.codecs.entry.ListEndDecoder;
 import org.tallystick.codecs.internal.WakingIdle;
 import org.tallystick.codecs.types.RejectReason;
@@ -47,7 +48,6 @@ public final class FixGateway implements AutoCloseable {
     private static final long ANSWER_NS = TimeUnit.SECONDS.toNanos(3);
     private static final long STALL_NS = TimeUnit.MINUTES.toNanos(1);
     private static final int MOST_ACCEPTED = 64;
-    private static final String SESSION_PREFIX = "fixgw";
 
     private final FixConfig config;
     private final Thread thread = new Thread(this::run, "fix-gateway");
@@ -104,7 +104,7 @@ public final class FixGateway implements AutoCloseable {
         // It takes long, so it comes before the connection, which must be polled.
         DataDictionary dictionary = FixDictionary.load();
         ExchangeEndpoint exchange = config.exchange();
-        SessionLease lease = own(exchange.leaseSession(SESSION_PREFIX));
+        SessionLease lease = own(exchange.leaseSession(MessageLimits.FIX_GATEWAY_SESSION));
         connection = own(exchange.connect(config.principal(), new News()));
         lists = new ExchangeLists(
                 connection, config.principal(), lease.name(), config.exchange().shard());
@@ -116,8 +116,13 @@ public final class FixGateway implements AutoCloseable {
         if (bounds.isCompletedExceptionally()) {
             throw new IllegalStateException(ParticipantViews.failureOf(bounds));
         }
-        lists.removeIdleSessions(SESSION_PREFIX);
-        lists.tokenReading.has(lists.tokenReading.next());
+        lists.removeIdleSessions(MessageLimits.FIX_GATEWAY_SESSION);
+        // Against an empty table, every file of the folder would look new to the log.
+        long reading = lists.tokenReading.next();
+        long beganNs = System.nanoTime();
+        while (!lists.tokenReading.has(reading) && System.nanoTime() - beganNs < ANSWER_NS) {
+            idle.idle(connection.poll() + lists.work(System.nanoTime()));
+        }
         market = own(new PublicMarket(exchange));
         FixServices services = new FixServices(
                 connection,
@@ -128,7 +133,6 @@ public final class FixGateway implements AutoCloseable {
                 dictionary,
                 new TokenStore(config.tokenFolder(), lists.tokens),
                 new KeyLookup(lists.keys, List.of(), ""),
-                bounds.join().ringBytesPerSession(),
                 own(new MessageLog(config.messageLog(), FixConfig.MESSAGE_LOG_BYTES, config.log())),
                 new FixMetrics(),
                 new GuardedLog(config.log()));
@@ -141,6 +145,9 @@ public final class FixGateway implements AutoCloseable {
         @Override
         public void onNewLeader(int memberId) {
             config.log().accept("node " + memberId + " leads now");
+            if (lists != null) {
+                lists.doubtReference();
+            }
         }
 
         @Override
@@ -151,7 +158,7 @@ public final class FixGateway implements AutoCloseable {
         @Override
         public void onReconnected(long connectionId) {
             config.log().accept("the exchange is back");
-            lists.doubtTokens();
+            lists.onReconnected();
         }
 
         @Override

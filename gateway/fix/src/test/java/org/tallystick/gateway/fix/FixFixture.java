@@ -1,5 +1,7 @@
 package org.tallystick.gateway.fix;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.math.BigDecimal;
@@ -8,12 +10,18 @@ import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
+import java.util.function.ToLongFunction;
 import java.util.function.UnaryOperator;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.IdleStrategy;
+import org.tallystick.client.BlockingClient;
 import org.tallystick.client.ConnectionConfig;
+import org.tallystick.client.ConnectionListener;
 import org.tallystick.client.EventStreamConfig;
+import org.tallystick.client.ExchangeSession;
 import org.tallystick.client.GenesisParameters;
+import org.tallystick.client.SessionConfig;
+import org.tallystick.client.SessionListener;
 import org.tallystick.client.access.ExchangeEndpoint;
 import org.tallystick.client.access.TokenTable;
 import org.tallystick.client.clearing.Treasury;
@@ -23,6 +31,7 @@ import org.tallystick.codecs.clearing.ClearingTerms;
 import org.tallystick.codecs.keys.KeyRole;
 import org.tallystick.codecs.types.ClearingKind;
 import org.tallystick.codecs.types.ClockMode;
+import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.embedded.EmbeddedConfig;
 import org.tallystick.embedded.EmbeddedExchange;
 import org.tallystick.gateway.common.TokenStore;
@@ -30,6 +39,7 @@ import org.tallystick.gateway.feed.FeedConfig;
 import org.tallystick.gateway.feed.FeedServer;
 import org.tallystick.node.Durability;
 import org.tallystick.node.local.TestPorts;
+import org.tallystick.testing.Polling;
 
 /** An embedded exchange with the instrument ABC and the participants ALICE and BOB, and any number of FIX gateways. */
 public final class FixFixture implements AutoCloseable {
@@ -112,6 +122,20 @@ public final class FixFixture implements AutoCloseable {
     public void setUp(Consumer<MarketSetup> work) {
         try (MarketSetup market = MarketSetup.on(admin())) {
             work.accept(market);
+        }
+    }
+
+    /** Sends an operator's command, which must be applied. */
+    public void operate(ToLongFunction<ExchangeSession> command) {
+        try (BlockingClient<IllegalStateException> client = new BlockingClient<>(
+                admin().connect(OPERATOR, new ConnectionListener() {}),
+                admin().idleStrategy()::idle,
+                Polling.TIMEOUT,
+                IllegalStateException::new)) {
+            ExchangeSession session = client.attach(SessionConfig.of(OPERATOR, "test"), new SessionListener() {});
+            assertEquals(
+                    RejectReason.NONE,
+                    client.request(() -> command.applyAsLong(session)).reason());
         }
     }
 

@@ -222,6 +222,23 @@ public final class ExchangeLink implements RequestAuthenticator.Log, AutoCloseab
                 .thenApply(PendingCommand.Receipt::reason);
     }
 
+    /** {@return whether the exchange may have forgotten API tokens, which a saved state does not tell; true without an answer} */
+    public CompletableFuture<Boolean> mayHaveForgottenTokens() {
+        if (!new Rules(market.rulesVersion()).has(Rules.Feature.CHANGES)) {
+            return CompletableFuture.completedFuture(false);
+        }
+        return send(new PendingCommand(
+                        principal,
+                        PendingCommand.Kind.QUESTION,
+                        session -> session.listing().begin(ListKind.DIRECTORY).requestPage()))
+                .thenApply(receipt -> receipt.checked()
+                                .outcome()
+                                .first(ListedDirectoryDecoder::new)
+                                .ownerRevision()
+                        > 0)
+                .exceptionally(unanswered -> true);
+    }
+
     /** {@return the number of the exchange's newest event} */
     public CompletableFuture<Long> newestEvent() {
         long knownSeq = market.seq();

@@ -16,6 +16,7 @@ import org.tallystick.codecs.entry.TradeBustReportDecoder;
 import org.tallystick.codecs.schema.WireMessage;
 import org.tallystick.codecs.schema.WireSchema;
 import org.tallystick.codecs.types.ExecType;
+import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.codecs.types.Side;
 
 /**
@@ -38,6 +39,11 @@ public final class ExchangeReport implements Outgoing {
 
     /** 0 where there is none. */
     private final int echoOffset;
+
+    private ReportLabels labels;
+
+    /** What a report with prices and quantities is about. */
+    public record Subject(int instrumentId, int accountId) {}
 
     private ExchangeReport(UnsafeBuffer bytes, long number, long eventSeq, int echoOffset) {
         this.bytes = bytes;
@@ -86,6 +92,38 @@ public final class ExchangeReport implements Outgoing {
 
     public static long eventSeqOf(long position) {
         return position / 2;
+    }
+
+    /** Null for a report without prices and quantities. */
+    public Subject subject() {
+        ExecutionReportDecoder order = execution();
+        if (order != null) {
+            return new Subject(order.instrumentId(), order.accountId());
+        }
+        if (templateId == TradeBustReportDecoder.TEMPLATE_ID) {
+            TradeBustReportDecoder bust = as(new TradeBustReportDecoder());
+            return new Subject(bust.instrumentId(), bust.accountId());
+        }
+        LiquidationReportDecoder closed = liquidation();
+        return closed == null ? null : new Subject(closed.instrumentId(), closed.accountId());
+    }
+
+    boolean isRejection() {
+        return execution() != null && execution().execType() == ExecType.REJECTED;
+    }
+
+    /** Whether it rejects an order whose ids may never have existed. Those are not worth a search. */
+    public boolean isOfUnknownSubject() {
+        return isRejection() && (number == 0 || execution().rejectReason() == RejectReason.UNKNOWN_INSTRUMENT);
+    }
+
+    /** Null until they are found. */
+    public ReportLabels labels() {
+        return labels;
+    }
+
+    public void label(ReportLabels found) {
+        labels = found;
     }
 
     public int templateId() {

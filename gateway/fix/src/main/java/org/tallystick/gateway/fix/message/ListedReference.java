@@ -5,9 +5,6 @@ import java.util.Comparator;
 import java.util.Map;
 import org.tallystick.client.trading.NameDirectory;
 import org.tallystick.client.trading.Tradable;
-import org.tallystick.codecs.entry.ExecutionReportDecoder;
-import org.tallystick.codecs.entry.LiquidationReportDecoder;
-import org.tallystick.codecs.entry.TradeBustReportDecoder;
 import org.tallystick.codecs.types.RejectReason;
 import quickfix.FieldMap;
 
@@ -104,19 +101,37 @@ public final class ListedReference {
 
     /** Whether a report can be written with what is listed. */
     public boolean covers(ExchangeReport report) {
-        ExecutionReportDecoder order = report.execution();
-        if (order != null) {
-            return covers(order.instrumentId(), order.accountId());
-        }
-        LiquidationReportDecoder liquidation = report.liquidation();
-        if (liquidation != null) {
-            return covers(liquidation.instrumentId(), liquidation.accountId());
-        }
-        TradeBustReportDecoder bust = report.as(new TradeBustReportDecoder());
-        return covers(bust.instrumentId(), bust.accountId());
+        return isComplete(listed(report.subject()));
     }
 
-    private boolean covers(int instrumentId, int accountId) {
-        return names.instruments().get(instrumentId) != null && accountName(accountId) != null;
+    /** Gives a report its labels if they are listed, and returns whether they are. */
+    public boolean label(ExchangeReport report) {
+        ReportLabels listed = listed(report.subject());
+        if (isComplete(listed)) {
+            report.label(listed);
+        }
+        return isComplete(listed);
+    }
+
+    /** Whether the prices and quantities of a report can be written. */
+    public boolean hasDecimals(ExchangeReport report) {
+        return labelsOf(report).security().id() != 0;
+    }
+
+    ReportLabels labelsOf(ExchangeReport report) {
+        return report.labels() == null ? listed(report.subject()) : report.labels();
+    }
+
+    private ReportLabels listed(ExchangeReport.Subject ids) {
+        return ids == null
+                ? null
+                : new ReportLabels(
+                        security(ids.instrumentId()),
+                        names.quoteAsset(ids.instrumentId()),
+                        accountName(ids.accountId()));
+    }
+
+    private static boolean isComplete(ReportLabels labels) {
+        return labels != null && labels.security().id() != 0 && labels.account() != null;
     }
 }

@@ -130,7 +130,7 @@ public final class OrderCommands {
     }
 
     public long replace(Message request) {
-        Tradable security = reference.security(request);
+        Tradable security = security(request, OrigClOrdID.FIELD);
         NewOrders.checkSupported(request);
         ExecutionReportDecoder known = known(request, OrigClOrdID.FIELD);
         long stop = NewOrders.isFiller(request, FixFields.STOP_PX, security)
@@ -157,9 +157,21 @@ public final class OrderCommands {
         return report == null ? null : report.execution();
     }
 
+    /** After a rename, a client still knows its live order by the symbol of the last report. */
+    private Tradable security(FieldMap request, int tag) {
+        ExchangeReport last = recent.find(request, tag);
+        Tradable reported =
+                last == null || last.labels() == null ? null : last.labels().security();
+        boolean isMeant = reported != null
+                && last.execution().leavesQty() > 0
+                && reported.tickSize() > 0
+                && reported.symbol().equals(FixFields.get(request, FixFields.SYMBOL));
+        return isMeant ? reported : reference.security(request);
+    }
+
     private ChangeBuilder name(Message request, int tag) {
         ExecutionReportDecoder known = known(request, tag);
-        ChangeBuilder change = session.change(reference.security(request).id())
+        ChangeBuilder change = session.change(security(request, tag).id())
                 .account(known == null || request.isSetField(Account.FIELD) ? account(request) : known.accountId());
         long orderId = orderId(request, tag);
         if (orderId > 0) {

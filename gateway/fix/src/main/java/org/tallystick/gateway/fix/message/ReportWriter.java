@@ -87,6 +87,9 @@ public final class ReportWriter {
 
     /** Null for a report that FIX has no message for. No request of this gateway causes one. */
     public FixBody write(ExchangeReport report) {
+        if (report.subject() != null && !reference.hasDecimals(report) && !report.isRejection()) {
+            return withheld(report);
+        }
         RequestEchoDecoder echo = report.echo();
         String cause = echo == null ? "" : String.valueOf((char) echo.requestKind());
         String id = echo == null ? null : echo.requestText();
@@ -106,6 +109,18 @@ public final class ReportWriter {
             }
             default -> null;
         };
+    }
+
+    /** Without the decimals, every price and quantity would be a guess. */
+    private static FixBody withheld(ExchangeReport report) {
+        ExecutionReportDecoder order = report.execution();
+        String what = order == null
+                ? "a bust or liquidation"
+                : "the report " + order.execType() + " of the order " + RecentOrders.clOrdIdOf(order);
+        return FixBody.news(
+                "Reports may be missing",
+                "This message replaces " + what
+                        + ". Its instrument was delisted, and the history did not supply its decimals. A ResendRequest tries again.");
     }
 
     private FixBody execution(ExchangeReport report, String cause, String id) {
@@ -128,9 +143,9 @@ public final class ReportWriter {
         FixBody body = order(report, clOrdId, execId, execType).add(OrigClOrdID.FIELD, origClOrdId);
         boolean isEntry = execType == ExecType.NEW || execType == ExecType.REJECTED;
         body.add(ListID.FIELD, isEntry && MsgType.ORDER_LIST.equals(cause) ? id : null);
-        Tradable security = reference.security(order.instrumentId());
+        Tradable security = reference.labelsOf(report).security();
         return switch (execType) {
-            case TRADE -> fill(body, order, security);
+            case TRADE -> fill(body, order, reference.labelsOf(report));
             case CANCELED -> body.add(Text.FIELD, FixRejects.text(order.cancelReason()));
             case RESTATED ->
                 body.add(ExecRestatementReason.FIELD, restatement(order.restateReason()))
@@ -173,9 +188,11 @@ public final class ReportWriter {
 
     private FixBody order(ExchangeReport report, String clOrdId, String execId, ExecType execType) {
         ExecutionReportDecoder order = report.execution();
-        Tradable security = reference.security(order.instrumentId());
+        Tradable security = reference.labelsOf(report).security();
         FixOrderType type = typeOf(order);
-        OrderTermsDecoder terms = order.terms();
+        boolean hasDecimals = security.id() != 0;
+        OrderTermsDecoder terms = hasDecimals ? order.terms() : null;
+        long price = hasDecimals ? order.price() : ABSENT;
         boolean hasPegPrice = order.ordType() == OrdType.PEGGED && terms != null && order.orderId() != ABSENT;
         FixBody body = new FixBody(MsgType.EXECUTION_REPORT)
                 .add(OrderID.FIELD, order.orderId() == ABSENT ? FixFields.NONE : Long.toString(order.orderId()))
@@ -183,16 +200,16 @@ public final class ReportWriter {
                 .add(ExecID.FIELD, execId)
                 .add(FixFields.EXEC_TYPE, (char) execType.value())
                 .add(FixFields.ORD_STATUS, (char) order.ordStatus().value())
-                .add(Account.FIELD, reference.accountName(order.accountId()))
+                .add(Account.FIELD, reference.labelsOf(report).account())
                 .add(FixFields.SYMBOL, security.symbol())
                 .add(
                         FixFields.SIDE,
                         order.flags().shortSale()
                                 ? FixValues.SELL_SHORT.charAt(0)
                                 : (char) order.side().value())
-                .decimal(FixFields.ORDER_QTY, order.orderQty(), security.qtyDecimals())
+                .decimal(FixFields.ORDER_QTY, hasDecimals ? order.orderQty() : ABSENT, security.qtyDecimals())
                 .add(FixFields.ORD_TYPE, type.code)
-                .decimal(FixFields.PRICE, hasPegPrice ? terms.pegLimit() : order.price(), security.priceDecimals())
+                .decimal(FixFields.PRICE, hasPegPrice ? terms.pegLimit() : price, security.priceDecimals())
                 .decimal(PeggedPrice.FIELD, hasPegPrice ? order.price() : ABSENT, security.priceDecimals())
                 .add(FixFields.TIME_IN_FORCE, (char) order.timeInForce().value())
                 .add(FixFields.EXEC_INST, instructions(type, order.flags()))
@@ -251,7 +268,8 @@ public final class ReportWriter {
         return body;
     }
 
-    private FixBody fill(FixBody body, ExecutionReportDecoder order, Tradable security) {
+    private FixBody fill(FixBody body, ExecutionReportDecoder order, ReportLabels labels) {
+        Tradable security = labels.security();
         body.decimal(LastQty.FIELD, order.lastQty(), security.qtyDecimals())
                 .decimal(LastPx.FIELD, order.lastPx(), security.priceDecimals())
                 .add(SecondaryExecID.FIELD, order.tradeId());
@@ -260,11 +278,10 @@ public final class ReportWriter {
                     LastLiquidityInd.FIELD,
                     order.aggressor().value() == order.side().value() ? 2 : 1);
         }
-        return fee(body, security, order.fee(), MiscFeeType.EXCHANGE_FEES);
+        return fee(body, labels.feeAsset(), order.fee(), MiscFeeType.EXCHANGE_FEES);
     }
 
-    private FixBody fee(FixBody body, Tradable security, long amount, String type) {
-        Asset asset = reference.names.quoteAsset(security.id());
+    private static FixBody fee(FixBody body, Asset asset, long amount, String type) {
         if (amount != ABSENT && asset != null) {
             body.add(NoMiscFees.FIELD, 1)
                     .decimal(MiscFeeAmt.FIELD, amount, asset.decimals())
@@ -284,7 +301,8 @@ public final class ReportWriter {
     }
 
     private String why(RejectReason reason, OrderField field, RefusalDecoder refused, Tradable security) {
-        Refusal refusal = refused == null || !Refusal.comesWith(reason) ? null : Refusal.of(refused);
+        Refusal refusal =
+                refused == null || security.id() == 0 || !Refusal.comesWith(reason) ? null : Refusal.of(refused);
         String text = refusal == null
                 ? FixRejects.text(reason)
                 : reason + ": "
@@ -299,7 +317,10 @@ public final class ReportWriter {
             default -> "";
         };
         FieldDefinition named = DataDictionary.field(field);
-        return text + bound + (named == null || named.fix() == null ? "" : " (tag " + named.fix() + ")");
+        boolean hasTerms = security.id() != 0 && security.tickSize() > 0;
+        return text
+                + (hasTerms ? bound : "")
+                + (named == null || named.fix() == null ? "" : " (tag " + named.fix() + ")");
     }
 
     private FixBody cancelReject(ExchangeReport report, String id) {
@@ -307,7 +328,7 @@ public final class ReportWriter {
         String named = reject.origClOrdText().isEmpty() ? FixFields.NONE : reject.origClOrdText();
         ExchangeReport ended = reject.reason() == RejectReason.UNKNOWN_ORDER ? ended(reject) : null;
         if (reject.responseTo() == ChangeKind.STATUS) {
-            return (ended == null
+            return (ended == null || !reference.hasDecimals(ended)
                             ? noOrder(named, reject.instrumentId(), reject.reason(), report.timeMs())
                             : status(ended))
                     .add(OrdStatusReqID.FIELD, id);
@@ -361,7 +382,7 @@ public final class ReportWriter {
     /** Firms keep positions from fills, so it is the only fill of an order that they did not send. */
     private FixBody liquidation(ExchangeReport report) {
         LiquidationReportDecoder stated = report.liquidation();
-        Tradable security = reference.security(stated.instrumentId());
+        Tradable security = reference.labelsOf(report).security();
         Liquidation closed = Liquidation.of(stated, security.symbol());
         String quantity = new BigDecimal(closed.change().abs(), security.qtyDecimals()).toPlainString();
         String left = new BigDecimal(closed.position(), security.qtyDecimals()).toPlainString();
@@ -370,7 +391,7 @@ public final class ReportWriter {
                 .add(ExecID.FIELD, stated.eventSeq())
                 .add(FixFields.EXEC_TYPE, (char) ExecType.TRADE.value())
                 .add(FixFields.ORD_STATUS, (char) OrdStatus.FILLED.value())
-                .add(Account.FIELD, reference.accountName(closed.accountId()))
+                .add(Account.FIELD, reference.labelsOf(report).account())
                 .add(FixFields.SYMBOL, closed.symbol())
                 .add(FixFields.SIDE, (char) closed.side().value())
                 .add(FixFields.ORDER_QTY, quantity)
@@ -383,13 +404,17 @@ public final class ReportWriter {
                 .add(AvgPx.FIELD, 0)
                 .time(TransactTime.FIELD, report.timeMs())
                 .add(Text.FIELD, closed.cause() + ": the position is now " + left);
-        return fee(body, security, closed.charge() == 0 ? ABSENT : closed.charge(), MiscFeeType.OTHER);
+        return fee(
+                body,
+                reference.labelsOf(report).feeAsset(),
+                closed.charge() == 0 ? ABSENT : closed.charge(),
+                MiscFeeType.OTHER);
     }
 
     /** A bust leaves the order as it is, and its report does not say how that is. */
     private FixBody bust(ExchangeReport report) {
         TradeBustReportDecoder bust = report.as(new TradeBustReportDecoder());
-        Tradable security = reference.security(bust.instrumentId());
+        Tradable security = reference.labelsOf(report).security();
         String fill = fillId(bust.tradeId(), bust.side());
         ExchangeReport last = recent.find(bust.orderId());
         ExecutionReportDecoder order = last == null ? null : last.execution();
@@ -402,7 +427,7 @@ public final class ReportWriter {
                 .add(
                         FixFields.ORD_STATUS,
                         order == null ? CALCULATED : (char) order.ordStatus().value())
-                .add(Account.FIELD, reference.accountName(bust.accountId()))
+                .add(Account.FIELD, reference.labelsOf(report).account())
                 .add(FixFields.SYMBOL, security.symbol())
                 .add(FixFields.SIDE, (char) bust.side().value())
                 .decimal(LastQty.FIELD, bust.quantity(), security.qtyDecimals())

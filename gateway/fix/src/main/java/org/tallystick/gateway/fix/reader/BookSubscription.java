@@ -47,6 +47,9 @@ final class BookSubscription implements MarketListener {
     private FixBody entries = new FixBody("");
     private int count;
 
+    /** The client has no book under the new symbol yet. */
+    private boolean isRenamed;
+
     /** What a MarketDataRequest asks for. */
     record Request(String id, Set<String> types, int depth, boolean isIncremental) {}
 
@@ -113,6 +116,13 @@ final class BookSubscription implements MarketListener {
 
     /** Tells what has changed. */
     void flush() {
+        if (isRenamed) {
+            isRenamed = false;
+            endMessage();
+            count = 0;
+            owner.push(snapshot());
+            return;
+        }
         List<Level> newBids = levels(BID);
         List<Level> newOffers = levels(OFFER);
         if (request.isIncremental) {
@@ -156,7 +166,7 @@ final class BookSubscription implements MarketListener {
     }
 
     private void endMessage() {
-        if (count > 0) {
+        if (count > 0 && request.isIncremental) {
             owner.push(new FixBody(MsgType.MARKET_DATA_INCREMENTAL_REFRESH)
                     .add(MDReqID.FIELD, request.id)
                     .add(NoMDEntries.FIELD, count)
@@ -169,6 +179,22 @@ final class BookSubscription implements MarketListener {
     @Override
     public void onBook(ReplicaBook changed) {
         owner.onChange(this);
+    }
+
+    @Override
+    public void onAmended(ReplicaBook amended, String previousSymbol) {
+        if (!previousSymbol.equals(book.symbol())) {
+            endMessage();
+            owner.push(FixBody.news("Instrument renamed", previousSymbol + " is now " + book.symbol()));
+            isRenamed = true;
+            owner.onChange(this);
+        }
+    }
+
+    @Override
+    public void onDelisted(ReplicaBook delisted) {
+        flush();
+        owner.onDelisted(request.id, this);
     }
 
     @Override

@@ -3,6 +3,7 @@ package org.tallystick.gateway.fix.reader;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import org.agrona.concurrent.SystemNanoClock;
 import org.tallystick.client.ExchangeConnection;
 import org.tallystick.client.ExchangeSession;
@@ -16,6 +17,8 @@ import org.tallystick.client.access.KeyTable;
 import org.tallystick.client.access.TokenTable;
 import org.tallystick.codecs.Rules;
 import org.tallystick.codecs.entry.ListEndDecoder;
+import org.tallystick.codecs.entry.ListedDirectoryDecoder;
+import org.tallystick.codecs.entry.ReportHeaderDecoder;
 import org.tallystick.codecs.types.ListKind;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.gateway.fix.message.ListedReference;
@@ -28,15 +31,22 @@ public final class ExchangeLists {
     public final KeyTable keys = new KeyTable();
     public final TokenTable tokens = new TokenTable();
     public final SharedReading referenceReading = new SharedReading(this::readReference);
-    public final SharedReading keyReading =
-            new SharedReading(() -> ListReader.of(this.client).keys(keys));
-
+    public final SharedReading keyReading = new SharedReading(this::readKeys);
     public final SharedReading tokenReading = new SharedReading(this::readTokens);
 
+    private final SharedReading instrumentReading = new SharedReading(this::readInstruments);
     private final ExchangeConnection connection;
     private final SessionConfig own;
     private RequestClient client;
     private boolean areTokensInDoubt;
+    private boolean hasDirectory;
+    private long ringBytes;
+    private long instrumentRevision = -1;
+
+    // The owner revision: the newest that is known, and as the lists of tokens and of participants show it.
+    private long ownerRevision;
+    private long tokenRevision = -1;
+    private long referenceRevision = -1;
 
     public ExchangeLists(ExchangeConnection connection, String principal, String sessionName, int shard) {
         reference = new ListedReference(shard);
@@ -46,17 +56,89 @@ public final class ExchangeLists {
     }
 
     private void open() {
-        ExchangeSession session = connection.openSession(own, new SessionListener() {});
+        ExchangeSession session = connection.openSession(own, new Announcements());
         // In clock mode FLOW a command needs a time, and one that has passed moves no clock.
         session.transactTimeNs(0);
         client = new RequestClient(session, TIMEOUT, SystemNanoClock.INSTANCE);
     }
 
-    /** The bounds of the genesis. It fails under rules that a FIX gateway cannot work with. */
+    private final class Announcements implements SessionListener {
+        @Override
+        public void onListedDirectory(ListedDirectoryDecoder directory) {
+            if (directory.header().clientSeq() == ReportHeaderDecoder.clientSeqNullValue()) {
+                // Only the closure of an account is announced without a new revision of the instruments.
+                boolean isOfInstrument =
+                        instrumentRevision >= 0 && directory.instrumentRevision() != instrumentRevision;
+                (isOfInstrument ? instrumentReading : referenceReading).outdate();
+            }
+            instrumentRevision = directory.instrumentRevision();
+            ownerRevision = directory.ownerRevision();
+        }
+
+        @Override
+        public void onReportsLost(long fromReportSeq, long nextReportSeq) {
+            doubtReference();
+        }
+    }
+
+    /** Announcements may be late or lost. */
+    public void doubtReference() {
+        if (hasDirectory) {
+            referenceReading.outdate();
+        }
+    }
+
+    /** Whether the reference data shows all announced changes. */
+    public boolean isCurrent() {
+        return instrumentReading.has(instrumentReading.required()) && referenceReading.has(referenceReading.required());
+    }
+
+    /** Tells when it shows those announced until now, so that further changes do not prolong a wait. */
+    public BooleanSupplier whenCurrent() {
+        long instruments = instrumentReading.required();
+        long all = referenceReading.required();
+        return () -> instrumentReading.has(instruments) && referenceReading.has(all);
+    }
+
+    /** Rises when a participant changes or is closed. It is as new as the last reading of any list. */
+    public long ownerRevision() {
+        return ownerRevision;
+    }
+
+    /** What the exchange keeps of a session's reports. */
+    public long ringBytes() {
+        return ringBytes;
+    }
+
+    /** The id that a participant's name has now, or 0. */
+    public CompletableFuture<Integer> readParticipantId(String name) {
+        return readOwnerRevision()
+                .thenCompose(revision -> revision == referenceRevision
+                        ? CompletableFuture.<Void>completedFuture(null)
+                        : referenceReading.fresh())
+                .thenApply(done -> reference.participantId(name));
+    }
+
+    /** 0 under rules without changes. Those may be upgraded at any time. */
+    private CompletableFuture<Long> readOwnerRevision() {
+        if (!hasDirectory) {
+            return readBounds()
+                    .thenCompose(end -> hasDirectory ? readOwnerRevision() : CompletableFuture.completedFuture(0L));
+        }
+        return ListReader.of(client)
+                .pages(
+                        ListKind.DIRECTORY,
+                        page -> ringBytes = page.first(ListEndDecoder::new).ringBytesPerSession())
+                .thenApply(done -> ownerRevision);
+    }
+
+    /** The capacity limits. It fails under rules that a FIX gateway cannot work with. */
     public CompletableFuture<ListEndDecoder> readBounds() {
         return client.submit(client.session().listing()::requestPage).thenApply(page -> {
             if (page.status() == RequestOutcome.Status.APPLIED) {
                 ListEndDecoder end = page.first(ListEndDecoder::new);
+                hasDirectory = new Rules(end.rulesVersion()).has(Rules.Feature.CHANGES);
+                ringBytes = end.ringBytesPerSession();
                 if (new Rules(end.rulesVersion()).has(Rules.Feature.GATEWAY_NUMBERS)) {
                     return end;
                 }
@@ -75,30 +157,62 @@ public final class ExchangeLists {
     }
 
     /** Assets are read after the instruments, or the first fills of a new one could lack their fees. */
-    private CompletableFuture<?> readReference() {
-        return reference.names.read(
-                ListReader.of(client),
-                ListKind.PARTICIPANTS,
-                ListKind.ACCOUNTS,
-                ListKind.INSTRUMENTS,
-                ListKind.CLEARING,
-                ListKind.ASSETS);
+    private CompletableFuture<?> readInstruments() {
+        return reference.names.read(ListReader.of(client), ListKind.INSTRUMENTS, ListKind.CLEARING, ListKind.ASSETS);
     }
 
-    /** Reads only what has changed since the last reading. */
+    /** The revision is read again at the end, so that a logon notices a closure during the reading. */
+    private CompletableFuture<?> readReference() {
+        long revision = ownerRevision;
+        return reference
+                .names
+                .read(ListReader.of(client), ListKind.PARTICIPANTS, ListKind.ACCOUNTS)
+                .thenCompose(names -> instrumentReading.fresh())
+                .thenCompose(done -> readOwnerRevision())
+                .thenRun(() -> referenceRevision = revision);
+    }
+
+    private CompletableFuture<?> readKeys() {
+        KeyTable listed = new KeyTable();
+        return ListReader.of(client).keys(listed).thenRun(() -> keys.replaceWith(listed));
+    }
+
     private CompletableFuture<Void> readTokens() {
         if (areTokensInDoubt) {
             areTokensInDoubt = false;
-            tokens.clear();
+            tokenRevision = -1;
         }
-        return ListReader.of(client)
-                .repeat(() -> tokens.requestPage(client.session()), tokens::onPage)
+        return readOwnerRevision()
+                .thenCompose(this::readTokens)
                 .thenCompose(done -> areTokensInDoubt ? readTokens() : CompletableFuture.completedFuture(null));
     }
 
-    /** A new connection may be one to a restored exchange, so the next reading begins anew. */
-    public void doubtTokens() {
+    /** Reads only what is new, unless tokens may have left the list, or older ones have entered it. */
+    private CompletableFuture<Void> readTokens(long revision) {
+        if (revision == tokenRevision) {
+            return readInto(tokens);
+        }
+        TokenTable listed = new TokenTable();
+        return readInto(listed).thenRun(() -> {
+            if (revision > 0) {
+                tokens.doubtOlderTokens();
+            }
+            tokens.replaceWith(listed);
+            tokenRevision = revision;
+        });
+    }
+
+    private CompletableFuture<Void> readInto(TokenTable table) {
+        return ListReader.of(client).repeat(() -> table.requestPage(client.session()), table::onPage);
+    }
+
+    /** A new connection may be one to a restored exchange, so the next readings begin anew. */
+    public void onReconnected() {
         areTokensInDoubt = true;
+        hasDirectory = false;
+        instrumentRevision = -1;
+        referenceRevision = -1;
+        ownerRevision = 0;
     }
 
     /** The answer to the registration or revocation of a token. It fails without one. */
@@ -128,7 +242,11 @@ public final class ExchangeLists {
     }
 
     public boolean isBusy() {
-        return client.openRequests() > 0 || referenceReading.isBusy() || keyReading.isBusy() || tokenReading.isBusy();
+        return client.openRequests() > 0
+                || referenceReading.isBusy()
+                || instrumentReading.isBusy()
+                || keyReading.isBusy()
+                || tokenReading.isBusy();
     }
 
     public int work(long nowNs) {
@@ -141,7 +259,9 @@ public final class ExchangeLists {
             // A gateway that started while this one had no connection has taken the session for one that was left
             // behind.
             open();
+            doubtReference();
         }
+        instrumentReading.work(nowNs);
         referenceReading.work(nowNs);
         keyReading.work(nowNs);
         tokenReading.work(nowNs);

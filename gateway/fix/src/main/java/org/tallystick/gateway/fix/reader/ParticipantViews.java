@@ -10,6 +10,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
@@ -19,6 +20,7 @@ import org.tallystick.client.market.AccountPosition;
 import org.tallystick.client.market.MarketFeed;
 import org.tallystick.client.market.OrderHistory;
 import org.tallystick.gateway.fix.message.ExchangeReport;
+import org.tallystick.gateway.fix.message.ReportLabels;
 
 /**
  * Runs the jobs that read a participant's view at a feed process. They wait for the network, so they have threads of their
@@ -56,6 +58,7 @@ public final class ParticipantViews implements AutoCloseable {
                 result.completeAsync(job, Runnable::run);
             }
         };
+        lastJobs.values().removeIf(CompletableFuture::isDone);
         lastJobs.compute(
                 participantId,
                 (id, last) ->
@@ -84,6 +87,28 @@ public final class ParticipantViews implements AutoCloseable {
             throw new IllegalStateException(e.getMessage(), e);
         }
         return last.isEmpty() ? null : last.get(0);
+    }
+
+    /** The labels that the history has for a report of a delisted instrument or a closed account. */
+    public ReportLabels labels(int participantId, ExchangeReport report) {
+        ExchangeReport.Subject ids = report.subject();
+        MarketFeed history = new MarketFeed();
+        if (!config().feeds().isEmpty()) {
+            history.viewOf(participantId).startAt(report.hasPosition() ? report.eventSeq() : 1);
+        }
+        AtomicReference<ReportLabels> found = new AtomicReference<>();
+        history.dropCopy().subscribe(participantId, new ReportCollector(history, past -> {
+            if (ids.equals(past.subject())) {
+                found.compareAndSet(null, past.labels());
+            }
+        }));
+        try (MarketFeed feed = history.connect(config())) {
+            await(
+                    feed,
+                    () -> found.get() != null || feed.isCaughtUp() && feed.seq() >= report.eventSeq(),
+                    deadlineNs());
+            return found.get();
+        }
     }
 
     /** The positions of a participant's accounts, after an event or later. Without a feed process, those of all accounts. */

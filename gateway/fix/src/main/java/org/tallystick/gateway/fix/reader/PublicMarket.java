@@ -2,6 +2,7 @@ package org.tallystick.gateway.fix.reader;
 
 import java.util.Collections;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -11,6 +12,7 @@ import org.tallystick.client.access.ExchangeEndpoint;
 import org.tallystick.client.market.MarketFeed;
 import org.tallystick.client.market.MarketListener;
 import org.tallystick.client.market.ReplicaBook;
+import org.tallystick.client.trading.Tradable;
 import org.tallystick.codecs.types.AggressorSide;
 import org.tallystick.codecs.types.TradingPhase;
 
@@ -26,11 +28,12 @@ public final class PublicMarket implements AutoCloseable {
     }
 
     /** A book that is up to date; null where there is none now. */
-    ReplicaBook book(String symbol) {
+    ReplicaBook book(Tradable security) {
         if (feed == null) {
             feed = new MarketFeed().subscribe(new Changes()).connect(exchange.publicFeedConfig());
         }
-        return feed.isCaughtUp() ? feed.book(symbol) : null;
+        ReplicaBook book = feed.isCaughtUp() ? feed.book(security.symbol()) : null;
+        return book != null && book.instrumentId() == security.id() ? book : null;
     }
 
     /** For how long the books have been out of date; 0 while they are not. */
@@ -55,6 +58,9 @@ public final class PublicMarket implements AutoCloseable {
 
     void leave(ReplicaBook book, MarketListener follower) {
         of(book).remove(follower);
+        if (of(book).isEmpty()) {
+            followers.remove(book.instrumentId());
+        }
     }
 
     private Set<MarketListener> of(ReplicaBook book) {
@@ -84,6 +90,16 @@ public final class PublicMarket implements AutoCloseable {
         @Override
         public void onBust(ReplicaBook book, long tradeId, long price, long quantity) {
             of(book).forEach(follower -> follower.onBust(book, tradeId, price, quantity));
+        }
+
+        @Override
+        public void onAmended(ReplicaBook book, String previousSymbol) {
+            of(book).forEach(follower -> follower.onAmended(book, previousSymbol));
+        }
+
+        @Override
+        public void onDelisted(ReplicaBook book) {
+            List.copyOf(of(book)).forEach(follower -> follower.onDelisted(book));
         }
 
         @Override

@@ -11,6 +11,7 @@ import org.tallystick.codecs.entry.MassCancelReportDecoder;
 import org.tallystick.codecs.entry.OrderCancelRejectDecoder;
 import org.tallystick.codecs.entry.TradeBustReportDecoder;
 import org.tallystick.gateway.fix.message.ExchangeReport;
+import org.tallystick.gateway.fix.message.ReportLabels;
 
 /** Turns what a participant's view tells into copies of the reports. */
 record ReportCollector(MarketFeed feed, Consumer<ExchangeReport> taker) implements DropCopyListener {
@@ -32,7 +33,12 @@ record ReportCollector(MarketFeed feed, Consumer<ExchangeReport> taker) implemen
     }
 
     private void take(MessageDecoderFlyweight report) {
-        taker.accept(ExchangeReport.ofDropCopy(report, feed.seq()));
+        ExchangeReport copy = ExchangeReport.ofDropCopy(report, feed.seq());
+        ExchangeReport.Subject ids = copy.subject();
+        if (ids != null) {
+            copy.label(ReportLabels.of(feed.names(), ids.instrumentId(), ids.accountId()));
+        }
+        taker.accept(copy);
     }
 
     @Override

@@ -1,5 +1,7 @@
 package org.tallystick.gateway.fix.reader;
 
+import java.util.NavigableMap;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -12,7 +14,9 @@ public final class SharedReading {
     private static final int PAUSES_PER_READING = 3;
 
     private final Supplier<CompletableFuture<?>> reader;
+    private final NavigableMap<Long, CompletableFuture<Void>> awaited = new TreeMap<>();
     private CompletableFuture<?> reading;
+    private long required;
     private long begun;
     private long wanted;
     private long finished;
@@ -34,6 +38,23 @@ public final class SharedReading {
         return finished >= number;
     }
 
+    /** The exchange has announced a change. The next reading begins without a pause, because orders wait for it. */
+    void outdate() {
+        required = next();
+        has(required);
+    }
+
+    /** The first reading that shows all announced changes. */
+    public long required() {
+        return required;
+    }
+
+    /** Completes with the next reading. */
+    CompletableFuture<Void> fresh() {
+        has(next());
+        return awaited.computeIfAbsent(next(), number -> new CompletableFuture<>());
+    }
+
     boolean isBusy() {
         return finished < wanted;
     }
@@ -43,8 +64,11 @@ public final class SharedReading {
             finished = reading.isCompletedExceptionally() ? finished : begun;
             nextNs = nowNs + Math.min(PAUSES_PER_READING * (nowNs - beganNs), TimeUnit.SECONDS.toNanos(1));
             reading = null;
+            while (!awaited.isEmpty() && awaited.firstKey() <= finished) {
+                awaited.pollFirstEntry().getValue().complete(null);
+            }
         }
-        if (reading == null && isBusy() && nowNs - nextNs >= 0) {
+        if (reading == null && isBusy() && (nowNs - nextNs >= 0 || required > begun || awaited.containsKey(next()))) {
             begun++;
             beganNs = nowNs;
             reading = reader.get();

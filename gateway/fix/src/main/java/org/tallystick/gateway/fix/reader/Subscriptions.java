@@ -33,6 +33,7 @@ import quickfix.field.NoRelatedSym;
 import quickfix.field.SecurityStatusReqID;
 import quickfix.field.SecurityTradingStatus;
 import quickfix.field.SubscriptionRequestType;
+import quickfix.field.Text;
 import quickfix.field.TradingSessionSubID;
 import quickfix.field.UnsolicitedIndicator;
 
@@ -88,7 +89,25 @@ public final class Subscriptions {
 
         @Override
         public void onPhase(ReplicaBook changedBook, TradingPhase previous) {
-            push(status(id, book).add(UnsolicitedIndicator.FIELD, true));
+            tell(null);
+        }
+
+        @Override
+        public void onAmended(ReplicaBook amended, String previousSymbol) {
+            tell(
+                    previousSymbol.equals(book.symbol())
+                            ? "AMENDED: the security list has the new terms"
+                            : "RENAMED: " + previousSymbol + " is now " + book.symbol());
+        }
+
+        @Override
+        public void onDelisted(ReplicaBook delisted) {
+            tell(delisting(book));
+            endStatus(id);
+        }
+
+        private void tell(String text) {
+            push(status(id, book).add(UnsolicitedIndicator.FIELD, true).add(Text.FIELD, text));
         }
     }
 
@@ -104,11 +123,12 @@ public final class Subscriptions {
     }
 
     private static FixBody status(String id, ReplicaBook book) {
+        TradingPhase phase = book.isDelisted() ? TradingPhase.CLOSED : book.phase();
         return new FixBody(MsgType.SECURITY_STATUS)
                 .add(SecurityStatusReqID.FIELD, id)
                 .add(FixFields.SYMBOL, book.symbol())
-                .add(TradingSessionSubID.FIELD, book.phase().name())
-                .add(SecurityTradingStatus.FIELD, tradingStatus(book.phase()))
+                .add(TradingSessionSubID.FIELD, phase.name())
+                .add(SecurityTradingStatus.FIELD, tradingStatus(phase))
                 .decimal(LastPx.FIELD, book.lastPrice(), book.priceDecimals());
     }
 
@@ -137,7 +157,7 @@ public final class Subscriptions {
     }
 
     private boolean haveBooks(List<Tradable> wanted) {
-        return wanted.stream().allMatch(security -> market.book(security.symbol()) != null);
+        return wanted.stream().allMatch(security -> market.book(security) != null);
     }
 
     /** Answers a MarketDataRequest. */
@@ -165,7 +185,7 @@ public final class Subscriptions {
             return;
         }
         for (Tradable security : wanted) {
-            BookSubscription subscription = new BookSubscription(request, market.book(security.symbol()), market, this);
+            BookSubscription subscription = new BookSubscription(request, market.book(security), market, this);
             push(subscription.snapshot());
             if (SUBSCRIBE.equals(kind)) {
                 books.computeIfAbsent(id, same -> new ArrayList<>()).add(subscription);
@@ -215,7 +235,7 @@ public final class Subscriptions {
         if (UNSUBSCRIBE.equals(kind)) {
             return;
         }
-        ReplicaBook book = market.book(reference.security(message).symbol());
+        ReplicaBook book = market.book(reference.security(message));
         if (book == null) {
             throw new RefusedRequestException(RejectReason.WORK_PENDING, STALE);
         }
@@ -244,6 +264,22 @@ public final class Subscriptions {
         if (ended != null) {
             market.leave(ended.book, ended);
         }
+    }
+
+    /** A reject ends a whole request, so it waits for the last of its instruments. */
+    void onDelisted(String id, BookSubscription subscription) {
+        market.leave(subscription.book, subscription);
+        changed.remove(subscription);
+        books.get(id).remove(subscription);
+        String text = delisting(subscription.book);
+        push(
+                books.remove(id, List.of())
+                        ? FixRejects.marketData(id, "0", text)
+                        : FixBody.news("Instrument delisted", text));
+    }
+
+    private static String delisting(ReplicaBook book) {
+        return "DELISTED: the subscription to " + book.symbol() + " has ended";
     }
 
     void onChange(BookSubscription subscription) {

@@ -48,6 +48,7 @@ final class DropCopySender {
                 || !line.push(batch, batch.get(count - 1).position() + 1)) {
             return 0;
         }
+        batch.forEach(lists.reference::label);
         batch = List.of();
         return count;
     }

@@ -40,11 +40,12 @@ final class FixOutbox {
     private final FixServices services;
     private final FixSocket socket;
     private final FixLogon logon;
+    private final int participantId;
     private final FixBody route;
     private final ReportWriter reports;
     private final Function<List<MissedReports.Gap>, CompletableFuture<String>> history;
     private final Consumer<String> onLoss;
-    private final Delivery live = new Delivery(0, Long.MAX_VALUE, false);
+    private final Delivery live;
     private final Deque<Delivery> resends = new ArrayDeque<>();
     private long lastNumber;
     private long writtenNs = System.nanoTime();
@@ -59,6 +60,7 @@ final class FixOutbox {
             FixServices services,
             FixSocket socket,
             FixLogon logon,
+            int participantId,
             ReportWriter reports,
             Function<List<MissedReports.Gap>, CompletableFuture<String>> history,
             Consumer<String> onLoss) {
@@ -69,6 +71,8 @@ final class FixOutbox {
         this.reports = reports;
         this.history = history;
         this.onLoss = onLoss;
+        this.participantId = participantId;
+        live = new Delivery(0, Long.MAX_VALUE, false);
     }
 
     /** Runs that are written in their order. */
@@ -88,6 +92,7 @@ final class FixOutbox {
 
         private long gapEnd;
         private final Map<MessageRun, MissedReports.Gap> gaps = new IdentityHashMap<>();
+        private final LabelSearch labels = new LabelSearch(services, participantId);
         private CompletableFuture<String> search;
 
         Delivery(long begin, long last, boolean isResend) {
@@ -101,8 +106,17 @@ final class FixOutbox {
             bytes += run.memoryBytes();
         }
 
-        /** Whether the first run has its messages. One search of the history serves many runs that lack theirs. */
         boolean isReady() {
+            return hasMessages()
+                    && (!(runs.peek().at(nextNumber()) instanceof ExchangeReport report) || labels.isDone(report));
+        }
+
+        private long nextNumber() {
+            return Math.max(next, Math.max(begin, runs.peek().first()));
+        }
+
+        /** Whether the first run has its messages. One search of the history serves many runs that lack theirs. */
+        private boolean hasMessages() {
             if (runs.isEmpty() || runs.peek().messages() != null) {
                 return !runs.isEmpty();
             }
@@ -150,6 +164,7 @@ final class FixOutbox {
                 // What a search has found before it failed is not the end of the gap, but better than nothing.
                 MessageRun filled = gap == null ? run : run.withFound(gap.found(), begin);
                 if (gap != null) {
+                    gap.found().forEach(services.lists().reference::label);
                     services.metrics()
                             .count(
                                     FixMetrics.Counted.REPORTS_RECOVERED,
@@ -170,7 +185,7 @@ final class FixOutbox {
         /** Writes a message, or passes over numbers without one. */
         void step(long nowMs) {
             MessageRun run = runs.peek();
-            long number = Math.max(next, Math.max(begin, run.first()));
+            long number = nextNumber();
             long end = Math.min(run.end(), last == Long.MAX_VALUE ? last : last + 1);
             Outgoing message = run.at(number);
             FixBody body = message instanceof ExchangeReport report ? reports.write(report) : (FixBody) message;
@@ -205,6 +220,7 @@ final class FixOutbox {
         }
 
         void cancel() {
+            labels.cancel();
             if (search != null) {
                 search.cancel(false);
             }

@@ -225,18 +225,28 @@ final class FixRequests {
             FieldMap order, Function<ExchangeReport, RequestStep> next, Function<String, RequestStep> onFailure) {
         return new Later(() -> session.unacknowledged() == 0, () -> {
             if (find(order) != null) {
-                return next.apply(find(order));
+                return labelled(find(order), next, onFailure);
             }
             String clOrdId = FixFields.get(order, FixFields.CL_ORD_ID);
             long orderId = OrderCommands.orderId(order, FixFields.CL_ORD_ID);
             long includedSeq = eventSeq;
             return read(
                     () -> services.views().lastReport(participantId, clOrdId, orderId, includedSeq),
-                    known -> known == null || reference.covers(known)
-                            ? next.apply(known)
-                            : withNewReference(() -> next.apply(known)),
+                    known -> known == null ? next.apply(null) : labelled(known, next, onFailure),
                     onFailure);
         });
+    }
+
+    private RequestStep labelled(
+            ExchangeReport report,
+            Function<ExchangeReport, RequestStep> next,
+            Function<String, RequestStep> onFailure) {
+        LabelSearch search = new LabelSearch(services, participantId);
+        return new Later(
+                () -> search.isDone(report),
+                () -> reference.hasDecimals(report) || report.isOfUnknownSubject()
+                        ? next.apply(report)
+                        : onFailure.apply("the history lacks its delisted instrument"));
     }
 
     private <T> RequestStep read(
@@ -271,7 +281,11 @@ final class FixRequests {
                         ? 0
                         : reference.security(request).id(),
                 order -> side == null || side == order.side(),
-                status -> withNewReference(() -> status.answer(id, recent, reports)));
+                status -> withNewReference(() -> {
+                    // An order whose instrument or account has gone meanwhile is no longer live.
+                    status.orders().removeIf(order -> !reference.label(order));
+                    return status.answer(id, recent, reports);
+                }));
     }
 
     /** Lists the live orders in the request's Account(1), or in all. The instrument may be 0. */

@@ -14,7 +14,6 @@ import quickfix.DataDictionary;
 /**
  * What all sessions of a gateway share.
  *
- * @param ringBytes what the exchange keeps of a session's reports
  * @param warnings takes what an operator should know
  */
 public record FixServices(
@@ -26,7 +25,7 @@ public record FixServices(
         DataDictionary dictionary,
         TokenStore tokens,
         KeyLookup keys,
-        long ringBytes,
+
         MessageLog log,
         FixMetrics metrics,
         Consumer<String> warnings) {}

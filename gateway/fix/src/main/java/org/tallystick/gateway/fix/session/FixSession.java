@@ -75,8 +75,8 @@ final class FixSession {
     /** Why the session is to end, or null. */
     private String ending;
 
-    /** The reading of reference data that output waits for: a liquidation may name what this gateway has never seen. */
-    private long reading;
+    /** Whose session it has attached. That goes by a name, which may just have passed to another participant. */
+    private CompletableFuture<Integer> owner;
 
     private long mostKeptBytes = Long.MAX_VALUE;
     private long heardSeq;
@@ -86,18 +86,18 @@ final class FixSession {
     private long checkedNs = stateNs;
     private long connectedNs = stateNs;
 
-    FixSession(FixServices services, FixSocket socket, FixLogon logon) {
+    FixSession(FixServices services, FixSocket socket, FixLogon logon, int participantId) {
         this.services = services;
         this.socket = socket;
         this.logon = logon;
         ListedReference reference = services.lists().reference;
-        participantId = reference.participantId(logon.credential().participant());
+        this.participantId = participantId;
         subscriptions = new Subscriptions(services.market(), reference);
         attachment = new ExchangeAttachment(services.connection(), logon, this::onReport, this::onReportsLost);
         ReportWriter reports = new ReportWriter(reference, kept.recent, logon.sendsExtraTags());
         requests = new FixRequests(services, logon, attachment.session, kept.recent, reports, subscriptions);
-        line = new RequestLine(attachment.session, requests, services.lists().referenceReading);
-        outbox = new FixOutbox(services, socket, logon, reports, this::search, this::onHistoryLost);
+        line = new RequestLine(attachment.session, requests, services.lists());
+        outbox = new FixOutbox(services, socket, logon, participantId, reports, this::search, this::onHistoryLost);
         sequence = new OutgoingSequence(kept, outbox, logon.isDropCopy());
         inbox = new FixInbox(services, socket, logon.compId(), line, sequence, this::end);
         event("logs on from " + socket + " with " + logon.credential().name());
@@ -109,8 +109,8 @@ final class FixSession {
 
     private void onReport(ExchangeReport report) {
         requests.onReport(report);
-        if (report.liquidation() != null && !services.lists().reference.covers(report)) {
-            reading = services.lists().referenceReading.next();
+        if (services.lists().isCurrent()) {
+            services.lists().reference.label(report);
         }
         if (report.templateId() == NoteReportDecoder.TEMPLATE_ID) {
             List<? extends Outgoing> own = line.takeNote(report.header().clientSeq());
@@ -119,7 +119,8 @@ final class FixSession {
         } else if (report.number() > 0) {
             sequence.onReport(report);
         }
-        kept.trim(Math.min(mostKeptBytes, MEMORY_PER_RING_BYTE * services.ringBytes()));
+        kept.trim(
+                Math.min(mostKeptBytes, MEMORY_PER_RING_BYTE * services.lists().ringBytes()));
     }
 
     private void onReportsLost() {
@@ -167,14 +168,17 @@ final class FixSession {
     }
 
     private int write(long nowNs) {
-        return socket.isClosed() || !services.lists().referenceReading.has(reading) ? 0 : outbox.write(nowNs);
+        return socket.isClosed() ? 0 : outbox.write(nowNs);
     }
 
     private void onExchangeLost() {
         Enum<?> reason = attachment.session.endReason();
         if (reason instanceof RejectReason && reason != RejectReason.STALE_ATTACH_ID) {
+            services.metrics().count(FixMetrics.Counted.LOGONS_REFUSED);
             PendingLogon.tell(logon.compId(), "the exchange rejects the session: " + reason, socket, services);
             detach();
+        } else if (reason == TerminationReason.ACCESS_ENDED) {
+            onAccessEnded();
         } else if (reason == TerminationReason.SUPERSEDED || reason == RejectReason.STALE_ATTACH_ID) {
             abort("another connection has the session");
         } else {
@@ -182,10 +186,30 @@ final class FixSession {
         }
     }
 
+    /** The log gives no more numbers. The next one may be a report's, which the client must not skip if it returns. */
+    private void onAccessEnded() {
+        String why = "ACCESS_ENDED: " + logon.credential().participant()
+                + " was closed, or this gateway no longer represents it";
+        event("ends: " + why);
+        write(System.nanoTime());
+        PendingLogon.tell(logon.compId(), why, socket, services);
+        detach();
+    }
+
     private int attach() {
         if (numbers == null) {
             hasAsked = hasAsked || line.push(List.of(), ExchangeSession.ABSENT);
             return 0;
+        }
+        owner = owner == null || owner.isCompletedExceptionally()
+                ? services.lists().readParticipantId(logon.credential().participant())
+                : owner;
+        if (!owner.isDone() || owner.isCompletedExceptionally()) {
+            return 0;
+        }
+        if (owner.join() != participantId) {
+            onAccessEnded();
+            return 1;
         }
         NoteReportDecoder note = numbers.as(new NoteReportDecoder());
         enter(State.LOGGING_ON);

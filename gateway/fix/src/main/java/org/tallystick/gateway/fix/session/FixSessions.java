@@ -128,7 +128,7 @@ public final class FixSessions implements AutoCloseable {
                 && own.stream().filter(each -> each.logon.isDropCopy()).count() >= FEW_SESSIONS) {
             connection.refuse("a participant has " + FEW_SESSIONS + " drop copies at a gateway at most");
         } else {
-            return sessions.add(new FixSession(services, connection.socket, logon));
+            return sessions.add(new FixSession(services, connection.socket, logon, connection.participantId()));
         }
         return false;
     }

@@ -8,13 +8,17 @@ import java.util.HexFormat;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import org.tallystick.client.RequestOutcome;
 import org.tallystick.client.access.KeyTable;
+import org.tallystick.client.access.TokenTable;
+import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.gateway.common.Credential;
 import org.tallystick.gateway.common.LoginLimits;
 import org.tallystick.gateway.fix.message.FixBody;
 import org.tallystick.gateway.fix.message.FixFields;
 import org.tallystick.gateway.fix.message.FixFrames;
+import org.tallystick.gateway.fix.reader.ExchangeLists;
 import org.tallystick.gateway.fix.reader.SharedReading;
 import org.tallystick.gateway.fix.socket.FixSocket;
 import org.tallystick.gateway.fix.socket.MessageLog;
@@ -55,6 +59,11 @@ final class PendingLogon {
     private Message message;
     private FixLogon logon;
     private boolean isRefused;
+
+    /** The owner revision that was known before the credential was checked. */
+    private long revision;
+
+    private int participantId;
 
     /** What it waits for, and does then; null once the logon is proved. */
     private Runnable step = this::read;
@@ -112,23 +121,47 @@ final class PendingLogon {
             throw new IllegalArgumentException("the first message is garbled: " + FixProtocol.FORM, e);
         }
         check();
+        revision = services.lists().ownerRevision();
         String password = FixFields.get(message, Password.FIELD);
         if (password == null && message.isSetField(RawData.FIELD)) {
-            long reading = services.lists().keyReading.next();
-            await(() -> services.lists().keyReading.has(reading), this::verify);
+            afterReading(services.lists().keyReading, this::verify);
             return;
         }
         FixLogon.require(password != null, "a Logon needs a token in Password(554), or a signature in RawData(96)");
-        long reading = services.lists().tokenReading.next();
-        await(() -> services.lists().tokenReading.has(reading), () -> checkToken(password));
+        SharedReading tokens = services.lists().tokenReading;
+        proveToken(password, credential -> admit(credential, tokens, () -> proveToken(password, again -> step = null)));
     }
 
-    private void checkToken(String token) {
+    private void afterReading(SharedReading list, Runnable next) {
+        long reading = list.next();
+        await(() -> list.has(reading), next);
+    }
+
+    private void proveToken(String token, Consumer<Credential> next) {
+        ExchangeLists lists = services.lists();
+        afterReading(lists.tokenReading, () -> {
+            TokenTable.Entry doubted = services.tokens().doubted(token);
+            if (doubted == null) {
+                checkToken(token, next);
+                return;
+            }
+            CompletableFuture<RejectReason> answer = lists.tokens.submit(doubted, lists::send);
+            await(() -> answer.isDone() && !answer.isCompletedExceptionally(), () -> {
+                if (answer.join() == RejectReason.NONE) {
+                    afterReading(lists.tokenReading, () -> checkToken(token, next));
+                } else {
+                    checkToken(token, next);
+                }
+            });
+        });
+    }
+
+    private void checkToken(String token, Consumer<Credential> next) {
         Credential credential = services.tokens().credential(token);
         if (credential == null) {
             fail("the token in Password(554) is unknown or revoked");
         } else {
-            admit(credential, services.lists().tokenReading);
+            next.accept(credential);
         }
     }
 
@@ -200,9 +233,16 @@ final class PendingLogon {
                         use.join() != RequestOutcome.Status.REPEATED,
                         "this signature was used before; sign a new SendingTime(52)");
                 if (use.join() == RequestOutcome.Status.APPLIED) {
-                    admit(services.keys().credential(key), services.lists().keyReading);
+                    admit(services.keys().credential(key), services.lists().keyReading, () -> confirm(key));
                 }
             });
+        });
+    }
+
+    private void confirm(KeyTable.Entry key) {
+        afterReading(services.lists().keyReading, () -> {
+            FixLogon.require(key.equals(services.keys().live(key.publicKey().hex())), "the key is revoked");
+            step = null;
         });
     }
 
@@ -216,7 +256,7 @@ final class PendingLogon {
     }
 
     /** Each later check of the credential has its list read again, so that a revocation arrives. */
-    private void admit(Credential credential, SharedReading list) {
+    private void admit(Credential credential, SharedReading list, Runnable proveAgain) {
         BooleanSupplier holds = () -> {
             list.has(list.next());
             return credential.holds().getAsBoolean();
@@ -224,16 +264,23 @@ final class PendingLogon {
         logon = FixLogon.of(
                 message, new Credential(credential.participant(), credential.roles(), credential.name(), holds));
         // The reports in the session's ring may be of instruments that are new to this gateway.
-        long reading = services.lists().referenceReading.next();
-        await(() -> services.lists().referenceReading.has(reading), () -> {
+        afterReading(services.lists().referenceReading, () -> {
+            participantId = services.lists().reference.participantId(credential.participant());
             FixLogon.require(
-                    services.lists().reference.participantId(credential.participant()) > 0,
+                    participantId > 0,
                     "the exchange has no participant " + credential.participant() + " that this gateway represents");
-            step = null;
+            // The name may have passed to another participant since the credential was checked.
+            step = revision == services.lists().ownerRevision() ? null : proveAgain;
         });
     }
 
+    /** The owner of the proved credential. */
+    int participantId() {
+        return participantId;
+    }
+
     void refuse(String why) {
+        services.metrics().count(FixMetrics.Counted.LOGONS_REFUSED);
         tell(message == null ? "" : FixFields.get(message.getHeader(), SenderCompID.FIELD, ""), why, socket, services);
         isRefused = true;
     }
@@ -247,7 +294,7 @@ final class PendingLogon {
                         .add(TargetCompID.FIELD, compId.isEmpty() ? "UNKNOWN" : FixFields.echo(compId))
                         .add(MsgSeqNum.FIELD, 1)
                         .time(SendingTime.FIELD, System.currentTimeMillis()));
-        services.metrics().count(FixMetrics.Counted.LOGONS_REFUSED);
+
         services.log().add(socket.toString(), MessageLog.OUT, new String(logout, StandardCharsets.ISO_8859_1));
         socket.write(logout);
         socket.flush();

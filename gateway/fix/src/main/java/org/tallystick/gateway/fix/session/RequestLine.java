@@ -12,6 +12,7 @@ import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.gateway.fix.message.FixFields;
 import org.tallystick.gateway.fix.message.Outgoing;
 import org.tallystick.gateway.fix.message.RefusedRequestException;
+import org.tallystick.gateway.fix.reader.ExchangeLists;
 import org.tallystick.gateway.fix.reader.SharedReading;
 import org.tallystick.gateway.fix.session.RequestStep.Answers;
 import org.tallystick.gateway.fix.session.RequestStep.Command;
@@ -35,6 +36,7 @@ final class RequestLine {
 
     private final ExchangeSession session;
     private final FixRequests requests;
+    private final ExchangeLists lists;
     private final SharedReading reference;
     private final Deque<Entry> entries = new ArrayDeque<>();
     private final Deque<Note> notes = new ArrayDeque<>();
@@ -63,10 +65,11 @@ final class RequestLine {
     /** A note on its way, and the messages that wait for its numbers. */
     private record Note(long clientSeq, Supplier<? extends List<? extends Outgoing>> messages) {}
 
-    RequestLine(ExchangeSession session, FixRequests requests, SharedReading reference) {
+    RequestLine(ExchangeSession session, FixRequests requests, ExchangeLists lists) {
         this.session = session;
         this.requests = requests;
-        this.reference = reference;
+        this.lists = lists;
+        reference = lists.referenceReading;
     }
 
     void add(Message request) {
@@ -126,7 +129,11 @@ final class RequestLine {
 
     private boolean advance(Entry entry, long nowNs) {
         try {
-            entry.step = entry.step == null ? requests.stepOf(entry.request) : entry.step;
+            if (entry.step == null) {
+                entry.step = lists.isCurrent()
+                        ? requests.stepOf(entry.request)
+                        : new Later(lists.whenCurrent(), () -> requests.stepOf(entry.request));
+            }
             while (entry.step instanceof Later later && later.isReady().getAsBoolean()) {
                 entry.step = later.next().get();
             }

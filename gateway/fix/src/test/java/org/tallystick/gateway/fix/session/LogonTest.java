@@ -12,7 +12,6 @@ import java.nio.file.Files;
 import java.util.Base64;
 import java.util.List;
 import java.util.Set;
-import java.util.function.ToLongFunction;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -20,18 +19,12 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.tallystick.client.BlockingClient;
-import org.tallystick.client.ConnectionListener;
-import org.tallystick.client.ExchangeSession;
-import org.tallystick.client.SessionConfig;
-import org.tallystick.client.SessionListener;
 import org.tallystick.client.access.TokenTable;
 import org.tallystick.codecs.MessageLimits;
 import org.tallystick.codecs.keys.KeyRole;
 import org.tallystick.codecs.keys.SigningKey;
 import org.tallystick.codecs.schema.OperatorCommand;
 import org.tallystick.codecs.types.LimitKind;
-import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.gateway.common.TokenStore;
 import org.tallystick.gateway.fix.FixConfig;
 import org.tallystick.gateway.fix.FixFixture;
@@ -60,20 +53,6 @@ class LogonTest {
     static void stop() {
         venue.close();
         assertEquals(List.of(), venue.warnings);
-    }
-
-    private static void operate(ToLongFunction<ExchangeSession> command) {
-        try (BlockingClient<IllegalStateException> client = new BlockingClient<>(
-                venue.admin().connect(FixFixture.OPERATOR, new ConnectionListener() {}),
-                venue.admin().idleStrategy()::idle,
-                Polling.TIMEOUT,
-                IllegalStateException::new)) {
-            ExchangeSession session =
-                    client.attach(SessionConfig.of(FixFixture.OPERATOR, "test"), new SessionListener() {});
-            assertEquals(
-                    RejectReason.NONE,
-                    client.request(() -> command.applyAsLong(session)).reason());
-        }
     }
 
     private static void expectLogout(RawFixClient client, String text) throws IOException {
@@ -117,7 +96,7 @@ class LogonTest {
         }
     }
 
-    private static String signedLogon(RawFixClient client, SigningKey key, SigningKey signer) {
+    static String signedLogon(RawFixClient client, SigningKey key, SigningKey signer) {
         String header = client.header("A", client.nextOut++);
         String text = String.join("\n", "tallystick-fix-1", field(header, 52), field(header, 34), client.compId, "N");
         String signature = Base64.getEncoder().encodeToString(signer.sign(text.getBytes(StandardCharsets.US_ASCII)));
@@ -127,7 +106,7 @@ class LogonTest {
     @Test
     void aSignatureLogsOnOnceAndUntilItsKeyIsRevoked() throws IOException {
         SigningKey key = SigningKey.generate();
-        operate(session -> session.registerKey("BOB", "fix", key.publicKey(), Set.of(KeyRole.TRADE)));
+        venue.operate(session -> session.registerKey("BOB", "fix", key.publicKey(), Set.of(KeyRole.TRADE)));
         try (RawFixClient client = new RawFixClient("BOB.signed", "");
                 RawFixClient other = new RawFixClient("BOB.signed", "")) {
             String logon = signedLogon(client, key, key);
@@ -141,7 +120,7 @@ class LogonTest {
             client.order("signed", 1, "1", "10");
             client.expect("35=8|150=0");
 
-            operate(session -> session.revokeKey(key.publicKey()));
+            venue.operate(session -> session.revokeKey(key.publicKey()));
             expectLogout(client, "the key " + key.fingerprint() + " is revoked");
             client.connect(second).sendBytes(signedLogon(client, key, key));
             expectLogout(client, "Username(553) is not the fingerprint of a live key");
@@ -153,13 +132,14 @@ class LogonTest {
         String token = "tally_of_the_log";
         // More than a page, so that the gateways must read on.
         IntStream.range(0, MessageLimits.TOKENS_PER_PAGE)
-                .forEach(other -> operate(session -> session.revokeToken(TokenTable.hashOf("t" + other), "BOB")));
-        operate(session -> session.registerToken(TokenTable.hashOf(token), "ALICE", Set.of(KeyRole.TRADE), "", 0));
+                .forEach(other -> venue.operate(session -> session.revokeToken(TokenTable.hashOf("t" + other), "BOB")));
+        venue.operate(
+                session -> session.registerToken(TokenTable.hashOf(token), "ALICE", Set.of(KeyRole.TRADE), "", 0));
         try (RawFixClient client = new RawFixClient("ALICE.logged", token).logOn(first)) {
             client.order("logged", 1, "1", "10");
             client.expect("35=8|150=0");
 
-            operate(session -> session.revokeToken(TokenTable.hashOf(token), "ALICE"));
+            venue.operate(session -> session.revokeToken(TokenTable.hashOf(token), "ALICE"));
             expectLogout(client, "the token " + TokenTable.idOf(TokenTable.hashOf(token)) + " is revoked");
             client.connect(second).sendLogon();
             expectLogout(client, "the token in Password(554) is unknown or revoked");
@@ -169,7 +149,7 @@ class LogonTest {
     @Test
     void aRevocationInTheLogOverrulesAFolder() throws IOException {
         try (RawFixClient client = venue.client("ALICE.copied")) {
-            operate(session -> session.revokeToken(TokenTable.hashOf(client.token), "ALICE"));
+            venue.operate(session -> session.revokeToken(TokenTable.hashOf(client.token), "ALICE"));
             client.connect(first).sendLogon();
             expectLogout(client, "the token in Password(554) is unknown or revoked");
         }
@@ -215,9 +195,10 @@ class LogonTest {
 
     @Test
     void aKilledParticipantKeepsItsSession() throws IOException {
-        operate(session -> session.defineParticipant(CAROL, "CAROL", 1));
+        venue.operate(session -> session.defineParticipant(CAROL, "CAROL", 1));
         venue.setUp(market -> market.participant("CAROL", "main"));
-        operate(session -> session.command(OperatorCommand.of("KillRequest").set("participantId", CAROL)));
+        venue.operate(
+                session -> session.command(OperatorCommand.of("KillRequest").set("participantId", CAROL)));
         try (RawFixClient client = venue.client("CAROL").logOn(first)) {
             client.order("killed", 1, "1", "10");
             client.expect("35=8|150=8|58=BLOCKED*");
@@ -230,9 +211,9 @@ class LogonTest {
     /** Under the limit, the leader takes a burst of about 1,000 notes, and then 21 a second. */
     @Test
     void aReadersFloodIsThrottledAndDoesNotHoldUpItsParticipantsOrders() throws IOException {
-        operate(session -> session.defineParticipant(ERIN, "ERIN", 1));
+        venue.operate(session -> session.defineParticipant(ERIN, "ERIN", 1));
         venue.setUp(market -> market.participant("ERIN", "main"));
-        operate(session -> session.command(OperatorCommand.of("LimitRequest")
+        venue.operate(session -> session.command(OperatorCommand.of("LimitRequest")
                 .set("participantId", ERIN)
                 .set("limitKind", LimitKind.MESSAGE_RATE.value())
                 .set("limitValue", "1")));
