@@ -266,7 +266,7 @@ public final class GatewayCommand extends TallyCommand {
         return serve(
                 gateway,
                 GatewayConfig.of(exchange, principal, server.folder(connection)).seal(sealFolder()),
-                "with a key file, or with a token from: tally gateway token new " + principal
+                "with a key file, or with a token from: tally gateway token new PARTICIPANT"
                         + (data != null ? " --data " + data : " --cluster " + connection.folder()));
     }
 
