@@ -120,5 +120,19 @@ class TokenCommandTest {
         token(0, "is revoked", "revoke " + id + all);
         token(0, "is revoked", "revoke " + id + all);
         assertEquals(2, token(0, single, "list" + second).lines().count());
+
+        // The first shard knows nothing against this file of a closed participant.
+        String ended = ApiTokens.idOf(token(0, "", "new ALICE --data ~/copy"));
+        assertEquals(
+                0,
+                Tally.commandLine()
+                        .execute(("participant close ALICE" + second)
+                                .replace("~", dir.toString())
+                                .split(" ")));
+        assertFalse(token(0, "", "list --data ~/copy" + all).contains(ended));
+        token(1, single + " of ALICE: it is older than a closure", "sync --data ~/copy" + all);
+        token(0, "is revoked", "revoke " + single + all);
+        token(0, "Changes: 0.", "sync --data ~/copy" + all);
+        assertEquals("[]", token(0, "", "list --json --data ~/copy" + all));
     }
 }

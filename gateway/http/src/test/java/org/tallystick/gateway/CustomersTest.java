@@ -16,6 +16,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.tallystick.gateway.common.TokenStore;
 import org.tallystick.testing.Polling;
 import org.tallystick.testing.WebClient;
 
@@ -76,6 +77,25 @@ class CustomersTest {
         signup.post("/admin/revokeToken", "{'tokenID':'" + listed.text("tokens/0/tokenID") + "'}")
                 .ok();
         assertEquals(401, bid(carol.at(internal.address())).status());
+    }
+
+    /** The gateway's key may not register the role risk, so these tokens are only files. */
+    @Test
+    void shouldNotGiveANamesakeTheTokenFilesOfAClosedCustomer() {
+        operator.post(PARTICIPANT, "{'participant':'LATE','roles':['gateway','allTraders']}")
+                .ok();
+        join("LEAVES");
+        join("STAYS");
+        TokenStore files = new TokenStore(fixture.folder().resolveSibling("LATE"));
+        String ended = files.create("LEAVES", List.of("trade", "risk"), "");
+        String lasting = files.create("STAYS", List.of("trade", "risk"), "");
+        operator.post(CLOSE, of("LEAVES")).ok();
+        join("LEAVES");
+
+        WebClient late = new WebClient(fixture.startAs("LATE").address());
+        assertEquals(401, bid(late.bearing(ended)).status());
+        bid(late.bearing(lasting)).ok();
+        Polling.await(() -> files.list().size() == 1);
     }
 
     @Test
