@@ -85,7 +85,7 @@ public final class RecordedMarket implements ConnectionListener, SessionListener
         record(folder, clusterId, seed, commands, false);
     }
 
-    /** The same; with money, it ends with some rows for each table of clearing. */
+    /** The same; with money, it ends with some rows for each table of clearing and of changes. */
     public static void record(Path folder, long clusterId, long seed, int commands, boolean withMoney) {
         // Each change of the session waits for an answer, and so would for another thread.
         try (EmbeddedExchange exchange =
@@ -146,10 +146,32 @@ public final class RecordedMarket implements ConnectionListener, SessionListener
             for (int i = 1; withMoney && i <= 4; i++) {
                 crash(connection, operator, 100 + i, 200 + i);
                 safeguard(connection, operator, 100 + i);
+                change(connection, operator, 50 + i);
             }
             send(connection, operator, operator::hash);
             await(connection, () -> operator.unacknowledged() == 0);
             awaitBlock(connection);
+        }
+    }
+
+    /** An instrument and a participant come, change and go. */
+    private void change(ExchangeConnection connection, ExchangeSession operator, int id) {
+        send(
+                connection,
+                operator,
+                () -> operator.defineInstrument(id, "GONE", "", InstrumentKind.SPOT, 0, 1, 0, 1, 1, GREATEST));
+        send(connection, operator, () -> operator.defineParticipant(id, "gone", TRADER_ROLE));
+        for (OperatorCommand command : List.of(
+                OperatorCommand.of("AmendRequest").set("tickSize", 5),
+                OperatorCommand.of("DelistRequest"),
+                OperatorCommand.of("RolesRequest").set("roles", "consumer"),
+                OperatorCommand.of("FreezeRequest"),
+                OperatorCommand.of("ParticipantClosureRequest"))) {
+            send(
+                    connection,
+                    operator,
+                    () -> operator.command(
+                            command.set(command.definition().parameters().get(0), id)));
         }
     }
 

@@ -168,6 +168,7 @@ public final class ChangingDay {
     }
 
     private void capacity() {
+        long member = node.connect(NodePrincipal.of(0));
         operate(
                 "CapacityRequest capacityKind=ACCOUNTS capacity=1",
                 "CapacityRequest capacityKind=ACCOUNTS capacity=150");
@@ -180,7 +181,7 @@ public final class ChangingDay {
             long capacity = node.engine().venue().genesis().capacity(kind);
             entries.next().capacity(capacity).fitting(2 * capacity);
         }
-        node.message(node.connect(NodePrincipal.of(0)), buffer, 0, statement.limit());
+        node.message(member, buffer, 0, statement.limit());
         operate(
                 "CapacityRequest capacityKind=ACCOUNTS capacity=201",
                 "CapacityRequest capacityKind=ACCOUNTS capacity=90");

@@ -33,6 +33,7 @@ import org.tallystick.codecs.entry.MassCancelReportDecoder;
 import org.tallystick.codecs.entry.OrderCancelRejectDecoder;
 import org.tallystick.codecs.entry.OrderMassCancelReportDecoder;
 import org.tallystick.codecs.entry.TradeBustReportDecoder;
+import org.tallystick.codecs.schema.FieldKind;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.terminal.desk.AlertNews;
 import org.tallystick.terminal.desk.BustNews;
@@ -91,7 +92,7 @@ final class Watch {
         if (wish.isForReports) {
             watchReports();
         } else {
-            watchEvents((wish.symbol == null ? filter : filter.symbol(wish.symbol))
+            watchEvents((wish.symbol == null ? filter : filter.symbol(FieldKind.INSTRUMENT.label() + instrumentId))
                     .fromSeq(firstSeq)
                     .toSeq(lastSeq));
         }

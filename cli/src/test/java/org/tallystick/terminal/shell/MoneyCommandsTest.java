@@ -248,6 +248,9 @@ final class MoneyCommandsTest {
         seat.type("watch --once --json --as BEN").says("\"report\":\"DELEVERAGING\"", "\"closed\":\"-3\"");
         assertEquals("7.00", seat.type("account statement --as ANN --json").text("/liquidations/0/charge"));
         assertNull(seat.type("account statement --as ANN --asset ETH --json").text("/liquidations/0/charge"));
+
+        seat.type("instrument delist RICE --price 94").done();
+        seat.type("account statement --as ANN").says("7 of long 10 RICE liquidated");
     }
 
     @Test

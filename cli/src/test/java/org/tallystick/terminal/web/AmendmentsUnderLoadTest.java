@@ -26,8 +26,10 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.IntSupplier;
 import java.util.stream.Collectors;
 import org.agrona.CloseHelper;
+import org.agrona.concurrent.IdleStrategy;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -37,6 +39,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.archive.source.ArchiveAddress;
 import org.tallystick.archive.source.NodeFolder;
 import org.tallystick.archive.store.RowStore;
+import org.tallystick.client.BlockingClient;
+import org.tallystick.client.ConnectionListener;
 import org.tallystick.client.SessionConfig;
 import org.tallystick.client.SessionListener;
 import org.tallystick.client.clearing.Treasury;
@@ -54,7 +58,6 @@ import org.tallystick.codecs.types.OrdType;
 import org.tallystick.codecs.types.Side;
 import org.tallystick.codecs.types.TimeInForce;
 import org.tallystick.embedded.RemoteExchange;
-import org.tallystick.flow.run.MarketClient;
 import org.tallystick.node.Durability;
 import org.tallystick.node.Threading;
 import org.tallystick.node.local.LocalCluster;
@@ -90,6 +93,9 @@ final class AmendmentsUnderLoadTest {
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     private Path folder;
 
+    @TempDir
+    private Path copies;
+
     @AfterEach
     void stop() throws InterruptedException {
         isOver.set(true);
@@ -114,7 +120,7 @@ final class AmendmentsUnderLoadTest {
                 return null;
             }));
         }
-        try (MarketClient operator = client("OPERATOR")) {
+        try (BlockingClient<IOException> operator = client("OPERATOR", () -> stream.poll() + publicFeed.poll())) {
             amend(operator, ids);
             isOver.set(true);
             for (Future<?> load : loads) {
@@ -122,13 +128,14 @@ final class AmendmentsUnderLoadTest {
                 load.get();
             }
             HashReportDecoder end = operator.request(operator.session()::hash).first(HashReportDecoder::new);
-            assertTrue(stream.pollUntil(end.eventSeq(), PATIENCE));
+            operator.await("the last events", () -> stream.seq() >= end.eventSeq());
             assertEquals(end.marketHash(), stream.market().marketHash());
         }
-        cluster.startMissing();
-        cluster.awaitReady(PATIENCE);
+        SYMBOLS.forEach(this::assertPublished);
         SYMBOLS.forEach(this::assertServed);
         assertHolds();
+        cluster.startMissing();
+        cluster.awaitReady(PATIENCE);
         assertExported();
         assertTrue(
                 tally("log verify --dir @/node-0 --dir @/node-1 --dir @/node-2").contains("verdict: clean"));
@@ -136,15 +143,11 @@ final class AmendmentsUnderLoadTest {
     }
 
     /** The leader dies with an amendment in flight. */
-    private void amend(MarketClient operator, int... ids) throws IOException {
+    private void amend(BlockingClient<IOException> operator, int... ids) throws IOException {
         int leader = cluster.awaitLeader(PATIENCE);
         for (int i = 0; i < AMENDMENTS; i++) {
             long due = sent.get() + ORDERS_BETWEEN;
-            operator.await("more orders", () -> {
-                stream.poll();
-                publicFeed.poll();
-                return sent.get() >= due;
-            });
+            operator.await("more orders", () -> sent.get() >= due);
             OperatorCommand amendment = OperatorCommand.of("AmendRequest")
                     .set("instrumentId", ids[i % 2])
                     .set("tickSize", TICKS[i / 2 % TICKS.length])
@@ -161,7 +164,7 @@ final class AmendmentsUnderLoadTest {
     /** The traders do not know the tick, so some orders are off it on arrival, and more become so. */
     private void trade(String name, int account, int... ids) throws IOException {
         Random random = new Random(Seeded.seed(1) + account);
-        try (MarketClient client = client(name)) {
+        try (BlockingClient<IOException> client = client(name, () -> 0)) {
             while (!isOver.get()) {
                 boolean isBuy = random.nextBoolean();
                 long step = TICKS[random.nextInt(TICKS.length)];
@@ -185,7 +188,7 @@ final class AmendmentsUnderLoadTest {
         }
     }
 
-    private void assertServed(String symbol) {
+    private void assertPublished(String symbol) {
         ReplicaBook book = stream.book(symbol);
         List<String> expected = levels(book);
         assertTrue(book.bestBid() != null && book.bestAsk() != null && book.trades() > 0, symbol);
@@ -193,10 +196,16 @@ final class AmendmentsUnderLoadTest {
                 () -> publicFeed.isCaughtUp() && expected.equals(levels(publicFeed.book(symbol))), PATIENCE);
         assertEquals(expected, levels(publicFeed.book(symbol)));
         assertEquals(book.tickSize(), publicFeed.book(symbol).tickSize());
-        JsonNode served = gateway.await(
-                        "/assets/" + symbol + "/data/LOBSnapshot",
-                        answer -> answer.json().path("seq").asLong() >= stream.seq())
-                .ok();
+    }
+
+    private void assertServed(String symbol) {
+        List<String> expected = levels(stream.book(symbol));
+        gateway.await(
+                "/assets/" + symbol + "/data/LOBSnapshot",
+                answer -> answer.status() == 200 && expected.equals(levels(answer.json())));
+    }
+
+    private static List<String> levels(JsonNode served) {
         List<String> found = new ArrayList<>();
         for (String side : List.of("bids", "asks")) {
             served.get(side)
@@ -206,7 +215,7 @@ final class AmendmentsUnderLoadTest {
                                             .longValueExact()
                                     + " " + level.get("volume").asLong() + " " + level.get("orders")));
         }
-        assertEquals(expected, found);
+        return found;
     }
 
     private static List<String> levels(ReplicaBook book) {
@@ -273,16 +282,17 @@ final class AmendmentsUnderLoadTest {
     /** A restore of only the last part verifies from a snapshot, as a purged node does. */
     private void assertHistoryOutlivesADelisting(int futureId) {
         tally("cluster snapshot --dir @");
-        tally("instrument amend GOLD --tick 0.25 --taker-fee-ppm 9000 --cluster @");
+        tally("instrument amend GOLD --tick 0.25 --taker-fee 0.9 --cluster @");
         tally("instrument delist FUT --price 101 --cluster @");
         tally("instrument add FUT --cluster @");
         assertTrue(tally("account statement --participant ALICE --last 1 --cluster @ --symbol instrument:" + futureId)
                 .contains("FUT"));
         tally("cluster snapshot --dir @");
-        tally("backup create --cluster @ --to @/backup");
-        tally("backup restore --from @/backup --cluster @/restored --nodes 1 --keep 1M");
-        assertTrue(NodeFolder.open(folder.resolve("restored/node-0")).events().startPosition() > 0);
-        String report = tally("log verify --dir @/restored/node-0");
+        tally("backup create --cluster @ --to " + copies.resolve("backup"));
+        tally("backup restore --nodes 1 --keep 1M --from " + copies.resolve("backup") + " --cluster "
+                + copies.resolve("restored"));
+        assertTrue(NodeFolder.open(copies.resolve("restored/node-0")).events().startPosition() > 0);
+        String report = tally("log verify --dir " + copies.resolve("restored/node-0"));
         assertTrue(report.contains("verdict: clean") && report.contains("trial balance"), report);
     }
 
@@ -342,23 +352,32 @@ final class AmendmentsUnderLoadTest {
                                 .map(member -> ArchiveAddress.of(member, null))
                                 .map(archive -> " --connect " + archive.host() + ":" + archive.port())
                                 .collect(Collectors.joining()));
-        publicFeed.connect(exchange.publicFeedConfig());
-        assertTrue(publicFeed.awaitCaughtUp(PATIENCE));
         assertTrue(Polling.within(
                 PATIENCE,
                 () -> Files.exists(folder.resolve("store.duckdb"))
                         && gateway.send("GET", "/health", "")
                                 .handle((answer, lost) -> lost == null && answer.status() == 200)
                                 .join(),
-                Polling::pause));
+                () -> {
+                    stream.poll();
+                    Polling.pause();
+                }));
+        publicFeed.connect(exchange.publicFeedConfig());
+        assertTrue(publicFeed.awaitCaughtUp(PATIENCE));
     }
 
     private int accountOf(String participant) {
         return stream.names().one(FieldKind.ACCOUNT, participant + "/main");
     }
 
-    private MarketClient client(String participant) throws IOException {
-        MarketClient client = new MarketClient(exchange.connectionConfig(participant));
+    /** The other work goes on while the client waits. */
+    private BlockingClient<IOException> client(String participant, IntSupplier otherWork) throws IOException {
+        IdleStrategy idle = exchange.idleStrategy();
+        BlockingClient<IOException> client = new BlockingClient<>(
+                exchange.connect(participant, new ConnectionListener() {}),
+                work -> idle.idle(work + otherWork.getAsInt()),
+                PATIENCE,
+                IOException::new);
         client.attach(SessionConfig.of(participant, "load").maxUnacknowledged(64), new SessionListener() {});
         return client;
     }

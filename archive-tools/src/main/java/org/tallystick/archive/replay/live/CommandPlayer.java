@@ -172,13 +172,15 @@ final class CommandPlayer implements FrameHandler, AutoCloseable {
     private void playApplied(LogEntry entry, ExchangeEngine engine, Session session) {
         DirectBuffer message = entry.bytes();
         boolean isFlow = engine.venue().genesis().clockMode() == ClockMode.FLOW;
-        if (!isFlow && validator.templateId() == CapacityRequestDecoder.TEMPLATE_ID) {
-            playCapacity(entry, played(engine, session));
-            return;
-        }
+        // The play does not check memory, so it would apply a capacity limit that did not fit.
+        boolean isRejectedLimit = validator.templateId() == CapacityRequestDecoder.TEMPLATE_ID && !isCapacitySet;
         // The other sides of a mass quote may have been accepted.
         boolean isStale = timed.isStale && validator.templateId() != MassQuoteDecoder.TEMPLATE_ID;
-        if (!isFlow && (timed.isThrottled || isStale || TimedEffects.isCause(validator.templateId(), message))) {
+        if (!isFlow
+                && (timed.isThrottled
+                        || isStale
+                        || isRejectedLimit
+                        || TimedEffects.isCause(validator.templateId(), message))) {
             notApplied++;
             return;
         }
@@ -190,17 +192,6 @@ final class CommandPlayer implements FrameHandler, AutoCloseable {
             target.put(sent, BODY, playedId(engine, (int) target.number(sent, BODY)));
         }
         send(message, played(engine, session), isFlow ? engine.engineTimeNs() : entry.timeNs(), isFlow);
-    }
-
-    /** The result depends on the nodes' memory, so only a change that the original made is sent. */
-    private void playCapacity(LogEntry entry, PlayedSession session) {
-        if (isCapacitySet) {
-            awaitTurn(entry.timeNs());
-            exchange.setCapacity(session, entry.bytes());
-            commands++;
-        } else {
-            notApplied++;
-        }
     }
 
     private int playedId(ExchangeEngine engine, int originalId) {

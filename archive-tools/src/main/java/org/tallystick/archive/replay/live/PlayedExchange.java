@@ -4,9 +4,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.concurrent.locks.LockSupport;
 import org.agrona.CloseHelper;
-import org.agrona.DirectBuffer;
 import org.agrona.concurrent.IdleStrategy;
 import org.tallystick.client.BlockingClient;
 import org.tallystick.client.ConnectionListener;
@@ -107,22 +105,6 @@ final class PlayedExchange implements ConnectionListener, AutoCloseable {
             last = null;
             closedConnections++;
             client.close();
-        }
-    }
-
-    /** Asks until the node has stated its memory. */
-    void setCapacity(PlayedSession played, DirectBuffer request) {
-        drain();
-        long deadlineNs = System.nanoTime() + PATIENCE.toNanos();
-        RejectReason reason;
-        do {
-            LockSupport.parkNanos(UPGRADE_PAUSE_NS);
-            reason = played.client
-                    .request(() -> played.session.sendAgain(request, 0, request.capacity()))
-                    .reason();
-        } while (reason == RejectReason.MEMBERS_NOT_READY && System.nanoTime() - deadlineNs < 0);
-        if (reason != RejectReason.NONE) {
-            throw new StorageException("the exchange that is played into rejected a new capacity limit: " + reason);
         }
     }
 
