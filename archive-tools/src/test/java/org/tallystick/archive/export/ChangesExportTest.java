@@ -70,7 +70,9 @@ final class ChangesExportTest {
     @Tag("campaign")
     void shouldResumeWithTheOwnersThatAnUnbrokenExportKnows(@TempDir Path folder) {
         String address = "duckdb:" + folder.resolve("day.duckdb");
-        Scenario node = new Scenario(ClockMode.LOG).open(genesis -> genesis.rulesVersion = 4);
+        Scenario node = new Scenario(ClockMode.LOG).open(genesis -> {
+            genesis.rulesVersion = 4;
+        });
         ScenarioClient ops = node.client(Scenario.OPERATOR, "main");
         List<Integer> sessions = new ArrayList<>();
         for (int id = 2; id < Names.MOST_ENDED + 50; id++) {

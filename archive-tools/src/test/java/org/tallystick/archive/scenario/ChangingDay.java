@@ -46,7 +46,9 @@ public final class ChangingDay {
     private ScenarioClient ned;
 
     public ChangingDay(ClockMode clock) {
-        this(new Scenario(clock).open(genesis -> genesis.rulesVersion = 4));
+        this(new Scenario(clock).open(genesis -> {
+            genesis.rulesVersion = 4;
+        }));
     }
 
     /** Continues the log of an exchange that follows version 4 of the rules. */

@@ -222,7 +222,9 @@ final class SolvencyCheckTest {
 
     @Test
     void shouldFindAnOrderOffItsTickWithoutAssets() {
-        Scenario day = new Scenario(ClockMode.LOG).open(genesis -> genesis.rulesVersion = 4);
+        Scenario day = new Scenario(ClockMode.LOG).open(genesis -> {
+            genesis.rulesVersion = 4;
+        });
         ScenarioClient ops = day.client(Scenario.OPERATOR, "main");
         ops.defineAccount(1, 1, "a");
         ops.instrument(1, "ABC").tradingPhase(1, TradingPhase.CONTINUOUS);

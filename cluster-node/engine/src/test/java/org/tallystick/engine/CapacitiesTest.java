@@ -32,7 +32,9 @@ class CapacitiesTest {
     private static final ClearingTerms FUTURE = ClearingTerms.derivative(
             ClearingKind.FUTURE, USD, 0, 0, List.of(new ClearingTerms.Tier(0, 100_000, 50_000)));
 
-    private final SessionStory story = new SessionStory(4, bounds -> bounds.maxSessions = 10);
+    private final SessionStory story = new SessionStory(4, bounds -> {
+        bounds.maxSessions = 10;
+    });
     private final EngineScenario scenario = story.scenario;
     private final EngineFixture log = story.log;
 

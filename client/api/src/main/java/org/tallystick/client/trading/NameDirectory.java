@@ -167,8 +167,8 @@ public final class NameDirectory {
             }
             case DIRECTORY ->
                 entries(pages, ListedDirectoryDecoder::new)
-                        .forEach(it -> nextIds =
-                                new NextIds(it.nextInstrumentId(), it.nextParticipantId(), it.nextAccountId()));
+                        .forEach(it -> nextIds(
+                                new NextIds(it.nextInstrumentId(), it.nextParticipantId(), it.nextAccountId())));
             default -> throw new IllegalArgumentException(kind + " is not a list of names");
         }
     }

@@ -82,7 +82,7 @@ public final class DriverGuard implements LogFactory {
         AeronFields.set(AeronFields.of("driver.MediaDriver$Context", "logFactory"), driver, guard);
         driver.termBufferSparseFile(false).counterValuesBufferLength(room.plan.countersLength());
 
-        driver.unicastFeedbackDelayGenerator(CrowdedSockets.nakDelays(driver, () -> guard.images.size()));
+        driver.unicastFeedbackDelayGenerator(CrowdedSockets.nakDelays(driver, guard::imageCount));
         KnownSenders.install(driver, guard::mayBegin);
     }
 
@@ -224,5 +224,9 @@ public final class DriverGuard implements LogFactory {
 
     private static long keyOf(int streamId, int sessionId) {
         return (long) streamId << Integer.SIZE | Integer.toUnsignedLong(sessionId);
+    }
+
+    private int imageCount() {
+        return images.size();
     }
 }

@@ -30,7 +30,7 @@ public record MemberCount(int members, boolean isChanging) {
             }
             return Optional.of(new MemberCount(text.charAt(0) - '0', text.endsWith(CHANGING)));
         } catch (IOException e) {
-            throw new StorageException("cannot read " + file + ": " + e);
+            throw new StorageException("cannot read " + file + ": " + e, e);
         }
     }
 

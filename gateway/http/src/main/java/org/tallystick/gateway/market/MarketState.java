@@ -359,7 +359,7 @@ public final class MarketState {
         return model.portfolios.containsKey(id) ? model.portfolios.get(id).party() : null;
     }
 
-    /** {@return the participant of a caller; an {@link ApiException} once it is closed} */
+    /** {@return the participant of a caller; an {@code ApiException} once it is closed} */
     public synchronized Party user(int id) {
         return model.user(id).party();
     }
