@@ -149,7 +149,7 @@ public final class Retention {
                 long number = row.number(column.name());
                 boolean isText =
                         column.kind().isText() || column.kind() == ColumnKind.WORD || number == TableRows.ABSENT;
-                insert.setObject(i + 1, isText ? row.text(column.name()) : Long.valueOf(number));
+                insert.setObject(i + 1, isText ? row.text(column.name()) : number);
             }
             insert.executeUpdate();
         }
