@@ -154,7 +154,7 @@ public final class RecordedMarket implements ConnectionListener, SessionListener
         }
     }
 
-    /** An instrument and a participant come, change and go. */
+    /** An instrument and a participant come, change and go. Another stays frozen. */
     private void change(ExchangeConnection connection, ExchangeSession operator, int id) {
         send(
                 connection,
@@ -173,6 +173,10 @@ public final class RecordedMarket implements ConnectionListener, SessionListener
                     () -> operator.command(
                             command.set(command.definition().parameters().get(0), id)));
         }
+        send(
+                connection,
+                operator,
+                () -> operator.command(OperatorCommand.of("FreezeRequest").set("participantId", 3)));
     }
 
     /** New terms, a budget, and a guard that holds a price. */
