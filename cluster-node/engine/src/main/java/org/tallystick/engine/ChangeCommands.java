@@ -11,8 +11,8 @@ import org.tallystick.codecs.entry.CapacityRequestDecoder;
 import org.tallystick.codecs.entry.ClosureCheckDecoder;
 import org.tallystick.codecs.entry.CommandHeaderDecoder;
 import org.tallystick.codecs.entry.DelistRequestDecoder;
-import org.tallystick.codecs.entry.FinalPriceRequestDecoder;
 import org.tallystick.codecs.entry.FreezeRequestDecoder;
+import org.tallystick.codecs.entry.MarkRequestDecoder;
 import org.tallystick.codecs.entry.RenameRequestDecoder;
 import org.tallystick.codecs.entry.RepresentRequestDecoder;
 import org.tallystick.codecs.entry.RolesRequestDecoder;
@@ -121,15 +121,23 @@ final class ChangeCommands {
     private Problem amend(int id, Amendment amendment) {
         Exchange exchange = venue.exchange();
         RejectReason reason = exchange.instruments().refusalOf(id);
-        return reason == RejectReason.NONE
-                ? exchange.listings().amend(exchange.instruments().get(id), amendment)
-                : new Problem(reason, "instrumentId");
+        if (reason != RejectReason.NONE) {
+            return new Problem(reason, "instrumentId");
+        }
+        Instrument instrument = exchange.instruments().get(id);
+        // Rounding to a new tick moves the mark price.
+        return instrument.isDerivative() && amendment.tickSize() != NewOrder.ABSENT && !maySetPrices()
+                ? new Problem(RejectReason.MISSING_ROLE, "tickSize")
+                : exchange.listings().amend(instrument, amendment);
+    }
+
+    private boolean maySetPrices() {
+        return (sender.roles() & RequiredRoles.of(MarkRequestDecoder.TEMPLATE_ID)) != 0;
     }
 
     private Problem delist(int id, long finalPrice) {
         Exchange exchange = venue.exchange();
-        if (finalPrice != NewOrder.ABSENT
-                && (sender.roles() & RequiredRoles.of(FinalPriceRequestDecoder.TEMPLATE_ID)) == 0) {
+        if (finalPrice != NewOrder.ABSENT && !maySetPrices()) {
             return new Problem(RejectReason.MISSING_ROLE, "price");
         }
         Instrument instrument = exchange.instruments().get(id);

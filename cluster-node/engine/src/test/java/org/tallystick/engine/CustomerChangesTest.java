@@ -11,8 +11,10 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.tallystick.codecs.MessageLimits;
+import org.tallystick.codecs.clearing.ClearingTerms;
 import org.tallystick.codecs.keys.KeyPrincipal;
 import org.tallystick.codecs.keys.KeyRole;
+import org.tallystick.codecs.types.ClearingKind;
 import org.tallystick.codecs.types.ClockMode;
 import org.tallystick.codecs.types.ListKind;
 import org.tallystick.codecs.types.RejectReason;
@@ -213,5 +215,21 @@ class CustomerChangesTest {
                 MessageLimits.MAX_OWN_TOKENS + 1,
                 scenario.engine.connections().tokens().lastChange());
         assertEquals(scenario.stateHash(), scenario.output.restored(1).engine.stateHash());
+    }
+
+    @Test
+    void shouldNotLetAMarketKeyMoveAMarkPrice() {
+        log.asset(9, "USD")
+                .cleared(
+                        1,
+                        "F",
+                        ClearingTerms.derivative(
+                                ClearingKind.FUTURE, 9, 0, 0, List.of(new ClearingTerms.Tier(0, 100_000, 50_000))));
+        withKey(11, "OPS", KeyRole.MARKET.bit());
+        attach(11, "OPS");
+        log.command("AmendRequest", "instrumentId", 1, "tickSize", 7)
+                .command("DelistRequest", "instrumentId", 1, "price", 100)
+                .command("AmendRequest", "instrumentId", 1, "takerFeePpm", 7);
+        expect("CommandRejected MISSING_ROLE", "CommandRejected MISSING_ROLE", "InstrumentAmended");
     }
 }

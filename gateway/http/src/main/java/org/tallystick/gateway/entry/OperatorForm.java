@@ -294,4 +294,8 @@ final class OperatorForm {
                 .set("participantId", owners.named().id())
                 .set("accountId", account == null ? OperatorCommand.ABSENT : command.number(account));
     }
+
+    boolean isOfDerivative() {
+        return asset != null && asset.isDerivative();
+    }
 }

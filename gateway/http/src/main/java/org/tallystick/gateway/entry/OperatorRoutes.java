@@ -14,6 +14,7 @@ import org.tallystick.client.calendar.CalendarException;
 import org.tallystick.client.calendar.CalendarMessage;
 import org.tallystick.client.calendar.TradingCalendar;
 import org.tallystick.client.protection.ScheduledStep;
+import org.tallystick.codecs.entry.AmendRequestEncoder;
 import org.tallystick.codecs.entry.CalendarRequestEncoder;
 import org.tallystick.codecs.entry.DelistRequestEncoder;
 import org.tallystick.codecs.entry.ParticipantClosureRequestEncoder;
@@ -82,6 +83,13 @@ record OperatorRoutes(OrderRequests requests) {
                 && form.fields.has("price")
                 && !call.caller().may(RouteRole.MONEY)) {
             throw new ApiException(403, "MISSING_ROLE", "a final price needs the role money too", "price");
+        }
+        if (template == AmendRequestEncoder.TEMPLATE_ID
+                && form.fields.has("tickSize")
+                && form.isOfDerivative()
+                && !call.caller().may(RouteRole.MONEY)) {
+            throw new ApiException(
+                    403, "MISSING_ROLE", "a derivative's tick size needs the role money too", "tickSize");
         }
         if (ShardPlan.of(call).isCheck) {
             OperatorCommand check = form.closureCheck();

@@ -126,9 +126,9 @@ public final class ExchangeLists {
                     .thenCompose(end -> hasDirectory ? readOwnerRevision() : CompletableFuture.completedFuture(0L));
         }
         return ListReader.of(client)
-                .pages(
-                        ListKind.DIRECTORY,
-                        page -> ringBytes = page.first(ListEndDecoder::new).ringBytesPerSession())
+                .pages(ListKind.DIRECTORY, page -> {
+                    ringBytes = page.first(ListEndDecoder::new).ringBytesPerSession();
+                })
                 .thenApply(done -> ownerRevision);
     }
 
@@ -169,7 +169,9 @@ public final class ExchangeLists {
                 .read(ListReader.of(client), ListKind.PARTICIPANTS, ListKind.ACCOUNTS)
                 .thenCompose(names -> instrumentReading.fresh())
                 .thenCompose(done -> readOwnerRevision())
-                .thenRun(() -> referenceRevision = revision);
+                .thenRun(() -> {
+                    referenceRevision = revision;
+                });
     }
 
     private CompletableFuture<?> readKeys() {

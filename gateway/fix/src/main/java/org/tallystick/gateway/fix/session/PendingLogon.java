@@ -129,7 +129,14 @@ final class PendingLogon {
         }
         FixLogon.require(password != null, "a Logon needs a token in Password(554), or a signature in RawData(96)");
         SharedReading tokens = services.lists().tokenReading;
-        proveToken(password, credential -> admit(credential, tokens, () -> proveToken(password, again -> step = null)));
+        proveToken(
+                password,
+                credential -> admit(
+                        credential,
+                        tokens,
+                        () -> proveToken(password, again -> {
+                            step = null;
+                        })));
     }
 
     private void afterReading(SharedReading list, Runnable next) {
