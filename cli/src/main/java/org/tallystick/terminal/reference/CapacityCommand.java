@@ -123,7 +123,10 @@ public final class CapacityCommand extends CommandGroup {
                 throw new CommandFailure(
                         RejectReason.INSUFFICIENT_MEMORY,
                         "The memory of node " + now.tightestMember() + " lets " + limit + " rise to " + now.fitting()
-                                + " at most. Restart the nodes one by one with a larger heap, or lower another limit.");
+                                + " at most. Restart the nodes one by one with a larger heap"
+                                + (kind() == CapacityKind.CONNECTIONS
+                                        ? " or a higher setting maxConnections."
+                                        : ", or lower another limit."));
             }
             if (value < Math.min(now.usage(), now.capacity())) {
                 throw new CommandFailure(

@@ -37,6 +37,7 @@ final class CapacityCommandTest {
         Polling.await(() -> type("cluster status").out().contains("instruments 100 %"));
 
         type("capacity set open-orders 5000000").fails(ExitCodes.FAILED, "node 0", "larger heap");
+        type("capacity set connections 2000").fails(ExitCodes.FAILED, "1024 at most", "maxConnections");
         type("capacity set instruments 3").says("instruments: 3 (was 1)");
         type("capacity set sessions 13000").fails(ExitCodes.FAILED, "ringBytesTotal must be at least 53");
         type("instrument add B").done();

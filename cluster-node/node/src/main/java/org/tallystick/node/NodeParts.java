@@ -192,7 +192,7 @@ final class NodeParts {
         if (!config.isSharedMemoryAlone() && otherService == null) {
             ownConnection = connect(contexts, NodePrincipal.of(config.memberId()));
             memory = new MemoryReporter(
-                    node.memory().limits(), config.memberId(), config.members().size());
+                    node.memory().limits(), config.memberId(), config.members().size(), config.maxConnections());
             blocks = new BlockReporter(
                     ownConnection, config.memberId(), config.members().size());
             dutyCycle.add(OWN_CONNECTION, 1, this::pollOwnConnection);

@@ -6,6 +6,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.tallystick.codecs.Rules;
 import org.tallystick.codecs.entry.MemoryStatementEncoder;
 import org.tallystick.codecs.entry.MessageHeaderEncoder;
+import org.tallystick.codecs.types.CapacityKind;
 import org.tallystick.engine.ExchangeEngine;
 import org.tallystick.engine.Genesis;
 
@@ -17,11 +18,13 @@ public final class MemoryReporter {
     private final MemoryLimits limits;
     private final int memberId;
     private final int memberCount;
+    private final int maxConnections;
     private final AtomicReference<UnsafeBuffer> unsent = new AtomicReference<>();
     private Genesis stated;
     private int waited;
 
-    public MemoryReporter(MemoryLimits limits, int memberId, int memberCount) {
+    public MemoryReporter(MemoryLimits limits, int memberId, int memberCount, int maxConnections) {
+        this.maxConnections = maxConnections;
         this.limits = limits;
         this.memberId = memberId;
         this.memberCount = memberCount;
@@ -45,8 +48,16 @@ public final class MemoryReporter {
                 .memberCount(memberCount);
         MemoryStatementEncoder.CapacitiesEncoder entries = message.capacitiesCount(Genesis.CAPACITIES.size());
         Genesis.CAPACITIES.forEach(
-                kind -> entries.next().capacity(genesis.capacity(kind)).fitting(limits.fitting(genesis, kind)));
+                kind -> entries.next().capacity(genesis.capacity(kind)).fitting(fitting(genesis, kind)));
         return new UnsafeBuffer(message.buffer(), 0, message.limit());
+    }
+
+    /** The node sizes its tables for connections at its start, by its own setting. */
+    private long fitting(Genesis genesis, CapacityKind kind) {
+        long fitting = limits.fitting(genesis, kind);
+        return kind == CapacityKind.CONNECTIONS
+                ? Math.max(genesis.maxConnections(), Math.min(fitting, maxConnections))
+                : fitting;
     }
 
     /** The statement to send, once, or null. For any thread. */
