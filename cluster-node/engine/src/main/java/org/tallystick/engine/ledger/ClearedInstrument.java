@@ -13,9 +13,7 @@ import static org.tallystick.engine.ledger.Positions.SETTLED_VALUE;
 import static org.tallystick.engine.ledger.Positions.STRESS;
 import static org.tallystick.engine.ledger.Positions.UNSETTLED_LOSS;
 
-import java.math.BigInteger;
 import java.util.function.LongUnaryOperator;
-import java.util.function.Predicate;
 import org.tallystick.codecs.MessageLimits;
 import org.tallystick.codecs.clearing.ClearingTerms;
 import org.tallystick.codecs.clearing.Contract;
@@ -27,7 +25,6 @@ import org.tallystick.codecs.types.Scope;
 import org.tallystick.engine.book.Divisor;
 import org.tallystick.engine.book.Orders;
 import org.tallystick.engine.index.DueHeap;
-import org.tallystick.engine.request.Amendment;
 import org.tallystick.engine.request.EngineClock;
 import org.tallystick.engine.request.InstrumentDefinition;
 import org.tallystick.engine.request.NewOrder;
@@ -235,26 +232,6 @@ public final class ClearedInstrument {
     public void replaceTerms(MarginTerms terms) {
         contract = new Contract(terms.applyTo(contract.terms()), contract.units());
         guard.maxAgeMs = terms.maxPriceAgeMs();
-    }
-
-    /** Whether the quantity of any account's position passes a test. */
-    public boolean hasPosition(Predicate<BigInteger> test) {
-        int each = byAccount.nextId(Contract.HOUSE);
-        while (each != 0
-                && !test.test(positions
-                        .get(byAccount.row(each), LOTS, scratch)
-                        .multiply(contract.units().lotSize())
-                        .toBigInteger())) {
-            each = byAccount.nextId(each);
-        }
-        return each != 0;
-    }
-
-    /** The contract after an amendment that has passed the {@link ContractRules}. */
-    public Contract amended(InstrumentDefinition next, Amendment amendment) {
-        return new Contract(
-                contract.terms().withFees(amendment.makerFeePpm(), amendment.takerFeePpm()),
-                ContractRules.units(next, quote, base));
     }
 
     /** Converts its ticks and lots. Where they change, its orders must be converted too, and a settlement cycle must follow. */

@@ -7,6 +7,7 @@ import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import org.tallystick.codecs.MessageLimits;
 import org.tallystick.codecs.clearing.ClearingTerms;
 import org.tallystick.codecs.clearing.Contract;
@@ -53,7 +54,8 @@ public final class ContractRules {
         if (problem != null || !instrument.hasMark()) {
             return problem;
         }
-        if (instrument.hasPosition(
+        if (hasPosition(
+                instrument,
                 quantity -> quantity.mod(BigInteger.valueOf(next.lotSize())).signum() != 0)) {
             return new Problem(RejectReason.QUANTITY_OFF_LOT, "lotSize");
         }
@@ -68,6 +70,23 @@ public final class ContractRules {
         boolean isNear = Math.abs(ticks * next.tickSize() - mark)
                 <= instrument.step() * instrument.contract().units().tickSize();
         return isNear ? null : new Problem(RejectReason.PRICE_JUMP, "tickSize");
+    }
+
+    /** Whether the quantity of any account's position passes a test. */
+    public static boolean hasPosition(ClearedInstrument instrument, Predicate<BigInteger> test) {
+        long lotSize = instrument.contract().units().lotSize();
+        Position each = instrument.positions().after(Contract.HOUSE);
+        while (each != null && !test.test(each.lots().multiply(lotSize).toBigInteger())) {
+            each = instrument.positions().after(each.accountId());
+        }
+        return each != null;
+    }
+
+    /** The contract after an amendment that has passed {@link #checkAmendment}. */
+    public static Contract amended(ClearedInstrument instrument, InstrumentDefinition next, Amendment amendment) {
+        return new Contract(
+                instrument.contract().terms().withFees(amendment.makerFeePpm(), amendment.takerFeePpm()),
+                units(next, instrument.quote(), instrument.base()));
     }
 
     static Contract.Units units(InstrumentDefinition of, Asset quote, Asset base) {

@@ -70,7 +70,7 @@ public final class Listings {
             freeSymbol(next.symbol());
         }
         ClearedInstrument cleared = instrument.cleared();
-        Contract contract = cleared == null ? null : cleared.amended(next, amendment);
+        Contract contract = cleared == null ? null : ContractRules.amended(cleared, next, amendment);
         boolean changesUnits = next.tickSize() != old.tickSize() || next.lotSize() != old.lotSize();
         boolean changesHolds = cleared != null && !cleared.isDerivative() && !contract.equals(cleared.contract());
         int[] byAge = changesUnits || changesHolds || next.maxQty() < old.maxQty() ? byAge(instrument) : new int[0];
@@ -194,7 +194,9 @@ public final class Listings {
             problem = settles
                     ? Runs.checkPrice(instrument, finalPrice)
                     : new Problem(RejectReason.FIELD_NOT_ALLOWED, PRICE);
-        } else if (problem == null && settles && cleared.hasPosition(quantity -> quantity.signum() != 0)) {
+        } else if (problem == null
+                && settles
+                && ContractRules.hasPosition(cleared, quantity -> quantity.signum() != 0)) {
             problem = new Problem(RejectReason.OPEN_POSITIONS, PRICE);
         }
         if (problem != null) {

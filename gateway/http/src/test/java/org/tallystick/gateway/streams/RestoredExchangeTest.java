@@ -80,7 +80,7 @@ class RestoredExchangeTest {
         alice.post(MAKE, order("buy", 10)).ok();
         assertEquals(10, alice.get("/fills?limit=10").ok().get("fills").size());
         assertEquals(List.of("bids 1000 1 1", "bids 900 1 1"), watcher.sync().book("book ABC"));
-        assertFalse(log.toString().contains("history"), log::toString);
+        assertFalse(log.toString().contains("diverged"), log::toString);
 
         try (HttpVenue venue = HttpVenue.connect(List.of(gateway.address()), HttpCredentials.token(token));
                 PollingConnector connector =
