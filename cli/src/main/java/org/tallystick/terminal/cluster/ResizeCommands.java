@@ -23,6 +23,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** The commands that add and remove members: one for a local cluster, and its steps for nodes on their own machines. */
+@SuppressWarnings("PMD.MissingStaticMethodInNonInstantiatableClass") // It holds nested commands only.
 final class ResizeCommands {
     private ResizeCommands() {}
 

@@ -21,6 +21,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** The commands that change an instrument and need more than the dictionary gives. */
+@SuppressWarnings("PMD.MissingStaticMethodInNonInstantiatableClass") // It holds nested commands only.
 final class ListingCommands {
     private ListingCommands() {}
 

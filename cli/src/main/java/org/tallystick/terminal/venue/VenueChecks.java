@@ -132,7 +132,8 @@ final class VenueChecks {
         } catch (IllegalArgumentException e) {
             String message = e.getMessage();
             String key = file.nodeSettings.keySet().stream()
-                    .min(Comparator.comparingInt(each -> (message + each).indexOf(each)))
+                    .min(Comparator.comparingInt(
+                            each -> message.contains(each) ? message.indexOf(each) : message.length()))
                     .map(VenueFile.NODE_PREFIX::concat)
                     .orElse(VenueFile.THREADING);
             throw conf.wrong(key, message.replace("-Dtallystick.", VenueFile.NODE_PREFIX), e);

@@ -328,4 +328,9 @@ public final class TokenTable implements EventHandler {
     public long changes() {
         return changes.get();
     }
+
+    /** Forgets all tokens. Readers find none until they are read again; {@link #replaceWith} has no such gap. */
+    public void clear() {
+        replaceWith(new TokenTable());
+    }
 }

@@ -5,6 +5,9 @@ import java.math.BigDecimal;
 import java.util.List;
 import java.util.function.IntFunction;
 import org.tallystick.archive.table.EventRow;
+import org.tallystick.archive.table.ExportColumn.Id;
+import org.tallystick.archive.table.ExportColumn.Numeric;
+import org.tallystick.archive.table.ExportColumn.Text;
 import org.tallystick.codecs.clearing.ClearingTerms;
 import org.tallystick.codecs.types.ClearingKind;
 
@@ -12,15 +15,15 @@ import org.tallystick.codecs.types.ClearingKind;
 public record Clearing(ClearingTerms terms, Currency quote, Currency base) {
     /** That of a delisted instrument, which needs no margin terms. */
     static Clearing past(EventRow defined, EventRow fees, IntFunction<Currency> currencies) {
-        int quote = defined.id("quote_asset_id");
-        int base = defined.id("base_asset_id");
+        int quote = defined.get(Id.QUOTE_ASSET_ID);
+        int base = defined.get(Id.BASE_ASSET_ID);
         ClearingTerms terms = new ClearingTerms(
-                ClearingKind.valueOf(defined.text("clearing_kind")),
+                ClearingKind.valueOf(defined.get(Text.CLEARING_KIND)),
                 quote,
                 base == 0 ? ClearingTerms.ABSENT : base,
-                BigDecimal.valueOf(defined.number("multiplier_digits"), defined.id("multiplier_decimals")),
-                fees.id("maker_fee_ppm"),
-                fees.id("taker_fee_ppm"),
+                BigDecimal.valueOf(defined.get(Numeric.MULTIPLIER_DIGITS), defined.get(Id.MULTIPLIER_DECIMALS)),
+                fees.get(Id.MAKER_FEE_PPM),
+                fees.get(Id.TAKER_FEE_PPM),
                 List.of(),
                 ClearingTerms.ABSENT,
                 ClearingTerms.ABSENT,

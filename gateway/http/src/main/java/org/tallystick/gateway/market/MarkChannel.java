@@ -112,7 +112,7 @@ final class MarkChannel implements Channel {
     /** A new tick rounds the prices. The settlement cycle that follows states the mark price. */
     void onAmendment(EventRow row) {
         if (asset.isDerivative()) {
-            index = row.number("index_price");
+            index = row.get(Numeric.INDEX_PRICE);
             changedSeq = row.seq();
         }
     }

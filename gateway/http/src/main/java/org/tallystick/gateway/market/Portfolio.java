@@ -14,6 +14,7 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.tallystick.archive.table.EventRow;
 import org.tallystick.archive.table.ExportColumn.Id;
+import org.tallystick.archive.table.ExportColumn.Numeric;
 import org.tallystick.archive.table.ExportColumn.Text;
 import org.tallystick.client.market.MarketReplica;
 import org.tallystick.client.protection.Owner;
@@ -102,7 +103,7 @@ final class Portfolio {
     void onRoles(EventRow row) {
         roles = NameDirectory.Role.bits(
                 words(row.get(Text.ROLES)).map(NameDirectory.Role::valueOf).toList());
-        represented = words(row.text("represents")).map(Integer::valueOf).toList();
+        represented = words(row.get(Text.REPRESENTS)).map(Integer::valueOf).toList();
         party = null;
     }
 
@@ -259,7 +260,7 @@ final class Portfolio {
         void onFreeze(EventRow row) {
             changedSeq = row.seq();
             Owner owner = new Owner(row.get(Id.PARTICIPANT_ID), idOrNone(row, Id.ACCOUNT_ID), Owner.NO_ID);
-            if (row.number("frozen") == 0) {
+            if (row.get(Numeric.FROZEN) == 0) {
                 frozen.remove(owner);
             } else {
                 frozen.add(owner);

@@ -91,7 +91,7 @@ final class VenueChanges {
 
     private void amend(AssetMarket market, EventRow row) {
         Asset asset = market.asset;
-        String previous = row.text("previous_symbol");
+        String previous = row.get(Text.PREVIOUS_SYMBOL);
         market.amendment = row;
         asset.amend(row, asset.clearing() == null ? null : model.money.clearing(asset.id()));
         market.marks.onAmendment(row);
@@ -205,7 +205,9 @@ final class VenueChanges {
         in.all(Format.ASSET).forEach(asset -> delisted.put(asset.id(), asset));
         endings.addAll(in.all(Format.NUMBERS));
         freedNumbers.or(BitSet.valueOf(in.one(Format.NUMBERS)));
-        model.assets.values().forEach(market -> market.renamedSeq = in.number());
+        model.assets.values().forEach(market -> {
+            market.renamedSeq = in.number();
+        });
         for (Portfolio each : model.portfolios.values()) {
             each.holdings.closedSeq = in.number();
             each.holdings.redefinedSeq = in.number();

@@ -7,7 +7,6 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import org.tallystick.admin.ShardResults;
-import org.tallystick.client.order.Listing;
 import org.tallystick.codecs.MessageLimits;
 import org.tallystick.codecs.schema.OrderNumber;
 import org.tallystick.gateway.http.ApiException;

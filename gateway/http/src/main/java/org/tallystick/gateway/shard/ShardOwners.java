@@ -20,11 +20,10 @@ record ShardOwners(ShardDirectory directory, ShardReplies replies) {
         ShardSlot named = directory.named(call);
         ShardSlot first = named == null ? directory.all.get(0) : named;
         ShardPlan plan = ShardPlan.of(call);
-        return replies.ask(
-                        first,
-                        call,
-                        (slot, copy) -> plan.ids = () -> ShardNames.read(directory, copy, plan.wanted.kind())
-                                .thenCompose(known -> idOn(first, named == null, known.rules(named), plan.wanted)))
+        return replies.ask(first, call, (slot, copy) -> {
+                    plan.ids = () -> ShardNames.read(directory, copy, plan.wanted.kind())
+                            .thenCompose(known -> idOn(first, named == null, known.rules(named), plan.wanted));
+                })
                 .thenCompose(reply -> {
                     if (named != null || !reply.isGood()) {
                         return CompletableFuture.completedFuture(ShardReplies.alone(reply, call));
