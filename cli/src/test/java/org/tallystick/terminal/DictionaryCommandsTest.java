@@ -46,7 +46,10 @@ final class DictionaryCommandsTest {
             String path = Routes.PREFIX + command.http();
             assertEquals(
                     List.of(path),
-                    routes.at(path.split("/")).stream().map(Route::path).toList());
+                    routes.at(path.split("/")).stream()
+                            .filter(route -> "POST".equals(route.method()))
+                            .map(Route::path)
+                            .toList());
             JsonNode operation = OpenApi.describe(routes).get("paths").get(path).get("post");
             assertEquals(command.description(), operation.get("summary").asText());
         }

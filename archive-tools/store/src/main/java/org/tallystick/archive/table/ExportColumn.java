@@ -98,6 +98,7 @@ public sealed interface ExportColumn {
         CLUSTER_ID,
         CONDITION,
         DESCRIPTION,
+        DETAILS,
         FLAGS,
         FROM_LEDGER,
         INSTRUMENT_KIND,

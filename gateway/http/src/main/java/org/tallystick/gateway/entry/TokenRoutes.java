@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import org.tallystick.archive.table.ExportColumn;
 import org.tallystick.archive.table.ExportTable;
 import org.tallystick.client.access.TokenTable;
 import org.tallystick.codecs.MessageLimits;
@@ -71,7 +72,7 @@ public record TokenRoutes(OrderRequests requests, TokenStore tokens, TokenTable 
 
     private TokenTable.Entry firstToken(PendingCommand.Receipt repeated, Party owner) {
         String details =
-                requests.firstOutcome(repeated, owner, ExportTable.CONTROLS).text("details");
+                requests.firstOutcome(repeated, owner, ExportTable.CONTROLS).get(ExportColumn.Text.DETAILS);
         TokenTable.Entry token = logged.find(TokenTable.idOf(ApiJson.parse(details.getBytes(StandardCharsets.UTF_8))
                 .get("sha256")
                 .asText()));
