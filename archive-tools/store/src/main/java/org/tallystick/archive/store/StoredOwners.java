@@ -10,18 +10,25 @@ import org.tallystick.codecs.schema.Names;
 
 /** Reads who owns accounts and sessions. It must forget the same sessions as {@link Names#follow}, or a resumed export would write other rows. */
 final class StoredOwners {
+    /** Without joins: on tables that have no statistics yet, PostgreSQL would run them as nested loops. */
     private static final String QUERY = """
             WITH closed AS (SELECT seq, participant_id, account_id FROM %s),
             ended AS (SELECT participant_id, row_number() OVER (ORDER BY seq DESC) AS age FROM closed WHERE account_id IS NULL),
+            lives AS (
+                SELECT session_id, max(participant_id) AS participant_id, max(removed) AS removed FROM (
+                    SELECT session_id, participant_id, 0 AS removed FROM sessions
+                    UNION ALL SELECT session_id, NULL, seq FROM session_events WHERE kind = 'REMOVED') s
+                GROUP BY session_id),
+            owned AS (
+                SELECT *, max(age) OVER (PARTITION BY participant_id) AS owner_age FROM (
+                    SELECT *, 0 AS age FROM lives UNION ALL SELECT NULL, participant_id, 0, age FROM ended) s),
             known AS (
-                SELECT session_id, participant_id FROM sessions LEFT JOIN ended USING (participant_id) WHERE coalesce(age, 0) <= %s),
-            removals AS (
-                SELECT session_id, row_number() OVER (ORDER BY seq DESC) AS age FROM session_events
-                WHERE kind = 'REMOVED' AND session_id IN (SELECT session_id FROM known))
-            SELECT 1, account_id, participant_id, NULL, 0 AS age FROM accounts a
-                WHERE NOT EXISTS (SELECT 1 FROM closed c WHERE c.account_id = a.account_id)
-            UNION ALL SELECT 2, session_id, participant_id, NULL, coalesce(age, 0) FROM known
-                LEFT JOIN removals USING (session_id) WHERE coalesce(age, 0) <= %s
+                SELECT session_id, participant_id,
+                    CASE removed WHEN 0 THEN 0 ELSE row_number() OVER (ORDER BY removed DESC) END AS age
+                FROM owned WHERE session_id IS NOT NULL AND participant_id IS NOT NULL AND owner_age <= %s)
+            SELECT 1, account_id, participant_id, NULL, 0 AS age FROM (
+                SELECT account_id, participant_id FROM accounts EXCEPT SELECT account_id, participant_id FROM closed) a
+            UNION ALL SELECT 2, session_id, participant_id, NULL, age FROM known WHERE age <= %s
             UNION ALL SELECT 3, 0, participant_id, NULL, age FROM ended WHERE age <= %2$s
             UNION ALL SELECT 4, 0, 0, cluster_id, 0 FROM controls WHERE kind = 'GENESIS'
             ORDER BY age DESC
