@@ -168,6 +168,7 @@ final class BenchClusterCommandTest {
 
     @Test
     @Tag("process")
+    @Tag("campaign")
     void shouldPostOrdersWhileReadersFollowAndOneIsStuck() throws Exception {
         Path json = dir.resolve("gateway.json");
 

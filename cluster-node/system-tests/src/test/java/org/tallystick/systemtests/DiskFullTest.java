@@ -79,6 +79,7 @@ class DiskFullTest {
     }
 
     @Test
+    @Tag("campaign")
     void shouldStopWhenTheDiskIsFull() throws Exception {
         shouldStopWithAClearLineAndComeBackWhenThereIsRoom("0", ExitCode.FAILED);
     }

@@ -101,6 +101,7 @@ class PlantedBuildsTest {
     }
 
     @Test
+    @Tag("campaign")
     void shouldStopTheNodeWhoseServiceFails() throws IOException {
         plant(write(PlantedFailure::writeTo));
 

@@ -91,6 +91,7 @@ class ScheduledDayTest {
     }
 
     @Test
+    @Tag("campaign")
     void shouldTakeEachStepOnceThroughTwoLeaderKills() {
         setUpMarket();
         open();

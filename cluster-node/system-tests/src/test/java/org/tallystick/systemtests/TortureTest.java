@@ -86,6 +86,7 @@ class TortureTest {
     }
 
     @Test
+    @Tag("campaign")
     void shouldLoseNothingWhenAllAreKilledAtOnce() throws IOException {
         torture(3, 1, true, 3_000, 0, ClockMode.LOG);
     }

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.openqa.selenium.Keys;
 
@@ -94,6 +95,7 @@ class MarketViewsTest extends InBrowser {
     }
 
     @Test
+    @Tag("campaign")
     void shouldGiveTheRoomOfALaptopToChartAndLadder() {
         alice.laptop().counts("[data-folded=true]", 1).drawn();
         assertTrue(alice.box("#own-panel", "height") < 40);
