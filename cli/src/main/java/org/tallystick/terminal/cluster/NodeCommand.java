@@ -26,7 +26,7 @@ import picocli.CommandLine.Parameters;
             ResizeCommands.Shrink.class,
             NodeCommand.Settings.class
         },
-        description = "Runs, reseeds, adds or retires one node, and lists the settings of a node.")
+        description = "Runs or reseeds one node, adds or retires one, and lists the settings of a node.")
 public final class NodeCommand extends CommandGroup {
 
     /** {@code tally node run}: is a node until it is told to stop. */
