@@ -292,7 +292,10 @@ class FullNodeTest {
         }
 
         sessions.forEach(TestSession::check);
-        assertTrue(clients.stream().allMatch(client -> client.told().isEmpty()), "no connection was lost");
+        assertEquals(
+                List.of(),
+                clients.stream().flatMap(client -> client.told().stream()).toList(),
+                "lost connections");
         cluster.client("BOB").attach("main");
         assertTrue(cluster.node(0).isRunning());
         System.out.println(reason);
