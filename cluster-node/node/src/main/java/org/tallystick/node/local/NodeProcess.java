@@ -29,6 +29,9 @@ final class NodeProcess {
     /** Time that a process takes to become another program, on a busy machine. */
     private static final long BECOMING_NS = TimeUnit.SECONDS.toNanos(1);
 
+    /** Time that the last thread of a process takes to free a large heap. */
+    private static final Duration EXIT_TIMEOUT = Duration.ofSeconds(10);
+
     private final String title;
     private final Path folder;
     private final Path settings;
@@ -221,6 +224,9 @@ final class NodeProcess {
                     Thread.yield();
                     line = readAtOnce(file);
                 }
+                if (line.isEmpty()) {
+                    Waiting.until(EXIT_TIMEOUT, () -> !hasOtherThreads(process.pid()));
+                }
                 return List.of(line.split("\0"));
             }
         } catch (IOException e) {
@@ -229,6 +235,12 @@ final class NodeProcess {
         List<String> arguments = new ArrayList<>();
         process.info().commandLine().ifPresent(line -> arguments.addAll(List.of(line.split(" "))));
         return arguments;
+    }
+
+    /** A process shows as dead once its first thread is, but keeps its locks and ports until the last one exits. */
+    private static boolean hasOtherThreads(long pid) {
+        String[] threads = new File("/proc/" + pid + "/task").list();
+        return threads != null && threads.length > 1;
     }
 
     /** In several reads, the first could be of one program and the others of the next. */

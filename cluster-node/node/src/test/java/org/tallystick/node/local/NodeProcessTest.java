@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -13,6 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.node.Member;
+import org.tallystick.node.storage.DataFolder;
 
 /** Which processes are a node's, shown on one that only waits. */
 @Tag("process")
@@ -115,5 +117,44 @@ final class NodeProcessTest {
         node.clean();
         assertFalse(node.wasStarted());
         assertEquals(137, other.waitFor());
+    }
+
+    @Test
+    void shouldCountAsRunningUntilItsFolderIsUnlocked() throws Exception {
+        Path settings = Files.createFile(folder.resolve("node-1.properties"));
+        NodeProcess node = node(folder);
+        for (int round = 0; round < 5; round++) {
+            other = new ProcessBuilder(
+                            Path.of(System.getProperty("java.home"), "bin", "java")
+                                    .toString(),
+                            "-Xms256m",
+                            "-XX:+AlwaysPreTouch",
+                            "-cp",
+                            System.getProperty("java.class.path"),
+                            LockHolder.class.getName(),
+                            settings.toString())
+                    .start();
+            Files.writeString(folder.resolve("node-1.pid"), Long.toString(other.pid()));
+            assertEquals(folder.toString(), other.inputReader().readLine());
+
+            node.kill();
+            long deadlineNs = System.nanoTime() + TIMEOUT.toNanos();
+            while (node.isRunning()) {
+                assertTrue(System.nanoTime() - deadlineNs < 0, "it still runs");
+            }
+
+            DataFolder.take(folder).close();
+        }
+    }
+
+    static final class LockHolder {
+        private LockHolder() {}
+
+        public static void main(String[] args) throws IOException {
+            try (DataFolder held = DataFolder.take(Path.of(args[0]).getParent())) {
+                System.out.println(held.path());
+                System.in.readAllBytes();
+            }
+        }
     }
 }
