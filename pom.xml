@@ -24,6 +24,7 @@
     <module>archive-tools/store</module>
     <module>archive-tools</module>
     <module>gateway</module>
+    <module>venue-simulator</module>
     <module>perf</module>
     <module>cli</module>
     <!-- Last: Surefire gives the numbers of its four forks to later modules too, and their ports would be above 32767. -->

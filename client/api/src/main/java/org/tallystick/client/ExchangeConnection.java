@@ -4,7 +4,9 @@ import io.aeron.exceptions.TimeoutException;
 import io.aeron.security.AuthenticationException;
 import java.security.SecureRandom;
 import java.time.Duration;
+import java.util.function.LongSupplier;
 import org.agrona.DirectBuffer;
+import org.agrona.concurrent.EpochNanoClock;
 import org.agrona.concurrent.HighResolutionClock;
 import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.NanoClock;
@@ -35,7 +37,8 @@ public final class ExchangeConnection implements AutoCloseable {
     private final IdleStrategy idle;
     private final ConnectionListener listener;
     private final NanoClock clock;
-    private final SecureRandom random = new SecureRandom();
+    private final EpochNanoClock wallClock;
+    private final LongSupplier tokens;
     private final OpenSessions sessions = new OpenSessions();
     private final PendingGenesis pendingGenesis = new PendingGenesis();
     private final UnsafeBuffer out = new UnsafeBuffer(new byte[512]);
@@ -55,6 +58,19 @@ public final class ExchangeConnection implements AutoCloseable {
             IdleStrategy idle,
             NanoClock clock,
             ConnectionListener listener) {
+        this(factory, timeout, idle, clock, HighResolutionClock::epochNanos, new SecureRandom()::nextLong, listener);
+    }
+
+    ExchangeConnection(
+            ClusterLink.Factory factory,
+            Duration timeout,
+            IdleStrategy idle,
+            NanoClock clock,
+            EpochNanoClock wallClock,
+            LongSupplier tokens,
+            ConnectionListener listener) {
+        this.wallClock = wallClock;
+        this.tokens = tokens;
         this.timeout = timeout;
         this.idle = idle;
         this.listener = listener;
@@ -322,7 +338,7 @@ public final class ExchangeConnection implements AutoCloseable {
         @Override
         public long newAttachId(SessionDialog dialog) {
             // Rises with the clock, so that a later attachment has a higher one, from whichever process it comes.
-            lastAttachId = Math.max(lastAttachId + 1, HighResolutionClock.epochNanos());
+            lastAttachId = Math.max(lastAttachId + 1, wallClock.nanoTime());
             sessions.attachId(lastAttachId, dialog);
             return lastAttachId;
         }
@@ -339,7 +355,7 @@ public final class ExchangeConnection implements AutoCloseable {
             }
             long token;
             do {
-                token = random.nextLong();
+                token = tokens.getAsLong();
             } while (token == 0 || token == Long.MIN_VALUE);
             return token;
         }

@@ -1,0 +1,2 @@
+/** Traders, price feeds, the relay and the operator. */
+package org.tallystick.simulation.actors;

@@ -1,0 +1,21 @@
+package org.tallystick.simulation.venue;
+
+/** A safeguard that a run can leave out, to show that the simulator finds the fault that it prevents. */
+public enum Fix {
+    /** A node whose clock disagrees with the majority does not lead. */
+    CLOCK_GUARD,
+    /** The operator takes engine time back after it ran ahead. */
+    CLOCK_RESET,
+    /** A restore is in the log, so ids go on beyond the lost ones. */
+    RESTORE_EVENT,
+    /** A backup holds the settings, so a restored venue still requires keys. */
+    BACKUP_SETTINGS,
+    /** The seal never signs a second history under one name. */
+    SEAL_GENERATION,
+    /** A restored shard holds its money until it is reconciled. */
+    SHARD_HOLD,
+    /** A derived folder is rebuilt from the backup after a purge. */
+    HISTORY_FROM_BACKUP,
+    /** Ended futures free their place, as they do from version 4 of the rules. */
+    FREED_PLACES
+}

@@ -1,0 +1,317 @@
+package org.tallystick.simulation.venue;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.tallystick.archive.source.LogEntry;
+import org.tallystick.client.EventHandler;
+import org.tallystick.client.FrameReader;
+import org.tallystick.codecs.Rules;
+import org.tallystick.codecs.events.FrameHeaderDecoder;
+import org.tallystick.engine.EgressSink;
+import org.tallystick.engine.ExchangeEngine;
+import org.tallystick.engine.FrameSink;
+import org.tallystick.engine.ledger.Ledger;
+import org.tallystick.engine.market.Exchange;
+
+/** A real engine behind a plain log, which stands in for a cluster. */
+public final class Shard {
+    private static final byte[] NOTHING = {};
+    private static final long ENTRY_NS = 1_000;
+
+    private final int number;
+    private final SimulatedClock clock;
+    private final List<ShardListener> listeners = new ArrayList<>();
+    private final List<Entry> entries = new ArrayList<>();
+    private final SortedMap<Long, Peer> peers = new TreeMap<>();
+    private final Output output = new Output();
+    private ExchangeEngine engine = new ExchangeEngine(output, output, 0);
+    private FrameReader events = new FrameReader(output);
+    private Snapshot snapshot = Snapshot.NONE;
+    private SavedShard backup;
+    private long purgedPosition;
+    private long position;
+    private long logTimeNs;
+    private long clockErrorNs;
+    private long lastConnectionId;
+    private boolean isReplaying;
+
+    /** The client's end of a connection. */
+    public interface Peer {
+        void onMessage(byte[] message);
+
+        default void onLost() {}
+
+        default void onNewLeader() {}
+    }
+
+    Shard(int number, SimulatedClock clock) {
+        this.number = number;
+        this.clock = clock;
+    }
+
+    public int number() {
+        return number;
+    }
+
+    /** Another one after each restart and restore. For reading only. */
+    public ExchangeEngine engine() {
+        return engine;
+    }
+
+    public Exchange exchange() {
+        return engine.venue().exchange();
+    }
+
+    public Ledger ledger() {
+        return exchange().clearing().ledger();
+    }
+
+    public Rules rules() {
+        return engine.venue().genesis().rules();
+    }
+
+    public long position() {
+        return position;
+    }
+
+    /** Of the last entry. */
+    public long logTimeNs() {
+        return logTimeNs;
+    }
+
+    /** How far the leader's clock is ahead. */
+    public long clockErrorNs() {
+        return clockErrorNs;
+    }
+
+    /** The newest, or null. */
+    public SavedShard backup() {
+        return backup;
+    }
+
+    public void listen(ShardListener listener) {
+        listeners.add(listener);
+    }
+
+    /** Returns the id of the connection. */
+    public long connect(byte[] principal, Peer peer) {
+        lastConnectionId++;
+        peers.put(lastConnectionId, peer);
+        append(LogEntry.Kind.CONNECTION_OPENED, lastConnectionId, principal);
+        return lastConnectionId;
+    }
+
+    public List<Long> connections() {
+        return List.copyOf(peers.keySet());
+    }
+
+    public void disconnect(long connectionId) {
+        Peer peer = peers.remove(connectionId);
+        if (peer != null) {
+            peer.onLost();
+            append(LogEntry.Kind.CONNECTION_CLOSED, connectionId, NOTHING);
+        }
+    }
+
+    public void send(long connectionId, byte[] message) {
+        append(LogEntry.Kind.MESSAGE, connectionId, message);
+    }
+
+    public void fireTimer() {
+        append(LogEntry.Kind.TIMER, 0, NOTHING);
+    }
+
+    /** A node leads whose clock is so far ahead. */
+    public void elect(long errorNs) {
+        clockErrorNs = errorNs;
+        peers.values().forEach(Peer::onNewLeader);
+        append(LogEntry.Kind.NEW_TERM, 0, NOTHING);
+    }
+
+    private void append(LogEntry.Kind kind, long connectionId, byte[] bytes) {
+        clock.advance(ENTRY_NS);
+        logTimeNs = clock.nanoTime() + clockErrorNs;
+        position = LogPositions.behind(position, kind, bytes.length);
+        Entry entry = new Entry(kind, position, logTimeNs, connectionId, bytes);
+        entries.add(entry);
+        tell(listener -> listener.onEntry(entry));
+        entry.applyTo(engine);
+        output.drain();
+        tell(listener -> listener.onApplied(entry));
+    }
+
+    private void tell(Consumer<ShardListener> news) {
+        listeners.forEach(news);
+    }
+
+    public Snapshot takeSnapshot() {
+        append(LogEntry.Kind.ACTION, 0, NOTHING);
+        List<byte[]> records = new ArrayList<>();
+        engine.writeSnapshot((buffer, offset, length) -> records.add(copy(buffer, offset, length)));
+        snapshot = new Snapshot(position, engine.eventSeq(), engine.runningHash(), records);
+        entries.clear();
+        tell(listener -> listener.onSnapshot(snapshot));
+        return snapshot;
+    }
+
+    /** Replaces the engine by one that loads the last snapshot and replays the rest. An election must follow. */
+    public void restart() {
+        load(save());
+        tell(ShardListener::onRestart);
+    }
+
+    public void backUp() {
+        backup = save();
+        tell(listener -> listener.onBackup(backup));
+    }
+
+    /** False if the backup covers nothing that could go. */
+    public boolean purge() {
+        if (backup == null || backup.snapshot().position() <= purgedPosition) {
+            return false;
+        }
+        purgedPosition = backup.snapshot().position();
+        tell(listener -> listener.onPurge(backup.snapshot()));
+        return true;
+    }
+
+    /** Loses all that the backup lacks, and starts again. */
+    public void restore(boolean isMarked, boolean isHeld) {
+        peers.values().forEach(Peer::onLost);
+        peers.clear();
+        load(backup);
+        events = new FrameReader(output).continueAt(backup.eventSeq() + 1, backup.runningHash());
+        tell(listener -> listener.onRestore(backup));
+        elect(0);
+        backup.connections().forEach(id -> append(LogEntry.Kind.CONNECTION_CLOSED, id, NOTHING));
+    }
+
+    private SavedShard save() {
+        return new SavedShard(
+                snapshot,
+                List.copyOf(entries),
+                position,
+                logTimeNs,
+                engine.eventSeq(),
+                engine.runningHash(),
+                engine.stateHash(),
+                connections());
+    }
+
+    private void load(SavedShard saved) {
+        snapshot = saved.snapshot();
+        position = saved.position();
+        logTimeNs = saved.timeNs();
+        entries.clear();
+        entries.addAll(saved.entries());
+        isReplaying = true;
+        engine = new ExchangeEngine(output, output, clock.nanoTime());
+        snapshot.loadInto(engine);
+        engine.deferReports(true);
+        entries.forEach(entry -> entry.applyTo(engine));
+        engine.deferReports(false);
+        isReplaying = false;
+        Violation.require(
+                engine.runningHash() == saved.runningHash(), "a replay gives the same events", this::toString);
+        Violation.require(engine.stateHash() == saved.stateHash(), "a replay gives the same state", this::toString);
+        output.cursors.clear();
+        engine.resumeEgress();
+    }
+
+    public static byte[] copy(DirectBuffer buffer, int offset, int length) {
+        byte[] bytes = new byte[length];
+        buffer.getBytes(offset, bytes);
+        return bytes;
+    }
+
+    @Override
+    public String toString() {
+        return "shard " + number;
+    }
+
+    private record Cursor(long connectionId, long reportSeq) {}
+
+    /** Plays the node's recording of events, and its egress. */
+    private final class Output implements FrameSink, EgressSink, EventHandler {
+        private final Map<Integer, Cursor> cursors = new HashMap<>();
+        private final Set<Integer> ready = new TreeSet<>();
+        private final UnsafeBuffer report = new UnsafeBuffer(0, 0);
+        private FrameHeaderDecoder header;
+
+        @Override
+        public void onFrame(DirectBuffer buffer, int offset, int length) {
+            if (!isReplaying) {
+                byte[] frame = copy(buffer, offset, length);
+                tell(listener -> listener.onFrame(frame));
+                events.onFrame(buffer, offset, length);
+            }
+        }
+
+        @Override
+        public void onBegin(FrameHeaderDecoder first) {
+            header = first;
+        }
+
+        @Override
+        public void onEvent(long seq, int topic, int templateId, DirectBuffer buffer, int offset, int length) {
+            for (ShardListener listener : listeners) {
+                listener.onEvent(header, templateId, buffer, offset);
+            }
+        }
+
+        @Override
+        public void onReply(long connectionId, DirectBuffer buffer, int offset, int length) {
+            if (!isReplaying) {
+                deliver(connectionId, copy(buffer, offset, length));
+            }
+        }
+
+        @Override
+        public void onReportsReady(int sessionId) {
+            ready.add(sessionId);
+        }
+
+        @Override
+        public void onSendFrom(int sessionId, long connectionId, long fromReportSeq) {
+            cursors.put(sessionId, new Cursor(connectionId, fromReportSeq));
+            ready.add(sessionId);
+        }
+
+        @Override
+        public void onDetached(int sessionId) {
+            cursors.remove(sessionId);
+        }
+
+        void drain() {
+            ready.forEach(sessionId -> cursors.computeIfPresent(sessionId, this::sendReports));
+            ready.clear();
+        }
+
+        private Cursor sendReports(int sessionId, Cursor cursor) {
+            long seq = Math.max(cursor.reportSeq, engine.oldestReportSeq(sessionId));
+            while (engine.pollReport(sessionId, seq, report)) {
+                byte[] bytes = copy(report, 0, report.capacity());
+                tell(listener -> listener.onReport(sessionId, bytes));
+                deliver(cursor.connectionId, bytes);
+                seq++;
+            }
+            return new Cursor(cursor.connectionId, seq);
+        }
+
+        private void deliver(long connectionId, byte[] message) {
+            Peer peer = peers.get(connectionId);
+            if (peer != null) {
+                peer.onMessage(message);
+            }
+        }
+    }
+}
