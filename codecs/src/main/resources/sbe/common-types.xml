@@ -320,6 +320,7 @@
       <validValue name="OPERATOR_NEEDED" description="The first operator and the sender must stay operators" sinceVersion="3">175</validValue>
       <validValue name="BELOW_USAGE" description="The capacity limit would be below its usage" sinceVersion="3">176</validValue>
       <validValue name="INSUFFICIENT_MEMORY" description="A node's heap is too small for the capacity limit" sinceVersion="3">177</validValue>
+      <validValue name="CLOCK_NOT_AHEAD" description="Engine time is not ahead of the clock" sinceVersion="3">179</validValue>
     </enum>
 
     <type name="ClOrdText" primitiveType="char" length="36" characterEncoding="US-ASCII" description="Text id of an order: printable ASCII, padded with zero bytes; empty where it has none"/>

@@ -10,7 +10,7 @@
             <type name="schemaId" primitiveType="uint16"/>
             <type name="version" primitiveType="uint16"/>
         </composite>
-        <set name="FrameFlags" encodingType="uint8" description="Place of a frame in its transaction">
+        <set name="FrameFlags" encodingType="uint8" description="Place of a frame in its transaction. Bits 2 to 7 count the ClockReset events so far, modulo 64">
             <choice name="firstOfTransaction">0</choice>
             <choice name="lastOfTransaction">1</choice>
         </set>
@@ -724,5 +724,9 @@
     <field name="capacity" id="6303" type="Count"/>
     <field name="previousCapacity" id="6315" type="Count"/>
     <field name="capacityKind" id="6302" type="CapacityKind"/>
+  </sbe:message>
+  <sbe:message name="ClockReset" id="372" sinceVersion="3" description="An operator set engine time back. Its whole transaction has the new time">
+    <field name="newTime" id="6421" type="TimeNs"/>
+    <field name="previousTime" id="6422" type="TimeNs"/>
   </sbe:message>
 </sbe:messageSchema>

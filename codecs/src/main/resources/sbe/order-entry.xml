@@ -796,7 +796,11 @@
     <field name="capacityKind" id="6302" type="CapacityKind" description="The capacity limit"/>
     <field name="capacity" id="6303" type="Count" description="Its new value"/>
   </sbe:message>
-  <sbe:message name="MemoryStatement" id="152" sinceVersion="3" description="Node: how far its heap lets each capacity limit rise. Not sequenced, and ignored unless it names the limits in force">
+  <sbe:message name="ClockResetRequest" id="156" sinceVersion="3" description="Set engine time back to log time">
+        <field name="header" id="5000" type="commandHeader"/>
+        <field name="operatorTime" id="6420" type="TimeNs" description="The present time by your own clock. The leader's clock must be within a minute of it"/>
+    </sbe:message>
+    <sbe:message name="MemoryStatement" id="152" sinceVersion="3" description="Node: how far its heap lets each capacity limit rise. Not sequenced, and ignored unless it names the limits in force">
     <field name="memberCount" id="5133" type="int32" description="Members of the cluster, 1 to 31"/>
     <group name="capacities" id="6304" dimensionType="groupSizeEncoding">
       <field name="capacity" id="6303" type="Count" description="The limit in force. There is an entry for each CapacityKind, in order"/>

@@ -224,6 +224,10 @@
             <field name="lastUsed" id="6018" type="TimeNs"/>
         </group>
     </sbe:message>
+    <sbe:message name="ClockResetsRecord" id="80" sinceVersion="3" description="Only where engine time was set back">
+        <field name="resets" id="6423" type="int32"/>
+        <field name="loweredHorizon" id="6424" type="TimeNs" description="The latest horizon of API tokens that a reset has lowered, or 0"/>
+    </sbe:message>
     <sbe:message name="FrameJoiningRecord" id="73" sinceVersion="3" description="Only where joining is off">
         <field name="joining" id="6209" type="FrameJoining"/>
     </sbe:message>

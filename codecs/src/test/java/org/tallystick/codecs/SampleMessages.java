@@ -146,6 +146,7 @@ final class SampleMessages {
                 command("ParticipantClosureRequest", "participantId=2"),
                 command("ClosureCheck", "participantId=2"),
                 command("CapacityRequest", "capacityKind=instruments capacity=5000"),
+                command("ClockResetRequest", "operatorTime=2030-01-31T17:00:00Z"),
                 sample(
                         "MemoryStatement",
                         new MemoryStatementEncoder(),

@@ -2,12 +2,12 @@ package org.tallystick.engine;
 
 import java.nio.ByteOrder;
 import java.util.function.Consumer;
-import java.util.function.LongSupplier;
 import org.agrona.DirectBuffer;
 import org.agrona.sbe.MessageDecoderFlyweight;
 import org.tallystick.codecs.entry.AccountClosureRequestDecoder;
 import org.tallystick.codecs.entry.AmendRequestDecoder;
 import org.tallystick.codecs.entry.CapacityRequestDecoder;
+import org.tallystick.codecs.entry.ClockResetRequestDecoder;
 import org.tallystick.codecs.entry.ClosureCheckDecoder;
 import org.tallystick.codecs.entry.CommandHeaderDecoder;
 import org.tallystick.codecs.entry.DelistRequestDecoder;
@@ -32,13 +32,13 @@ import org.tallystick.engine.session.KeyCommands;
 import org.tallystick.engine.session.Participant;
 import org.tallystick.engine.session.Session;
 
-/** Decodes and applies the commands of {@code docs/changes.md}. All are for operators. */
+/** Decodes and applies the commands of {@code docs/changes.md}, and the reset of the clock. All are for operators. */
 final class ChangeCommands {
     private final TradingVenue venue;
     private final Capacities capacities;
     private final CustomerChanges customers;
     private final EventSink events;
-    private final LongSupplier logTimeNs;
+    private final ClockResets clock;
     private final Consumer<Genesis> resizer;
 
     // The command that is being applied.
@@ -48,14 +48,10 @@ final class ChangeCommands {
 
     /** The resizer puts other capacity limits in force. */
     ChangeCommands(
-            Capacities capacities,
-            KeyCommands keys,
-            EventSink events,
-            LongSupplier logTimeNs,
-            Consumer<Genesis> resizer) {
+            Capacities capacities, KeyCommands keys, EventSink events, ClockResets clock, Consumer<Genesis> resizer) {
         this.capacities = capacities;
         this.events = events;
-        this.logTimeNs = logTimeNs;
+        this.clock = clock;
         this.resizer = resizer;
         venue = capacities.venue();
         customers = new CustomerChanges(venue, new AccessChanges(keys), events);
@@ -63,16 +59,18 @@ final class ChangeCommands {
 
     static boolean include(int templateId) {
         return templateId >= AmendRequestDecoder.TEMPLATE_ID && templateId <= CapacityRequestDecoder.TEMPLATE_ID
-                || templateId == ClosureCheckDecoder.TEMPLATE_ID;
+                || templateId == ClosureCheckDecoder.TEMPLATE_ID
+                || templateId == ClockResetRequestDecoder.TEMPLATE_ID;
     }
 
     void dispatch(Session session, int templateId, DirectBuffer from, int offset) {
         sender = session;
         buffer = from;
         body = offset;
-        int entityId = templateId == CapacityRequestDecoder.TEMPLATE_ID
-                ? EventSink.NO_ENTITY
-                : buffer.getInt(body + CommandHeaderDecoder.ENCODED_LENGTH, ByteOrder.LITTLE_ENDIAN);
+        int entityId =
+                templateId == CapacityRequestDecoder.TEMPLATE_ID || templateId == ClockResetRequestDecoder.TEMPLATE_ID
+                        ? EventSink.NO_ENTITY
+                        : buffer.getInt(body + CommandHeaderDecoder.ENCODED_LENGTH, ByteOrder.LITTLE_ENDIAN);
         Problem problem = venue.participants().hasRole(session.participantId(), Participant.OPERATOR)
                 ? apply(templateId, entityId)
                 : Problem.of(RejectReason.NOT_AUTHORIZED);
@@ -102,6 +100,8 @@ final class ChangeCommands {
                 delist(entityId, wrap(new DelistRequestDecoder()).price());
             case AccountClosureRequestDecoder.TEMPLATE_ID -> customers.closeAccount(entityId);
             case CapacityRequestDecoder.TEMPLATE_ID -> setCapacity(wrap(new CapacityRequestDecoder()));
+            case ClockResetRequestDecoder.TEMPLATE_ID ->
+                clock.apply(wrap(new ClockResetRequestDecoder()).operatorTime());
             default -> applyToParticipant(templateId, venue.participants().get(entityId));
         };
     }
@@ -171,7 +171,7 @@ final class ChangeCommands {
                         templateId == FreezeRequestDecoder.TEMPLATE_ID);
             case ClosureCheckDecoder.TEMPLATE_ID ->
                 checkClosure(participant, wrap(new ClosureCheckDecoder()).accountId());
-            default -> customers.close(sender, participant, logTimeNs.getAsLong());
+            default -> customers.close(sender, participant, clock.transaction().logTimeNs);
         };
     }
 

@@ -1,7 +1,6 @@
 package org.tallystick.engine;
 
 import java.util.function.BooleanSupplier;
-import java.util.function.LongSupplier;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.tallystick.codecs.CommandValidator;
@@ -11,6 +10,7 @@ import org.tallystick.codecs.bundle.BundleReader;
 import org.tallystick.codecs.bundle.internal.RowReader;
 import org.tallystick.codecs.entry.BlockHashDecoder;
 import org.tallystick.codecs.entry.BundleDecoder;
+import org.tallystick.codecs.entry.ClockResetRequestDecoder;
 import org.tallystick.codecs.entry.CommandRowsDecoder;
 import org.tallystick.codecs.entry.GenesisDecoder;
 import org.tallystick.codecs.entry.MemoryStatementDecoder;
@@ -326,7 +326,7 @@ public final class ExchangeEngine {
             if (templateId == SessionNoteDecoder.TEMPLATE_ID) {
                 notes.apply(session, buffer, offset);
             } else if (KeyedCommands.isKeyed(validator, buffer, offset)) {
-                keyed.dispatch(session, validator, buffer, offset, engineTimeNs);
+                keyed.dispatch(session, validator, buffer, offset, transaction);
             } else {
                 dispatcher.dispatch(session, validator, buffer, offset);
             }
@@ -346,7 +346,7 @@ public final class ExchangeEngine {
             transaction.engineTimeNs(engineTimeNs);
             venue.exchange().advance(engineTimeNs, CommandDispatcher.canBeFlowRow(validator.templateId()));
             venue.sessions().onFlowTime();
-        } else {
+        } else if (validator.templateId() != ClockResetRequestDecoder.TEMPLATE_ID) {
             venue.exchange().advance(engineTimeNs);
         }
         transaction.dueEventSeq = events.eventSeq();
@@ -438,13 +438,12 @@ public final class ExchangeEngine {
         validator = CommandValidator.ofRules(genesis.rules().version());
         keys = new KeyCommands(venue.participants(), connections, venue.sessions(), events, replies, egress);
         sessionCommands = new SessionCommands(venue.sessions());
-        LongSupplier logTimeNs = () -> transaction.logTimeNs;
-        admin = new AdminCommands(this, venue, keys, events, logTimeNs);
+        admin = new AdminCommands(this, venue, keys, events, () -> transaction.logTimeNs);
         ChangeCommands changes = new ChangeCommands(
                 new Capacities(venue, connections, blocks),
                 keys,
                 events,
-                logTimeNs,
+                new ClockResets(venue, connections.tokens(), events, transaction, timeNs -> engineTimeNs = timeNs),
                 limits -> serve(venue.resize(limits, orders)));
         dispatcher = new CommandDispatcher(venue, admin, changes, new ListPages(this, events), events);
         keyed = new KeyedCommands(venue, dispatcher, events);
@@ -611,6 +610,7 @@ public final class ExchangeEngine {
         boolean isComplete = snapshotReader.onRecord(buffer, offset, length);
         if (isComplete) {
             snapshotReader.checkRestored(stateHash());
+            transaction.countClockResets(venue.sessions().clock().resets());
         }
         return isComplete;
     }

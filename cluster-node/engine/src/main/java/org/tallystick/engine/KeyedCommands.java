@@ -55,12 +55,12 @@ final class KeyedCommands {
         };
     }
 
-    void dispatch(Session session, CommandValidator message, DirectBuffer buffer, int offset, long nowNs) {
+    void dispatch(Session session, CommandValidator message, DirectBuffer buffer, int offset, Transaction transaction) {
         key.wrap(buffer, message.requestKeyOffset() + HEADER_LENGTH, RequestKeyDecoder.BLOCK_LENGTH, 0);
         request.participantId = session.participantId();
         request.keyHigh = key.keyHigh();
         request.keyLow = key.keyLow();
-        venue.requests().expire(nowNs, venue.genesis().maxWorkPerStep());
+        venue.requests().expire(transaction.engineTimeNs, venue.genesis().maxWorkPerStep());
         if (venue.requests().find(request)) {
             refuse(session, message.templateId());
             return;
@@ -76,7 +76,7 @@ final class KeyedCommands {
                 && !(request.keyHigh == ClearingCommands.REFERENCE_KEY
                         && venue.requests().find(request))) {
             request.bodyHash = key.bodyHash();
-            request.timeNs = nowNs;
+            request.timeNs = transaction.engineTimeNs;
             request.templateId = message.templateId();
             request.eventSeq = events.eventSeq() > eventSeq ? eventSeq + 1 : ABSENT;
             request.createdId = venue.exchange().nextOrderId() > orderId

@@ -1,5 +1,6 @@
 package org.tallystick.engine;
 
+import org.tallystick.codecs.internal.ClockResetRules;
 import org.tallystick.codecs.types.CauseKind;
 
 /** What is being applied: its cause, times and place in the log. One instance, filled anew for each input of the engine. */
@@ -15,6 +16,9 @@ public final class Transaction {
     public long logPosition;
     public long logTimeNs;
     public long engineTimeNs;
+
+    /** The bits of a frame's flags that count the clock resets. They stay from one input to the next. */
+    public int clockFlags;
     /** See {@link ExchangeEngine#dueEventSeq}. */
     long dueEventSeq;
 
@@ -37,5 +41,9 @@ public final class Transaction {
 
     public void engineTimeNs(long engineTimeNs) {
         this.engineTimeNs = engineTimeNs;
+    }
+
+    void countClockResets(int resets) {
+        clockFlags = resets << ClockResetRules.COUNT_SHIFT;
     }
 }

@@ -8,6 +8,7 @@ import org.tallystick.codecs.entry.MassCancelReportEncoder;
 import org.tallystick.codecs.entry.MassQuoteReportEncoder;
 import org.tallystick.codecs.entry.TradeBustReportEncoder;
 import org.tallystick.codecs.events.CalendarSetEncoder;
+import org.tallystick.codecs.events.ClockResetEncoder;
 import org.tallystick.codecs.events.FrameJoiningSetEncoder;
 import org.tallystick.codecs.events.LimitChangedEncoder;
 import org.tallystick.codecs.events.MassCancelEndedEncoder;
@@ -236,5 +237,10 @@ abstract class ControlEventEncoder extends OrderEventEncoder {
     @Override
     public void frameJoiningSet(FrameJoining joining) {
         begin(Topic.CONTROLS, new FrameJoiningSetEncoder()).joining(joining);
+    }
+
+    @Override
+    public void clockReset(long newTimeNs, long previousTimeNs) {
+        begin(Topic.CONTROLS, new ClockResetEncoder()).newTime(newTimeNs).previousTime(previousTimeNs);
     }
 }

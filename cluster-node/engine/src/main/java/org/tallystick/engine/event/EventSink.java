@@ -36,6 +36,8 @@ public interface EventSink extends MarketEvents, SessionEvents, BlockEvents {
 
     default void frameJoiningSet(FrameJoining joining) {}
 
+    default void clockReset(long newTimeNs, long previousTimeNs) {}
+
     /** A command of schema version 2 was refused, and its refusal may name a field. */
     default void commandRejected(int sessionId, int templateId, int entityId, Problem problem) {
         commandRejected(sessionId, templateId, entityId, problem.reason());

@@ -170,7 +170,7 @@ final class FrameWriter {
     private void describe(int events, int flags, int format, long rowsBack) {
         byte[] bytes = this.bytes;
         Transaction cause = transaction;
-        OwnBytes.putByte(bytes, HEADER + FrameHeaderEncoder.flagsEncodingOffset(), flags);
+        OwnBytes.putByte(bytes, HEADER + FrameHeaderEncoder.flagsEncodingOffset(), flags | cause.clockFlags);
         OwnBytes.putByte(bytes, HEADER + FrameHeaderEncoder.formatEncodingOffset(), format);
         OwnBytes.putByte(
                 bytes,

@@ -113,6 +113,13 @@ public final class RequestWindow {
         }
     }
 
+    /** Keys from the future count as used now. */
+    public void setTimeBack(long nowNs) {
+        for (int row = newest; row != NONE && rows.get(row, TIME) > nowNs; row = (int) rows.get(row, OLDER)) {
+            rows.set(row, TIME, nowNs);
+        }
+    }
+
     /** A participant was closed. */
     public void forget(int participantId) {
         Share share = shares.get(participantId);

@@ -19,6 +19,7 @@ import org.tallystick.codecs.clearing.ClearingTerms;
 import org.tallystick.codecs.clearing.Contract;
 import org.tallystick.codecs.clearing.ExactNumber;
 import org.tallystick.codecs.clearing.MarginTerms;
+import org.tallystick.codecs.internal.ClockResetRules;
 import org.tallystick.codecs.types.ClearingKind;
 import org.tallystick.codecs.types.LedgerAccount;
 import org.tallystick.codecs.types.Scope;
@@ -477,6 +478,23 @@ public final class ClearedInstrument {
         prices.premium.set(0);
         prices.bookPremium.set(0);
         prices.fundingSinceNs = clock.nowNs;
+    }
+
+    /** Engine time has fallen from a later time. The funding period keeps its average premium, and loses the time that never passed. */
+    public void setTimeBack(long fromNs) {
+        long nowNs = clock.nowNs;
+        if (prices.premiumNs > nowNs) {
+            long countedNs = Math.max(1, prices.premiumNs - prices.fundingSinceNs);
+            long passedNs = Math.max(0, nowNs - prices.fundingSinceNs);
+            prices.premium.multiply(passedNs).divide(countedNs);
+            prices.bookPremium.multiply(passedNs).divide(countedNs);
+            prices.premiumNs = nowNs;
+        }
+        prices.fundingSinceNs = Math.min(prices.fundingSinceNs, nowNs);
+        prices.lastRunNs = Math.min(prices.lastRunNs, nowNs);
+        guard.anchorNs = ClockResetRules.anchorTime(guard.anchorNs, fromNs, nowNs);
+        budget.setTimeBack(nowNs);
+        scheduleMark();
     }
 
     private void accruePremium() {

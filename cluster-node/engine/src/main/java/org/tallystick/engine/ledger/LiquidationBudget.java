@@ -27,4 +27,9 @@ public final class LiquidationBudget {
         spent = spentToday(nowNs) + more;
         day = nowNs / DAY_NS;
     }
+
+    /** What was spent on a future day counts for today. */
+    void setTimeBack(long nowNs) {
+        day = Math.min(day, nowNs / DAY_NS);
+    }
 }

@@ -120,6 +120,11 @@ public final class PaymentReferences {
         resized(participantId, setOf(participantId).size());
     }
 
+    /** Ranges from the future count as used now. */
+    public void setTimeBack(long nowNs) {
+        byParticipant.values().forEach(set -> set.setTimeBack(nowNs));
+    }
+
     /** A participant is being closed. */
     public void forget(int participantId) {
         RangeSet set = setOf(participantId);

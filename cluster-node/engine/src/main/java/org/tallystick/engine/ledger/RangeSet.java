@@ -107,6 +107,12 @@ public final class RangeSet {
         return size > 0 && rows.get(newest, LAST_USED) > timeNs;
     }
 
+    void setTimeBack(long nowNs) {
+        for (int row = newest; row != NONE && rows.get(row, LAST_USED) > nowNs; row = get(row, OLDER)) {
+            rows.set(row, LAST_USED, nowNs);
+        }
+    }
+
     void removeOldest(Visitor visitor) {
         visit(rows, oldest, visitor);
         remove(oldest);

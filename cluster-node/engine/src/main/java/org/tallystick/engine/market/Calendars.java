@@ -156,14 +156,10 @@ public final class Calendars {
         TradingCalendar before = instrument.calendar();
         if (!Objects.equals(calendar, before)) {
             Schedule schedule = instrument.openSchedule();
-            Step present = calendar == null ? null : calendar.upTo(timetable.nowNs());
             schedule.isHeld =
                     calendar != null && (before == null ? instrument.phase() == TradingPhase.HALTED : schedule.isHeld);
             schedule.calendar = calendar;
-            schedule.takenPhase = TradingPhase.NULL_VAL;
-            schedule.doneNs = present == null ? ABSENT : present.timeNs() - 1;
-            schedule.movedStepNs = ABSENT;
-            schedule.movedToNs = ABSENT;
+            schedule.beginAt(timetable.nowNs());
             removeIfUnused(before);
         }
         events.scheduleSet(instrument, name);

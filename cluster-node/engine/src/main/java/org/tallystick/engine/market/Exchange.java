@@ -170,6 +170,22 @@ public final class Exchange {
         }
     }
 
+    /** Engine time falls. This takes the place of {@link #advance} and a request. */
+    public void setTimeBack(long fromNs, long toNs) {
+        clock.nowNs = toNs;
+        limits().setTimeBack();
+        instruments.forEach(instrument -> {
+            if (instrument.isDerivative()) {
+                instrument.cleared().setTimeBack(fromNs);
+            }
+            if (instrument.schedule() != null) {
+                instrument.schedule().setTimeBack(fromNs, toNs);
+                timetable.update(instrument);
+            }
+        });
+        advance(toNs);
+    }
+
     private void expire(long nowNs) {
         clock.nowNs = nowNs;
         if (expiries.areDue(nowNs)) {

@@ -59,6 +59,29 @@ public final class Schedule {
         movedToNs = ABSENT;
     }
 
+    /** Forgets the steps that were taken, so that the one in force at this time is the next. */
+    void beginAt(long nowNs) {
+        Step present = calendar == null ? null : calendar.upTo(nowNs);
+        takenPhase = TradingPhase.NULL_VAL;
+        doneNs = present == null ? ABSENT : present.timeNs() - 1;
+        movedStepNs = ABSENT;
+        movedToNs = ABSENT;
+    }
+
+    /** An auction keeps the time that it had left. A calendar that the wrong time has advanced is followed from the present again. */
+    void setTimeBack(long fromNs, long toNs) {
+        if (auctionEndNs > toNs) {
+            auctionEndNs = toNs + Math.max(0, auctionEndNs - fromNs);
+        }
+        if (calendar != null && doneNs > toNs) {
+            Step reached = calendar.upTo(fromNs);
+            // Otherwise only an operator has skipped steps, which stays.
+            if (doneNs <= fromNs || reached != null && reached.timeNs() > toNs) {
+                beginAt(toNs);
+            }
+        }
+    }
+
     /** The time of a step for this instrument. */
     public long timeOf(Step step) {
         return step.timeNs() == movedStepNs ? movedToNs : step.timeNs();

@@ -303,6 +303,12 @@ public final class LimitSet {
         }
     }
 
+    /** The usage of a future day counts for today, and the bucket refills from now. */
+    void setTimeBack(long nowNs) {
+        dayEndNs = Math.min(dayEndNs, endOfDay(nowNs));
+        tokenTimeNs = Math.min(tokenTimeNs, nowNs);
+    }
+
     private long endOfDay(long nowNs) {
         long leftNs = DAY_NS - Math.floorMod(nowNs - dayStartHour * HOUR_NS, DAY_NS);
         return Math.min(nowNs, Long.MAX_VALUE - leftNs) + leftNs;

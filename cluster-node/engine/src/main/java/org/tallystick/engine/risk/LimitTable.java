@@ -98,6 +98,13 @@ final class LimitTable {
         return sets == null ? Collections.emptyNavigableMap() : sets.all;
     }
 
+    void setTimeBack(long nowNs) {
+        for (int id = 0; id < participants.length; id++) {
+            settle(id);
+            allOf(id).values().forEach(set -> set.setTimeBack(nowNs));
+        }
+    }
+
     LimitSet add(Owner owner, int instrumentId) {
         LimitSet set = new LimitSet(owner, instrumentId);
         int participantId = owner.participantId();

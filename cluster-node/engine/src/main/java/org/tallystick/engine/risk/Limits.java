@@ -178,6 +178,10 @@ public final class Limits implements OrderCheck {
         remove(table.ofOwner(owner));
     }
 
+    public void setTimeBack() {
+        table.setTimeBack(clock.nowNs);
+    }
+
     public void forgetInstrument(int instrumentId) {
         remove(table.ofInstrument(instrumentId));
     }

@@ -17,6 +17,7 @@ public final class PatienceClock {
     private final LongSupplier engineTimeNs;
     private long patienceNs;
     private long seenTimeNs;
+    private int resets;
 
     /** A clock that begins now, at an engine time in ns since the epoch. */
     public PatienceClock(ClockMode clockMode, LongSupplier engineTimeNs) {
@@ -62,5 +63,21 @@ public final class PatienceClock {
                 && patienceNs <= (isFlow ? 0 : GREATEST_NS)
                 && seenTimeNs >= 0
                 && seenTimeNs <= engineTimeNs.getAsLong();
+    }
+
+    /** Engine time is about to be set back. Running windows keep what they have left. */
+    public void beforeReset(long toNs) {
+        onTimer();
+        seenTimeNs = toNs;
+        resets++;
+    }
+
+    /** How often engine time was set back. */
+    public int resets() {
+        return resets;
+    }
+
+    public void restoreResets(int saved) {
+        resets = saved;
     }
 }

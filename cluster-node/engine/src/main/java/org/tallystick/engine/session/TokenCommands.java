@@ -67,7 +67,7 @@ public record TokenCommands(
         RejectReason reason = isHash ? checkSender(sender, token) : RejectReason.BAD_TEXT;
         if (isHash
                 && known == null
-                && tokens().mayBeForgotten(token)
+                && tokens().mayBeForgotten(token, logTimeNs.getAsLong())
                 && (reason != RejectReason.NOT_AUTHORIZED || seesNames(sender))) {
             // A gateway that may not register the token would otherwise accept its file.
             reason = RejectReason.TOKEN_REVOKED;

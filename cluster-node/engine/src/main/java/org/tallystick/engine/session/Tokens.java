@@ -10,6 +10,8 @@ import org.agrona.collections.Int2IntCounterMap;
 import org.agrona.collections.Long2LongHashMap;
 import org.tallystick.codecs.MessageLimits;
 import org.tallystick.codecs.entry.TokenRegistrationDecoder;
+import org.tallystick.codecs.internal.ClockResetRules;
+import org.tallystick.engine.request.Step;
 
 /**
  * The hashes of the API tokens that were registered or revoked. Each change has the next number, so that a reader can ask for
@@ -27,6 +29,9 @@ public final class Tokens {
     /** Its horizon is that of every participant that is defined later. */
     private static final int FUTURE_OWNERS = 0;
 
+    /** Under a lowered horizon, a token must be registered this soon after its creation. */
+    private static final long FRESH_NS = 600 * Step.SECOND_NS;
+
     private final NavigableMap<Integer, Token> byChange = new TreeMap<>();
     private final NavigableSet<Integer> revoked = new TreeSet<>();
 
@@ -38,6 +43,7 @@ public final class Tokens {
     private final Int2IntCounterMap countByOwner = new Int2IntCounterMap(0);
     private final Int2IntCounterMap liveByOwner = new Int2IntCounterMap(0);
     private int lastChange;
+    private long loweredHorizonNs;
 
     public static boolean isHash(String text) {
         boolean isHash = text.length() == TokenRegistrationDecoder.sha256Length();
@@ -154,9 +160,34 @@ public final class Tokens {
     }
 
     /** A token without an owner is judged as if that were defined now. */
-    boolean mayBeForgotten(Token token) {
+    boolean mayBeForgotten(Token token, long nowNs) {
         Long horizon = horizons.get(token.owner == null ? FUTURE_OWNERS : token.owner.id());
-        return !token.isRevoked && horizon != null && token.createdNs <= horizon;
+        boolean isFresh =
+                token.createdNs >= nowNs - FRESH_NS && token.createdNs <= nowNs + ClockResetRules.MAX_DISAGREEMENT_NS;
+        return !token.isRevoked
+                && horizon != null
+                && (token.createdNs <= horizon
+                        || loweredHorizonNs > 0 && token.createdNs <= loweredHorizonNs && !isFresh);
+    }
+
+    /**
+     * A horizon in the future would keep all new tokens out, so it becomes now. The wrong clock may have dated forgotten tokens too,
+     * so up to the old horizon only a token that was just created is registered.
+     */
+    public void setTimeBack(long nowNs) {
+        for (long horizon : horizons.values()) {
+            loweredHorizonNs = horizon > nowNs ? Math.max(loweredHorizonNs, horizon) : loweredHorizonNs;
+        }
+        horizons.replaceAll((id, horizon) -> Math.min(horizon, nowNs));
+    }
+
+    /** The latest horizon that was lowered, or 0. */
+    public long loweredHorizonNs() {
+        return loweredHorizonNs;
+    }
+
+    public void restoreLoweredHorizon(long timeNs) {
+        loweredHorizonNs = timeNs;
     }
 
     /** A new participant may have the name of a closed one, and folders know tokens by that name. */

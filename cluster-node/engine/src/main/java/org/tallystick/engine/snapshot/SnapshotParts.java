@@ -34,6 +34,7 @@ final class SnapshotParts {
                 new TokenRecords(venue.participants(), connections.tokens()),
                 new ShardLinkRecords(venue),
                 new PaymentReferenceRecords(venue),
+                new ClockResetRecords(venue.sessions().clock(), connections.tokens()),
                 new FrameJoiningRecords(venue.sessions()),
                 new ChangeRecords(venue, connections));
     }
