@@ -725,6 +725,11 @@
     <field name="previousCapacity" id="6315" type="Count"/>
     <field name="capacityKind" id="6302" type="CapacityKind"/>
   </sbe:message>
+    <sbe:message name="ExchangeRestored" id="371" sinceVersion="3" description="The exchange was restored from a backup, and has lost whatever followed the previous event. Occurs under all versions of the rules">
+        <field name="generation" id="6400" type="Count" description="Names the history from here on. It always rises, and is normally the time in ms since the epoch"/>
+        <field name="previousGeneration" id="6401" type="Count" description="0 at the first restore"/>
+        <field name="firstId" id="6402" type="Count" description="The next order id and the next trade id"/>
+    </sbe:message>
   <sbe:message name="ClockReset" id="372" sinceVersion="3" description="An operator set engine time back. Its whole transaction has the new time">
     <field name="newTime" id="6421" type="TimeNs"/>
     <field name="previousTime" id="6422" type="TimeNs"/>

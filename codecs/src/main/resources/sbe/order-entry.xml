@@ -83,6 +83,10 @@
         <field name="nextReportSeq" id="5003" type="Sequence" description="Next reportSeq that will be assigned"/>
         <field name="oldestReportSeq" id="5004" type="Sequence" description="Oldest report still held; nextReportSeq where none is"/>
         <field name="sessionId" id="5005" type="Id"/>
+        <group name="restores" id="6404" dimensionType="groupSizeEncoding" sinceVersion="3" description="The last 32 restores from a backup, the oldest first. Absent if there was none">
+            <field name="generation" id="6400" type="Count"/>
+            <field name="restoreSeq" id="6403" type="Count" description="The number of its ExchangeRestored"/>
+        </group>
     </sbe:message>
     <sbe:message name="NegotiationReject" id="3" description="Exchange: the Negotiate was rejected (FIXP NegotiationReject)">
         <field name="attachId" id="5001" type="Sequence"/>

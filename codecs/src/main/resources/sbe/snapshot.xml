@@ -231,6 +231,15 @@
     <sbe:message name="FrameJoiningRecord" id="73" sinceVersion="3" description="Only where joining is off">
         <field name="joining" id="6209" type="FrameJoining"/>
     </sbe:message>
+    <sbe:message name="RestoreRecord" id="79" sinceVersion="3" description="One for each restore, the oldest first">
+        <field name="generation" id="6400" type="Count"/>
+        <field name="restoreSeq" id="6403" type="Count"/>
+        <field name="skippedTradeId" id="6405" type="Count" description="The first trade id that was skipped. TradeChunk numbers its trades as if none had been"/>
+    </sbe:message>
+    <sbe:message name="RestoreMarkerRecord" id="86" sinceVersion="3" description="Only between a restore's log entry and the next term">
+        <field name="markerTime" id="6406" type="int64" description="Log time, in ns since the epoch"/>
+        <field name="isShard" id="6407" type="uint8"/>
+    </sbe:message>
   <sbe:message name="IdRunRecord" id="74" sinceVersion="3" description="Equal words of a set of ids, with a bit for each id">
     <field name="bits" id="6316" type="int64"/>
     <field name="firstWord" id="6317" type="int32"/>

@@ -31,7 +31,7 @@ final class TextCommands extends CommandRowWriter {
             }
             case CONNECTION_CLOSED ->
                 out.put("connection:").number(entry.connectionId()).put(" CLOSED");
-            case TIMER -> out.put("TIMER");
+            case TIMER, RESTORE -> out.put(entry.kind().name());
             case NEW_TERM ->
                 out.put("TERM #").number(entry.termId()).put(" leader=").number(entry.leaderId());
             default -> out.put("ACTION ").csv(entry.action());

@@ -132,6 +132,7 @@ public record Explanation(
             case CONNECTION_OPENED -> "connection " + entry.connectionId() + " was opened";
             case CONNECTION_CLOSED -> "connection " + entry.connectionId() + " was closed";
             case TIMER -> "the timer fired";
+            case RESTORE -> "the log was restored from a backup";
             case NEW_TERM ->
                 Text.of("member %d began to lead the cluster, in term %,d", entry.leaderId(), entry.termId());
             case ACTION -> "an action of the cluster: " + entry.action();

@@ -17,6 +17,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.LongFunction;
+import org.agrona.DirectBuffer;
 import org.agrona.IoUtil;
 import org.tallystick.archive.source.JobProgress;
 import org.tallystick.archive.source.NodeFolder;
@@ -34,6 +36,7 @@ import org.tallystick.node.storage.HighWaterMarkFile;
 import org.tallystick.node.storage.LogEntries;
 import org.tallystick.node.storage.Recording;
 import org.tallystick.node.storage.RecordingWriter;
+import org.tallystick.node.storage.RestoreMarker;
 import org.tallystick.node.storage.StorageException;
 
 /**
@@ -67,7 +70,7 @@ final class NodeCopy implements AutoCloseable {
                 || Files.exists(folder.resolve(HighWaterMarkFormat.FILE_NAME));
     }
 
-    /** Whether the folder holds a finished copy of a span, on which no node has run. */
+    /** Whether the folder holds a finished restore of a span, on which no node has run. */
     static boolean holds(Path folder, RecordSpan span) {
         HighWaterMark mark = HighWaterMarkFile.read(folder, false).mark();
         if (CopyNote.exists(folder)
@@ -76,7 +79,11 @@ final class NodeCopy implements AutoCloseable {
             return false;
         }
         Recording log = NodeFolder.open(folder).log();
-        return log != null && log.startPosition() == span.logFrom() && log.stopPosition() == span.logTo();
+        return log != null && log.startPosition() == span.logFrom() && log.stopPosition() == markedEnd(span);
+    }
+
+    private static long markedEnd(RecordSpan span) {
+        return RecordingWriter.endOf(span.source().log(), span.logTo(), RestoreMarker.LENGTH);
     }
 
     /** Marks the folder, and removes what an earlier attempt left. */
@@ -112,7 +119,19 @@ final class NodeCopy implements AutoCloseable {
         }
     }
 
+    /** Copies the record of a cluster that goes on. */
     void write(RecordSpan span, JobProgress progress) throws IOException {
+        write(span, span.logTo(), null, progress);
+    }
+
+    /** Copies a backup, and ends its log with the entry that begins a new generation. */
+    void restore(RecordSpan span, boolean isShard, JobProgress progress) throws IOException {
+        long timeNs = span.lastEntryTimeNs();
+        write(span, markedEnd(span), termId -> RestoreMarker.encode(termId, timeNs, isShard), progress);
+    }
+
+    private void write(RecordSpan span, long logEnd, LongFunction<DirectBuffer> marker, JobProgress progress)
+            throws IOException {
         NodeSource source = span.source();
         String stage = "copying to " + folder.path();
         Runnable report = () -> progress.onProgress(stage, "bytes", done, span.bytes());
@@ -127,7 +146,11 @@ final class NodeCopy implements AutoCloseable {
         }
         LogTerms terms = new LogTerms(span);
         Recording log = placed(source.log(), LOG_ID, span.logFrom(), span.logTo());
-        recordings.add(0, copy(source, source.log(), log, terms::onFrame, report));
+        copy(source, source.log(), log, terms::onFrame, report);
+        if (marker != null) {
+            append(log, marker.apply(terms.lastId()));
+        }
+        recordings.add(0, placed(log, LOG_ID, span.logFrom(), logEnd));
         Recording events = placed(
                 source.events(), EVENTS_ID, span.eventsFrom(), span.eventsTo().position());
         EventChain chain = EventChain.atStartOf(events);
@@ -135,7 +158,7 @@ final class NodeCopy implements AutoCloseable {
         ArchiveCatalog.write(folder.archive(), recordings);
         terms.write(folder.cluster(), LOG_ID, FIRST_SNAPSHOT_ID);
         try (NodeStateFile vote = new NodeStateFile(folder.cluster().toFile(), true, 2)) {
-            vote.proposeMaxCandidateTermId(terms.lastId(), span.logTo(), System.currentTimeMillis());
+            vote.proposeMaxCandidateTermId(terms.lastId(), logEnd, System.currentTimeMillis());
         }
         DataFolder.force(folder.archive());
         DataFolder.force(folder.cluster());
@@ -145,7 +168,7 @@ final class NodeCopy implements AutoCloseable {
                         span.clusterId(),
                         node.memberId(),
                         true,
-                        span.logTo(),
+                        logEnd,
                         terms.lastId(),
                         terms.lastId(),
                         end.position(),
@@ -195,7 +218,7 @@ final class NodeCopy implements AutoCloseable {
             throws IOException {
         long before = done;
         try (Frames frames = source.frames(from, to.startPosition(), to.stopPosition());
-                SegmentFiles files = new SegmentFiles(to)) {
+                SegmentFiles files = new SegmentFiles(to, to.startPosition())) {
             RecordingWriter writer = new RecordingWriter(to, to.startPosition(), files);
             for (long count = 0; frames.next(); count++) {
                 check.accept(frames);
@@ -217,23 +240,30 @@ final class NodeCopy implements AutoCloseable {
         return to;
     }
 
+    private static void append(Recording log, DirectBuffer entry) throws IOException {
+        try (SegmentFiles files = new SegmentFiles(log, log.stopPosition())) {
+            RecordingWriter writer = new RecordingWriter(log, log.stopPosition(), files);
+            writer.append(entry);
+            writer.flush();
+        }
+    }
+
     /** Spreads the bytes of a recording over its files, which all have their full length. */
     private static final class SegmentFiles implements WritableByteChannel {
         private final Recording recording;
         private long position;
         private FileChannel file;
 
-        SegmentFiles(Recording recording) {
+        SegmentFiles(Recording recording, long from) {
             this.recording = recording;
-            this.position = recording.startPosition();
+            this.position = from;
         }
 
         @Override
         public int write(ByteBuffer bytes) throws IOException {
             long begin = recording.segmentBegin(position);
             if (file == null) {
-                file = FileChannel.open(
-                        recording.segment(begin), StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
+                file = FileChannel.open(recording.segment(begin), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
                 file.write(ByteBuffer.allocate(1), recording.segmentLength() - 1L);
             }
             long room = begin + recording.segmentLength() - position;

@@ -7,6 +7,8 @@ import org.tallystick.archive.backup.Backup;
 import org.tallystick.archive.purge.Bound;
 import org.tallystick.archive.source.EventReader;
 import org.tallystick.archive.source.JobProgress;
+import org.tallystick.archive.source.LogEntry;
+import org.tallystick.archive.source.LogReader;
 import org.tallystick.archive.source.NodeSource;
 import org.tallystick.node.storage.EventStreamPoint;
 import org.tallystick.node.storage.Frames;
@@ -90,6 +92,19 @@ public record RecordSpan(
             }
             return Long.MAX_VALUE;
         }
+    }
+
+    /** Log time of its last entry, which may have had no event. */
+    long lastEntryTimeNs() {
+        LogEntry entry = new LogEntry();
+        long timeNs = lastTimeNs;
+        try (LogReader log =
+                new LogReader(source.frames(source.log(), LogReader.beginBefore(source.log(), logTo), logTo))) {
+            while (log.next(entry)) {
+                timeNs = entry.timeNs();
+            }
+        }
+        return timeNs;
     }
 
     /** What a copy takes on the disk. */

@@ -25,8 +25,18 @@ public final class Restore {
         }
     }
 
-    /** No member can start before all have their copy: empty members could elect a leader without data. */
+    /** Restores a cluster that is not known to be a shard. */
     public static void run(List<NodeConfig> members, RecordSpan span, JobProgress progress) throws IOException {
+        run(members, span, false, progress);
+    }
+
+    /**
+     * No member can start before all have their copy: empty members could elect a leader without data.
+     *
+     * @param isShard whether the cluster is one of several shards. It goes into the log, so it must be the same for all members
+     */
+    public static void run(List<NodeConfig> members, RecordSpan span, boolean isShard, JobProgress progress)
+            throws IOException {
         checkEmpty(members.stream().map(NodeConfig::folder).toList(), span);
         List<NodeCopy> copies = new ArrayList<>();
         try {
@@ -43,7 +53,7 @@ public final class Restore {
             }
             NodeCopy.checkRoom(copies, span);
             for (NodeCopy copy : copies) {
-                copy.write(span, progress);
+                copy.restore(span, isShard, progress);
             }
             for (NodeCopy copy : copies) {
                 copy.finish();

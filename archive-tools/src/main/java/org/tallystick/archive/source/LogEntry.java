@@ -19,7 +19,9 @@ public final class LogEntry {
         /** A leader was elected. The position is the one at which its term begins, as for the exchange. */
         NEW_TERM(Topic.CONTROLS),
         /** The cluster was asked for a snapshot, or to suspend, resume or stop, which the exchange does not see. */
-        ACTION(Topic.CONTROLS);
+        ACTION(Topic.CONTROLS),
+        /** The log up to here came from a backup. */
+        RESTORE(Topic.CONTROLS);
 
         /** What the entry is about; null for a message. */
         public final Topic topic;
@@ -37,6 +39,7 @@ public final class LogEntry {
     private long termId;
     private int leaderId;
     private String action;
+    private boolean isShard;
 
     /** Becomes another entry, whose message or principal is wrapped into {@link #bytes} next. */
     public void set(Kind what, long logPosition, long entryTimeNs, long connection) {
@@ -67,6 +70,16 @@ public final class LogEntry {
     public void setAction(long logPosition, long entryTimeNs, String name) {
         set(Kind.ACTION, logPosition, entryTimeNs, 0);
         action = name;
+    }
+
+    public void setRestore(long logPosition, long entryTimeNs, boolean isOfShard) {
+        set(Kind.RESTORE, logPosition, entryTimeNs, 0);
+        isShard = isOfShard;
+    }
+
+    /** Of a restore: whether it knew the cluster to be one of several shards. */
+    public boolean isShard() {
+        return isShard;
     }
 
     public Kind kind() {

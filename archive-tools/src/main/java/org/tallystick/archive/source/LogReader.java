@@ -18,6 +18,7 @@ import org.tallystick.codecs.bundle.internal.BundledRows;
 import org.tallystick.node.storage.Frames;
 import org.tallystick.node.storage.RecordedMessages;
 import org.tallystick.node.storage.Recording;
+import org.tallystick.node.storage.RestoreMarker;
 
 /**
  * Reads the entries of the Raft log, in order. Each message of a well-formed bundle, and each row, is handed out as an entry of its own, with
@@ -216,7 +217,11 @@ public final class LogReader implements AutoCloseable {
             }
             case TimerEventDecoder.TEMPLATE_ID -> {
                 timer.wrap(message, BODY, blockLength, version);
-                entry.set(Kind.TIMER, position, timer.timestamp(), 0);
+                if (RestoreMarker.isMarker(timer.correlationId())) {
+                    entry.setRestore(position, timer.timestamp(), RestoreMarker.isOfShard(timer.correlationId()));
+                } else {
+                    entry.set(Kind.TIMER, position, timer.timestamp(), 0);
+                }
             }
             case SessionOpenEventDecoder.TEMPLATE_ID -> {
                 open.wrap(message, BODY, blockLength, version);

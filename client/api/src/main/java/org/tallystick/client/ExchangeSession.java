@@ -176,6 +176,20 @@ public final class ExchangeSession extends ExchangeCommands {
         return dialog.unacknowledged().nextSeq();
     }
 
+    /** {@return the generation of the exchange's last restore from a backup; 0 if there was none, or before its first answer} */
+    public long generation() {
+        return generationAt(Long.MAX_VALUE);
+    }
+
+    /**
+     * {@return the generation that an event belongs to; 0 before the first of the last 32 restores}
+     *
+     * @param eventSeq its number, which a lost event of another generation may have had too
+     */
+    public long generationAt(long eventSeq) {
+        return dialog.generationAt(eventSeq);
+    }
+
     /** {@return the reportSeq of the next report} */
     public long nextReportSeq() {
         return dialog.nextReportSeq();

@@ -1,5 +1,8 @@
 package org.tallystick.client;
 
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
 import org.agrona.DirectBuffer;
 import org.tallystick.codecs.entry.AlreadyAppliedDecoder;
 import org.tallystick.codecs.entry.EstablishmentAckDecoder;
@@ -44,9 +47,13 @@ final class SessionDialog {
     private final Resending resending;
     private final IncomingReports reports;
     private final ReportHeaderDecoder reportHeader = new ReportHeaderDecoder();
+    /** By the number of their first event. */
+    private final NavigableMap<Long, Long> generations = new TreeMap<>();
+
     private RequestObserver observer = new RequestObserver() {};
     private State state = State.DETACHED;
     private Enum<?> endReason;
+
     private long attachId;
     private long token;
     private int attachments;
@@ -120,6 +127,11 @@ final class SessionDialog {
 
     int sessionId() {
         return sessionId;
+    }
+
+    long generationAt(long eventSeq) {
+        Map.Entry<Long, Long> restore = generations.isEmpty() ? null : generations.floorEntry(eventSeq);
+        return restore == null ? 0 : restore.getValue();
     }
 
     long attachId() {
@@ -294,6 +306,15 @@ final class SessionDialog {
     /** An answer of the session layer to this attachment. */
     void onNegotiationResponse(NegotiationResponseDecoder response) {
         if (state != State.NEGOTIATING) {
+            return;
+        }
+        long known = generationAt(Long.MAX_VALUE);
+        generations.clear();
+        response.restores().forEach(each -> generations.put(each.restoreSeq(), each.generation()));
+        if (hasBeenEstablished && generationAt(Long.MAX_VALUE) != known) {
+            // Its numbers may fit by chance, and name other reports.
+            listener.onRestored(generationAt(Long.MAX_VALUE));
+            refuse(RejectReason.BAD_SEQUENCE);
             return;
         }
         if (hasBeenEstablished) {

@@ -85,6 +85,14 @@ public interface SessionListener {
     default void onRefused(RejectReason reason) {}
 
     /**
+     * The exchange was restored from a backup, and may have lost what it had reported. {@link #onRefused} follows, with
+     * {@code BAD_SEQUENCE}, and nothing is resent. Open a new session, and list your orders and balances.
+     *
+     * @param generation names the exchange's new history
+     */
+    default void onRestored(long generation) {}
+
+    /**
      * The attachment has ended: nothing is sent or heard any more.
      *
      * @param reason why

@@ -30,6 +30,7 @@ import org.tallystick.engine.event.EventSink;
 import org.tallystick.engine.event.FrameEncoder;
 import org.tallystick.engine.event.ReportEncoder;
 import org.tallystick.engine.event.ReportSink;
+import org.tallystick.engine.index.Generations;
 import org.tallystick.engine.request.Problem;
 import org.tallystick.engine.session.Admission;
 import org.tallystick.engine.session.Connections;
@@ -267,11 +268,20 @@ public final class ExchangeEngine {
         return transaction.dueEventSeq;
     }
 
+    /** The log up to here came from a backup. This has no events: the generation begins with the next term. */
+    public void onRestore(long logTimeNs, long logPosition, boolean isShard) {
+        this.logPosition = logPosition;
+        if (hasGenesis()) {
+            venue.sessions().generations().mark(new Generations.Marker(logTimeNs, isShard));
+        }
+    }
+
     /** A new term of leadership began: clients had nobody to attach to, so cancel-on-disconnect windows begin anew. */
     public void onNewTerm(long logTimeNs, long logPosition) {
         begin(CauseKind.LEADERSHIP, logTimeNs, logPosition);
         if (hasGenesis()) {
             venue.sessions().onNewTerm();
+            Restores.onNewTerm(venue, events, transaction);
         }
         events.end();
     }

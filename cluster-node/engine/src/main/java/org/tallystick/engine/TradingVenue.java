@@ -19,6 +19,7 @@ import org.tallystick.engine.alert.Alerts;
 import org.tallystick.engine.book.Orders;
 import org.tallystick.engine.event.EventSink;
 import org.tallystick.engine.event.TermsCodec;
+import org.tallystick.engine.index.Generations;
 import org.tallystick.engine.index.RequestWindow;
 import org.tallystick.engine.ledger.PaymentReferences;
 import org.tallystick.engine.market.Exchange;
@@ -189,6 +190,19 @@ public record TradingVenue(
         return exchange.blocks().isFrozen(accounts.ownerOf(accountId), accountId)
                 ? new Problem(RejectReason.FROZEN, field)
                 : null;
+    }
+
+    /** Of the last restore; 0 if there was none. */
+    public long generation() {
+        return sessions.generations().current();
+    }
+
+    /** Records a restore, also as a snapshot says. */
+    public void addRestore(Generations.Restore restore) {
+        sessions.generations().add(restore);
+        exchange.effects()
+                .recent()
+                .addGap(restore.skippedTradeId(), Generations.firstId(genesis.shard(), restore.generation()));
     }
 
     /** Rises when a participant or an account changes or ends, or an API token is forgotten. */

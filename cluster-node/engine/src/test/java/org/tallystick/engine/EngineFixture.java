@@ -189,6 +189,15 @@ final class EngineFixture {
         return this;
     }
 
+    /** The log is restored, and its first term begins so much later. */
+    EngineFixture restore(long afterNs) {
+        long at = nextPosition();
+        long now = timeNs;
+        log.add(engine -> engine.onRestore(now, at, false));
+        timeNs += afterNs;
+        return newTerm();
+    }
+
     EngineFixture newTerm() {
         long at = nextPosition();
         long now = timeNs;

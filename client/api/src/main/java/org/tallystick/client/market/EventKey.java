@@ -4,6 +4,7 @@ import org.agrona.DirectBuffer;
 import org.tallystick.codecs.events.AccountDefinedDecoder;
 import org.tallystick.codecs.events.AssetDefinedDecoder;
 import org.tallystick.codecs.events.ClearingSetDecoder;
+import org.tallystick.codecs.events.ExchangeRestoredDecoder;
 import org.tallystick.codecs.events.FreezeChangedDecoder;
 import org.tallystick.codecs.events.GenesisAppliedDecoder;
 import org.tallystick.codecs.events.InstrumentDefinedDecoder;
@@ -18,7 +19,7 @@ record EventKey(int templateId, long id) {
     /** Sets an account's id apart from a participant's. */
     static final long OF_ACCOUNT = 1L << Integer.SIZE;
 
-    /** The key of a definition, a freeze or a session's removal; null for any other event. */
+    /** The key of a definition, a freeze, a restore or a session's removal; null for any other event. */
     static EventKey of(int templateId, DirectBuffer buffer, int offset) {
         return switch (templateId) {
             case InstrumentDefinedDecoder.TEMPLATE_ID, ClearingSetDecoder.TEMPLATE_ID ->
@@ -34,7 +35,7 @@ record EventKey(int templateId, long id) {
                         ? new EventKey(templateId, OF_ACCOUNT + accountId)
                         : by("participantId", templateId, buffer, offset);
             }
-            case GenesisAppliedDecoder.TEMPLATE_ID -> new EventKey(templateId, 0);
+            case GenesisAppliedDecoder.TEMPLATE_ID, ExchangeRestoredDecoder.TEMPLATE_ID -> new EventKey(templateId, 0);
             default -> null;
         };
     }

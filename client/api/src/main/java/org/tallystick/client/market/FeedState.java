@@ -15,6 +15,7 @@ import org.tallystick.codecs.clearing.ExactNumber;
 import org.tallystick.codecs.events.AccountClosedDecoder;
 import org.tallystick.codecs.events.AuctionIndicativeChangedDecoder;
 import org.tallystick.codecs.events.AuctionUncrossedDecoder;
+import org.tallystick.codecs.events.ExchangeRestoredDecoder;
 import org.tallystick.codecs.events.FrameHeaderDecoder;
 import org.tallystick.codecs.events.InstrumentAmendedDecoder;
 import org.tallystick.codecs.events.InstrumentDefinedDecoder;
@@ -85,6 +86,7 @@ final class FeedState implements EventHandler {
     /** Its listeners need nothing before this event. */
     long startSeq = 1;
 
+    long generation;
     long seq;
     long runningHash;
     long timeNs;
@@ -339,11 +341,18 @@ final class FeedState implements EventHandler {
             case NextPhaseSetDecoder.TEMPLATE_ID ->
                 subscribers.onNextPhase(market.book(
                         nextPhase.wrapAndApplyHeader(buffer, offset, header).instrumentId()));
+            case ExchangeRestoredDecoder.TEMPLATE_ID -> onRestored(buffer, offset);
             case TradeBustedDecoder.TEMPLATE_ID -> applyBust(buffer, offset);
             case PositionChangedDecoder.TEMPLATE_ID -> applyHandover(change.wrapAndApplyHeader(buffer, offset, header));
             default -> dropCopy.onEvent(seq, templateId, buffer, offset);
         }
         return templateId;
+    }
+
+    private void onRestored(DirectBuffer buffer, int offset) {
+        generation = new ExchangeRestoredDecoder()
+                .wrapAndApplyHeader(buffer, offset, header)
+                .generation();
     }
 
     private void applyChange(int templateId, DirectBuffer buffer, int offset) {

@@ -400,4 +400,9 @@ public final class MarketFeed implements AutoCloseable {
         state.hasReader = false;
         isCaughtUp = false;
     }
+
+    /** {@return the generation of the last restore from a backup that it has read, or 0} */
+    public long generation() {
+        return state.generation;
+    }
 }

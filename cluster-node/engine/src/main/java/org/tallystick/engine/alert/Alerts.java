@@ -229,6 +229,11 @@ public final class Alerts {
         return lastId;
     }
 
+    /** Makes a higher id the next. */
+    public void skipTo(long id) {
+        lastId = id - 1;
+    }
+
     /** Takes the counter of a snapshot, before its alerts; false where it cannot be. */
     public boolean restoreLastId(long id) {
         boolean canBe = lastId == 0 && id > 0 && id < Long.MAX_VALUE / 2;

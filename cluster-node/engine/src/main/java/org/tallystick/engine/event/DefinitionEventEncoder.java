@@ -7,6 +7,7 @@ import org.tallystick.codecs.clearing.ClearingTerms;
 import org.tallystick.codecs.events.AccountClosedEncoder;
 import org.tallystick.codecs.events.AccountDefinedEncoder;
 import org.tallystick.codecs.events.CapacitySetEncoder;
+import org.tallystick.codecs.events.ExchangeRestoredEncoder;
 import org.tallystick.codecs.events.FreezeChangedEncoder;
 import org.tallystick.codecs.events.InstrumentAmendedEncoder;
 import org.tallystick.codecs.events.InstrumentDefinedEncoder;
@@ -204,5 +205,13 @@ abstract class DefinitionEventEncoder extends LedgerEventEncoder {
                 .capacity(capacity)
                 .previousCapacity(previous)
                 .capacityKind(kind);
+    }
+
+    @Override
+    public void exchangeRestored(long generation, long previous, long firstId) {
+        begin(Topic.CONTROLS, new ExchangeRestoredEncoder())
+                .generation(generation)
+                .previousGeneration(previous)
+                .firstId(firstId);
     }
 }

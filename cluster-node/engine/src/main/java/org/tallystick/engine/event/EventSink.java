@@ -34,6 +34,8 @@ public interface EventSink extends MarketEvents, SessionEvents, BlockEvents {
 
     default void capacitySet(CapacityKind kind, long capacity, long previous) {}
 
+    default void exchangeRestored(long generation, long previous, long firstId) {}
+
     default void frameJoiningSet(FrameJoining joining) {}
 
     default void clockReset(long newTimeNs, long previousTimeNs) {}

@@ -15,6 +15,11 @@ public final class IdCounter {
         return id > (long) shard << COUNTER_BITS && id >>> COUNTER_BITS == shard;
     }
 
+    /** An id without its shard. */
+    public static long counterOf(long id) {
+        return id & (1L << COUNTER_BITS) - 1;
+    }
+
     public void restore(long nextId) {
         next = nextId;
     }

@@ -1,5 +1,7 @@
 package org.tallystick.engine.index;
 
+import java.util.NavigableMap;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.agrona.collections.MutableLong;
@@ -8,7 +10,10 @@ import org.tallystick.engine.book.Rows;
 import org.tallystick.engine.book.SideTable;
 import org.tallystick.engine.request.RecentTrade;
 
-/** The newest trades, in a ring of rows, so that an operator can bust one by its id alone. */
+/**
+ * The newest trades, in a ring of rows, so that an operator can bust one by its id alone. The ring and its snapshots number the
+ * trades as if no restore had skipped ids.
+ */
 public final class RecentTrades {
     private static final int PRICE = 0;
 
@@ -40,12 +45,16 @@ public final class RecentTrades {
     /** The fees of both sides, in rows of the same numbers. It has none before the first fee. */
     private final SideTable fees = new SideTable(2);
 
+    /** From the first id that a restore skipped to the one after the last. */
+    private final NavigableMap<Long, Long> gaps = new TreeMap<>();
+
     private final int capacity;
     private int feeRows;
     private int rows;
     private int count;
     private int nextRow;
     private long lastId;
+    private long skippedIds;
 
     /** The capacity is a power of two, and 1,024 or more. */
     public RecentTrades(int capacity) {
@@ -67,7 +76,7 @@ public final class RecentTrades {
     }
 
     public void add(long tradeId, long price, long quantity, Orders orders, int buy, int sell) {
-        int row = claim(tradeId);
+        int row = claim(tradeId - skippedIds);
         long[] cells = table.chunkOf(row);
         int at = table.offsetOf(row);
         cells[at + PRICE] = price;
@@ -155,18 +164,38 @@ public final class RecentTrades {
         return nextRow - 1 - (int) (lastId - tradeId) & capacity - 1;
     }
 
+    /** No trade has the ids from one to just before the other. */
+    public void addGap(long fromId, long nextId) {
+        gaps.put(fromId, nextId);
+        skippedIds += nextId - fromId;
+    }
+
+    /** The ring's number for a trade id; negative for an id that was skipped. */
+    public long numberOf(long tradeId) {
+        long number = tradeId;
+        for (Long from = gaps.isEmpty() ? null : gaps.floorKey(tradeId); from != null; from = gaps.lowerKey(from)) {
+            if (tradeId < gaps.get(from)) {
+                return -1;
+            }
+            number -= gaps.get(from) - from;
+        }
+        return number;
+    }
+
     /** False where the trade is not among them. */
     public boolean find(long tradeId, RecentTrade into) {
-        boolean isThere = tradeId >= firstId() && tradeId <= lastId;
+        long number = numberOf(tradeId);
+        boolean isThere = number >= firstId() && number <= lastId;
         if (isThere) {
-            read(table, feeRows == 0 ? NO_FEES : fees, rowOf(tradeId), tradeId, into);
+            read(table, feeRows == 0 ? NO_FEES : fees, rowOf(number), tradeId, into);
         }
         return isThere;
     }
 
     /** Marks a trade that was found. */
     public void bust(long tradeId) {
-        table.set(rowOf(tradeId), QUANTITY, -table.get(rowOf(tradeId), QUANTITY));
+        int row = rowOf(numberOf(tradeId));
+        table.set(row, QUANTITY, -table.get(row, QUANTITY));
     }
 
     /** Fills in the trades one by one, oldest first, and answers false after the last. It reads the rows that it is given. */

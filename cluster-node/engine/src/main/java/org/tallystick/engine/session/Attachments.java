@@ -8,6 +8,7 @@ import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.codecs.types.TerminationReason;
 import org.tallystick.engine.EgressSink;
 import org.tallystick.engine.Transaction;
+import org.tallystick.engine.index.Generations;
 
 /** How sessions come to connections and leave them: negotiate, establish, supersede, terminate, close. */
 record Attachments(
@@ -17,7 +18,8 @@ record Attachments(
         SessionEvents events,
         SessionReplies replies,
         EgressSink egress,
-        CancelWindows windows) {
+        CancelWindows windows,
+        Generations generations) {
     /** Longest cancel-on-disconnect window: 1 h. */
     static final long MAX_CANCEL_WINDOW_NS = MessageLimits.MAX_CANCEL_WINDOW_NS;
 
@@ -58,7 +60,7 @@ record Attachments(
             unlinkUnlessOn(session, replaced);
             connection.link(session.id());
         }
-        replies.negotiationResponse(connectionId, attachId, session);
+        replies.negotiationResponse(connectionId, attachId, session, generations);
     }
 
     /** A key that may not trade must not end or save orders by attaching, nor push out a client that may. */

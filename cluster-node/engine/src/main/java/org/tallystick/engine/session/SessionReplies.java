@@ -1,5 +1,6 @@
 package org.tallystick.engine.session;
 
+import java.util.List;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.tallystick.codecs.MessageLimits;
 import org.tallystick.codecs.Rules;
@@ -13,6 +14,7 @@ import org.tallystick.codecs.entry.GenesisAckEncoder;
 import org.tallystick.codecs.entry.MessageHeaderEncoder;
 import org.tallystick.codecs.entry.MessageRejectEncoder;
 import org.tallystick.codecs.entry.NegotiationRejectEncoder;
+import org.tallystick.codecs.entry.NegotiationResponseDecoder;
 import org.tallystick.codecs.entry.NegotiationResponseEncoder;
 import org.tallystick.codecs.entry.NotAppliedEncoder;
 import org.tallystick.codecs.entry.RetransmissionEncoder;
@@ -23,13 +25,15 @@ import org.tallystick.codecs.entry.TerminateEncoder;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.codecs.types.TerminationReason;
 import org.tallystick.engine.EgressSink;
+import org.tallystick.engine.index.Generations;
 
 /** Encodes the unsequenced answers of the session layer and hands each to the egress; any of them may be lost. */
 public final class SessionReplies {
     private static final int HEADER = MessageHeaderEncoder.ENCODED_LENGTH;
+    private static final int MOST_RESTORES = 32;
 
     private final EgressSink egress;
-    private final UnsafeBuffer buffer = new UnsafeBuffer(new byte[128]);
+    private final UnsafeBuffer buffer = new UnsafeBuffer(new byte[1024]);
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();
     private final NegotiationResponseEncoder negotiationResponse = new NegotiationResponseEncoder();
     private final NegotiationRejectEncoder negotiationReject = new NegotiationRejectEncoder();
@@ -80,7 +84,7 @@ public final class SessionReplies {
         reply(connectionId, MessageRejectEncoder.BLOCK_LENGTH);
     }
 
-    void negotiationResponse(long connectionId, long attachId, Session session) {
+    void negotiationResponse(long connectionId, long attachId, Session session, Generations generations) {
         negotiationResponse
                 .wrapAndApplyHeader(buffer, 0, header)
                 .attachId(attachId)
@@ -88,7 +92,15 @@ public final class SessionReplies {
                 .nextReportSeq(session.nextReportSeq())
                 .oldestReportSeq(session.oldestReportSeq())
                 .sessionId(session.id());
-        reply(connectionId, NegotiationResponseEncoder.BLOCK_LENGTH);
+        List<Generations.Restore> restores = generations.restores();
+        header.version(restores.isEmpty() ? 0 : NegotiationResponseDecoder.restoresDecoderSinceVersion());
+        if (!restores.isEmpty()) {
+            int count = Math.min(restores.size(), MOST_RESTORES);
+            NegotiationResponseEncoder.RestoresEncoder group = negotiationResponse.restoresCount(count);
+            restores.subList(restores.size() - count, restores.size())
+                    .forEach(each -> group.next().generation(each.generation()).restoreSeq(each.eventSeq()));
+        }
+        reply(connectionId, negotiationResponse.encodedLength());
     }
 
     void negotiationReject(long connectionId, long attachId, RejectReason reason) {

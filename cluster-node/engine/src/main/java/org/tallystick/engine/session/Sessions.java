@@ -11,6 +11,7 @@ import org.tallystick.codecs.types.CancelOnDisconnect;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.engine.EgressSink;
 import org.tallystick.engine.Transaction;
+import org.tallystick.engine.index.Generations;
 import org.tallystick.engine.risk.Shares;
 
 /**
@@ -30,6 +31,7 @@ public final class Sessions {
     private final PatienceClock clock;
     private final CancelWindows windows;
     private final RingBudget budget;
+    private final Generations generations = new Generations();
 
     /** Takes the reports of sessions that were removed, such as that of a trade bust. Nobody reads it. */
     private final ReportRing discarded =
@@ -56,7 +58,8 @@ public final class Sessions {
         this.clock = clock;
         this.budget = budget;
         this.windows = new CancelWindows(clock, events, orders, table);
-        this.attachments = new Attachments(participants, connections, table, events, replies, egress, windows);
+        this.attachments =
+                new Attachments(participants, connections, table, events, replies, egress, windows, generations);
     }
 
     /** Names a session, creates it on first use, and proposes an attachment of it to a connection. */
@@ -225,6 +228,18 @@ public final class Sessions {
     public void onClose(long connectionId) {
         attachments.onClose(connectionId);
         windows.beginCancels();
+    }
+
+    /** Closes all connections. */
+    public void closeAll() {
+        while (connections.count() > 0) {
+            attachments.onClose(connections.at(0).id());
+        }
+        windows.beginCancels();
+    }
+
+    public Generations generations() {
+        return generations;
     }
 
     /** The timer fired: at most so many windows that are over end. Whoever calls this lets the cancels begin. */

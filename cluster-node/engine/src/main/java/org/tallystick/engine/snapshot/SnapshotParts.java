@@ -36,7 +36,8 @@ final class SnapshotParts {
                 new PaymentReferenceRecords(venue),
                 new ClockResetRecords(venue.sessions().clock(), connections.tokens()),
                 new FrameJoiningRecords(venue.sessions()),
-                new ChangeRecords(venue, connections));
+                new ChangeRecords(venue, connections),
+                new RestoreRecords(venue));
     }
 
     /** Hands over a record whose header was written in front of it. */

@@ -122,6 +122,6 @@ final class TradeRecords implements SnapshotPart {
 
     @Override
     public void finish() {
-        recent.skipTo(venue.exchange().nextTradeId());
+        recent.skipTo(recent.numberOf(venue.exchange().nextTradeId()));
     }
 }

@@ -26,6 +26,7 @@ import org.tallystick.node.access.Gate;
 import org.tallystick.node.driver.DriverNotices;
 import org.tallystick.node.memory.MemoryWatch;
 import org.tallystick.node.storage.EventStreamPoint;
+import org.tallystick.node.storage.RestoreMarker;
 
 /**
  * The engine as a clustered service: hands it what the log says, in log order, and carries away what it answers. All that
@@ -58,6 +59,7 @@ public final class ExchangeService implements ClusteredService {
     private ServiceWatch watch;
     private ServiceTimer timer;
     private boolean isInFrame;
+    private boolean hasRestoredConnections;
     /** Commands of bundles since the other parts of the node last had a turn, beyond one for each entry. */
     private int commandsOfRound;
 
@@ -182,6 +184,11 @@ public final class ExchangeService implements ClusteredService {
     public void onTimerEvent(long correlationId, long timestamp) {
         failStop.check();
         try {
+            if (RestoreMarker.isMarker(correlationId)) {
+                engine.onRestore(timestamp, cluster.logPosition(), RestoreMarker.isOfShard(correlationId));
+                hasRestoredConnections = true;
+                return;
+            }
             if (!ServiceTimer.isOwn(correlationId)) {
                 throw new IllegalStateException("timer " + correlationId);
             }
@@ -194,6 +201,7 @@ public final class ExchangeService implements ClusteredService {
             gate.throttle().followLimits(engine);
             egress.drainAll();
             gate.sweep(cluster);
+            hasRestoredConnections = hasRestoredConnections && RefusedConnections.closeAll(cluster, engine);
             RefusedConnections.closeOldest(cluster, engine);
 
             long recordingLag = events.position() - events.recordedPosition();

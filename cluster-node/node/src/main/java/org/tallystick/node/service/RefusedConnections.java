@@ -16,6 +16,17 @@ final class RefusedConnections {
 
     private RefusedConnections() {}
 
+    /** Closes all that the engine does not know, as after a restore. Returns whether any is still open. */
+    static boolean closeAll(Cluster cluster, ExchangeEngine engine) {
+        List<ClientSession> unknown = cluster.clientSessions().stream()
+                .filter(connection -> !engine.connections().isKnown(connection.id()))
+                .toList();
+        if (cluster.role() == Cluster.Role.LEADER) {
+            unknown.forEach(connection -> cluster.closeClientSession(connection.id()));
+        }
+        return !unknown.isEmpty();
+    }
+
     /** Only a leader acts; its closes reach the others through the log. A close that fails is tried with the next call. */
     static void closeOldest(Cluster cluster, ExchangeEngine engine) {
         Connections known = engine.connections();

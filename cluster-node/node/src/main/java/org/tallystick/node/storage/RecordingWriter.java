@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.WritableByteChannel;
 import java.util.zip.CRC32C;
+import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
@@ -37,10 +38,28 @@ public final class RecordingWriter {
     /** Writes the frame that was read last, and padding up to it. */
     public void write(Frames frame) throws IOException {
         padTo(frame.position());
-        int length = HEADER_LENGTH + frame.dataLength();
+        write(frame.flags(), frame.buffer(), frame.dataOffset(), frame.dataLength());
+    }
+
+    /** Writes a message of one frame, in the next term if this one has no room. */
+    public void append(DirectBuffer message) throws IOException {
+        padTo(endOf(recording, position, message.capacity())
+                - RecordingBytes.aligned(HEADER_LENGTH + message.capacity()));
+        write(FrameDescriptor.UNFRAGMENTED, message, 0, message.capacity());
+    }
+
+    /** Where a message of one frame ends if it is appended at a position. */
+    public static long endOf(Recording recording, long position, int length) {
+        int aligned = RecordingBytes.aligned(HEADER_LENGTH + length);
+        int room = recording.termLength() - recording.termOffset(position);
+        return position + aligned + (room < aligned ? room : 0);
+    }
+
+    private void write(byte flags, DirectBuffer data, int offset, int dataLength) throws IOException {
+        int length = HEADER_LENGTH + dataLength;
         int aligned = RecordingBytes.aligned(length);
-        int at = header(HeaderFlyweight.HDR_TYPE_DATA, frame.flags(), length, aligned);
-        buffer.putBytes(at + HEADER_LENGTH, frame.buffer(), frame.dataOffset(), frame.dataLength());
+        int at = header(HeaderFlyweight.HDR_TYPE_DATA, flags, length, aligned);
+        buffer.putBytes(at + HEADER_LENGTH, data, offset, dataLength);
         checksum.reset();
         checksum.update(bytes, at + HEADER_LENGTH, aligned - HEADER_LENGTH);
         buffer.putInt(at + DataHeaderFlyweight.SESSION_ID_FIELD_OFFSET, (int) checksum.getValue(), LITTLE_ENDIAN);

@@ -30,14 +30,14 @@ final class MassReports {
         this.recent = recent;
     }
 
-    FixBody massCancel(ExchangeReport report) {
+    FixBody massCancel(ExchangeReport report, String orderId) {
         MassCancelReportDecoder done = report.as(new MassCancelReportDecoder());
         RequestEchoDecoder echo = report.echo();
         boolean isOfOne = done.instrumentId() != MassCancelReportDecoder.instrumentIdNullValue();
         boolean isEchoed = echo != null && echo.requestNumber() == done.massCancelId();
         return new FixBody(MsgType.ORDER_MASS_CANCEL_REPORT)
                 .add(FixFields.CL_ORD_ID, isEchoed ? echo.requestText() : recent.massCancel(done.massCancelId()))
-                .add(OrderID.FIELD, report.eventSeq())
+                .add(OrderID.FIELD, orderId)
                 .add(MassCancelRequestType.FIELD, isOfOne ? 1 : 7)
                 .add(MassCancelResponse.FIELD, isOfOne ? 1 : 7)
                 .add(TotalAffectedOrders.FIELD, done.cancelled())

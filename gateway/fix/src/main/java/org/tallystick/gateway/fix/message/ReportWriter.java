@@ -3,6 +3,7 @@ package org.tallystick.gateway.fix.message;
 import java.math.BigDecimal;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongUnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.tallystick.client.clearing.Asset;
@@ -76,9 +77,12 @@ public final class ReportWriter {
     private final RecentOrders recent;
     private final MassReports mass;
     private final boolean sendsExtraTags;
+    private final LongUnaryOperator generationAt;
     private final TaggedTerms tagged = new TaggedTerms();
 
-    public ReportWriter(ListedReference reference, RecentOrders recent, boolean sendsExtraTags) {
+    public ReportWriter(
+            ListedReference reference, RecentOrders recent, boolean sendsExtraTags, LongUnaryOperator generationAt) {
+        this.generationAt = generationAt;
         this.reference = reference;
         this.recent = recent;
         this.mass = new MassReports(reference, recent);
@@ -96,7 +100,7 @@ public final class ReportWriter {
         return switch (report.templateId()) {
             case ExecutionReportDecoder.TEMPLATE_ID -> execution(report, cause, id);
             case OrderCancelRejectDecoder.TEMPLATE_ID -> cancelReject(report, id);
-            case MassCancelReportDecoder.TEMPLATE_ID -> mass.massCancel(report);
+            case MassCancelReportDecoder.TEMPLATE_ID -> mass.massCancel(report, eventId(report.eventSeq()));
             case MassQuoteReportDecoder.TEMPLATE_ID -> mass.quote(report.as(new MassQuoteReportDecoder()), cause, id);
             case TradeBustReportDecoder.TEMPLATE_ID -> bust(report);
             case LiquidationReportDecoder.TEMPLATE_ID -> liquidation(report);
@@ -136,9 +140,8 @@ public final class ReportWriter {
         } else if (order.execType() == ExecType.REPLACED) {
             origClOrdId = order.origClOrdText();
         }
-        String execId = order.execType() == ExecType.TRADE
-                ? fillId(order.tradeId(), order.side())
-                : Long.toString(report.eventSeq());
+        String execId =
+                order.execType() == ExecType.TRADE ? fillId(order.tradeId(), order.side()) : eventId(report.eventSeq());
         ExecType execType = order.execType() == ExecType.TRIGGERED ? ExecType.RESTATED : order.execType();
         FixBody body = order(report, clOrdId, execId, execType).add(OrigClOrdID.FIELD, origClOrdId);
         boolean isEntry = execType == ExecType.NEW || execType == ExecType.REJECTED;
@@ -172,6 +175,15 @@ public final class ReportWriter {
                 .add(FixFields.SYMBOL, reference.security(instrumentId).symbol())
                 .add(FixFields.SIDE, FixRejects.UNDISCLOSED)
                 .add(Text.FIELD, FixRejects.text(reason));
+    }
+
+    private String eventId(long eventSeq) {
+        return uniqueId(Long.toString(eventSeq), generationAt.applyAsLong(eventSeq));
+    }
+
+    /** Sets an id apart from the same one in a history that a restore has lost. Many FIX engines keep only 32 characters. */
+    public static String uniqueId(String id, long generation) {
+        return generation == 0 ? id : id + "-" + Long.toString(generation, Character.MAX_RADIX);
     }
 
     /** A bust names the trade and not its event, so the trade's id is what its ExecRefID(19) can repeat. */
@@ -387,8 +399,8 @@ public final class ReportWriter {
         String quantity = new BigDecimal(closed.change().abs(), security.qtyDecimals()).toPlainString();
         String left = new BigDecimal(closed.position(), security.qtyDecimals()).toPlainString();
         FixBody body = new FixBody(MsgType.EXECUTION_REPORT)
-                .add(OrderID.FIELD, "L" + stated.eventSeq())
-                .add(ExecID.FIELD, stated.eventSeq())
+                .add(OrderID.FIELD, "L" + eventId(stated.eventSeq()))
+                .add(ExecID.FIELD, eventId(stated.eventSeq()))
                 .add(FixFields.EXEC_TYPE, (char) ExecType.TRADE.value())
                 .add(FixFields.ORD_STATUS, (char) OrdStatus.FILLED.value())
                 .add(Account.FIELD, reference.labelsOf(report).account())

@@ -119,9 +119,11 @@ record FixLogon(
 
     /** NextExpectedMsgSeqNum(789); not positive where it is missing, or the numbers begin anew. */
     long nextExpected() {
-        return FixFields.isYes(message, ResetSeqNumFlag.FIELD)
-                ? 0
-                : FixFields.number(message, NextExpectedMsgSeqNum.FIELD);
+        return resets() ? 0 : FixFields.number(message, NextExpectedMsgSeqNum.FIELD);
+    }
+
+    boolean resets() {
+        return FixFields.isYes(message, ResetSeqNumFlag.FIELD);
     }
 
     boolean sendsExtraTags() {

@@ -145,7 +145,7 @@ final class FixRequests {
 
     /** For an answer that the session's next command carries. */
     private String newId() {
-        return session.sessionId() + "-" + session.nextClientSeq();
+        return ReportWriter.uniqueId(session.sessionId() + "-" + session.nextClientSeq(), session.generation());
     }
 
     private void require(int templateId) {

@@ -94,7 +94,8 @@ final class FixSession {
         this.participantId = participantId;
         subscriptions = new Subscriptions(services.market(), reference);
         attachment = new ExchangeAttachment(services.connection(), logon, this::onReport, this::onReportsLost);
-        ReportWriter reports = new ReportWriter(reference, kept.recent, logon.sendsExtraTags());
+        ReportWriter reports =
+                new ReportWriter(reference, kept.recent, logon.sendsExtraTags(), attachment.session::generationAt);
         requests = new FixRequests(services, logon, attachment.session, kept.recent, reports, subscriptions);
         line = new RequestLine(attachment.session, requests, services.lists());
         outbox = new FixOutbox(services, socket, logon, participantId, reports, this::search, this::onHistoryLost);
@@ -219,13 +220,32 @@ final class FixSession {
         if (logon.isDropCopy()) {
             dropCopy = new DropCopySender(services, participantId, line, note.mark(), numbers.eventSeq());
         }
-        if (logon.nextExpected() > kept.next()) {
+        boolean isRestored = hasLostNumbers(note);
+        if (isRestored && !logon.resets()) {
+            end(restoreText() + ". Log on with ResetSeqNumFlag(141), and do not resend old orders");
+        } else if (logon.nextExpected() > kept.next()) {
             end("NextExpectedMsgSeqNum(789) is too high; the next message has " + kept.next());
         } else {
             protocol.logOn(logon.message());
             line.onProcessed(protocol.nextIn() - 1L);
+            if (isRestored) {
+                line.add(new Reply(FixBody.news(
+                        "The exchange was restored", restoreText() + ". Request your orders and positions")));
+            }
         }
         return 1;
+    }
+
+    /** Whether a restore may have lost some of the client's numbers, or its whole session. A ResendRequest would enter lost orders again. */
+    private boolean hasLostNumbers(NoteReportDecoder note) {
+        long generation = attachment.session.generation();
+        boolean isUnknown = note.requestNumber() == 0 && (logon.number() > 1 || logon.nextExpected() > kept.next());
+        return generation != attachment.session.generationAt(note.restartEventSeq()) || generation > 0 && isUnknown;
+    }
+
+    private String restoreText() {
+        return "EXCHANGE_RESTORED: generation " + attachment.session.generation()
+                + " was restored from a backup, and later orders and fills are lost";
     }
 
     private int logOn() {

@@ -1,0 +1,37 @@
+package org.tallystick.engine;
+
+import org.tallystick.engine.event.FrameEncoder;
+import org.tallystick.engine.index.Generations;
+import org.tallystick.engine.index.IdCounter;
+import org.tallystick.engine.market.Exchange;
+import org.tallystick.engine.market.ExchangeState;
+
+/** Begins a generation: the first transaction after a restore, under any version of the rules. */
+final class Restores {
+    private Restores() {}
+
+    /** Does nothing unless the log's previous entry marked a restore. */
+    static void onNewTerm(TradingVenue venue, FrameEncoder events, Transaction transaction) {
+        Generations.Marker marker = venue.sessions().generations().marker();
+        if (marker != null) {
+            beginGeneration(venue, events, marker.logTimeNs(), transaction.logTimeNs);
+            // A client can outwait a quick restore. It must negotiate again, and so learn of it.
+            venue.exchange().advance(transaction.engineTimeNs, false);
+            venue.sessions().closeAll();
+            venue.settle();
+        }
+    }
+
+    private static void beginGeneration(TradingVenue venue, FrameEncoder events, long backupNs, long nowNs) {
+        Exchange exchange = venue.exchange();
+        long counter = Math.max(
+                IdCounter.counterOf(Math.max(exchange.nextOrderId(), exchange.nextTradeId())),
+                venue.alerts().lastId());
+        long generation = Generations.after(counter, backupNs, nowNs);
+        long firstId = Generations.firstId(venue.genesis().shard(), generation);
+        events.exchangeRestored(generation, venue.generation(), firstId);
+        venue.addRestore(new Generations.Restore(generation, events.eventSeq(), exchange.nextTradeId()));
+        new ExchangeState(exchange).restoreCounters(firstId, firstId);
+        venue.alerts().skipTo(IdCounter.counterOf(firstId));
+    }
+}

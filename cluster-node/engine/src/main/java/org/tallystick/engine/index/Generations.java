@@ -1,0 +1,71 @@
+package org.tallystick.engine.index;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * The restores in this history. A restored exchange cannot know which ids its lost histories issued, so the clock decides:
+ * each millisecond has 1,000 ids, and a generation begins with those of its own.
+ */
+public final class Generations {
+    /** 2026-01-01. Ids of 51 bits last for 71 years from there. */
+    private static final long EPOCH_MS = 1_767_225_600_000L;
+
+    private static final long YEAR_MS = TimeUnit.DAYS.toMillis(365);
+    private static final long LATEST_MS = EPOCH_MS + 64 * YEAR_MS;
+    private static final long IDS_PER_MS = 1_000;
+
+    private final List<Restore> restores = new ArrayList<>();
+    private Marker marker;
+
+    /** A restore with its event, and the trade id that would have been next. */
+    public record Restore(long generation, long eventSeq, long skippedTradeId) {}
+
+    /** The log entry that ends a restored log. The generation begins with the next term, which brings the present time. */
+    public record Marker(long logTimeNs, boolean isShard) {}
+
+    /** The generation of a restore at {@code nowNs}, when the highest counter of ids had this value at {@code backupNs}. */
+    public static long after(long counter, long backupNs, long nowNs) {
+        long nowMs = TimeUnit.NANOSECONDS.toMillis(nowNs);
+        long elapsedMs = nowMs - TimeUnit.NANOSECONDS.toMillis(backupNs);
+        long leastMs = EPOCH_MS + counter / IDS_PER_MS + 1;
+        long generation = Math.max(nowMs, leastMs + elapsedMs);
+        // After a wrong clock, two restores of one backup must still differ, and leave room for more.
+        return generation >= leastMs && generation <= LATEST_MS
+                ? generation
+                : leastMs + Math.floorMod(elapsedMs, YEAR_MS / 12);
+    }
+
+    /** The first id of a generation. */
+    public static long firstId(int shard, long generation) {
+        return ((long) shard << IdCounter.COUNTER_BITS) + (generation - EPOCH_MS) * IDS_PER_MS;
+    }
+
+    /** 0 before the first restore. */
+    public long current() {
+        return restores.isEmpty() ? 0 : restores.get(restores.size() - 1).generation;
+    }
+
+    /** The oldest first. For reading only. */
+    public List<Restore> restores() {
+        return restores;
+    }
+
+    /** Null unless a restore waits for its term. */
+    public Marker marker() {
+        return marker;
+    }
+
+    public void mark(Marker next) {
+        marker = next;
+    }
+
+    public void add(Restore restore) {
+        if (restore.generation <= current()) {
+            throw new IllegalStateException("generation " + restore.generation + " after " + current());
+        }
+        restores.add(restore);
+        marker = null;
+    }
+}
