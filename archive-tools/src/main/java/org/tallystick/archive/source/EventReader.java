@@ -158,6 +158,11 @@ public final class EventReader implements RecordedStream.Reader {
         return reader.nextSeq();
     }
 
+    /** Whether the last frame ended its transaction. */
+    public boolean isAtCommit() {
+        return reader.isAtCommit();
+    }
+
     public long runningHash() {
         return reader.runningHash();
     }

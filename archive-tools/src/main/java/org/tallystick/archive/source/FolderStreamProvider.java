@@ -3,6 +3,8 @@ package org.tallystick.archive.source;
 import java.nio.file.Path;
 import org.tallystick.archive.backup.Backup;
 import org.tallystick.archive.feed.RecordedStream;
+import org.tallystick.archive.internal.FolderEvents;
+import org.tallystick.client.internal.EventRecord;
 
 /** Reads a node's folder or a backup for modules that must not depend on the node, such as the gateway. */
 public final class FolderStreamProvider implements RecordedStream.Provider {
@@ -10,5 +12,10 @@ public final class FolderStreamProvider implements RecordedStream.Provider {
     public RecordedStream open(Path folder) {
         NodeSource node = Backup.orNode(folder);
         return handler -> new EventReader(node, handler);
+    }
+
+    @Override
+    public EventRecord ofBackup(Path folder) {
+        return new FolderEvents(folder);
     }
 }

@@ -198,7 +198,7 @@ public final class FeedProcessCommand extends TallyCommand {
                 .open(needsNoKeys)
                 .keep(keep)
                 .fromPeer(!wantsAllHistory)
-                .backup(backup == null ? null : backupOf(RecordedStream.open(backup)))
+                .backup(backup == null ? null : RecordedStream.ofBackup(backup))
                 .log(this::log);
         trusted.forEach(key -> config.trust(
                 key.matches("\\p{XDigit}{64}") ? VerifyingKey.parse(key) : VerifyingKey.read(Path.of(key))));
@@ -209,19 +209,6 @@ public final class FeedProcessCommand extends TallyCommand {
         log("starting at " + address
                 + (needsNoKeys ? "; anybody on this machine may read everything" : "; readers need keys"));
         return built;
-    }
-
-    private FeedConfig.Backup backupOf(RecordedStream stream) {
-        return (handler, hasEnough) -> {
-            try (RecordedStream.Reader reader = stream.read(handler)) {
-                while (!hasEnough.getAsBoolean() && reader.next()) {
-                    handler.onCheckpoint(reader.place());
-                }
-                if (reader.damage() != null) {
-                    log(backup + " cannot be read to its end: " + reader.damage());
-                }
-            }
-        };
     }
 
     private void log(String text) {

@@ -60,4 +60,17 @@ public final class EventsPurgedException extends EventStreamException {
     public long oldestSeq() {
         return oldestSeq;
     }
+
+    /**
+     * {@return the same failure, with the reason why nothing else has the events}
+     *
+     * @param reason a sentence
+     * @param cause  may be null
+     */
+    public EventsPurgedException because(String reason, Exception cause) {
+        EventsPurgedException explained =
+                new EventsPurgedException(getMessage() + ". " + reason, oldestSeq, nearestState);
+        explained.initCause(cause);
+        return explained;
+    }
 }

@@ -43,6 +43,7 @@ import org.tallystick.gateway.socket.SocketLimits;
  * @param historyMemoryMb megabytes of memory that the store may use
  * @param seal           folder of the seal whose proofs are served; null for none
  * @param cookieSecret   file with the secret of cookies; null for one that is made in the folder
+ * @param backup         has the events that the nodes have purged; null for none
  */
 public record GatewayConfig(
         ExchangeEndpoint exchange,
@@ -68,7 +69,8 @@ public record GatewayConfig(
         Duration keepHistory,
         int historyMemoryMb,
         Path seal,
-        Path cookieSecret) {
+        Path cookieSecret,
+        Path backup) {
     private static final int MIN_HISTORY_MB = 128;
 
     /** Refuses what would open the exchange wider than was asked for. */
@@ -96,6 +98,60 @@ public record GatewayConfig(
         require(
                 cookieDomain == null || url != null && ("." + url.getHost()).endsWith("." + cookieDomain),
                 "--cookie-domain " + cookieDomain + " must be the end of the host in --url");
+    }
+
+    /** A gateway without a backup. */
+    public GatewayConfig(
+            ExchangeEndpoint exchange,
+            String principal,
+            Path recorded,
+            Path folder,
+            String host,
+            int port,
+            URI url,
+            List<URI> peers,
+            String cookieDomain,
+            SSLContext tls,
+            boolean allowPlain,
+            TrustedProxies proxies,
+            int rateLimit,
+            int maxConnections,
+            Duration timeout,
+            Map<String, List<String>> demoUsers,
+            Clock clock,
+            Consumer<String> log,
+            int window,
+            SocketLimits socketLimits,
+            Duration keepHistory,
+            int historyMemoryMb,
+            Path seal,
+            Path cookieSecret) {
+        this(
+                exchange,
+                principal,
+                recorded,
+                folder,
+                host,
+                port,
+                url,
+                peers,
+                cookieDomain,
+                tls,
+                allowPlain,
+                proxies,
+                rateLimit,
+                maxConnections,
+                timeout,
+                demoUsers,
+                clock,
+                log,
+                window,
+                socketLimits,
+                keepHistory,
+                historyMemoryMb,
+                seal,
+                cookieSecret,
+                null);
     }
 
     /** A gateway without a seal. */
@@ -286,6 +342,7 @@ public record GatewayConfig(
         private int historyMemoryMb = RowStore.CACHE_MB;
         private Path seal;
         private Path cookieSecret;
+        private Path backup;
 
         private Builder(ExchangeEndpoint exchange, String principal, Path recorded, Path folder) {
             this.exchange = exchange;
@@ -394,6 +451,11 @@ public record GatewayConfig(
             return this;
         }
 
+        public Builder backup(Path value) {
+            backup = value;
+            return this;
+        }
+
         public GatewayConfig build() {
             return new GatewayConfig(
                     exchange,
@@ -419,7 +481,8 @@ public record GatewayConfig(
                     keepHistory,
                     historyMemoryMb,
                     seal,
-                    cookieSecret);
+                    cookieSecret,
+                    backup);
         }
     }
 }

@@ -16,7 +16,9 @@ import org.tallystick.archive.table.ExportException;
 import org.tallystick.client.ContradictingNodesException;
 import org.tallystick.client.EventHandler;
 import org.tallystick.client.EventStreamConfig.Checkpoint;
-import org.tallystick.client.EventStreamReader;
+import org.tallystick.client.internal.EventRecord;
+import org.tallystick.client.internal.NodeEvents;
+import org.tallystick.client.internal.WholeRecord;
 import org.tallystick.codecs.Rules;
 import org.tallystick.gateway.common.Metrics;
 import org.tallystick.gateway.common.StreamLag;
@@ -77,6 +79,7 @@ final class MarketService implements AutoCloseable {
     private final CommandTrail trail = new CommandTrail(credentials);
     private final Deque<AutoCloseable> parts = new ArrayDeque<>();
     private HistoryLoss loss = HistoryLoss.NONE;
+    private WholeRecord record;
     private ServedHistory served;
     private ExchangeLink link;
     private RecordedDay day;
@@ -136,16 +139,20 @@ final class MarketService implements AutoCloseable {
         messages.addRoute();
         MarketRoutes.add(routes, market);
         HistoryRoutes.add(routes, market, store);
-        own(new SealRoutes(config, market)).addTo(routes);
+        own(new SealRoutes(config, market, record)).addTo(routes);
         routes.get("/ws", RouteRole.PUBLIC, Scope.SOCKET, call -> sockets.upgrade(call, messages.ofSocket(call)))
                 .lenient();
         return new ServedShard(orders, loss, identities, entrance, routes);
     }
 
     private HistoryStore.Origin follow(HistoryLoss before) {
+        record = new WholeRecord(
+                new NodeEvents(config.exchange()),
+                config.backup() == null ? null : RecordedStream.ofBackup(config.backup()),
+                news -> {});
         served = new ServedHistory(folder, trail, config.log());
         link = own(new ExchangeLink(config, market, trail, otherHistory::complete, this::onFailure));
-        StreamProbe probe = new StreamProbe(config.exchange(), () -> ended.isDone() || otherHistory.isDone());
+        StreamProbe probe = new StreamProbe(config.exchange(), record, () -> ended.isDone() || otherHistory.isDone());
         keeper = own(new MarketKeeper(
                 market, new SavedMarket(folder, config.log()), probe, config.log(), this::onMarketFailure));
         otherHistory.thenRun(keeper::distrust);
@@ -157,7 +164,7 @@ final class MarketService implements AutoCloseable {
         IdleStrategy idle = config.exchange().idleStrategy();
         lag.advance(market.seq(), 0);
         own(LiveMarket.follow(
-                market, handler -> reader(state, handler), idle, lag.after(served), this::onMarketFailure));
+                market, handler -> record.read(state, handler), idle, lag.after(served), this::onMarketFailure));
         long newest = awaitNewest();
         await(
                 market.reached(newest),
@@ -169,6 +176,7 @@ final class MarketService implements AutoCloseable {
         return new HistoryStore.Origin(
                 this::eventsForStore,
                 true,
+                config.backup() != null,
                 market::savedFeed,
                 market.listings()::definitionRows,
                 keeper.filled(),
@@ -194,17 +202,11 @@ final class MarketService implements AutoCloseable {
                 && market.participant(participant) != null;
     }
 
-    private EventStreamReader reader(Checkpoint place, EventHandler handler) {
-        return place.nextSeq() == 1
-                ? config.exchange().events(handler)
-                : new EventStreamReader(config.exchange().eventStreamConfig().checkpoint(place), handler);
-    }
-
     private EventSource eventsForStore(Checkpoint place, EventHandler handler) {
         if (place.nextSeq() - 1 > market.seq()) {
             throw new ExportException("it has " + (place.nextSeq() - 1) + " events, more than the stream");
         }
-        EventStreamReader reader = reader(place, handler);
+        EventRecord.Cursor reader = new WholeRecord(record.nodes(), record.backup(), config.log()).read(place, handler);
         // The end of a node that lags is not the end of the stream.
         return new EventSource(
                 reader::poll, () -> reader.isCaughtUp() && reader.nextSeq() > market.seq(), reader::close);

@@ -51,7 +51,8 @@ final class BookSampler {
 
     /** A transaction begins; rows still belong to the one before. */
     void onBegin(FrameHeaderDecoder frame) {
-        hasSampled = frame.engineTime() >= sampleAtNs && rows.isWanted(ExportTable.BOOK_LEVELS);
+        hasSampled =
+                frame.engineTime() >= sampleAtNs && frame.firstSeq() > seq() && rows.isWanted(ExportTable.BOOK_LEVELS);
         if (hasSampled) {
             books.forEach(this::sample);
         }
@@ -84,6 +85,10 @@ final class BookSampler {
             track(redefined.popInt());
         }
         sampleAfter(frame.engineTime());
+    }
+
+    long seq() {
+        return market.seq();
     }
 
     private void sampleAfter(long engineTimeNs) {

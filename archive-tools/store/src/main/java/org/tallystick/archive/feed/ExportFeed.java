@@ -102,8 +102,14 @@ public final class ExportFeed implements EventHandler, AutoCloseable {
     /** A batch without rows, which lets a new store begin after a saved {@link MarketFeed} of the whole market. */
     public static RowBatch firstBatch(ExportOptions options, byte[] savedFeed) {
         MarketFeed feed = MarketFeed.restore(savedFeed);
-        ExportCheckpoint at =
-                new ExportCheckpoint(feed.names().clusterId(), feed.checkpoint(), feed.logPosition(), feed.timeNs());
+        return firstBatch(
+                options,
+                savedFeed,
+                new ExportCheckpoint(feed.names().clusterId(), feed.checkpoint(), feed.logPosition(), feed.timeNs()));
+    }
+
+    /** The same for a store that begins at an earlier place. Its samples of books still begin after the saved feed. */
+    public static RowBatch firstBatch(ExportOptions options, byte[] savedFeed, ExportCheckpoint at) {
         RowBatch first = new RowBatch(options.tables());
         first.begin(at);
         first.books(new SavedBooks(at, TableRows.ABSENT, TableRows.ABSENT, Map.of(), savedFeed).bytes());
@@ -113,6 +119,11 @@ public final class ExportFeed implements EventHandler, AutoCloseable {
     /** The place from which this needs events. */
     public ExportCheckpoint begin() {
         return firstNeeded;
+    }
+
+    /** The last event that its books have, which is later than {@link #begin()} if the store began before them. */
+    public long booksSeq() {
+        return rows.booksSeq();
     }
 
     /** The place up to which the store was fed before. */

@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.util.ServiceLoader;
 import org.tallystick.client.EventHandler;
 import org.tallystick.client.EventStreamConfig.Checkpoint;
+import org.tallystick.client.internal.EventRecord;
 
 /**
  * The event stream that a node recorded in its folder. A program can read it through this interface without depending on
@@ -17,11 +18,19 @@ public interface RecordedStream {
      * @throws IllegalStateException if there is no provider, or the folder is not that of a node
      */
     static RecordedStream open(Path folder) {
+        return provider(folder).open(folder);
+    }
+
+    /** The events of a backup, for Tallystick's own servers. Nothing is opened until they are read. */
+    static EventRecord ofBackup(Path folder) {
+        return provider(folder).ofBackup(folder);
+    }
+
+    private static Provider provider(Path folder) {
         return ServiceLoader.load(Provider.class, Provider.class.getClassLoader())
                 .findFirst()
                 .orElseThrow(() -> new IllegalStateException(
-                        "cannot read the recording in " + folder + ": add tallystick-archive-tools to the class path"))
-                .open(folder);
+                        "cannot read the recording in " + folder + ": add tallystick-archive-tools to the class path"));
     }
 
     /** Begins to read at the first recorded event. Several readers may be open at once. */
@@ -47,5 +56,10 @@ public interface RecordedStream {
     interface Provider {
         /** Opens a node's folder, which is never written to. */
         RecordedStream open(Path folder);
+
+        /** See {@link RecordedStream#ofBackup}. */
+        default EventRecord ofBackup(Path folder) {
+            throw new UnsupportedOperationException(getClass().getName() + " cannot read a backup");
+        }
     }
 }

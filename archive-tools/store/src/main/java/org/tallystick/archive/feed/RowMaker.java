@@ -121,6 +121,10 @@ final class RowMaker implements EventHandler {
         causeClientSeq = saved.causeClientSeq();
     }
 
+    long booksSeq() {
+        return books == null ? 0 : books.seq();
+    }
+
     ExportTable tableOf(int templateId) {
         return tables[templateId];
     }

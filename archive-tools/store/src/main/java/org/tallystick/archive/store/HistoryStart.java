@@ -12,4 +12,9 @@ public record HistoryStart(long afterSeq, long afterNs) {
     public boolean isWhole() {
         return afterSeq == 0;
     }
+
+    /** Where an answer begins that needs both histories. */
+    public HistoryStart orLater(HistoryStart other) {
+        return other.afterSeq > afterSeq ? other : this;
+    }
 }

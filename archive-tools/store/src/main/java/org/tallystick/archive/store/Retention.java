@@ -23,6 +23,7 @@ import org.tallystick.archive.table.TableRows;
  */
 public final class Retention {
     private static final String TABLE = "export_start";
+    private static final String BOOKS_TABLE = "export_books_start";
 
     /** Queries wait while rows are deleted. */
     private static final int EVENTS_A_STEP = 200_000;
@@ -49,22 +50,48 @@ public final class Retention {
 
     private final DuckDbStore store;
     private HistoryStart start;
+    private HistoryStart booksStart;
 
     public Retention(RowStore cache) {
         store = (DuckDbStore) cache;
         try {
             start = select("SELECT after_seq, after_ns FROM " + TABLE);
+            booksStart = select("SELECT after_seq, after_ns FROM " + BOOKS_TABLE);
         } catch (SQLException e) {
             throw failure(e);
         }
     }
 
     static void create(RowStore cache) throws SQLException {
-        cache.run("CREATE TABLE IF NOT EXISTS " + TABLE + " AS SELECT 0::BIGINT AS after_seq, 0::BIGINT AS after_ns");
+        for (String table : List.of(TABLE, BOOKS_TABLE)) {
+            cache.run(
+                    "CREATE TABLE IF NOT EXISTS " + table + " AS SELECT 0::BIGINT AS after_seq, 0::BIGINT AS after_ns");
+        }
     }
 
     public HistoryStart start() {
         return start;
+    }
+
+    /** Where the samples of books begin. */
+    public HistoryStart booksStart() {
+        return start.orLater(booksStart);
+    }
+
+    /** Notes that the samples of books begin later than the other rows. */
+    public void beginBooksAt(HistoryStart next) {
+        try {
+            store.begin();
+            update(BOOKS_TABLE, next);
+            store.commit();
+            booksStart = next;
+        } catch (SQLException e) {
+            throw failure(e);
+        }
+    }
+
+    private void update(String table, HistoryStart to) throws SQLException {
+        store.run("UPDATE " + table + " SET after_seq = " + to.afterSeq() + ", after_ns = " + to.afterNs());
     }
 
     /** Deletes rows from before an engine time. Returns whether more may be left for another call. */
@@ -102,7 +129,7 @@ public final class Retention {
                 deleted += statement.executeUpdate(String.format(Locale.ROOT, deletion, next.afterSeq()));
             }
             store.onDeleted(deleted);
-            store.run("UPDATE " + TABLE + " SET after_seq = " + next.afterSeq() + ", after_ns = " + next.afterNs());
+            update(TABLE, next);
             store.commit();
             start = next;
         } catch (SQLException e) {

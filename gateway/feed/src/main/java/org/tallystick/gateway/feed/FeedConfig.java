@@ -6,8 +6,12 @@ import java.util.HashSet;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import org.tallystick.client.EventHandler;
+import org.agrona.concurrent.IdleStrategy;
 import org.tallystick.client.access.ExchangeEndpoint;
+import org.tallystick.client.internal.EventRecord;
+import org.tallystick.client.internal.NodeEvents;
+import org.tallystick.client.internal.WholeRecord;
+import org.tallystick.client.market.MarketFeed;
 import org.tallystick.client.transport.FeedAddress;
 import org.tallystick.codecs.keys.VerifyingKey;
 
@@ -35,13 +39,7 @@ public record FeedConfig(
         Duration keep,
         boolean isFromPeer,
         Consumer<String> log,
-        Backup backup) {
-    /** Recorded events, from the oldest on. Several threads may read at once. */
-    @FunctionalInterface
-    public interface Backup {
-        /** Tells the events and each place between transactions, up to the end or until the caller has enough. */
-        void read(EventHandler handler, BooleanSupplier hasEnough);
-    }
+        EventRecord backup) {
 
     /** Without a backup. */
     public FeedConfig(
@@ -72,6 +70,17 @@ public record FeedConfig(
         bootstrapKeys = Set.copyOf(bootstrapKeys);
     }
 
+    /** Gives an unconnected feed events from backup and nodes, until it has caught up to at least an event, or has enough. */
+    void read(MarketFeed feed, long leastSeq, BooleanSupplier hasEnough) {
+        IdleStrategy idle = exchange.idleStrategy();
+        try (EventRecord.Cursor events =
+                new WholeRecord(new NodeEvents(exchange), backup, log).read(feed.checkpoint(), feed.input())) {
+            while (!(events.isCaughtUp() && feed.seq() >= leastSeq) && !hasEnough.getAsBoolean()) {
+                idle.idle(events.poll());
+            }
+        }
+    }
+
     public static Builder of(ExchangeEndpoint exchange, Path folder, String address) {
         return new Builder(exchange, folder, address);
     }
@@ -87,7 +96,7 @@ public record FeedConfig(
         private Duration keep;
         private boolean isFromPeer = true;
         private Consumer<String> log = System.err::println;
-        private Backup backup;
+        private EventRecord backup;
 
         private Builder(ExchangeEndpoint exchange, Path folder, String address) {
             this.exchange = exchange;
@@ -125,7 +134,7 @@ public record FeedConfig(
             return this;
         }
 
-        public Builder backup(Backup value) {
+        public Builder backup(EventRecord value) {
             backup = value;
             return this;
         }

@@ -12,6 +12,7 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.security.SecureRandom;
+import java.time.Duration;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
@@ -191,6 +192,30 @@ final class FeedFolder implements AutoCloseable {
         hasDropped |= hasBegun;
         hasBegun = false;
         List.of(newer, older, start.getParent()).forEach(path -> IoUtil.delete(path.toFile(), true));
+    }
+
+    /** Whether its history lacks reports that it is to keep; null keeps all. */
+    boolean isShorterThan(Duration keep) {
+        return history().firstSeq() > 1
+                && (keep == null || System.currentTimeMillis() - start.toFile().lastModified() < keep.toMillis());
+    }
+
+    /** Where a folder with the complete history is built. */
+    Path successor() {
+        return folder.resolve("complete");
+    }
+
+    /** Takes the successor's history and snapshot. The snapshot moves last, so a kill leaves a folder that counts as new. */
+    void adoptSuccessor() {
+        clear();
+        try {
+            for (Path part : List.of(start.getParent(), newer)) {
+                Files.move(successor().resolve(part.getFileName()), part, StandardCopyOption.ATOMIC_MOVE);
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot move the history from " + successor() + ": " + e.getMessage(), e);
+        }
+        IoUtil.delete(successor().toFile(), true);
     }
 
     /** Whether it has removed what this process had begun with. */

@@ -101,6 +101,10 @@ public final class FeedServer implements AutoCloseable {
             purged = null;
             try {
                 serve(state, readsBackup);
+                if (!isClosed) {
+                    folder.adoptSuccessor();
+                    config.log().accept("the history is complete now");
+                }
             } catch (ContradictingNodesException | ServedMarket.WrongMarketException e) {
                 config.log().accept(e.getMessage() + ". The feed drops its state and its history, and reads again");
                 folder.clear();
@@ -154,6 +158,7 @@ public final class FeedServer implements AutoCloseable {
         return state;
     }
 
+    /** Returns when it is closed, or a complete history is ready to replace the short one. */
     private void serve(ReaderState state, boolean readsBackup) {
         config.log()
                 .accept(
@@ -162,12 +167,13 @@ public final class FeedServer implements AutoCloseable {
                                 : "continuing from the snapshot at event "
                                         + state.feed().seq());
         IdleStrategy idle = config.exchange().idleStrategy();
-        try (ServedMarket market = new ServedMarket(config, state, folder, readers)) {
+        try (ServedMarket market = new ServedMarket(config, state, folder, readers);
+                HistoryCompletion completion = new HistoryCompletion(config, folder)) {
             if (readsBackup) {
                 market.readBackup(() -> isClosed);
             }
             market.connect();
-            while (!isClosed) {
+            while (!isClosed && !completion.isDone()) {
                 idle.idle(market.poll());
                 obstacle = market.isCaughtUp() ? null : "it has not caught up with the event stream of any node";
                 hasReadBackup &= !market.isCaughtUp();

@@ -21,6 +21,7 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.agrona.DirectBuffer;
 import org.tallystick.client.market.MarketFeed;
+import org.tallystick.codecs.schema.FieldKind;
 
 /**
  * The past reports and money events of all participants, each in a folder of its own. The feed's thread appends to it, and
@@ -145,6 +146,12 @@ final class History {
             throw failure(e);
         }
         return () -> force(changed, seq, ends);
+    }
+
+    /** Whether a participant is closed, or not yet defined. */
+    static boolean isAbsent(MarketFeed feed, int participantId) {
+        return feed.names().hasEnded(FieldKind.PARTICIPANT, participantId)
+                || feed.names().of(FieldKind.PARTICIPANT, participantId).text() == null;
     }
 
     /** Frees the memory of closed participants, right after a {@link #flush}. A search opens their files again. */

@@ -4,12 +4,9 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.BooleanSupplier;
 import org.agrona.IoUtil;
-import org.agrona.concurrent.IdleStrategy;
 import org.tallystick.client.market.MarketFeed;
 import org.tallystick.client.market.ReaderState;
 
@@ -83,15 +80,7 @@ final class HistoryRebuild implements AutoCloseable {
         state.kept().takeOrders();
         try (MarketFeed feed = state.feed()) {
             feed.tap(new Followers(state, rebuilt)).dropCopy().subscribeAll(new HistoryReports(feed, rebuilt));
-            BooleanSupplier isOver = () -> isClosed || feed.seq() >= lastSeq;
-            if (config.backup() != null) {
-                config.backup().read(feed.input(), isOver);
-            }
-            feed.connect(config.exchange().eventStreamConfig().feeds(List.of()));
-            IdleStrategy idle = config.exchange().idleStrategy();
-            while (!isOver.getAsBoolean()) {
-                idle.idle(feed.poll());
-            }
+            config.read(feed, lastSeq, () -> isClosed || feed.seq() >= lastSeq);
         }
         return !isClosed;
     }

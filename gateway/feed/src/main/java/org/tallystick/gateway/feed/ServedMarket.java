@@ -15,7 +15,6 @@ import org.tallystick.codecs.events.HashReportedDecoder;
 import org.tallystick.codecs.events.KeyRevokedDecoder;
 import org.tallystick.codecs.events.MessageHeaderDecoder;
 import org.tallystick.codecs.feed.ReaderRequestKind;
-import org.tallystick.codecs.schema.FieldKind;
 import org.tallystick.gateway.common.KeyLookup;
 import org.tallystick.gateway.common.Turns;
 
@@ -112,12 +111,16 @@ final class ServedMarket implements AutoCloseable {
 
     /** Takes the events that the backup has after its state, and saves the result. */
     void readBackup(BooleanSupplier isStopped) {
-        config.backup().read(feed.input(), () -> {
+        config.read(feed, 0, () -> {
+            if (feed.seq() - savedSeq >= EVENTS_A_SAVE) {
+                saveInTurn(System.nanoTime());
+            }
             tellProgress(System.nanoTime());
             return isStopped.getAsBoolean();
         });
         config.log().accept("the backup has brought it to event " + feed.seq());
         if (feed.seq() > savedSeq) {
+            folder.awaitSaved();
             save();
         }
     }
@@ -153,10 +156,8 @@ final class ServedMarket implements AutoCloseable {
             stateDueNs = nowNs + Math.max(LEAST_STATE_PAUSE_NS, STATE_SHARE * (System.nanoTime() - nowNs));
             work++;
         }
-        if (isSaveDue(nowNs) && !folder.isSaving()) {
-            save();
-            savedNs = nowNs;
-            saveDueNs = nowNs + Math.max(LEAST_SAVE_PAUSE_NS, SAVE_SHARE * (System.nanoTime() - nowNs));
+        if (isSaveDue(nowNs)) {
+            saveInTurn(nowNs);
         }
         tellProgress(nowNs);
         return work;
@@ -170,21 +171,21 @@ final class ServedMarket implements AutoCloseable {
     }
 
     private boolean isSaveDue(long nowNs) {
-        return checkedSeq > savedSeq
-                && nowNs - saveDueNs >= 0
-                && (checkedSeq - savedSeq >= EVENTS_A_SAVE || nowNs - savedNs >= SAVE_INTERVAL_NS);
+        return checkedSeq > savedSeq && (checkedSeq - savedSeq >= EVENTS_A_SAVE || nowNs - savedNs >= SAVE_INTERVAL_NS);
+    }
+
+    private void saveInTurn(long nowNs) {
+        if (nowNs - saveDueNs >= 0 && !folder.isSaving()) {
+            save();
+            savedNs = nowNs;
+            saveDueNs = nowNs + Math.max(LEAST_SAVE_PAUSE_NS, SAVE_SHARE * (System.nanoTime() - nowNs));
+        }
     }
 
     private void save() {
         savedSeq = feed.seq();
         folder.save(history.flush(savedSeq), state.save(), () -> history.expire(config.keep()));
-        history.release(this::isAbsent);
-    }
-
-    /** Whether a participant is closed, or not yet defined. */
-    private boolean isAbsent(int participantId) {
-        return feed.names().hasEnded(FieldKind.PARTICIPANT, participantId)
-                || feed.names().of(FieldKind.PARTICIPANT, participantId).text() == null;
+        history.release(id -> History.isAbsent(feed, id));
     }
 
     void saveLast() {
@@ -221,7 +222,7 @@ final class ServedMarket implements AutoCloseable {
         request.result.complete(new Cut(
                 saved,
                 feed.seq(),
-                isAbsent(id) ? Cut.UNCOUNTED : feed.dropCopy().lastReportSeq(id)));
+                History.isAbsent(feed, id) ? Cut.UNCOUNTED : feed.dropCopy().lastReportSeq(id)));
     }
 
     /** Asks for a state between two transactions. A participant's session gets all transactions after it. For any thread. */

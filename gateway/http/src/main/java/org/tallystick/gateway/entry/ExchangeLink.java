@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -66,6 +67,7 @@ public final class ExchangeLink implements RequestAuthenticator.Log, AutoCloseab
     private final Map<String, DeadMansSwitch> switches = new HashMap<>();
     private final AtomicBoolean isRenewing = new AtomicBoolean();
     private final AtomicReference<CompletableFuture<Void>> nextBarrier = new AtomicReference<>();
+    private final Set<CompletableFuture<Void>> awaited = ConcurrentHashMap.newKeySet();
     private CompletableFuture<Long> barrier;
 
     /** When the last barrier that has ended began. */
@@ -189,7 +191,9 @@ public final class ExchangeLink implements RequestAuthenticator.Log, AutoCloseab
         CompletableFuture<Void> fresh = new CompletableFuture<>();
         CompletableFuture<Void> shared = nextBarrier.updateAndGet(next -> next == null || next.isDone() ? fresh : next);
         if (shared == fresh) {
-            fresh.orTimeout(timeout.toNanos(), TimeUnit.NANOSECONDS);
+            awaited.add(fresh);
+            fresh.orTimeout(isRunning ? timeout.toNanos() : 0, TimeUnit.NANOSECONDS)
+                    .whenComplete((done, failure) -> awaited.remove(fresh));
             LockSupport.unpark(thread);
         }
         return shared.exceptionally(failure -> {
@@ -426,6 +430,7 @@ public final class ExchangeLink implements RequestAuthenticator.Log, AutoCloseab
             isRunning = false;
             inbox.forEach(Runnable::run);
             busy.forEach(RequestClient::abandon);
+            awaited.forEach(waiting -> waiting.completeExceptionally(PendingCommand.notSent()));
         }
     }
 

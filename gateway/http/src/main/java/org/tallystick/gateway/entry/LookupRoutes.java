@@ -54,6 +54,6 @@ record LookupRoutes(OrderRequests requests) {
     }
 
     private Object describe(OrderInfo order) {
-        return OrderRoutes.describe(order, requests.history().fills(order), requests.market());
+        return OrderRoutes.withAllFills(order, requests);
     }
 }

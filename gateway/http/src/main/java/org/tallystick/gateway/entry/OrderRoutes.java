@@ -262,7 +262,7 @@ record OrderRoutes(OrderRequests requests) {
                 RejectReason.UNKNOWN_ORDER.name(),
                 end,
                 call.path("orderID") == null ? "clientOrderID" : "orderID");
-        late.body().set("order", describe(order, requests.history().fills(order), requests.market()));
+        late.body().set("order", withAllFills(order, requests));
         return late;
     }
 
@@ -273,6 +273,11 @@ record OrderRoutes(OrderRequests requests) {
 
     private ObjectNode describe(OrderInfo order, OwnTransaction done) {
         return describe(order, done.fills(), requests.market());
+    }
+
+    static ObjectNode withAllFills(OrderInfo order, OrderRequests requests) {
+        return requests.history()
+                .withMissing(describe(order, requests.history().fills(order), requests.market()), order);
     }
 
     /** {@return an order with those of the fills that are its own} */

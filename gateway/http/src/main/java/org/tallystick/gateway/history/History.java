@@ -1,5 +1,6 @@
 package org.tallystick.gateway.history;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -92,6 +93,20 @@ public final class History {
                 .stream()
                 .map(trade -> new OwnFill(order.asset(), trade, order.isBuy()))
                 .toList();
+    }
+
+    /** Whether the store has an order's events from its acceptance on. */
+    boolean hasAllOf(OrderInfo order) {
+        long seq = order.entry().seq();
+        return seq > store.start().afterSeq()
+                || !store.ask(seq, queries -> queries.steps(order.orderId(), RowRange.upTo(seq, true, 1)))
+                        .isEmpty();
+    }
+
+    /** {@return an order's JSON, which says how many of its fills it does not list} */
+    public ObjectNode withMissing(ObjectNode json, OrderInfo order) {
+        long missing = order.trades() - json.get("fills").size();
+        return missing <= 0 ? json : json.put("missingFills", missing).set("keptFrom", Sparse.keptFrom(store.start()));
     }
 
     /** {@return what the transaction with an event did; the market must have reached the event} */

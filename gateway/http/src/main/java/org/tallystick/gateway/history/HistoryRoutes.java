@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.tallystick.archive.store.Candle;
 import org.tallystick.archive.store.HistoryStart;
@@ -63,7 +64,7 @@ public final class HistoryRoutes {
                             "/assets/{assetID}/data/LOBHistory",
                             RouteRole.PUBLIC,
                             Scope.ONE,
-                            past.list(past::books, true))
+                            past.list(past::books, true, store::booksStart))
                     .csv("books")
                     .lenient();
         }
@@ -89,10 +90,15 @@ public final class HistoryRoutes {
 
     /** A list waits until the market has its past, and says where the history begins unless it has all. */
     private Route.Action list(Function<Call, ObjectNode> action, boolean isOfIntervals) {
+        return list(action, isOfIntervals, store::start);
+    }
+
+    private Route.Action list(Function<Call, ObjectNode> action, boolean isOfIntervals, Supplier<HistoryStart> starts) {
         return call -> {
             store.awaitFilled(market.seq());
+            HistoryStart before = starts.get();
             ObjectNode answer = action.apply(call);
-            HistoryStart start = store.start();
+            HistoryStart start = starts.get().orLater(before);
             if (!start.isWhole()) {
                 HistoryPage.requireKept(call, start, isOfIntervals);
                 answer.set("keptFrom", Sparse.keptFrom(start));
@@ -250,8 +256,12 @@ public final class HistoryRoutes {
                 page,
                 queries ->
                         queries.steps(orderId, page.range().after(order.entry().seq() - 1)));
+        ObjectNode answer = Sparse.object().set("order", order.json());
+        if (!history.hasAllOf(order)) {
+            answer.set("keptFrom", Sparse.keptFrom(store.start()));
+        }
         return page.put(
-                Sparse.object().set("order", order.json()),
+                answer,
                 "steps",
                 steps,
                 step -> Stream.of(

@@ -10,6 +10,7 @@ import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -40,6 +41,8 @@ import org.tallystick.client.ContradictingNodesException;
 import org.tallystick.client.EventHandler;
 import org.tallystick.client.EventStreamConfig.Checkpoint;
 import org.tallystick.client.EventsPurgedException;
+import org.tallystick.client.market.MarketFeed;
+import org.tallystick.client.market.ReaderState;
 import org.tallystick.codecs.schema.Names;
 import org.tallystick.gateway.common.Worker;
 import org.tallystick.gateway.http.ApiException;
@@ -80,6 +83,7 @@ public final class HistoryStore implements AutoCloseable {
     private volatile long storedSeq = -1;
     private volatile ExportException damage;
     private volatile HistoryStart start = HistoryStart.WHOLE;
+    private volatile HistoryStart booksStart = HistoryStart.WHOLE;
 
     /** Rows from before this engine time are deleted. */
     private long deletedNs = Long.MIN_VALUE;
@@ -98,6 +102,7 @@ public final class HistoryStore implements AutoCloseable {
      *
      * @param events    makes a reader that begins at a place
      * @param canSeek   whether that place may be any other than the first
+     * @param hasBackup whether the readers may have events that they lacked when the store began
      * @param savedFeed gives the present books, with which a store begins where the events that it needs were purged
      * @param listings  gives the rows that define the listed instruments, which such a store lacks
      * @param filled    completes when the market has its past, which the answers also depend on
@@ -106,6 +111,7 @@ public final class HistoryStore implements AutoCloseable {
     public record Origin(
             BiFunction<Checkpoint, EventHandler, EventSource> events,
             boolean canSeek,
+            boolean hasBackup,
             Supplier<byte[]> savedFeed,
             Supplier<List<EventRow>> listings,
             CompletableFuture<Void> filled,
@@ -114,6 +120,7 @@ public final class HistoryStore implements AutoCloseable {
         public static Origin fromFirstEvent(Function<EventHandler, EventSource> sources) {
             return new Origin(
                     (place, handler) -> sources.apply(handler),
+                    false,
                     false,
                     null,
                     List::of,
@@ -180,6 +187,11 @@ public final class HistoryStore implements AutoCloseable {
         return start;
     }
 
+    /** Where its samples of books begin. */
+    HistoryStart booksStart() {
+        return start.orLater(booksStart);
+    }
+
     /** Waits until the market, which has so many events, has its past, too. */
     void awaitFilled(long seq) {
         if (origin.filled.isDone()) {
@@ -238,6 +250,8 @@ public final class HistoryStore implements AutoCloseable {
         for (long delayNs = PARK_NS; !worker.isClosed(); delayNs = Math.min(MAX_DELAY_NS, 8 * delayNs)) {
             try (RowStore store = RowStore.cache(file, limits.memoryMb)) {
                 feed(store, isPurged);
+            } catch (CancellationException e) {
+                return;
             } catch (RuntimeException e) {
                 isPurged = e instanceof EventsPurgedException && origin.savedFeed != null;
                 boolean isOfStore = isPurged || e instanceof ExportException;
@@ -257,9 +271,14 @@ public final class HistoryStore implements AutoCloseable {
     private void feed(RowStore store, boolean isPurged) {
         ExportCheckpoint opened = store.open(OPTIONS);
         Retention retention = new Retention(store);
-        ExportCheckpoint from = isPurged ? beginAtPresent(store, retention) : opened;
+        if (!isPurged) {
+            requireLongest(retention, opened);
+        }
+        ExportCheckpoint from = isPurged ? beginAtOldest(store, retention) : opened;
         retention.keepListings(origin.listings.get());
         start = retention.start();
+        booksStart = retention.booksStart();
+        Names names = new Names();
         deletedNs = Long.MIN_VALUE;
         queries = new StoreQueries(store);
         damage = null;
@@ -268,9 +287,9 @@ public final class HistoryStore implements AutoCloseable {
             batch.release();
             deleteOld(retention, batch.checkpoint().engineTimeNs());
         });
-        try (ExportFeed feed = new ExportFeed(OPTIONS, new Names(), from, sink, BATCH_EVENTS)
+        try (ExportFeed feed = new ExportFeed(OPTIONS, names, from, sink, BATCH_EVENTS)
                         .resume(origin.canSeek ? store.books() : null, log);
-                EventSource source = origin.events.apply(feed.begin().place(), feed)) {
+                EventSource source = read(feed, names)) {
             if (!verify(feed, source, from)) {
                 return;
             }
@@ -298,12 +317,47 @@ public final class HistoryStore implements AutoCloseable {
         }
     }
 
-    private ExportCheckpoint beginAtPresent(RowStore store, Retention retention) {
-        RowBatch first = ExportFeed.firstBatch(OPTIONS, origin.savedFeed.get());
+    private EventSource read(ExportFeed feed, Names names) {
+        new PastSurvey(origin.events, worker::isClosed, names, feed.booksSeq())
+                .learnOwners(feed.begin().place());
+        return origin.events.apply(feed.begin().place(), feed);
+    }
+
+    /** A short store is given up only once all events of a longer one have been read, since the backup may be damaged. */
+    private void requireLongest(Retention retention, ExportCheckpoint end) {
+        HistoryStart kept = retention.start();
+        if (kept.afterSeq() > end.lastSeq()) {
+            throw new ExportException("its creation was interrupted");
+        }
+        boolean isShort = !kept.isWhole()
+                && (limits.keep == null || kept.afterNs() >= end.engineTimeNs() - limits.keep.toNanos());
+        if (isShort && origin.hasBackup) {
+            long presentSeq = ReaderState.seqOf(origin.savedFeed.get());
+            ExportCheckpoint first = new PastSurvey(origin.events, worker::isClosed, new Names(), presentSeq)
+                    .earliestBefore(kept.afterSeq(), log);
+            if (first != null) {
+                throw new ExportException("it begins with event " + (kept.afterSeq() + 1)
+                        + ", and can begin with event " + first.place().nextSeq());
+            }
+        }
+    }
+
+    private ExportCheckpoint beginAtOldest(RowStore store, Retention retention) {
+        byte[] saved = origin.savedFeed.get();
+        MarketFeed present = MarketFeed.restore(saved);
+        ExportCheckpoint oldest = new PastSurvey(origin.events, worker::isClosed, present.names(), present.seq())
+                .earliestBefore(present.seq(), log);
+        if (ExportCheckpoint.START.equals(oldest)) {
+            return oldest;
+        }
+        RowBatch first =
+                oldest == null ? ExportFeed.firstBatch(OPTIONS, saved) : ExportFeed.firstBatch(OPTIONS, saved, oldest);
         retention.beginAt(new HistoryStart(
                 first.checkpoint().lastSeq(), first.checkpoint().engineTimeNs()));
+        retention.beginBooksAt(new HistoryStart(present.seq(), present.timeNs()));
         store.write(first);
-        log.accept("the history begins with event " + first.nextSeq());
+        log.accept("the history begins with event " + first.nextSeq()
+                + "; a start with --backup DIR, a backup of the earlier events, completes it");
         return first.checkpoint();
     }
 

@@ -6,7 +6,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.agrona.concurrent.IdleStrategy;
 import org.tallystick.client.EventHandler;
-import org.tallystick.client.EventStreamReader;
+import org.tallystick.client.internal.EventRecord;
 import org.tallystick.codecs.internal.Doorbell;
 import org.tallystick.codecs.internal.WakingIdle;
 import org.tallystick.gateway.common.Worker;
@@ -20,7 +20,7 @@ public final class LiveMarket implements AutoCloseable {
     private final Worker worker;
 
     private LiveMarket(
-            Supplier<EventStreamReader> reader,
+            Supplier<EventRecord.Cursor> reader,
             IdleStrategy idle,
             Doorbell changes,
             Consumer<RuntimeException> onFailure) {
@@ -37,7 +37,7 @@ public final class LiveMarket implements AutoCloseable {
      */
     public static LiveMarket follow(
             MarketState market,
-            Function<EventHandler, EventStreamReader> readers,
+            Function<EventHandler, EventRecord.Cursor> readers,
             IdleStrategy idle,
             EventHandler tap,
             Consumer<RuntimeException> onFailure) {
@@ -46,9 +46,9 @@ public final class LiveMarket implements AutoCloseable {
         return live;
     }
 
-    private void read(Supplier<EventStreamReader> opening, IdleStrategy idle, Doorbell changes) {
+    private void read(Supplier<EventRecord.Cursor> opening, IdleStrategy idle, Doorbell changes) {
         long pollNs = LEAST_POLL_NS;
-        try (EventStreamReader reader = opening.get()) {
+        try (EventRecord.Cursor reader = opening.get()) {
             while (!worker.isClosed()) {
                 if (reader.poll() > 0) {
                     changes.ring();

@@ -6,12 +6,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import org.agrona.concurrent.IdleStrategy;
 import org.tallystick.client.ContradictingNodesException;
 import org.tallystick.client.EventHandler;
 import org.tallystick.client.EventStreamConfig.Checkpoint;
 import org.tallystick.client.EventStreamException;
-import org.tallystick.client.EventStreamReader;
 import org.tallystick.client.EventsPurgedException;
+import org.tallystick.client.internal.EventRecord;
 import org.tallystick.client.market.ReaderState;
 import org.tallystick.gateway.common.Worker;
 
@@ -73,7 +74,7 @@ public final class MarketKeeper implements AutoCloseable {
         long nearEvents = (saved == null ? 1L : 2L * WINDOWS_A_SAVE) * market.window();
         boolean isFar = !probe.exchange().eventStreamConfig().feeds().isEmpty()
                 && (newest.getAsLong() - savedSeq > nearEvents
-                        || saved == null && probe.check(Checkpoint.START) != null);
+                        || !probe.isHeld(saved == null ? Checkpoint.START : saved.checkpoint()));
         MarketState present = isFar ? confirmed(fetch(), newest, this::refuseFetched) : null;
         if (present != null && present.seq() > savedSeq) {
             log.accept("starting from a feed process's snapshot at event " + present.seq());
@@ -123,7 +124,7 @@ public final class MarketKeeper implements AutoCloseable {
         worker.start();
     }
 
-    /** {@return what completes when the market has all of its past that the exchange still holds} */
+    /** {@return what completes when the market has all of its past that nodes and backup hold} */
     public CompletableFuture<Void> filled() {
         return filled.copy();
     }
@@ -135,7 +136,7 @@ public final class MarketKeeper implements AutoCloseable {
     }
 
     private void run() {
-        if (aside != null) {
+        while (aside != null && !worker.isClosed()) {
             fill();
         }
         while (!worker.isClosed()) {
@@ -150,14 +151,15 @@ public final class MarketKeeper implements AutoCloseable {
     private void fill() {
         MarketState behind = aside;
         EventHandler input = behind.input((seq, topic, templateId, buffer, offset, length) -> {});
-        try (EventStreamReader reader =
-                new EventStreamReader(probe.exchange().eventStreamConfig().checkpoint(behind.checkpoint()), input)) {
-            while (!worker.isClosed() && aside != null) {
-                reader.pollUntil(market.seq(), STEP);
+        Checkpoint from = behind.checkpoint();
+        try (EventRecord.Cursor reader = probe.record().read(from, input)) {
+            while (!worker.isClosed() && behind.equals(aside)) {
+                approach(reader);
                 if (market.seq() - behind.seq() > LAST_EVENTS) {
                     saveIfDue();
-                } else if (reader.replays() > 0 && market.readPlaced(() -> replace(reader, behind))) {
-                    aside = null;
+                } else if (reader.confirms(from) && market.readPlaced(() -> replace(reader, behind))) {
+                    // A snapshot that lacks its past may be completed by a backup.
+                    aside = market.start().isWhole() ? null : new MarketState(market.window());
                 } else {
                     LockSupport.parkNanos(STEP.toNanos());
                 }
@@ -172,9 +174,20 @@ public final class MarketKeeper implements AutoCloseable {
         }
     }
 
+    /** Reads for a moment, and returns whether it has reached the served market. */
+    private boolean approach(EventRecord.Cursor reader) {
+        long seq = market.seq();
+        long deadlineNs = System.nanoTime() + STEP.toNanos();
+        IdleStrategy idle = probe.exchange().idleStrategy();
+        while (reader.nextSeq() <= seq && System.nanoTime() - deadlineNs < 0) {
+            idle.idle(reader.poll(seq));
+        }
+        return reader.nextSeq() > seq;
+    }
+
     /** Runs while the served market stands still. */
-    private boolean replace(EventStreamReader reader, MarketState behind) {
-        if (!reader.pollUntil(market.seq(), STEP)) {
+    private boolean replace(EventRecord.Cursor reader, MarketState behind) {
+        if (!approach(reader)) {
             return false;
         }
         if (behind.checkpoint().runningHash()

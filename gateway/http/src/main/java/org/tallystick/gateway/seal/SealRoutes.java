@@ -8,11 +8,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.Supplier;
+import org.agrona.concurrent.IdleStrategy;
 import org.tallystick.archive.proof.NoProofException;
 import org.tallystick.archive.proof.NoProofException.Reason;
 import org.tallystick.archive.proof.SealFolder;
 import org.tallystick.client.EventHandler;
-import org.tallystick.client.EventStreamReader;
+import org.tallystick.client.internal.EventRecord;
 import org.tallystick.client.seal.InclusionProof;
 import org.tallystick.client.seal.Leaves;
 import org.tallystick.client.seal.Proven;
@@ -41,6 +42,7 @@ public final class SealRoutes implements AutoCloseable {
 
     private final GatewayConfig config;
     private final MarketState market;
+    private final EventRecord record;
     private final Buckets proofs;
     private final Set<Integer> waiting = new HashSet<>();
     private final ExecutorService prover = Executors.newSingleThreadExecutor(task -> {
@@ -49,7 +51,9 @@ public final class SealRoutes implements AutoCloseable {
         return thread;
     });
 
-    public SealRoutes(GatewayConfig config, MarketState market) {
+    /** The record is null for a recorded day, which has no seal. */
+    public SealRoutes(GatewayConfig config, MarketState market, EventRecord record) {
+        this.record = record;
         this.config = config;
         this.market = market;
         this.proofs = new Buckets(PROOFS_A_SECOND, PROOFS_IN_A_BURST, config.clock());
@@ -165,10 +169,14 @@ public final class SealRoutes implements AutoCloseable {
             throw new NoProofException(
                     Reason.SEAL_MISMATCH, "the seal has events that the exchange does not have, as after a restore");
         }
-        try (EventStreamReader reader =
-                new EventStreamReader(config.exchange().eventStreamConfig().startAt(firstSeq), handler)) {
-            if (!reader.pollUntil(lastSeq, READ_TIMEOUT)) {
-                throw ApiException.unavailable("no node gave the events for the proof in time");
+        long deadlineNs = System.nanoTime() + READ_TIMEOUT.toNanos();
+        IdleStrategy idle = config.exchange().idleStrategy();
+        try (EventRecord.Cursor reader = record.read(EventRecord.before(firstSeq), handler)) {
+            while (reader.nextSeq() <= lastSeq) {
+                if (System.nanoTime() - deadlineNs > 0) {
+                    throw ApiException.unavailable("no node gave the events for the proof in time");
+                }
+                idle.idle(reader.poll(lastSeq));
             }
         }
     }

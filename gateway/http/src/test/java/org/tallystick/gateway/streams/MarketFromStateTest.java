@@ -397,6 +397,10 @@ final class MarketFromStateTest {
     }
 
     private HistoryStore store(EngineDay day, MarketState market, Duration keep, long oldestSeq) {
+        return store(day, market, keep, oldestSeq, false);
+    }
+
+    private HistoryStore store(EngineDay day, MarketState market, Duration keep, long oldestSeq, boolean hasBackup) {
         HistoryStore.Origin origin = new HistoryStore.Origin(
                 (place, handler) -> {
                     if (place.nextSeq() < oldestSeq) {
@@ -405,6 +409,7 @@ final class MarketFromStateTest {
                     return day.source(place, handler);
                 },
                 true,
+                hasBackup,
                 market::savedFeed,
                 market.listings()::definitionRows,
                 CompletableFuture.completedFuture(null),
