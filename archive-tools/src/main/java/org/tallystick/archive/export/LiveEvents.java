@@ -13,9 +13,14 @@ import org.tallystick.archive.table.ExportException;
 import org.tallystick.client.ContradictingNodesException;
 import org.tallystick.client.EventHandler;
 import org.tallystick.client.EventStreamConfig;
+import org.tallystick.client.EventStreamConfig.Checkpoint;
 import org.tallystick.client.EventStreamException;
 import org.tallystick.client.EventStreamListener;
 import org.tallystick.client.EventStreamReader;
+import org.tallystick.client.EventsPurgedException;
+import org.tallystick.client.internal.EventRecord;
+import org.tallystick.client.internal.NodeEvents;
+import org.tallystick.client.internal.WholeRecord;
 import org.tallystick.codecs.schema.Names;
 import org.tallystick.node.ClientDriver;
 import org.tallystick.node.Threading;
@@ -28,12 +33,14 @@ final class LiveEvents implements EventStreamListener {
 
     private final List<String> archives;
     private final JobProgress progress;
+    private final EventRecord backup;
     private final List<ArchiveAddress> addresses;
     private final IdleStrategy idle = new BackoffIdleStrategy(100, 100, 1_000, TimeUnit.MILLISECONDS.toNanos(1));
     private String node = "the nodes";
     private String lost = "";
 
-    LiveEvents(List<ArchiveAddress> archives, JobProgress progress) {
+    LiveEvents(List<ArchiveAddress> archives, EventRecord backup, JobProgress progress) {
+        this.backup = backup;
         this.addresses = archives;
         this.archives = archives.stream().map(address -> CHANNEL + address).toList();
         this.progress = progress;
@@ -49,40 +56,42 @@ final class LiveEvents implements EventStreamListener {
             if (begin.lastSeq() > 0) {
                 begin.checkCluster(clusterId(config, isStopped));
             }
-            try (EventStreamReader reader = new EventStreamReader(config.checkpoint(begin.place()), feed, this)) {
+            EventRecord record = new WholeRecord(new NodeEvents(() -> config, this), backup, progress::onNotice);
+            try (EventRecord.Cursor reader = record.read(begin.place(), feed)) {
                 if (feed.isRebuilding()) {
-                    checkHistory(config.checkpoint(feed.fed().place()), isStopped);
+                    checkHistory(record, feed.fed().place(), isStopped);
                 }
                 follow(reader, feed, isStopped, onCaughtUp);
             } catch (ContradictingNodesException e) {
                 throw new ExportException(e.getMessage() + ". " + ExportCheckpoint.KEEP_STORE, e);
             } catch (EventStreamException e) {
                 throw new ExportException(
-                        "the stream of " + node + " does not continue where the store ends: " + e.getMessage(), e);
+                        "the stream of " + node + " does not continue where the store ends: " + e.getMessage()
+                                + (e instanceof EventsPurgedException && backup == null
+                                        ? ". Name a backup with --backup DIR"
+                                        : ""),
+                        e);
             }
         }
     }
 
     /** A feed that rebuilds books reads from an earlier place, and would wait for ever in a shorter history. */
-    private void checkHistory(EventStreamConfig atEndOfStore, BooleanSupplier isStopped) {
-        try (EventStreamReader reader =
-                new EventStreamReader(atEndOfStore, (seq, topic, templateId, buffer, offset, length) -> {}, this)) {
-            while (!reader.isCaughtUp()
-                    && reader.checkpoint().equals(atEndOfStore.checkpoint())
-                    && !isStopped.getAsBoolean()) {
+    private void checkHistory(EventRecord record, Checkpoint endOfStore, BooleanSupplier isStopped) {
+        try (EventRecord.Cursor reader = record.read(endOfStore, EventRecord.NO_HANDLER)) {
+            while (!reader.confirms(endOfStore) && !isStopped.getAsBoolean()) {
                 idle.idle(reader.poll());
             }
         }
     }
 
-    private void follow(EventStreamReader reader, ExportFeed feed, BooleanSupplier isStopped, Runnable onCaughtUp) {
+    private void follow(EventRecord.Cursor reader, ExportFeed feed, BooleanSupplier isStopped, Runnable onCaughtUp) {
         long flushedNs = System.nanoTime();
         while (!feed.isOver() && !isStopped.getAsBoolean()) {
             int work = reader.poll();
             long nowNs = System.nanoTime();
             if (nowNs - flushedNs >= FLUSH_INTERVAL_NS) {
                 flushedNs = nowNs;
-                if (work == 0 && reader.replays() > 0 && !feed.isRebuilding()) {
+                if (work == 0 && reader.isCaughtUp() && !feed.isRebuilding()) {
                     onCaughtUp.run();
                 }
                 feed.flush();

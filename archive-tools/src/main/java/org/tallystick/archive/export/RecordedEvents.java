@@ -46,7 +46,7 @@ public record RecordedEvents(NodeSource node) {
         if (to.lastSeq() + 1 < reader.firstSeq()) {
             throw new ExportException("the export needs the events from " + (to.lastSeq() + 1) + " on, and "
                     + node.name() + " has purged those before " + reader.firstSeq()
-                    + ". Export a backup with --dir first, then continue here");
+                    + ". Name a backup with --backup DIR");
         }
         if (to.lastSeq() == 0) {
             return;

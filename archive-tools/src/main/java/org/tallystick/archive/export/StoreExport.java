@@ -1,9 +1,11 @@
 package org.tallystick.archive.export;
 
+import java.nio.file.Path;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.tallystick.archive.feed.ExportFeed;
+import org.tallystick.archive.internal.FolderEvents;
 import org.tallystick.archive.source.ArchiveAddress;
 import org.tallystick.archive.source.JobProgress;
 import org.tallystick.archive.source.NodeSource;
@@ -47,12 +49,23 @@ public record StoreExport(RowStore store, ExportOptions options, JobProgress pro
             long untilNs,
             BooleanSupplier isStopped,
             Consumer<ExportCheckpoint> onWritten) {
+        return live(archives, null, untilNs, isStopped, onWritten);
+    }
+
+    /** The same, and reads what the nodes have purged from a backup's directory, unless that is null. */
+    public ExportResult live(
+            List<ArchiveAddress> archives,
+            Path backup,
+            long untilNs,
+            BooleanSupplier isStopped,
+            Consumer<ExportCheckpoint> onWritten) {
         long beginNs = System.nanoTime();
         try (store) {
             ExportCheckpoint from = open();
             FinishedWhenCaughtUp sink = new FinishedWhenCaughtUp(onWritten);
             try (ExportFeed feed = feed(from, untilNs, sink)) {
-                new LiveEvents(archives, progress).read(feed, isStopped, () -> sink.isCaughtUp = true);
+                new LiveEvents(archives, backup == null ? null : new FolderEvents(backup), progress)
+                        .read(feed, isStopped, () -> sink.isCaughtUp = true);
                 ExportCheckpoint to = feed.isRebuilding() ? from : feed.finish();
                 return new ExportResult(from, to, System.nanoTime() - beginNs - sink.indexNs, sink.indexNs, null);
             }

@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import org.agrona.CloseHelper;
 import org.tallystick.archive.backup.Backup;
 import org.tallystick.archive.source.EventReader;
+import org.tallystick.archive.source.NodeFolder;
 import org.tallystick.archive.source.NodeSource;
 import org.tallystick.client.ContradictingNodesException;
 import org.tallystick.client.EventHandler;
@@ -36,7 +37,7 @@ public record FolderEvents(Path folder) implements EventRecord {
 
     /** A {@link StorageException} says why it cannot be read. */
     public NodeSource open() {
-        return Files.isDirectory(folder.resolve("archive")) ? Backup.orNode(folder) : Backup.open(folder);
+        return Files.isDirectory(NodeFolder.archive(folder)) ? Backup.orNode(folder) : Backup.open(folder);
     }
 
     private Checkpoint seek(EventReader reader, Checkpoint from) {

@@ -11,7 +11,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import org.tallystick.archive.feed.RecordedStream;
 import org.tallystick.client.access.ClientKey;
 import org.tallystick.client.transport.FeedAddress;
 import org.tallystick.codecs.keys.VerifyingKey;
@@ -29,6 +28,7 @@ import org.tallystick.terminal.console.Failures;
 import org.tallystick.terminal.console.MetricsPages;
 import org.tallystick.terminal.console.ServerOptions;
 import org.tallystick.terminal.console.TallyCommand;
+import org.tallystick.terminal.log.PurgedEventsOption;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -90,12 +90,8 @@ public final class FeedProcessCommand extends TallyCommand {
                     + " process's snapshot, if one answers, and lacks the reports before that.")
     private boolean wantsAllHistory;
 
-    @Option(
-            names = "--backup",
-            paramLabel = "DIR",
-            description =
-                    "A backup, or a node's folder. It is read where the feed needs events that the nodes have purged.")
-    private Path backup;
+    @Mixin
+    private PurgedEventsOption backup;
 
     @Option(
             names = "--trust",
@@ -192,13 +188,17 @@ public final class FeedProcessCommand extends TallyCommand {
     }
 
     private FeedConfig config(RemoteExchange exchange, ClusterAccess access) {
+        // A feed that has a snapshot may never need the backup, and starts without waiting for a node.
+        if (!FeedServer.hasSnapshot(folder)) {
+            backup.verify(exchange, this::log);
+        }
         boolean needsNoKeys = access == null ? isOpen : !access.areKeysRequired() && FeedAddress.isLoopback(address);
         FeedConfig.Builder config = FeedConfig.of(exchange, folder, address)
                 .channel(channel)
                 .open(needsNoKeys)
                 .keep(keep)
                 .fromPeer(!wantsAllHistory)
-                .backup(backup == null ? null : RecordedStream.ofBackup(backup))
+                .backup(backup.events(connection.folder(), exchange.shard()))
                 .log(this::log);
         trusted.forEach(key -> config.trust(
                 key.matches("\\p{XDigit}{64}") ? VerifyingKey.parse(key) : VerifyingKey.read(Path.of(key))));

@@ -1,14 +1,18 @@
 package org.tallystick.terminal.desk;
 
+import java.io.PrintWriter;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.LongPredicate;
 import org.agrona.DirectBuffer;
 import org.tallystick.client.EventHandler;
 import org.tallystick.client.EventStreamConfig;
-import org.tallystick.client.EventStreamReader;
 import org.tallystick.client.EventsPurgedException;
 import org.tallystick.client.access.AccessRefusedException;
+import org.tallystick.client.internal.EventRecord;
+import org.tallystick.client.internal.NodeEvents;
+import org.tallystick.client.internal.WholeRecord;
+import org.tallystick.client.market.MarketFeed;
 import org.tallystick.client.transport.FeedQuestion;
 import org.tallystick.client.transport.ReaderLink;
 import org.tallystick.codecs.events.FrameHeaderDecoder;
@@ -25,13 +29,45 @@ public final class PastEvents {
 
     private final TerminalSession desk;
     private final Desks desks;
+    private final WholeRecord record;
+    private String whyShort;
 
     PastEvents(TerminalSession desk, Desks desks) {
-        this.desk = desk;
-        this.desks = desks;
+        this(desk, desks, null);
     }
 
-    /** The oldest event that the nodes hold; 0 where the key may not read it. */
+    private PastEvents(TerminalSession desk, Desks desks, EventRecord backup) {
+        this.desk = desk;
+        this.desks = desks;
+        record = new WholeRecord(new NodeEvents(desk.exchange()), backup, news -> {});
+    }
+
+    /** The same with the purged events of a backup, which may be null. */
+    public PastEvents with(EventRecord backup) {
+        return new PastEvents(desk, desks, backup);
+    }
+
+    /** Why {@link #oldest} was not the first event; else null. */
+    public String whyShort() {
+        return whyShort;
+    }
+
+    /** Gives a new feed all events up to the desk's last request. It needs {@link #oldest} to be 1. */
+    public void readAll(MarketFeed feed, PrintWriter err) {
+        if (record.backup() == null) {
+            desk.read(feed, err);
+        } else {
+            read(1, desk.eventSeq(), feed.input());
+        }
+    }
+
+    private void read(long fromSeq, long toSeq, EventHandler handler) {
+        try (EventRecord.Cursor reader = record.read(EventRecord.before(fromSeq), handler)) {
+            desk.read(() -> reader.poll(toSeq), reader::nextSeq, () -> reader.nextSeq() > toSeq);
+        }
+    }
+
+    /** The oldest event that nodes and backup hold; 0 where the key may not read it. */
     public long oldest() {
         EventStreamConfig config = desk.exchange().eventStreamConfig();
         // A trader need not reach the archives, so a feed process is asked first.
@@ -49,6 +85,7 @@ public final class PastEvents {
             read(1, 1, Topic.CONTROLS, (seq, topic, templateId, buffer, offset, length) -> {});
             return 1;
         } catch (EventsPurgedException e) {
+            whyShort = e.getMessage();
             return e.oldestSeq();
         } catch (CommandFailure e) {
             if (e.is(RejectReason.MISSING_ROLE)) {
@@ -60,8 +97,7 @@ public final class PastEvents {
 
     /** Tells the events of a topic from one number up to another. */
     public void read(long fromSeq, long toSeq, Topic wanted, EventHandler handler) {
-        EventStreamConfig config =
-                desk.exchange().eventStreamConfig().startAt(fromSeq).topics(1L << wanted.value());
+
         EventHandler upToEnd = new EventHandler() {
             @Override
             public void onBegin(FrameHeaderDecoder frame) {
@@ -70,14 +106,12 @@ public final class PastEvents {
 
             @Override
             public void onEvent(long seq, int topic, int templateId, DirectBuffer buffer, int offset, int length) {
-                if (seq <= toSeq) {
+                if (seq <= toSeq && topic == wanted.value()) {
                     handler.onEvent(seq, topic, templateId, buffer, offset, length);
                 }
             }
         };
-        try (EventStreamReader reader = new EventStreamReader(config, upToEnd)) {
-            desk.read(reader::poll, reader::nextSeq, () -> reader.nextSeq() > toSeq);
-        }
+        read(fromSeq, toSeq, upToEnd);
     }
 
     /** The symbols of the instruments that were delisted between two events, by id. */

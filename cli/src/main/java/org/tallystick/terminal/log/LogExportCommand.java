@@ -60,6 +60,9 @@ public final class LogExportCommand extends TallyCommand {
     @Mixin
     private LogSources sources;
 
+    @Mixin
+    private PurgedEventsOption backup;
+
     @Option(
             names = "--to",
             paramLabel = "WHERE",
@@ -156,9 +159,12 @@ public final class LogExportCommand extends TallyCommand {
             check(format != null, "--to names a folder: say what the files are, --format csv, jsonl or parquet");
             check(!isFollowing, "--follow is for a store: files are written when the export is complete");
         }
-        ShardJobs shards = new ShardJobs(sources, this::warn);
+        ShardJobs shards = new ShardJobs(sources, backup, this::warn);
+        shards.verifyBackup(isFollowing);
         if (shards.numbers().isEmpty()) {
-            return isStore ? intoStore(progress) : intoFiles(files(Path.of(to), progress), sources::one, progress);
+            return isStore
+                    ? intoStore(shards, progress)
+                    : intoFiles(files(Path.of(to), progress), shards::node, progress);
         }
         return isStore
                 ? intoShardedStore(shards, progress)
@@ -183,7 +189,12 @@ public final class LogExportCommand extends TallyCommand {
                     return report(
                             "shard " + shard + ": ",
                             new StoreExport(stores.get(shard), options, notices)
-                                    .live(archives, end(), () -> isStopped, onWritten));
+                                    .live(
+                                            archives,
+                                            backup.folder(sources.cluster(), shard),
+                                            end(),
+                                            () -> isStopped,
+                                            onWritten));
                 });
             }
             return shards.inTurn(shard -> {
@@ -197,14 +208,15 @@ public final class LogExportCommand extends TallyCommand {
         }
     }
 
-    private int intoStore(Progress progress) {
+    private int intoStore(ShardJobs shards, Progress progress) {
         StoreExport export = new StoreExport(RowStore.at(to), options(), progress);
         ExportResult result;
         if (isFollowing) {
             List<ArchiveAddress> archives = sources.archives();
-            result = export.live(archives, end(), () -> isStopped, metrics.follow());
+            result = export.live(
+                    archives, backup.folder(sources.cluster(), 0), end(), () -> isStopped, metrics.follow());
         } else {
-            try (NodeSource node = sources.one()) {
+            try (NodeSource node = shards.node()) {
                 result = export.recorded(node, end(), () -> isStopped);
             }
         }
@@ -286,6 +298,9 @@ public final class LogExportCommand extends TallyCommand {
         @Mixin
         private LogSources sources;
 
+        @Mixin
+        private PurgedEventsOption backup;
+
         @Option(
                 names = "--to",
                 paramLabel = "STORE",
@@ -299,9 +314,9 @@ public final class LogExportCommand extends TallyCommand {
         @Override
         public Integer call() {
             check(RowStore.isStore(to), "--to must name a store, duckdb:FILE or postgres://..., but was " + to);
-            ShardJobs shards = new ShardJobs(sources, this::warn);
+            ShardJobs shards = new ShardJobs(sources, backup, this::warn);
             if (shards.numbers().isEmpty()) {
-                return compare(sources::one, RowStore.at(to));
+                return compare(shards::node, RowStore.at(to));
             }
             try (ShardedStore whole = new ShardedStore(to)) {
                 Map<Integer, RowStore> stores = whole.openForReading();

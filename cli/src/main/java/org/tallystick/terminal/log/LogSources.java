@@ -169,6 +169,15 @@ public final class LogSources extends SharedOptions {
         return members.stream().map(member -> ArchiveAddress.of(member, key)).toList();
     }
 
+    /** The directory of the cluster that the first named folder is, or belongs to; null without one. */
+    Path cluster() {
+        return dirs.isEmpty()
+                ? null
+                : shardFile() != null
+                        ? dirs.get(0)
+                        : dirs.get(0).toAbsolutePath().getParent();
+    }
+
     /** The folders that were named. A shard is followed at its archives, so it has none. */
     public List<Path> folders() {
         if (shardFile() != null) {

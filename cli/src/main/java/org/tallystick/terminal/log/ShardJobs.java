@@ -16,12 +16,14 @@ import picocli.CommandLine.ParameterException;
 /** Does a job for each shard that a command line names. A shard that fails is told, and stops no other. */
 final class ShardJobs {
     private final LogSources sources;
+    private final PurgedEventsOption backup;
     private final Consumer<String> warn;
 
     /** Null where the command line names nodes. */
     private final ShardFile file;
 
-    ShardJobs(LogSources sources, Consumer<String> warn) {
+    ShardJobs(LogSources sources, PurgedEventsOption backup, Consumer<String> warn) {
+        this.backup = backup;
         this.sources = sources;
         this.warn = warn;
         file = sources.shardFile();
@@ -37,7 +39,24 @@ final class ShardJobs {
 
     /** To be closed by the caller. */
     NodeSource node(int shard) {
-        return file == null ? sources.one() : sources.newest(file.entry(shard));
+        return backup.join(
+                file == null ? sources.one() : sources.newest(file.entry(shard)), sources.cluster(), shard, warn);
+    }
+
+    /** The same for an exchange of one cluster. */
+    NodeSource node() {
+        return node(0);
+    }
+
+    /** Rejects a wrong backup before the store is created. */
+    void verifyBackup(boolean isFollowing) {
+        for (int shard : numbers().isEmpty() ? List.of(0) : numbers()) {
+            if (isFollowing) {
+                backup.verify(archives(shard), shard, warn);
+            } else if (backup.isGiven()) {
+                node(shard).close();
+            }
+        }
     }
 
     List<ArchiveAddress> archives(int shard) {

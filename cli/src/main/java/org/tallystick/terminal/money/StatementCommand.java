@@ -1,15 +1,17 @@
 package org.tallystick.terminal.money;
 
+import java.io.IOException;
 import java.math.BigDecimal;
 import java.time.Instant;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
+import java.util.PriorityQueue;
+import java.util.Queue;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiPredicate;
@@ -17,7 +19,6 @@ import java.util.function.Consumer;
 import java.util.function.LongPredicate;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.agrona.DirectBuffer;
 import org.tallystick.archive.internal.TextTable;
@@ -31,7 +32,6 @@ import org.tallystick.codecs.EngineTime;
 import org.tallystick.codecs.events.FrameHeaderDecoder;
 import org.tallystick.codecs.events.MessageHeaderDecoder;
 import org.tallystick.codecs.events.TransferBookedDecoder;
-import org.tallystick.codecs.schema.CsvText;
 import org.tallystick.codecs.schema.FieldKind;
 import org.tallystick.codecs.schema.Names;
 import org.tallystick.codecs.types.RejectReason;
@@ -45,11 +45,12 @@ import org.tallystick.terminal.desk.JsonFields;
 import org.tallystick.terminal.desk.LiquidationNews;
 import org.tallystick.terminal.desk.OwnPast;
 import org.tallystick.terminal.desk.PastEvents;
-import org.tallystick.terminal.desk.ReportFormatter;
 import org.tallystick.terminal.desk.ShardScope;
 import org.tallystick.terminal.desk.TerminalSession;
 import org.tallystick.terminal.desk.Wording;
+import org.tallystick.terminal.log.PurgedEventsOption;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code tally account statement}. */
@@ -58,6 +59,7 @@ import picocli.CommandLine.Option;
         description = {
             "Lists the movements of money in accounts, oldest first.",
             "Liquidations and deleveraging follow, except in CSV.",
+            "Purged movements come from a backup or a feed process. If any may be missing, it exits with 1.",
             "A key needs the role trade or read, and view for the accounts of other participants."
         },
         footer = {
@@ -110,9 +112,15 @@ public final class StatementCommand extends AboutAccounts {
     @Option(names = "--csv", description = "Write CSV.")
     private boolean isCsv;
 
+    @Option(names = "--allow-incomplete", description = "Exit with 0 even if purged movements may be missing.")
+    private boolean allowsIncomplete;
+
+    @Mixin
+    private PurgedEventsOption backup;
+
     private final Map<Integer, NameDirectory.Account> accounts = new HashMap<>();
     private final Map<List<Integer>, BigDecimal> holds = new HashMap<>();
-    private final Deque<Row> newest = new ArrayDeque<>();
+    private final Queue<StatementRow> newest = new PriorityQueue<>(Comparator.comparingLong(StatementRow::rank));
     private final Map<Integer, String> delisted = new HashMap<>();
     /** By their events, which may be read twice. */
     private final NavigableMap<Long, Closing> closings = new TreeMap<>();
@@ -123,40 +131,16 @@ public final class StatementCommand extends AboutAccounts {
     private boolean hasHeader;
     private boolean lacksClosings;
     private boolean areAllCounted = true;
+    private PastEvents events;
+    private Consumer<StatementRow> csvRows;
+
+    /** The first event that could be read, and the time of the first that was. */
+    private long keptSeq;
+
+    private long keptNs;
 
     /** A liquidation or deleveraging, which need not move money. */
     private record Closing(long seq, long timeNs, LiquidationNews news, ClearedInstrument instrument) {}
-
-    /** An entry with the account's balance after it. The names are null where it has no instrument or other account. */
-    private record Row(
-            StatementEntry entry,
-            NameDirectory.Account account,
-            BigDecimal balance,
-            String symbol,
-            String otherAccount) {
-        String causeId() {
-            return switch (entry.kind()) {
-                case HOLD, RELEASE, TRADE, FEE, REBATE, BUST -> ReportFormatter.number(entry.causeId());
-                default -> entry.causeId() == Long.MIN_VALUE ? null : Long.toString(entry.causeId());
-            };
-        }
-
-        String cause() {
-            String cause = switch (entry.kind()) {
-                case HOLD, RELEASE -> "order ";
-                case TRADE, FEE, REBATE, BUST -> "trade ";
-                default -> "reference ";
-            };
-            return Stream.of(
-                            symbol,
-                            otherAccount == null
-                                    ? null
-                                    : (entry.amount().signum() < 0 ? "to " : "from ") + otherAccount,
-                            causeId() == null ? null : cause + causeId())
-                    .filter(Objects::nonNull)
-                    .collect(Collectors.joining(", "));
-        }
-    }
 
     @Override
     protected ShardScope scope() {
@@ -168,7 +152,7 @@ public final class StatementCommand extends AboutAccounts {
     }
 
     @Override
-    protected int run() {
+    protected int run() throws IOException {
         check(!isCsv || !isJson(), "--csv and --json cannot be combined");
         check(
                 last == null || last > 0 && last <= MOST_ROWS,
@@ -184,21 +168,51 @@ public final class StatementCommand extends AboutAccounts {
         accounts().forEach(account -> accounts.put(account.id(), account));
         desk().requireRules(TerminalSession.CLEARING_RULES);
         select(kinds);
+        events = desk().pastEvents().with(backup.verified(connection().folder(), desk().exchange(), this::warn));
+        csvRows = row -> out().println(csv(row));
+        keptSeq = 1;
+        keptNs = Long.MAX_VALUE;
         if (isCsv && !hasHeader) {
             hasHeader = true;
             out().println(CSV_HEADER + (shards() == null ? "" : ",shard"));
         }
         readEvents();
+        return answer(newest.stream()
+                .sorted(Comparator.comparingLong(StatementRow::rank))
+                .toList());
+    }
+
+    private int answer(List<StatementRow> rows) {
+        JsonFields json = new JsonFields();
         if (isCsv) {
-            sayAll(newest.stream().map(this::csv).toList());
-            return ExitCodes.DONE;
+            sayAll(rows.stream().map(this::csv).toList());
+        } else if (isJson()) {
+            json.put(
+                            "entries",
+                            rows.stream()
+                                    .map(row -> row.json(owner(row.account())))
+                                    .toList())
+                    .put("earlierEntries", earlierRows)
+                    .put("liquidations", shownClosings().map(this::json).toList());
+        } else {
+            printTable(rows);
         }
-        return isJson()
-                ? print(new JsonFields()
-                        .put("entries", newest.stream().map(this::json).toList())
-                        .put("earlierEntries", earlierRows)
-                        .put("liquidations", shownClosings().map(this::json).toList()))
-                : printTable();
+        if (keptSeq > 1 && fromNs <= keptNs && (needsAllRows() || earlierRows == 0)) {
+            json.put("keptFromSeq", keptSeq);
+            String gap = "The statement is incomplete: it has no movements from before event " + keptSeq + ", because "
+                    + Objects.requireNonNullElse(events.whyShort(), "the feed process keeps none") + ".";
+            if (!allowsIncomplete) {
+                return fail(
+                        json,
+                        new CommandFailure(
+                                "HISTORY_NOT_KEPT",
+                                ExitCodes.FAILED,
+                                gap
+                                        + " Name a backup with --backup DIR, give a later --from, or add --allow-incomplete."));
+            }
+            warn(gap);
+        }
+        return isJson() ? print(json) : ExitCodes.DONE;
     }
 
     private void clearRows() {
@@ -224,17 +238,21 @@ public final class StatementCommand extends AboutAccounts {
     }
 
     /** From one participant's history at a feed process, unless the event stream reaches further back. */
-    private void readEvents() {
+    private void readEvents() throws IOException {
         List<Integer> owners = accounts.values().stream()
                 .map(NameDirectory.Account::participantId)
                 .distinct()
                 .toList();
         long kept = owners.size() == 1 ? desk().past().firstKept(owners.get(0)) : 0;
-        long oldest = kept == 1 ? 0 : desk().pastEvents().oldest();
+        long oldest = kept == 1 ? 0 : events.oldest();
         if (kept > 0 && (oldest == 0 || kept <= oldest)) {
             readFeed(() -> new MarketFeed().startAt(kept).viewOf(owners.get(0)), kept);
-        } else if (oldest == 0 || oldest == 1 && needsAllRows()) {
+        } else if (oldest == 0) {
             readFeed(MarketFeed::new, 1);
+        } else if (oldest == 1 && needsAllRows()) {
+            readAll();
+        } else if (oldest > 1 && owners.stream().allMatch(owner -> desk().past().firstKept(owner) == 1)) {
+            readViews(owners);
         } else {
             readStream(oldest);
             if (lacksClosings && oldest == 1) {
@@ -242,7 +260,7 @@ public final class StatementCommand extends AboutAccounts {
                 lacksClosings = false;
                 clearRows();
                 areAllCounted = true;
-                readFeed(MarketFeed::new, 1);
+                readAll();
             }
         }
         if (lacksClosings) {
@@ -255,9 +273,34 @@ public final class StatementCommand extends AboutAccounts {
         return isJson() || isCsv && last == null;
     }
 
+    private void readAll() {
+        try (MarketFeed feed = new MarketFeed()) {
+            events.readAll(feed.tap(new Movements(feed, entry -> take(entry, feed.names()))), err());
+        }
+    }
+
+    /** A feed process has a history for each participant. All must end with the same event. */
+    private void readViews(List<Integer> owners) throws IOException {
+        try (SortedLines lines = new SortedLines()) {
+            csvRows = row -> lines.add(row.rank(), csv(row));
+            for (int owner : owners) {
+                try (MarketFeed feed = new MarketFeed().viewOf(owner)) {
+                    feed.tap(new Movements(feed, entry -> {
+                        if (entry.seq() <= desk().eventSeq()
+                                && accounts.get(entry.accountId()).participantId() == owner) {
+                            take(entry, feed.names());
+                        }
+                    }));
+                    desk().read(feed, err());
+                }
+            }
+            lines.drainTo(out()::println);
+        }
+    }
+
     private void readFeed(Supplier<MarketFeed> feeds, long firstSeq) {
         if (firstSeq > 1) {
-            warn("the feed process keeps no movements from before event " + firstSeq);
+            keptSeq = firstSeq;
             try (MarketFeed feed = feeds.get()) {
                 desk().read(feed.tap(new Movements(feed, this::undoHold)), err());
                 desk().read(feed, feed::isCaughtUp);
@@ -278,21 +321,19 @@ public final class StatementCommand extends AboutAccounts {
             if (needsAllRows()) {
                 readStream(present, fromSeq);
             } else {
-                fromSeq = desk().pastEvents().readBack(oldestSeq, first -> {
+                fromSeq = events.readBack(oldestSeq, first -> {
                     readStream(present, first);
                     return earlierRows > 0;
                 });
             }
             areAllCounted = fromSeq == oldestSeq;
-            if (areAllCounted && oldestSeq > 1) {
-                warn("the movements before event " + oldestSeq + " were purged");
-            }
+            keptSeq = oldestSeq;
         }
     }
 
     private void readStream(MarketFeed present, long fromSeq) {
         clearRows();
-        PastEvents events = desk().pastEvents();
+
         delisted.putAll(events.delisted(fromSeq, present.seq()));
         if (fromSeq > 1) {
             events.read(fromSeq, present.seq(), Topic.MONEY, new Movements(present, this::undoHold));
@@ -327,6 +368,7 @@ public final class StatementCommand extends AboutAccounts {
         @Override
         public void onBegin(FrameHeaderDecoder frame) {
             timeNs = frame.engineTime();
+            keptNs = Math.min(keptNs, timeNs);
         }
 
         @Override
@@ -366,7 +408,7 @@ public final class StatementCommand extends AboutAccounts {
         if (!isWanted.test(entry)) {
             return;
         }
-        Row row = new Row(
+        StatementRow row = new StatementRow(
                 entry,
                 accounts.get(entry.accountId()),
                 entry.cash().add(hold),
@@ -379,7 +421,7 @@ public final class StatementCommand extends AboutAccounts {
                                         entry.otherAccountId(), 0, names.accountName(entry.otherAccountId()))
                                 .label());
         if (isCsv && last == null) {
-            out().println(csv(row));
+            csvRows.accept(row);
             return;
         }
         newest.add(row);
@@ -403,8 +445,8 @@ public final class StatementCommand extends AboutAccounts {
     /** Those of the time that the rows cover. */
     private Stream<Closing> shownClosings() {
         return closings.values().stream()
-                .filter(it ->
-                        earlierRows == 0 || it.timeNs >= newest.element().entry.timeNs());
+                .filter(it -> earlierRows == 0
+                        || it.timeNs >= newest.element().entry().timeNs());
     }
 
     private NameDirectory.Account accountOf(Closing closing) {
@@ -415,17 +457,17 @@ public final class StatementCommand extends AboutAccounts {
         return Instant.ofEpochSecond(Math.floorDiv(timeNs, TimeUnit.SECONDS.toNanos(1)));
     }
 
-    private int printTable() {
+    private void printTable(List<StatementRow> rows) {
         TextTable table = new TextTable("time", "account", "asset", "kind", "amount", "balance", "cause");
-        for (Row row : newest) {
-            StatementEntry entry = row.entry;
+        for (StatementRow row : rows) {
+            StatementEntry entry = row.entry();
             table.row(
                     second(entry.timeNs()),
-                    label(row.account),
+                    label(row.account()),
                     entry.asset().symbol(),
                     Wording.word(entry.kind()),
                     entry.amount(),
-                    row.balance,
+                    row.balance(),
                     row.cause());
         }
         if (earlierRows > 0 && last == null) {
@@ -435,7 +477,6 @@ public final class StatementCommand extends AboutAccounts {
         print(table, "no movements", "time", "account", "asset", "kind", "cause");
         shownClosings()
                 .forEach(it -> print(second(it.timeNs) + " " + it.news.line(label(accountOf(it)), it.instrument)));
-        return ExitCodes.DONE;
     }
 
     private JsonFields json(Closing it) {
@@ -447,42 +488,7 @@ public final class StatementCommand extends AboutAccounts {
                 it.instrument);
     }
 
-    private JsonFields json(Row row) {
-        StatementEntry entry = row.entry;
-        return json(row.account)
-                .put("seq", entry.seq())
-                .put("time", EngineTime.text(entry.timeNs()))
-                .put("asset", entry.asset().symbol())
-                .put("kind", entry.kind())
-                .put("amount", entry.amount())
-                .put("balance", row.balance)
-                .put("cash", entry.cash())
-                .put("symbol", row.symbol)
-                .put("causeId", row.causeId())
-                .put("otherAccount", row.otherAccount)
-                .optional("instrumentId", entry.instrumentId() == 0 ? null : entry.instrumentId());
-    }
-
-    private String csv(Row row) {
-        StatementEntry entry = row.entry;
-        return String.join(
-                        ",",
-                        Long.toString(entry.seq()),
-                        EngineTime.text(entry.timeNs()),
-                        field(owner(row.account)),
-                        field(row.account.name()),
-                        field(entry.asset().symbol()),
-                        entry.kind().name(),
-                        entry.amount().toPlainString(),
-                        row.balance.toPlainString(),
-                        entry.cash().toPlainString(),
-                        field(row.symbol),
-                        Objects.requireNonNullElse(row.causeId(), ""),
-                        field(row.otherAccount))
-                + (shards() == null ? "" : "," + desk().shard());
-    }
-
-    private static String field(String text) {
-        return text == null ? "" : CsvText.field(text);
+    private String csv(StatementRow row) {
+        return row.csv(owner(row.account())) + (shards() == null ? "" : "," + desk().shard());
     }
 }

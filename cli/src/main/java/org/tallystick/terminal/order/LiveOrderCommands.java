@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -23,13 +24,16 @@ import org.tallystick.terminal.desk.Amounts;
 import org.tallystick.terminal.desk.CommandFailure;
 import org.tallystick.terminal.desk.DeskDirectory;
 import org.tallystick.terminal.desk.Inbox;
+import org.tallystick.terminal.desk.PastEvents;
 import org.tallystick.terminal.desk.ReasonFacts;
 import org.tallystick.terminal.desk.RefusalNews;
 import org.tallystick.terminal.desk.ReportFormatter;
 import org.tallystick.terminal.desk.ShardScope;
 import org.tallystick.terminal.desk.TerminalSession;
 import org.tallystick.terminal.desk.Wording;
+import org.tallystick.terminal.log.PurgedEventsOption;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -373,6 +377,9 @@ final class LiveOrderCommands {
         @Option(names = "--history", description = "Look up the fills and changes of a live order, too.")
         private boolean wantsHistory;
 
+        @Mixin
+        private PurgedEventsOption backup;
+
         @Override
         protected ShardScope scope() {
             // Orders that had the id are told from each shard.
@@ -396,25 +403,37 @@ final class LiveOrderCommands {
                         RejectReason.UNKNOWN_ORDER,
                         desk().participant() + " has never had an order " + name + ". See 'tally order open'.");
             }
+            if (reports.get(0).execType() != ExecType.NEW && reports.get(0).execType() != ExecType.REJECTED) {
+                warn("the order has more reports than a feed process returns, so its oldest fills are left out");
+            }
             return tell(reports, List.of(), report -> true);
         }
 
         private List<ExecutionReportDecoder> fromEvents(Predicate<ExecutionReportDecoder> isNamed) {
-            long oldest = desk().past().oldest(directory().self().id());
+            PastEvents events =
+                    desk().pastEvents().with(backup.verified(connection().folder(), desk().exchange(), this::warn));
+            boolean hasAll = events.oldest() == 1;
+            Consumer<Consumer<ExecutionReportDecoder>> source =
+                    hasAll ? reader -> readReports(events, reader) : reader -> readReports(1, reader);
+            long oldest = hasAll ? 1 : desk().past().oldest(directory().self().id());
             if (oldest > 1) {
                 throw new CommandFailure(
                         RejectReason.UNKNOWN_ORDER,
                         desk().participant() + " has entered no order " + name + " since event " + oldest
-                                + ". The feed process keeps no reports from before that.");
+                                + ". The feed process keeps no reports from before that."
+                                + (events.whyShort() == null
+                                        ? ""
+                                        : " Name a backup with --backup DIR: " + events.whyShort() + "."));
             }
-            List<ExecutionReportDecoder> reports = lastOrder(isNamed);
+            List<ExecutionReportDecoder> reports = lastOrder(source, isNamed);
             boolean beganUnderAnotherName = !reports.isEmpty() && reports.get(0).execType() == ExecType.REPLACED;
-            return beganUnderAnotherName ? lastOrder(sameOrder(reports.get(0))) : reports;
+            return beganUnderAnotherName ? lastOrder(source, sameOrder(reports.get(0))) : reports;
         }
 
-        private List<ExecutionReportDecoder> lastOrder(Predicate<ExecutionReportDecoder> isNamed) {
+        private List<ExecutionReportDecoder> lastOrder(
+                Consumer<Consumer<ExecutionReportDecoder>> source, Predicate<ExecutionReportDecoder> isNamed) {
             List<ExecutionReportDecoder> reports = new ArrayList<>();
-            readReports(1, report -> {
+            source.accept(report -> {
                 ExecutionReportDecoder last = reports.isEmpty() ? null : reports.get(reports.size() - 1);
                 if (last != null && report.orderId() != ABSENT && last.orderId() == report.orderId()) {
                     reports.add(Inbox.copy(report));

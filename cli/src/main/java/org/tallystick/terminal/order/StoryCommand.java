@@ -22,6 +22,7 @@ import org.tallystick.terminal.desk.CommandFailure;
 import org.tallystick.terminal.desk.DeskCommand;
 import org.tallystick.terminal.desk.Inbox;
 import org.tallystick.terminal.desk.JsonFields;
+import org.tallystick.terminal.desk.PastEvents;
 import picocli.CommandLine.Command;
 
 /** A command that answers with what became of orders. */
@@ -80,6 +81,14 @@ abstract class StoryCommand extends DeskCommand {
             feed.dropCopy().subscribe(directory().self().id(), listener(reader));
             desk().read(feed, err());
             desk().past().requireReports(feed);
+        }
+    }
+
+    /** The same from the first event, in nodes and backup. */
+    final void readReports(PastEvents events, Consumer<ExecutionReportDecoder> reader) {
+        try (MarketFeed feed = new MarketFeed()) {
+            feed.dropCopy().subscribe(directory().self().id(), listener(reader));
+            events.readAll(feed, err());
         }
     }
 

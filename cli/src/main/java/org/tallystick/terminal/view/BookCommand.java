@@ -27,7 +27,9 @@ import org.tallystick.terminal.desk.DeskCommand;
 import org.tallystick.terminal.desk.PastEvents;
 import org.tallystick.terminal.desk.ShardScope;
 import org.tallystick.terminal.desk.Wording;
+import org.tallystick.terminal.log.PurgedEventsOption;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -67,6 +69,9 @@ public final class BookCommand extends DeskCommand {
 
     @Option(names = "--trades", paramLabel = "N", description = "Last trades; default: 10, or what fits the screen.")
     private Integer mostTrades;
+
+    @Mixin
+    private PurgedEventsOption backup;
 
     /** The newest first; null while the trades that the book keeps are enough. */
     private List<BookPicture.Print> trades;
@@ -122,7 +127,8 @@ public final class BookCommand extends DeskCommand {
     private void readEarlierTrades() {
         List<BookPicture.Print> ofBook = trades;
 
-        PastEvents events = desk().pastEvents();
+        PastEvents events =
+                desk().pastEvents().with(backup.verified(connection().folder(), desk().exchange(), this::warn));
         long fromSeq = events.readBack(events.oldest(), first -> {
             trades = new LinkedList<>();
             events.read(first, feed.seq(), Topic.TRADES, new TradeKeeper());

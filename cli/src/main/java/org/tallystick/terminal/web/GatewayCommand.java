@@ -28,6 +28,7 @@ import org.tallystick.terminal.console.EngineTimeConverter;
 import org.tallystick.terminal.console.ExitCodes;
 import org.tallystick.terminal.console.MetricsPages;
 import org.tallystick.terminal.console.TallyCommand;
+import org.tallystick.terminal.log.PurgedEventsOption;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -146,12 +147,15 @@ public final class GatewayCommand extends TallyCommand {
                     + " With shards, DIR has a folder shard-N for each.")
     private Path seal;
 
+    @Mixin
+    private PurgedEventsOption backup;
+
     @Option(
             names = "--restored-at",
             paramLabel = "TIME",
             converter = EngineTimeConverter.class,
             description = "When the exchange was last restored from a backup, such as 2026-03-01T09:30:00Z."
-                    + " A gateway with a new --data needs it to reject order ids from before.")
+                    + " Only a restore by an earlier release needs it: later ones are in the log.")
     private long restoredAtNs;
 
     @Option(
@@ -177,6 +181,9 @@ public final class GatewayCommand extends TallyCommand {
         check(
                 seal == null || recorded == null,
                 "--seal is for a live exchange; 'tally seal prove' reads a recorded day");
+        check(
+                !backup.isGiven() || recorded == null,
+                "--backup is for a live exchange; --recorded plays a backup by itself");
         Instant restoredAt = Instant.EPOCH.plusNanos(restoredAtNs);
         // Clients that had learned a future time would miss the next restore.
         check(
@@ -224,6 +231,7 @@ public final class GatewayCommand extends TallyCommand {
         try (Gateway gateway = listen();
                 RemoteShards shards = new ClusterWait(stop::isDone, gateway::notReady, this::log)
                         .untilRouted(connection::openShards)) {
+            shards.all().forEach(shard -> backup.verify(shard.exchange(), this::log));
             return serve(
                     gateway,
                     () -> gateway.start(
@@ -247,7 +255,8 @@ public final class GatewayCommand extends TallyCommand {
                 ? seal.resolve("shard-" + shard.number())
                 : cluster == null ? null : cluster.resolve(SealFolder.NAME);
         return withOptions(GatewayConfig.of(shard.exchange(), connection.participant(shard.exchange()), folder)
-                .seal(ownSeal));
+                .seal(ownSeal)
+                .backup(backup.folder(cluster, shard.number())));
     }
 
     private Gateway listen() {
@@ -259,13 +268,16 @@ public final class GatewayCommand extends TallyCommand {
     }
 
     private int serveLive(Gateway gateway, RemoteExchange exchange) {
+        backup.verify(exchange, this::log);
         if (connection.ensureGenesis(exchange)) {
             say("The exchange was empty, and has its genesis now. 'tally instrument add' gives it something to trade.");
         }
         String principal = connection.participant(exchange);
         return serve(
                 gateway,
-                GatewayConfig.of(exchange, principal, server.folder(connection)).seal(sealFolder()),
+                GatewayConfig.of(exchange, principal, server.folder(connection))
+                        .seal(sealFolder())
+                        .backup(backup.folder(connection.folder(), exchange.shard())),
                 "with a key file, or with a token from: tally gateway token new PARTICIPANT"
                         + (data != null ? " --data " + data : " --cluster " + connection.folder()));
     }

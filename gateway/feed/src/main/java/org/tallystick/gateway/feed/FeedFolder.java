@@ -30,6 +30,8 @@ import org.tallystick.codecs.internal.AtomicFile;
  * history before it is on the disk. All of it follows from the events, so what is damaged is made anew.
  */
 final class FeedFolder implements AutoCloseable {
+    static final String STATE = "state";
+
     private final Path folder;
     private final Path newer;
     private final Path older;
@@ -47,7 +49,7 @@ final class FeedFolder implements AutoCloseable {
     FeedFolder(Path folder, Consumer<String> log) throws IOException {
         this.folder = folder;
         this.log = log;
-        newer = folder.resolve("state");
+        newer = folder.resolve(STATE);
         older = folder.resolve("state.before");
         start = folder.resolve("history").resolve("start");
         if (!Files.isDirectory(folder)) {

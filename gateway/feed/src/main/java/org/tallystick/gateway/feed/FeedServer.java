@@ -4,6 +4,8 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.StandardSocketOptions;
 import java.nio.channels.ServerSocketChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -70,6 +72,11 @@ public final class FeedServer implements AutoCloseable {
             String what = folder == null ? "keep the feed in " + config.folder() : "listen at " + config.address();
             throw new UncheckedIOException("cannot " + what + ": " + e.getMessage(), e);
         }
+    }
+
+    /** {@return whether a feed process has saved a snapshot in a folder} */
+    public static boolean hasSnapshot(Path folder) {
+        return Files.exists(folder.resolve(FeedFolder.STATE));
     }
 
     private FeedServer start() {
