@@ -40,6 +40,7 @@ import org.tallystick.terminal.order.OrderCommand;
 import org.tallystick.terminal.reference.AccountCommand;
 import org.tallystick.terminal.reference.CalendarCommand;
 import org.tallystick.terminal.reference.CapacityCommand;
+import org.tallystick.terminal.reference.ClockCommand;
 import org.tallystick.terminal.reference.DictionaryCommand;
 import org.tallystick.terminal.reference.InstrumentCommand;
 import org.tallystick.terminal.reference.ParticipantCommand;
@@ -72,6 +73,7 @@ import picocli.CommandLine.TypeConversionException;
             BookCommand.class,
             CalendarCommand.class,
             CapacityCommand.class,
+            ClockCommand.class,
             ClusterCommand.class,
             DemoCommand.class,
             FeedProcessCommand.class,

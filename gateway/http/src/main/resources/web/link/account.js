@@ -25,8 +25,14 @@ export const fillKey = (fill) => `${fill.tradeID} ${fill.side}`;
 // Without the Z, times of six and of nine decimals sort as text.
 const digits = ({ time }) => time.slice(0, -1);
 
+/** A time that a reset of the exchange's clock has taken back says nothing about the order of events. */
+const isAhead = ({ time }) => Date.parse(time) > Date.parse(state.time) + 60_000 && Date.parse(time) > Date.now();
+
 /** Each shard counts its own events. */
-const byTime = (a, b) => Number(digits(a) > digits(b)) - Number(digits(a) < digits(b)) || a.seq - b.seq;
+function byTime(a, b) {
+  const order = Number(digits(a) > digits(b)) - Number(digits(a) < digits(b));
+  return order === 0 || isAhead(order > 0 ? a : b) ? a.seq - b.seq : order;
+}
 
 export const positionKey = (position) => `${position.assetID} ${position.accountID}`;
 

@@ -12,7 +12,9 @@ let count = 0;
  */
 export function post(fields) {
   const newest = state.messages[0];
-  const time = newest?.at > Date.parse(state.time) ? newest.time : (state.time ?? new Date().toISOString());
+  // A message far ahead is from before a reset of the exchange's clock.
+  const leadMs = newest?.at - Date.parse(state.time);
+  const time = leadMs > 0 && leadMs < 60_000 ? newest.time : (state.time ?? new Date().toISOString());
   const message = { key: `page ${++count}`, time, tone: "", postedMs: Date.now(), ...fields };
   message.at = Date.parse(message.time);
   const others = state.messages.filter(({ key }) => key !== message.key);

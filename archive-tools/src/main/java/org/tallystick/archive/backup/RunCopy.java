@@ -282,7 +282,7 @@ final class RunCopy implements AutoCloseable {
                 new RecordingFrames(written, draft.from, written.stopPosition()), Long.MAX_VALUE, () -> false)) {
             LogEntry entry = new LogEntry();
             while (reader.next(entry)) {
-                recordTimeNs = Math.max(recordTimeNs, entry.timeNs());
+                recordTimeNs = entry.timeNs() > 0 ? entry.timeNs() : recordTimeNs;
             }
             if (reader.end() != written.stopPosition()) {
                 throw draft.readsWrong(reader.damage());

@@ -37,6 +37,7 @@ public record CommandDump(NodeSource node, DumpFilter filter, DumpFormat format)
         CommandRowWriter rows =
                 CommandRowWriter.of(format, new CommandRowWriter.Wanted(filter, names, outcomes, from, through));
         LogEntry entry = new LogEntry();
+        rows.clockReset = EventReader.lastClockReset(node, filter.toTimeNs);
         rows.begin(output);
         try (LogReader reader = new LogReader(node.frames(node.log(), begin(from), through)).underRulesOf(node)) {
             int entries = 0;

@@ -34,6 +34,10 @@ abstract class CommandRowWriter {
     Outcomes outcome;
 
     boolean isDone;
+
+    /** No time before this log position ends the dump: see {@code EventReader.lastClockReset}. */
+    long clockReset;
+
     private final Wanted wanted;
     final Matcher matcher;
     private RowOutput output;
@@ -71,7 +75,7 @@ abstract class CommandRowWriter {
             engineTimeNs = engineTimeNs(outcomes.lastEngineTimeNs);
         }
         DumpFilter filter = wanted.filter;
-        isDone |= next.position() > wanted.through || engineTimeNs > filter.toTimeNs;
+        isDone |= next.position() > wanted.through || engineTimeNs > filter.toTimeNs && next.position() >= clockReset;
         if (!isDone && next.position() >= wanted.from && engineTimeNs >= filter.fromTimeNs && isWanted()) {
             write(output.text());
             isDone = !output.rowEnd() || output.rows() >= filter.limit;

@@ -12,6 +12,7 @@ public record EventDump(NodeSource node, DumpFilter filter, DumpFormat format) {
     /** Writes the events; a {@code StorageException} if the node has no event stream. */
     public DumpResult run(RowOutput output, JobProgress progress) {
         EventRowWriter rows = EventRowWriter.of(filter, format);
+        rows.clockReset = EventReader.lastClockReset(node, filter.toTimeNs);
         rows.begin(output, node.isLive() ? node.committed() : Long.MAX_VALUE);
         try (EventReader reader = new EventReader(node, rows).topics(topics(filter))) {
             long first = firstSeq(reader);

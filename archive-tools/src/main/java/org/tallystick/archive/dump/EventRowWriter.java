@@ -22,6 +22,10 @@ abstract class EventRowWriter implements EventHandler {
     FrameHeaderDecoder transaction;
 
     boolean isDone;
+
+    /** No time before this log position ends the dump: see {@code EventReader.lastClockReset}. */
+    long clockReset;
+
     private final DumpFilter filter;
     final Matcher matcher;
     private RowOutput output;
@@ -57,7 +61,8 @@ abstract class EventRowWriter implements EventHandler {
     public void onBegin(FrameHeaderDecoder frame) {
         transaction = frame;
         isBegun = false;
-        isDone |= frame.logPosition() > lastLogPosition || frame.engineTime() > filter.toTimeNs;
+        isDone |= frame.logPosition() > lastLogPosition
+                || frame.engineTime() > filter.toTimeNs && frame.logPosition() >= clockReset;
         isSkipped = frame.engineTime() < filter.fromTimeNs || frame.logPosition() < filter.fromPosition;
         causeSession = frame.causeSessionId();
     }

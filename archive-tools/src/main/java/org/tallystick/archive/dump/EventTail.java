@@ -21,6 +21,7 @@ import org.tallystick.client.EventStreamConfig;
 import org.tallystick.client.EventStreamListener;
 import org.tallystick.client.EventStreamReader;
 import org.tallystick.client.FrameReader;
+import org.tallystick.codecs.internal.ClockResetRules;
 import org.tallystick.codecs.schema.Names;
 import org.tallystick.node.ClientDriver;
 import org.tallystick.node.Threading;
@@ -136,7 +137,7 @@ public final class EventTail {
             }
             if (reader.nextSeq() < passed.nextSeq()
                     && reader.logPositionBehind() == EventReader.UNKNOWN
-                    && reader.logTimeNs() <= passed.logTimeNs()) {
+                    && !ClockResetRules.isLater(reader.logTimeNs(), passed.logTimeNs(), System.currentTimeMillis())) {
                 return false;
             }
         } catch (StorageException | UncheckedIOException e) {

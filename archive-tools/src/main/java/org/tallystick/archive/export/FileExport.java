@@ -19,6 +19,7 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.agrona.IoUtil;
 import org.tallystick.archive.feed.ExportFeed;
+import org.tallystick.archive.source.EventReader;
 import org.tallystick.archive.source.JobProgress;
 import org.tallystick.archive.source.NodeSource;
 import org.tallystick.archive.store.FileFormat;
@@ -145,6 +146,7 @@ public final class FileExport {
         try (ExportFeed feed = new ExportFeed(options, new Names(), store.open(options), store)
                 .from(request.fromNs())
                 .until(request.untilNs())) {
+            feed.acrossClockResets(timeNs -> EventReader.lastClockReset(node, timeNs));
             String damage = new RecordedEvents(node).read(feed, progress, isStopped);
             if (isStopped.getAsBoolean()) {
                 return null;

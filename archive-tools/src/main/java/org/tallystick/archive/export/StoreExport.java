@@ -7,6 +7,7 @@ import java.util.function.Consumer;
 import org.tallystick.archive.feed.ExportFeed;
 import org.tallystick.archive.internal.FolderEvents;
 import org.tallystick.archive.source.ArchiveAddress;
+import org.tallystick.archive.source.EventReader;
 import org.tallystick.archive.source.JobProgress;
 import org.tallystick.archive.source.NodeSource;
 import org.tallystick.archive.store.RowStore;
@@ -27,6 +28,7 @@ public record StoreExport(RowStore store, ExportOptions options, JobProgress pro
         try (store) {
             ExportCheckpoint from = open();
             try (ExportFeed feed = feed(from, untilNs, store)) {
+                feed.acrossClockResets(timeNs -> EventReader.lastClockReset(node, timeNs));
                 String damage = new RecordedEvents(node).read(feed, progress, isStopped);
                 ExportCheckpoint to = feed.isRebuilding() && isStopped.getAsBoolean() ? from : feed.finish();
                 long loadedNs = System.nanoTime();

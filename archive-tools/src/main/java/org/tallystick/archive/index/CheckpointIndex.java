@@ -14,6 +14,7 @@ import org.tallystick.archive.source.EventReader;
 import org.tallystick.archive.source.JobProgress;
 import org.tallystick.archive.source.NodeFolder;
 import org.tallystick.archive.source.NodeSource;
+import org.tallystick.codecs.internal.ClockResetRules;
 import org.tallystick.node.storage.StorageException;
 
 /** States of the engine along a log, from which any place of it is near. The folder can be deleted at any time. */
@@ -125,7 +126,8 @@ public final class CheckpointIndex {
     private boolean endsLaterThan(Checkpoint state) {
         try (EventReader reader = new EventReader(node)) {
             reader.seekEnd();
-            return reader.nextSeq() <= state.eventSeq() && reader.logTimeNs() > state.logTimeNs();
+            return reader.nextSeq() <= state.eventSeq()
+                    && ClockResetRules.isLater(reader.logTimeNs(), state.logTimeNs(), System.currentTimeMillis());
         }
     }
 

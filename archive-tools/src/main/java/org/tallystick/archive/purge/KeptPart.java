@@ -2,6 +2,7 @@ package org.tallystick.archive.purge;
 
 import java.time.Duration;
 import java.util.Locale;
+import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.tallystick.archive.replay.EventFrame;
@@ -36,7 +37,7 @@ public record KeptPart(String text, long bytes, Duration age) {
                 "'" + text + "' is not a size such as 500M, 200G or 2T, and no age such as 12h or 30d");
     }
 
-    /** Where the part of a record begins that this keeps. An age counts from the last event, by the time of the log. */
+    /** Where the part of a record begins that this keeps. An age counts from the last event, by the time of the log, but not from the future. */
     public Bound of(NodeSource node) {
         String reason = "keeping " + text;
         if (equals(NOTHING)) {
@@ -56,7 +57,19 @@ public record KeptPart(String text, long bytes, Duration age) {
         FrameStart first = term * node.events().termLength() < last.position() ? FrameStart.ofTerm(node, term) : null;
         return first != null
                 && last.position() - first.position + last.logPositionBefore() - first.logPosition >= bytes
-                && Duration.ofNanos(last.logTimeNs() - first.logTimeNs).compareTo(age) >= 0;
+                && (age.isZero() || isOld(node, term, last));
+    }
+
+    /** A term that a wrong clock has dated after the record's end is as old as the next one with a right date. */
+    private boolean isOld(NodeSource node, long term, EventReader last) {
+        long nowNs = Math.min(last.logTimeNs(), TimeUnit.MILLISECONDS.toNanos(System.currentTimeMillis()));
+        for (long each = term; each * node.events().termLength() < last.position(); each++) {
+            FrameStart first = FrameStart.ofTerm(node, each);
+            if (first != null && first.logTimeNs <= last.logTimeNs()) {
+                return Duration.ofNanos(nowNs - first.logTimeNs).compareTo(age) >= 0;
+            }
+        }
+        return false;
     }
 
     /** The first frame in a term of the event stream. */

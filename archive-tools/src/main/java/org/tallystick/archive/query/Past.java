@@ -31,7 +31,7 @@ public record Past(NodeSource node, CheckpointIndex index, long committed) {
 
     /** Extends the index if it ends before a place. */
     public Past prepare(Place place, JobProgress progress) {
-        if (index != null && index.isBehind() && !isIndexed(place)) {
+        if (index != null && index.isBehind() && !isIndexed(place.in(node))) {
             index.build(progress);
         }
         return this;

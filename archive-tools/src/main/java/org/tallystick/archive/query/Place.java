@@ -2,6 +2,7 @@ package org.tallystick.archive.query;
 
 import java.util.function.Predicate;
 import org.tallystick.archive.index.Checkpoint;
+import org.tallystick.archive.replay.ReplayPlan;
 import org.tallystick.archive.source.EventReader;
 import org.tallystick.archive.source.LogEntry;
 import org.tallystick.archive.source.NodeSource;
@@ -43,6 +44,13 @@ public record Place(Kind kind, long value) {
         return new Place(Kind.EVENT, seq);
     }
 
+    /** The same place in a record. Times do not order the entries before a clock reset, so a time after one becomes a position. */
+    Place in(NodeSource node) {
+        return kind == Kind.TIME && EventReader.lastClockReset(node, value) > 0
+                ? position(ReplayPlan.positionAt(node, value))
+                : this;
+    }
+
     boolean isReachedFrom(Checkpoint state) {
         return isReachedFrom(state.logPosition(), state.engineTimeNs(), state.eventSeq());
     }
@@ -58,9 +66,10 @@ public record Place(Kind kind, long value) {
 
     /** Lets the entries pass that are at or before the place; the engine is the one that applies them. */
     Predicate<LogEntry> gate(NodeSource node, ExchangeEngine engine) {
-        return switch (kind) {
+        Place place = in(node);
+        return switch (place.kind) {
             case TIME -> new TimeGate(value, node, engine);
-            case POSITION -> entry -> entry.position() <= value;
+            case POSITION -> entry -> entry.position() <= place.value;
             case EVENT -> entry -> engine.eventSeq() < value;
             case END -> entry -> true;
         };

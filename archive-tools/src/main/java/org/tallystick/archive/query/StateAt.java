@@ -47,8 +47,9 @@ public record StateAt(Past past, LogReplay replay, String start, List<String> no
         return state;
     }
 
-    static StateAt begin(Past past, Place place, FrameHandler frames) {
+    static StateAt begin(Past past, Place named, FrameHandler frames) {
         NodeSource node = past.node();
+        Place place = named.in(node);
         List<String> notes = new ArrayList<>();
         CheckpointIndex index = past.index();
         Checkpoint nearest = index == null ? null : index.last(place::isReachedFrom);

@@ -12,6 +12,7 @@ import org.tallystick.client.EventStreamConfig.Checkpoint;
 import org.tallystick.client.EventStreamListener;
 import org.tallystick.client.EventStreamReader;
 import org.tallystick.client.EventsPurgedException;
+import org.tallystick.codecs.internal.ClockResetRules;
 import org.tallystick.node.storage.StorageException;
 
 /** One node or backup whose events count as one voice for the sealer. */
@@ -144,7 +145,7 @@ public abstract class SealSource {
             lastSeq = reader.nextSeq() - 1;
             isShort = lastSeq < place.nextSeq() - 1;
             isAtEnd = isShort;
-            if (isShort && reader.logTimeNs() > logTimeNs) {
+            if (isShort && ClockResetRules.isLater(reader.logTimeNs(), logTimeNs, System.currentTimeMillis())) {
                 throw new ContradictingNodesException(
                         name + " ends with event " + lastSeq + ", which is newer than the last sealed one");
             }

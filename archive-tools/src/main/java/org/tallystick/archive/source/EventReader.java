@@ -12,6 +12,7 @@ import org.tallystick.codecs.FrameSplitter;
 import org.tallystick.codecs.Rules;
 import org.tallystick.codecs.events.FrameHeaderDecoder;
 import org.tallystick.codecs.events.MessageHeaderDecoder;
+import org.tallystick.codecs.internal.ClockResetRules;
 import org.tallystick.codecs.schema.Names;
 import org.tallystick.node.storage.Frames;
 import org.tallystick.node.storage.Recording;
@@ -37,6 +38,8 @@ public final class EventReader implements RecordedStream.Reader {
     private long logPositionBefore;
     private long logTimeNs;
     private long logPositionBehind = UNKNOWN;
+    private long engineTimeBehindNs;
+    private int clockResetsBehind;
 
     /** Begins with the first recorded event; a {@link StorageException} if the node has no event stream. */
     public EventReader(NodeSource node, EventHandler handler) {
@@ -107,9 +110,30 @@ public final class EventReader implements RecordedStream.Reader {
         seek(frame -> frame.logPosition() < logPosition);
     }
 
-    /** Goes to the first frame at or after an engine time, ns since the epoch. */
+    /** Goes to the first frame at or after an engine time, ns since the epoch. A time that a reset took back counts as that of the reset. */
     public void seekEngineTime(long engineTimeNs) {
-        seek(frame -> frame.engineTime() < engineTimeNs);
+        long reset = engineTimeNs == Long.MIN_VALUE ? 0 : lastClockReset(node, engineTimeNs - 1);
+        seek(frame -> frame.logPosition() < reset || frame.engineTime() < engineTimeNs);
+    }
+
+    /** Log position of the last clock reset to this time or an earlier one; 0 if there is none. All before it is no later, whatever its date. */
+    public static long lastClockReset(NodeSource node, long timeNs) {
+        if (node.events() == null || timeNs == Long.MAX_VALUE) {
+            return 0;
+        }
+        long found = 0;
+        try (EventReader reader = new EventReader(node)) {
+            reader.seek(frame -> false);
+            while (reader.logPositionBehind != UNKNOWN) {
+                long from = reader.logPositionBehind;
+                int count = reader.clockResetsBehind;
+                reader.seek(frame -> frame.logPosition() <= from || ClockResetRules.countOf(frame) == count);
+                if (reader.logPositionBehind != UNKNOWN && reader.engineTimeBehindNs <= timeNs) {
+                    found = reader.logPositionBehind;
+                }
+            }
+        }
+        return found;
     }
 
     public void seekEnd() {
@@ -298,6 +322,8 @@ public final class EventReader implements RecordedStream.Reader {
         while (parts.hasNext()) {
             if (!isBefore.test(header(parts.next(), 0))) {
                 logPositionBehind = header.logPosition();
+                engineTimeBehindNs = header.engineTime();
+                clockResetsBehind = ClockResetRules.countOf(header);
                 break;
             }
             logPositionBefore = header.logPosition();

@@ -8,6 +8,7 @@ final class DailyBudget {
     private long amount;
     private long day;
     private long spent;
+    private long today;
 
     void set(long perDay) {
         amount = perDay;
@@ -21,15 +22,18 @@ final class DailyBudget {
 
     /** What is left on the UTC day of this time, which becomes the present day. */
     long leftAt(long nowNs) {
-        long today = TimeUnit.NANOSECONDS.toDays(nowNs);
-        spent = today == day ? spent : 0;
-        day = today;
-        return Math.max(0, amount - spent);
+        today = TimeUnit.NANOSECONDS.toDays(nowNs);
+        return Math.max(0, amount - (today == day ? spent : 0));
     }
 
     /** Returns the sum of the present day. */
     long spend(long more) {
-        spent = Math.addExact(spent, more);
+        spent = Math.addExact(today == day ? spent : 0, more);
+        day = today;
         return spent;
+    }
+
+    void onClockReset(long toNs) {
+        day = Math.min(day, TimeUnit.NANOSECONDS.toDays(toNs));
     }
 }

@@ -11,11 +11,13 @@ import org.tallystick.archive.verify.Finding.Place;
 import org.tallystick.codecs.FrameSplitter;
 import org.tallystick.codecs.Xxh64;
 import org.tallystick.codecs.events.BlockEndedDecoder;
+import org.tallystick.codecs.events.ClockResetDecoder;
 import org.tallystick.codecs.events.FrameHeaderDecoder;
 import org.tallystick.codecs.events.GenesisAppliedDecoder;
 import org.tallystick.codecs.events.MessageHeaderDecoder;
 import org.tallystick.codecs.events.NodeAgreedDecoder;
 import org.tallystick.codecs.events.NodeDivergedDecoder;
+import org.tallystick.codecs.internal.ClockResetRules;
 import org.tallystick.node.storage.EventChain;
 import org.tallystick.node.storage.EventStreamPoint;
 import org.tallystick.node.storage.Frames;
@@ -55,7 +57,7 @@ final class EventsCheck {
     /** The genesis of the stream: the cluster, and what tells it from another of the same id. */
     record Genesis(long clusterId, long logTime, long hash) {}
 
-    private record Transaction(long logPosition, long engineTime, boolean isEnded) {}
+    private record Transaction(long logPosition, long engineTime, int clockResets, boolean isEnded) {}
 
     EventsCheck(NodeView node, DamagedRanges broken) {
         this.node = node;
@@ -169,6 +171,8 @@ final class EventsCheck {
                         Problem.EVENT_FRAME_BROKEN,
                         isFirst ? "the transaction before has not ended" : "its transaction has not begun",
                         "whole transactions");
+            } else if (isInOrder && ClockResetRules.countOf(header) != last.clockResets()) {
+                checkClockReset(header);
             } else if (!isInOrder || header.engineTime() < last.engineTime()) {
                 find(
                         Problem.EVENT_FRAME_BROKEN,
@@ -177,7 +181,33 @@ final class EventsCheck {
             }
         }
         last = new Transaction(
-                chain.logPosition(), header.engineTime(), header.flags().lastOfTransaction());
+                chain.logPosition(),
+                header.engineTime(),
+                ClockResetRules.countOf(header),
+                header.flags().lastOfTransaction());
+    }
+
+    /** Only the first frame of a reset may count one more, and go back in time. */
+    private void checkClockReset(FrameHeaderDecoder header) {
+        boolean isStated = false;
+        EventFrame same = new EventFrame().wrap(at.buffer(), at.dataOffset(), at.dataLength());
+        while (same.next()) {
+            if (same.templateId() == ClockResetDecoder.TEMPLATE_ID
+                    && same.length() >= MessageHeaderDecoder.ENCODED_LENGTH + ClockResetDecoder.BLOCK_LENGTH) {
+                ClockResetDecoder reset =
+                        new ClockResetDecoder().wrapAndApplyHeader(same.buffer(), same.offset(), eventHeader);
+                isStated = reset.previousTime() >= last.engineTime()
+                        && reset.newTime() == header.engineTime()
+                        && reset.newTime() == header.logTime();
+            }
+        }
+        int count = ClockResetRules.countOf(header);
+        if (!isStated || count != (last.clockResets() + 1) % ClockResetRules.COUNT_MODULUS) {
+            find(
+                    Problem.EVENT_FRAME_BROKEN,
+                    count + " clock resets, engine time " + header.engineTime(),
+                    last.clockResets() + ", as in the frame before, or one more with a ClockReset to the log time");
+        }
     }
 
     /** The hash before the frame is null where it is not known. */

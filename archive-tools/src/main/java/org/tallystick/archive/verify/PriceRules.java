@@ -122,4 +122,11 @@ final class PriceRules {
     private void expect(String what, long stated, long due) {
         Imbalance.expect(what, stated, due, valuation::price);
     }
+
+    /** An anchor from the future keeps its age. */
+    void onClockReset(long fromNs, long toNs) {
+        if (anchorNs > toNs) {
+            anchorNs -= fromNs - toNs;
+        }
+    }
 }

@@ -7,6 +7,7 @@ import org.agrona.collections.Int2ObjectHashMap;
 import org.tallystick.codecs.Rules;
 import org.tallystick.codecs.clearing.Contract;
 import org.tallystick.codecs.clearing.MarginTerms;
+import org.tallystick.codecs.events.ClockResetDecoder;
 import org.tallystick.codecs.events.ClosedOutDecoder;
 import org.tallystick.codecs.events.DeleveragedDecoder;
 import org.tallystick.codecs.events.FrameHeaderDecoder;
@@ -135,6 +136,11 @@ final class Solvency {
                 references.onTransfer(transfer.wrapAndApplyHeader(buffer, offset, header), frame.causeSessionId());
                 onTransfer();
             }
+            case ClockResetDecoder.TEMPLATE_ID ->
+                derivatives.values().forEach(each -> {
+                    each.prices.onClockReset(event.number("previousTime"), event.number("newTime"));
+                    each.runs.budget.onClockReset(event.number("newTime"));
+                });
             case RunSettledDecoder.TEMPLATE_ID -> derivative(event).runs.onSettled(frame.engineTime());
             case ClosedOutDecoder.TEMPLATE_ID -> derivative(event).runs.onClosedOut(event);
             case DeleveragedDecoder.TEMPLATE_ID -> derivative(event).runs.onDeleveraged(event);

@@ -150,7 +150,7 @@ public final class TerminalSession implements AutoCloseable {
     }
 
     /** Asks a question that changes nothing. Reports come in order, so all of the requests before it are here then. */
-    private void catchUp() {
+    public void catchUp() {
         if (oldLists == null) {
             RequestOutcome answer = ask(session.listing()::requestPage);
             if (answer.reason() != RejectReason.UNSUPPORTED_RULES) {

@@ -5,6 +5,7 @@ import org.agrona.DirectBuffer;
 import org.tallystick.client.EventStreamConfig.Checkpoint;
 import org.tallystick.client.transport.RecordedStream;
 import org.tallystick.codecs.EventStreamFormat;
+import org.tallystick.codecs.internal.ClockResetRules;
 
 /** Where a reader stands in the stream, and that the frames of one node go on where those of another ended. */
 final class FrameChain {
@@ -157,7 +158,7 @@ final class FrameChain {
         if (hasRead && (hasAsMany || found.position() >= position)) {
             throw new ContradictingNodesException(of + " has " + text(found) + ", and " + node + " had " + text(own));
         }
-        if (logTimeNs <= latestTimeNs) {
+        if (!ClockResetRules.isLater(logTimeNs, latestTimeNs, System.currentTimeMillis())) {
             return Comparison.SHORTER;
         }
         if (hasRead && (found.position() >= firstPosition || start.nextSeq() == 1)) {
@@ -224,7 +225,9 @@ final class FrameChain {
             open(buffer, offset, length);
             frames.readPart();
         }
-        latestTimeNs = hasRead ? Math.max(latestTimeNs, frames.logTimeNs()) : frames.logTimeNs();
+        // A time far ahead of the next frame's came from a wrong clock.
+        boolean isComparable = hasRead && latestTimeNs - frames.logTimeNs() <= ClockResetRules.MAX_DISAGREEMENT_NS;
+        latestTimeNs = isComparable ? Math.max(latestTimeNs, frames.logTimeNs()) : frames.logTimeNs();
         firstPosition = hasRead ? firstPosition : positionBehind;
         lastFrameBegin = position;
         lastFrameBytes = EventStreamFormat.alignedLength(length);

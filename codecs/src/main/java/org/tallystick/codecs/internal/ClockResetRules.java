@@ -28,4 +28,9 @@ public final class ClockResetRules {
     public static long anchorTime(long anchorNs, long fromNs, long toNs) {
         return anchorNs <= toNs ? anchorNs : Math.max(0, toNs - (fromNs - anchorNs));
     }
+
+    /** Whether a log time shows that its event came after another. One in the future is from a wrong clock, and shows nothing. */
+    public static boolean isLater(long logTimeNs, long thanNs, long nowMs) {
+        return logTimeNs > thanNs && logTimeNs - MAX_DISAGREEMENT_NS <= TimeUnit.MILLISECONDS.toNanos(nowMs);
+    }
 }

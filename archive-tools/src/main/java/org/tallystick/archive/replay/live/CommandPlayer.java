@@ -108,6 +108,7 @@ final class CommandPlayer implements FrameHandler, AutoCloseable {
     /** An entry that the original's engine has just applied. */
     void play(LogEntry entry, ExchangeEngine engine) {
         if (engine.hasGenesis() && engine.venue().genesis().clockMode() == ClockMode.LOG) {
+            clock.onEntry(entry.timeNs(), entry.kind() == LogEntry.Kind.NEW_TERM);
             timed.commands.forEach(
                     command -> sendTimed(command, engine.venue().genesis().operator(), entry.timeNs()));
         }

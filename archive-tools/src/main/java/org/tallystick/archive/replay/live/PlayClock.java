@@ -1,6 +1,7 @@
 package org.tallystick.archive.replay.live;
 
 import org.agrona.concurrent.NanoClock;
+import org.tallystick.codecs.internal.ClockResetRules;
 
 /** Times at which commands are due: those of the original, scaled, from the first command on. */
 final class PlayClock {
@@ -11,6 +12,7 @@ final class PlayClock {
     private long beginNs;
     private long firstNs;
     private long lastNs;
+    private long entryNs;
 
     PlayClock(Speed speed, NanoClock clock) {
         this.speed = speed;
@@ -26,6 +28,16 @@ final class PlayClock {
         }
         lastNs = Math.max(lastNs, originalNs);
         return speed.isMax() ? beginNs : beginNs + (long) ((originalNs - firstNs) / speed.factor());
+    }
+
+    /** Takes the time of each entry of the log. A jump between two leaders' clocks is not played. */
+    void onEntry(long timeNs, boolean isNewTerm) {
+        long jumpNs = timeNs - entryNs;
+        if (hasBegun && isNewTerm && Math.abs(jumpNs) > ClockResetRules.MAX_DISAGREEMENT_NS) {
+            firstNs += jumpNs;
+            lastNs += jumpNs;
+        }
+        entryNs = timeNs;
     }
 
     boolean isDue(long dueNs) {

@@ -5,6 +5,7 @@ import java.util.List;
 import org.agrona.DirectBuffer;
 import org.tallystick.archive.replay.EventFrame;
 import org.tallystick.codecs.CallPhases;
+import org.tallystick.codecs.entry.ClockResetRequestDecoder;
 import org.tallystick.codecs.entry.LimitRequestDecoder;
 import org.tallystick.codecs.entry.ScheduleRequestDecoder;
 import org.tallystick.codecs.entry.StepRequestDecoder;
@@ -84,6 +85,7 @@ final class TimedEffects {
     static boolean isCause(int templateId, DirectBuffer message) {
         return templateId == ScheduleRequestDecoder.TEMPLATE_ID
                 || templateId == StepRequestDecoder.TEMPLATE_ID
+                || templateId == ClockResetRequestDecoder.TEMPLATE_ID
                 || templateId == LimitRequestDecoder.TEMPLATE_ID
                         && new LimitRequestDecoder()
                                         .wrap(

@@ -8,6 +8,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.LongUnaryOperator;
 import org.agrona.DirectBuffer;
 import org.tallystick.archive.table.ExportCheckpoint;
 import org.tallystick.archive.table.ExportException;
@@ -45,6 +46,7 @@ public final class ExportFeed implements EventHandler, AutoCloseable {
     private long batchBeginSeq;
     private boolean isRebuilding;
     private long untilNs = Long.MAX_VALUE;
+    private long resetBeforeUntil;
     private boolean isOver;
     private ExportCheckpoint firstNeeded;
     private boolean savesBooks;
@@ -143,6 +145,17 @@ public final class ExportFeed implements EventHandler, AutoCloseable {
         return this;
     }
 
+    /**
+     * Lets events whose time a clock reset took back count at the time of the reset, for the {@link #from} and {@link #until} that were given.
+     *
+     * @param lastReset gives the log position of the last reset to a time or an earlier one, or 0
+     */
+    public ExportFeed acrossClockResets(LongUnaryOperator lastReset) {
+        rows.fromPosition = rows.fromNs == Long.MIN_VALUE ? 0 : lastReset.applyAsLong(rows.fromNs - 1);
+        resetBeforeUntil = untilNs == Long.MAX_VALUE ? 0 : lastReset.applyAsLong(untilNs - 1);
+        return this;
+    }
+
     /** The last place between transactions that was read; it may not be written yet. */
     public ExportCheckpoint reached() {
         return batch.checkpoint();
@@ -158,7 +171,7 @@ public final class ExportFeed implements EventHandler, AutoCloseable {
 
     @Override
     public void onBegin(FrameHeaderDecoder frame) {
-        isOver |= frame.engineTime() >= untilNs && !isRebuilding;
+        isOver |= frame.engineTime() >= untilNs && frame.logPosition() >= resetBeforeUntil && !isRebuilding;
         if (!isOver) {
             rows.onBegin(frame);
         }

@@ -27,6 +27,8 @@ final class RowMaker implements EventHandler {
     /** Engine time before which only tables of reference get rows. */
     long fromNs = Long.MIN_VALUE;
 
+    long fromPosition;
+
     boolean isAtCommit = true;
 
     private final Names names;
@@ -130,7 +132,8 @@ final class RowMaker implements EventHandler {
     }
 
     boolean isWanted(ExportTable table) {
-        return batch.rows(table) != null && (engineTimeNs >= fromNs || ExportTable.REFERENCE.contains(table));
+        return batch.rows(table) != null
+                && (engineTimeNs >= fromNs && logPosition >= fromPosition || ExportTable.REFERENCE.contains(table));
     }
 
     TableRows begin(ExportTable table) {

@@ -21,4 +21,22 @@ public record Candle(
                 trades + 1,
                 tradeSeq);
     }
+
+    /** This candle and a later one as one. */
+    public Candle merge(Candle later) {
+        return new Candle(
+                startNs,
+                open,
+                Math.max(high, later.high),
+                Math.min(low, later.low),
+                later.close,
+                volume.add(later.volume),
+                trades + later.trades,
+                later.seq);
+    }
+
+    /** The same trades in another interval. */
+    public Candle at(long otherStartNs) {
+        return new Candle(otherStartNs, open, high, low, close, volume, trades, seq);
+    }
 }

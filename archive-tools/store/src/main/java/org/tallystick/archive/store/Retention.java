@@ -97,13 +97,14 @@ public final class Retention {
     /** Deletes rows from before an engine time. Returns whether more may be left for another call. */
     public boolean deleteBefore(long timeNs) {
         long limit = start.afterSeq() + EVENTS_A_STEP;
+        String time = ResetTimes.of(store, Long.MAX_VALUE).sql();
         String old = ExportTable.OF_EVENTS.stream()
-                .map(table -> "SELECT seq, engine_time_ns FROM " + table.tableName() + " WHERE seq > "
-                        + start.afterSeq() + " AND seq <= " + limit + " AND engine_time_ns < " + timeNs)
+                .map(table -> "SELECT seq, " + time + " AS time_ns FROM " + table.tableName() + " WHERE seq > "
+                        + start.afterSeq() + " AND seq <= " + limit + " AND " + time + " < " + timeNs)
                 .collect(Collectors.joining(" UNION ALL "));
         HistoryStart next;
         try {
-            next = select("SELECT max(seq), max(engine_time_ns) FROM (" + old + ")");
+            next = select("SELECT max(seq), max(time_ns) FROM (" + old + ")");
         } catch (SQLException e) {
             throw failure(e);
         }

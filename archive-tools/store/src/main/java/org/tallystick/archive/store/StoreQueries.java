@@ -297,7 +297,7 @@ public final class StoreQueries {
 
     /** Candles that start within the times of the range, without busted trades. */
     public List<Candle> candles(int instrumentId, Timescale scale, RowRange range) {
-        String start = scale.startOf(TIME);
+        String start = scale.startOf(ResetTimes.of(store, range.lastSeq()).sql());
         return select(
                 "SELECT " + start + ", arg_min(price_units, seq), max(price_units), min(price_units),"
                         + " arg_max(price_units, seq), sum(qty_units), count(*), max(seq) FROM trades WHERE instrument_id = "

@@ -1,5 +1,6 @@
 package org.tallystick.client.access;
 
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.Map;
@@ -20,6 +21,9 @@ import org.tallystick.codecs.events.ParticipantClosedDecoder;
  */
 @InternalApi
 public final class LogOuts implements EventHandler {
+    /** How long a log-in lasts. */
+    public static final Duration LOG_IN_LIFE = Duration.ofHours(12);
+
     private static final int MOST_OF_A_PARTICIPANT = 1_024;
 
     private record LogIn(int participantId, long id) {}
@@ -60,7 +64,9 @@ public final class LogOuts implements EventHandler {
         }
         LoggedOutDecoder event = new LoggedOutDecoder().wrapAndApplyHeader(buffer, offset, new MessageHeaderDecoder());
         Queue<Ended> own = byParticipant.computeIfAbsent(event.participantId(), id -> new ArrayDeque<>());
-        while (!own.isEmpty() && (own.size() >= MOST_OF_A_PARTICIPANT || own.peek().expiresNs < logTimeNs)) {
+        // Gateways judge a log-in by their own clocks, which a leader's may be ahead of.
+        long nowNs = Math.min(logTimeNs, event.expires() - LOG_IN_LIFE.toNanos());
+        while (!own.isEmpty() && (own.size() >= MOST_OF_A_PARTICIPANT || own.peek().expiresNs < nowNs)) {
             drop(own.remove());
         }
         Ended next = new Ended(new LogIn(event.participantId(), event.logInId()), event.expires(), seq);

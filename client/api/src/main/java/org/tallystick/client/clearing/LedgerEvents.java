@@ -11,6 +11,7 @@ import org.tallystick.codecs.events.AccountClosedDecoder;
 import org.tallystick.codecs.events.AccountDefinedDecoder;
 import org.tallystick.codecs.events.AssetDefinedDecoder;
 import org.tallystick.codecs.events.ClearingSetDecoder;
+import org.tallystick.codecs.events.ClockResetDecoder;
 import org.tallystick.codecs.events.ClosedOutDecoder;
 import org.tallystick.codecs.events.DeleveragedDecoder;
 import org.tallystick.codecs.events.FeeRatesSetDecoder;
@@ -161,6 +162,8 @@ final class LedgerEvents {
                         new LiquidationBudgetSetDecoder().wrapAndApplyHeader(buffer, offset, header);
                 update(event.instrumentId(), each -> each.safeguards.onBudget(event.amount()));
             }
+            case ClockResetDecoder.TEMPLATE_ID ->
+                onClockReset(new ClockResetDecoder().wrapAndApplyHeader(buffer, offset, header));
             case PriceHeldDecoder.TEMPLATE_ID -> {
                 PriceHeldDecoder event = new PriceHeldDecoder().wrapAndApplyHeader(buffer, offset, header);
                 update(event.instrumentId(), each -> each.safeguards.onHeld(event.price(), event.heldKind()));
@@ -221,6 +224,12 @@ final class LedgerEvents {
         if (new Rules(version).has(Rules.Feature.SOLVENCY)) {
             state.hasSafeguards = true;
             state.changedInstruments.addAll(state.instruments.keySet());
+        }
+    }
+
+    private void onClockReset(ClockResetDecoder event) {
+        for (int id : state.instruments.keySet()) {
+            update(id, each -> each.safeguards.onClockReset(event.previousTime(), event.newTime()));
         }
     }
 

@@ -5,6 +5,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
 import org.tallystick.codecs.clearing.ClearingTerms;
 import org.tallystick.codecs.clearing.Contract;
+import org.tallystick.codecs.internal.ClockResetRules;
 import org.tallystick.codecs.types.OutsidePrice;
 
 /** The {@link Safeguards} of a derivative, as messages have them. */
@@ -50,6 +51,11 @@ final class ReplicaSafeguards {
     void onSpent(long spentToday, long timeNs) {
         spent = spentToday;
         spentDay = TimeUnit.NANOSECONDS.toDays(timeNs);
+    }
+
+    void onClockReset(long fromNs, long toNs) {
+        anchorTimeNs = ClockResetRules.anchorTime(anchorTimeNs, fromNs, toNs);
+        spentDay = Math.min(spentDay, TimeUnit.NANOSECONDS.toDays(toNs));
     }
 
     Safeguards figures(Contract contract, Asset quote, boolean isExpired, long timeNs) {

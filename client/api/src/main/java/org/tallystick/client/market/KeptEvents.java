@@ -28,6 +28,7 @@ import org.tallystick.codecs.events.AuctionUncrossedDecoder;
 import org.tallystick.codecs.events.CalendarSetDecoder;
 import org.tallystick.codecs.events.CapacitySetDecoder;
 import org.tallystick.codecs.events.ClearingSetDecoder;
+import org.tallystick.codecs.events.ClockResetDecoder;
 import org.tallystick.codecs.events.FrameHeaderDecoder;
 import org.tallystick.codecs.events.FreezeChangedDecoder;
 import org.tallystick.codecs.events.IndexSetDecoder;
@@ -165,7 +166,8 @@ public final class KeptEvents {
                 onAlert(templateId, buffer, offset);
             case TraderStatusChangedDecoder.TEMPLATE_ID ->
                 onStatus(new TraderStatusChangedDecoder().wrapAndApplyHeader(buffer, offset, header));
-            case LoggedOutDecoder.TEMPLATE_ID, RulesUpgradedDecoder.TEMPLATE_ID -> new EventKey(templateId, seq);
+            case LoggedOutDecoder.TEMPLATE_ID, ClockResetDecoder.TEMPLATE_ID, RulesUpgradedDecoder.TEMPLATE_ID ->
+                new EventKey(templateId, seq);
             default ->
                 IS_OF_INSTRUMENT.get(templateId)
                         ? EventKey.by("instrumentId", templateId, buffer, offset)

@@ -12,6 +12,7 @@ import org.tallystick.codecs.events.AssetDefinedDecoder;
 import org.tallystick.codecs.events.AuctionIndicativeChangedDecoder;
 import org.tallystick.codecs.events.AuctionUncrossedDecoder;
 import org.tallystick.codecs.events.ClearingSetDecoder;
+import org.tallystick.codecs.events.ClockResetDecoder;
 import org.tallystick.codecs.events.ExchangeRestoredDecoder;
 import org.tallystick.codecs.events.FrameHeaderDecoder;
 import org.tallystick.codecs.events.GenesisAppliedDecoder;
@@ -86,6 +87,7 @@ final class PublicPackets implements EventHandler, BookChanges.EntryListener {
                     PriceHeldDecoder.TEMPLATE_ID,
                     MarginTermsSetDecoder.TEMPLATE_ID,
                     PriceGuardSetDecoder.TEMPLATE_ID,
+                    ClockResetDecoder.TEMPLATE_ID,
                     LiquidationBudgetSetDecoder.TEMPLATE_ID,
                     ExchangeRestoredDecoder.TEMPLATE_ID,
                     IndexSetDecoder.TEMPLATE_ID -> true;

@@ -59,6 +59,8 @@ public final class StreamLag {
     }
 
     public void addTo(Metrics metrics, String... labels) {
+        // An event from the future ages from the first scrape on, or a stalled reader would never lag.
+        logTimeNs.accumulateAndGet(TimeUnit.MILLISECONDS.toNanos(clock.millis()), Math::min);
         long lagMs = Math.max(0, clock.millis() - TimeUnit.NANOSECONDS.toMillis(logTimeNs.get()));
         metrics.add("event_sequence", "Number of the last event read.", eventSeq(), labels)
                 .add("lag_seconds", "Age of the last event read; up to 1 on an idle exchange.", lagMs / 1e3, labels);

@@ -11,11 +11,12 @@ import java.time.Duration;
 import java.util.HexFormat;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
+import org.tallystick.client.access.LogOuts;
 import org.tallystick.gateway.common.Secrets;
 
 /** Signed cookies, which hold at all gateways with the same secret. Only a log-out leaves a file in the folder. */
 final class LogIns {
-    static final Duration LIFE = Duration.ofHours(12);
+    static final Duration LIFE = LogOuts.LOG_IN_LIFE;
     private static final String ALGORITHM = "HmacSHA256";
     private static final int SECRET_BYTES = 32;
 

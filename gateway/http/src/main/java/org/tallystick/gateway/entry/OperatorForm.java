@@ -34,6 +34,7 @@ import org.tallystick.gateway.market.MarketState;
 /** Reads an operator command from a request. The answer repeats its parameters as they were understood. */
 final class OperatorForm {
     private static final String ROLES = "roles";
+    private static final String CLOCK_RESET = "ClockResetRequest";
 
     final Fields fields;
     final OperatorCommand command;
@@ -238,7 +239,9 @@ final class OperatorForm {
         ApiException error =
                 Rejections.ofCommand(reason, blamed == null ? null : fields.name(blamed.http()), fields, asset);
         explainMoney(error, reason, blamed, receipt.outcome().badFieldBound());
-        if (reason == RejectReason.BAD_VALUE && blamed != null) {
+        if (CLOCK_RESET.equals(command.definition().message().name()) && Reasons.has(CLOCK_RESET, reason.name())) {
+            error.body().put("message", Reasons.of(CLOCK_RESET, reason.name()).text(fact -> null));
+        } else if (reason == RejectReason.BAD_VALUE && blamed != null) {
             String hint = "limitValue".equals(blamed.wire().name())
                     ? "OPEN_ORDERS and MESSAGE_RATE take whole numbers, the rate up to "
                             + MessageLimits.MAX_MESSAGE_RATE

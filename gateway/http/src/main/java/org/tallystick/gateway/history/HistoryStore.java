@@ -363,10 +363,17 @@ public final class HistoryStore implements AutoCloseable {
 
     /** Rows may stay a tenth of their time longer, so that it need not search after every write. */
     private void deleteOld(Retention retention, long nowNs) {
+        if (nowNs < start.afterNs()) {
+            // The history began while engine time was ahead.
+            retention.beginAt(new HistoryStart(start.afterSeq(), nowNs));
+            start = retention.start();
+        }
         if (limits.keep == null) {
             return;
         }
-        long beforeNs = nowNs - limits.keep.toNanos();
+        // A leader's wrong clock must not make all rows old.
+        long beforeNs =
+                Math.min(nowNs, TimeUnit.MILLISECONDS.toNanos(System.currentTimeMillis())) - limits.keep.toNanos();
         if (beforeNs - Math.min(MAX_SURPLUS_NS, limits.keep.toNanos() / 10) > deletedNs) {
             deletedNs = retention.deleteBefore(beforeNs) ? deletedNs : beforeNs;
             start = retention.start();

@@ -98,6 +98,7 @@ public final class ApiException extends RuntimeException {
                     ID_RETIRED,
                     OPERATOR_NEEDED,
                     BELOW_USAGE,
+                    CLOCK_NOT_AHEAD,
                     INSUFFICIENT_MEMORY,
                     MEMBERS_NOT_READY,
                     TOO_MANY_TOKENS,

@@ -8,6 +8,7 @@ import java.util.Objects;
 import java.util.function.IntFunction;
 import java.util.stream.Stream;
 import org.tallystick.archive.store.Candle;
+import org.tallystick.archive.store.ResetTimes;
 import org.tallystick.archive.store.Timescale;
 import org.tallystick.archive.table.EventRow;
 import org.tallystick.archive.table.ExportColumn.Numeric;
@@ -81,7 +82,13 @@ final class AssetMarket {
     /** Absent unless trades are lacking, so that there may be no candle of the last one. */
     private long lastPrice = TableRows.ABSENT;
 
-    AssetMarket(EventRow definition, Asset asset, PublicBook book, Recent.Room room, RecentTrades recent) {
+    AssetMarket(
+            EventRow definition,
+            Asset asset,
+            PublicBook book,
+            Recent.Room room,
+            RecentTrades recent,
+            ResetTimes resets) {
         this.definition = definition;
         this.asset = asset;
         this.book = book;
@@ -96,7 +103,7 @@ final class AssetMarket {
                         .put("reason", row.find(Text.PHASE_REASON))
                         .put("triggerPrice", asset.price(row.find(Numeric.TRIGGER_PRICE))));
         for (Timescale scale : Timescale.values()) {
-            candles.put(scale, new CandleChannel(asset, scale));
+            candles.put(scale, new CandleChannel(asset, scale, resets));
         }
     }
 

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.agrona.DirectBuffer;
 import org.tallystick.archive.store.HistoryStart;
+import org.tallystick.archive.store.ResetTimes;
 import org.tallystick.archive.store.StoreQueries;
 import org.tallystick.archive.table.EventRow;
 import org.tallystick.archive.table.ExportColumn.Id;
@@ -25,6 +26,7 @@ import org.tallystick.codecs.events.AccountDefinedDecoder;
 import org.tallystick.codecs.events.AssetDefinedDecoder;
 import org.tallystick.codecs.events.CalendarSetDecoder;
 import org.tallystick.codecs.events.ClearingSetDecoder;
+import org.tallystick.codecs.events.ClockResetDecoder;
 import org.tallystick.codecs.events.GenesisAppliedDecoder;
 import org.tallystick.codecs.events.InstrumentDefinedDecoder;
 import org.tallystick.codecs.events.MessageHeaderDecoder;
@@ -70,6 +72,7 @@ final class MarketModel {
     /** Where its past begins: candles, windows and ended orders. */
     HistoryStart start = HistoryStart.WHOLE;
 
+    private final ResetTimes resets = new ResetTimes();
     private final MarketReplica replica;
 
     private final Recent.Room bookRoom;
@@ -139,7 +142,7 @@ final class MarketModel {
 
     private void open(EventRow definition, Asset asset) {
         PublicBook book = new PublicBook(asset, replica.book(asset.id()), bookRoom, id -> orders.get(id).order);
-        AssetMarket market = new AssetMarket(definition, asset, book, tradeRoom, recentTrades);
+        AssetMarket market = new AssetMarket(definition, asset, book, tradeRoom, recentTrades, resets);
         assets.put(asset.id(), market);
         // A successor takes the ticker only with its own event, since a recorded day defines it in advance.
         byTicker.putIfAbsent(asset.ticker(), market);
@@ -187,7 +190,7 @@ final class MarketModel {
                     portfolios.get(event.participantId()).sessions.remove(event.sessionId());
                 }
             }
-            case CONTROLS -> rulesVersion = Math.max(rulesVersion, row.get(Id.RULES_VERSION));
+            case CONTROLS -> onControl(row, templateId);
             default -> {
                 if (OrderInfo.isRejection(row)) {
                     orders.noteName(row.get(Text.CL_ORD_TEXT));
@@ -197,6 +200,20 @@ final class MarketModel {
         }
         if (steps.lastSeq() < row.seq()) {
             steps.add(new Step(row, null, seq + 1));
+        }
+    }
+
+    private void onControl(EventRow row, int templateId) {
+        rulesVersion = Math.max(rulesVersion, row.get(Id.RULES_VERSION));
+        if (templateId == ClockResetDecoder.TEMPLATE_ID && row.seq() > seq) {
+            resets.add(row.seq(), row.timeNs());
+            start = new HistoryStart(start.afterSeq(), Math.min(start.afterNs(), row.timeNs()));
+            for (AssetMarket market : assets.values()) {
+                market.candles.values().forEach(channel -> channel.onClockReset(row));
+                if (tickers.get(market.asset.id()) != null) {
+                    touch(market);
+                }
+            }
         }
     }
 
@@ -320,7 +337,12 @@ final class MarketModel {
         model.seq = state.feed().seq();
         model.logPosition = state.feed().logPosition();
         model.timeNs = state.feed().timeNs();
-        model.replayKept(model::define);
+        model.replayKept((row, templateId, buffer, offset) -> {
+            model.define(row, templateId, buffer, offset);
+            if (templateId == ClockResetDecoder.TEMPLATE_ID) {
+                model.resets.add(row.seq(), row.timeNs());
+            }
+        });
         return model;
     }
 

@@ -11,7 +11,9 @@ import java.util.function.Consumer;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 import org.tallystick.archive.feed.RecordedStream;
+import org.tallystick.archive.store.ResetTimes;
 import org.tallystick.client.EventHandler;
+import org.tallystick.codecs.events.ClockResetDecoder;
 import org.tallystick.codecs.events.FrameHeaderDecoder;
 import org.tallystick.codecs.events.OrderAcceptedDecoder;
 import org.tallystick.codecs.schema.Names;
@@ -29,6 +31,7 @@ public final class RecordedDay implements AutoCloseable {
     private final RecordedStream stream;
     private final Worker worker;
     private final PendingEvents definitions = new PendingEvents();
+    private final ResetTimes resets = new ResetTimes();
     private long firstNs = ABSENT;
     private long lastNs;
     private long lastSeq;
@@ -115,15 +118,15 @@ public final class RecordedDay implements AutoCloseable {
 
     private void play(long elapsedNs) {
         long untilNs = nowNs + Math.min(lastNs - nowNs, (long) (elapsedNs * speed));
-        if (hasNext(Long.MAX_VALUE) && next.last().timeNs() - untilNs > LONGEST_PAUSE_NS * speed) {
+        if (hasNext(Long.MAX_VALUE) && nextNs() - untilNs > LONGEST_PAUSE_NS * speed) {
             // A second of the pause stays, or a quiet day would flash by.
-            untilNs = next.last().timeNs() - (long) (1e9 * speed);
+            untilNs = nextNs() - (long) (1e9 * speed);
         }
         long untilSeq = market.seq() + EVENTS_A_STEP;
         while (hasNext(untilNs) && market.seq() < untilSeq) {
             market.apply(next);
         }
-        nowNs = hasNext(untilNs) ? market.timeNs() : untilNs;
+        nowNs = hasNext(untilNs) ? resets.timeOf(market.seq(), market.timeNs()) : untilNs;
         // Requests come within a read of the market, so that none to seek and play on is undone here.
         synchronized (market) {
             if (market.seq() >= lastSeq && !isSeeking()) {
@@ -134,7 +137,7 @@ public final class RecordedDay implements AutoCloseable {
 
     /** An earlier market is built aside, so that nobody sees the morning rush by. */
     private void goTo(long timeNs) {
-        boolean isAnew = reader == null || timeNs < market.timeNs();
+        boolean isAnew = reader == null || timeNs < resets.timeOf(market.seq(), market.timeNs());
         MarketModel model = isAnew ? market.newModel() : market.read(market::model);
         if (isAnew) {
             CloseHelper.close(reader);
@@ -153,11 +156,15 @@ public final class RecordedDay implements AutoCloseable {
         market.jumpTo(model);
     }
 
+    private long nextNs() {
+        return resets.timeOf(next.last().seq(), next.last().timeNs());
+    }
+
     private boolean hasNext(long untilNs) {
         while (!next.isWhole() && reader.place().nextSeq() <= lastSeq && reader.next()) {
             // A transaction may have several frames.
         }
-        return next.isWhole() && next.last().timeNs() <= untilNs;
+        return next.isWhole() && nextNs() <= untilNs;
     }
 
     @Override
@@ -181,6 +188,9 @@ public final class RecordedDay implements AutoCloseable {
                 definitions.onEvent(seq, topic, templateId, buffer, offset, length);
             } else if (templateId == OrderAcceptedDecoder.TEMPLATE_ID && firstNs == ABSENT) {
                 firstNs = timeNs;
+            } else if (templateId == ClockResetDecoder.TEMPLATE_ID) {
+                resets.add(seq, timeNs);
+                firstNs = Math.min(firstNs, timeNs);
             }
         }
 

@@ -3,6 +3,7 @@ package org.tallystick.gateway.market;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.Iterator;
+import java.util.List;
 import java.util.TreeMap;
 import java.util.function.Function;
 
@@ -38,6 +39,14 @@ class ValueChannel<T> implements Channel {
     void correct(long key, long eventSeq, T value) {
         seq = eventSeq;
         values.computeIfPresent(key, (same, old) -> value == null ? null : new Changed<>(eventSeq, value));
+    }
+
+    /** Removes the values from a key on, and returns them in order. */
+    List<T> removeFrom(long key) {
+        List<T> removed =
+                values.tailMap(key).values().stream().map(Changed::value).toList();
+        values.tailMap(key).clear();
+        return removed;
     }
 
     T get(long key) {
