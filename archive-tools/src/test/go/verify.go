@@ -3,6 +3,7 @@
 //	verify PUBLIC_KEY KEPT_CHECKPOINT FILE...
 //
 // It prints "ok" or "refused" for each checkpoint, proof of an event, or consistency proof.
+// The kept checkpoint may be of an earlier generation.
 package main
 
 import (
@@ -36,6 +37,13 @@ func tree(key note.Verifier, text string) tlog.Tree {
 		panic("another origin")
 	}
 	return tlog.Tree{N: must(strconv.ParseInt(lines[1], 10, 64)), Hash: must(tlog.ParseHash(lines[2]))}
+}
+
+// The same Ed25519 key under the origin of a checkpoint: a restore changes the origin, and carries the tree over.
+func keyFor(publicKey, checkpoint string) note.Verifier {
+	origin, _, _ := strings.Cut(checkpoint, "\n")
+	raw := must(base64.StdEncoding.DecodeString(strings.SplitN(publicKey, "+", 3)[2]))
+	return must(note.NewVerifier(must(note.NewEd25519VerifierKey(origin, raw[1:]))))
 }
 
 func hashes(lines []string) (all []tlog.Hash) {
@@ -78,8 +86,10 @@ func main() {
 	if len(os.Args) < 4 {
 		log.Fatal("usage: verify PUBLIC_KEY KEPT_CHECKPOINT FILE...")
 	}
-	key := must(note.NewVerifier(strings.TrimSpace(string(must(os.ReadFile(os.Args[1]))))))
-	kept := tree(key, string(must(os.ReadFile(os.Args[2]))))
+	publicKey := strings.TrimSpace(string(must(os.ReadFile(os.Args[1]))))
+	key := must(note.NewVerifier(publicKey))
+	keptText := string(must(os.ReadFile(os.Args[2])))
+	kept := tree(keyFor(publicKey, keptText), keptText)
 	for _, file := range os.Args[3:] {
 		if check(key, kept, string(must(os.ReadFile(file)))) == nil {
 			fmt.Println("ok")

@@ -8,7 +8,9 @@ import java.util.OptionalLong;
 import org.agrona.CloseHelper;
 import org.tallystick.archive.backup.Backup;
 import org.tallystick.archive.proof.SealFolder;
+import org.tallystick.archive.proof.SealState;
 import org.tallystick.archive.source.ArchiveAddress;
+import org.tallystick.archive.source.EventReader;
 import org.tallystick.archive.source.JobProgress;
 import org.tallystick.archive.source.NodeArchive;
 import org.tallystick.archive.source.NodeLostException;
@@ -34,7 +36,7 @@ public record PurgeJob(RemoteExchange exchange, Path seal, KeptPart keep) {
 
     /** Returns what was removed, or would be. */
     public PurgePlan run(Backup backup, boolean isDryRun, JobProgress progress) {
-        List<PurgePlan.Reader> readers = readers();
+        List<PurgePlan.Reader> readers = readers(backup);
         for (int attempt = 1; ; attempt++) {
             List<NodeArchive> members = new ArrayList<>();
             try {
@@ -65,7 +67,7 @@ public record PurgeJob(RemoteExchange exchange, Path seal, KeptPart keep) {
         }
     }
 
-    private List<PurgePlan.Reader> readers() {
+    private List<PurgePlan.Reader> readers(Backup backup) {
         List<PurgePlan.Reader> readers = new ArrayList<>();
         OptionalLong oldest = ReaderState.oldestSeq(exchange.eventStreamConfig());
         readers.add(new PurgePlan.Reader(
@@ -76,8 +78,20 @@ public record PurgeJob(RemoteExchange exchange, Path seal, KeptPart keep) {
         if (seal != null) {
             readers.add(new PurgePlan.Reader(
                     "the seal in " + seal,
-                    SealFolder.exists(seal) ? SealFolder.open(seal).checkpoint().size() : 0));
+                    SealFolder.exists(seal) ? sealedEvents(SealFolder.open(seal).state(), backup) : 0));
         }
         return readers;
+    }
+
+    /** A seal that has not followed a restore yet counts lost events, and still needs those around the restore. */
+    private static long sealedEvents(SealState state, Backup backup) {
+        state.origin().requireCluster(EventReader.clusterId(backup));
+        try (EventReader reader = new EventReader(backup)) {
+            reader.seekSeq(state.size() + 1);
+            boolean isSameHistory = reader.nextSeq() > state.size()
+                    ? reader.runningHash() == state.place().runningHash()
+                    : reader.logTimeNs() <= state.logTimeNs();
+            return isSameHistory ? state.size() : 0;
+        }
     }
 }

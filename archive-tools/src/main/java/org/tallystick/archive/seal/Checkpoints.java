@@ -3,7 +3,9 @@ package org.tallystick.archive.seal;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.Function;
 import org.tallystick.archive.proof.SealFolder;
+import org.tallystick.archive.proof.SealGenerations;
 import org.tallystick.archive.proof.SealState;
 import org.tallystick.client.seal.ConsistencyProof;
 import org.tallystick.client.seal.InclusionProof;
@@ -20,36 +22,49 @@ import org.tallystick.client.seal.SignedCheckpoint;
 public record Checkpoints(List<SignedCheckpoint> all, byte[] salt, SealFolder folder) {
     /** Checkpoints of a seal whose folder is at hand; without files, its newest one. */
     public static Checkpoints read(Path seal, List<Path> files) {
-        SealFolder folder = SealFolder.openNamed(seal);
+        SealGenerations generations = new SealGenerations(SealFolder.openNamed(seal));
+        List<SignedCheckpoint> all =
+                files.isEmpty() ? List.of(generations.current().checkpoint()) : verified(files, generations::keyOf);
+        SealFolder folder = generations.withSaltOf(all.get(0).origin());
+        if (all.stream()
+                .anyMatch(each -> generations.withSaltOf(each.origin()).state().saltCheck()
+                        != folder.state().saltCheck())) {
+            throw new SealException(
+                    "the checkpoints are of generations with different salts: check each generation separately");
+        }
         if (folder.state().saltCheck() != SealState.checkOf(folder.salt())) {
-            throw new SealException(seal.resolve(SealFolder.SALT) + " is not the salt of this seal");
+            throw new SealException(folder.path().resolve(SealFolder.SALT) + " is not the salt of this seal");
         }
         folder.key().verify(folder.checkpoint());
-        return new Checkpoints(
-                files.isEmpty() ? List.of(folder.checkpoint()) : verified(files, folder.key()), folder.salt(), folder);
+        return new Checkpoints(all, folder.salt(), folder);
     }
 
     public static Checkpoints read(Path publicKey, Path salt, List<Path> files) {
-        return new Checkpoints(
-                verified(files, SealText.read(publicKey, SealKey::parse)), SealFolder.readSalt(salt), null);
+        SealKey key = SealText.read(publicKey, SealKey::parse);
+        return new Checkpoints(verified(files, origin -> key), SealFolder.readSalt(salt), null);
     }
 
     /** The checkpoint in a file, which may also be a proof. */
     public static SignedCheckpoint verified(Path file, SealKey key) {
+        return verifiedBy(file, origin -> key);
+    }
+
+    /** The same, with the key that its origin calls for. */
+    public static SignedCheckpoint verifiedBy(Path file, Function<String, SealKey> keys) {
         return SealText.read(file, text -> {
             SignedCheckpoint checkpoint = text.startsWith(InclusionProof.HEAD)
                     ? InclusionProof.parse(text).checkpoint()
                     : text.startsWith(ConsistencyProof.HEAD)
                             ? ConsistencyProof.parse(text).checkpoint()
                             : SignedCheckpoint.parse(text);
-            key.verify(checkpoint);
+            keys.apply(checkpoint.origin()).verify(checkpoint);
             return checkpoint;
         });
     }
 
-    private static List<SignedCheckpoint> verified(List<Path> files, SealKey key) {
+    private static List<SignedCheckpoint> verified(List<Path> files, Function<String, SealKey> keys) {
         return files.stream()
-                .map(file -> verified(file, key))
+                .map(file -> verifiedBy(file, keys))
                 .sorted(Comparator.comparingLong(SignedCheckpoint::size))
                 .toList();
     }

@@ -175,6 +175,15 @@ final class Majority implements AutoCloseable {
         return current >= needed;
     }
 
+    /** Whether so many sources end before the seal, or contradict it, that the others are no majority. */
+    boolean isShort() {
+        int left = voices.length;
+        for (Voice voice : voices) {
+            left -= voice.source.isShort() || voice.failure instanceof ContradictingNodesException ? 1 : 0;
+        }
+        return left < needed;
+    }
+
     /** The last event that a majority is known to have; 0 if that is not known. */
     long lastSeq() {
         return Arrays.stream(voices)

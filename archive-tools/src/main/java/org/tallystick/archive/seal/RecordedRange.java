@@ -16,27 +16,34 @@ public record RecordedRange(List<Supplier<NodeSource>> nodes) implements EventRa
     public void read(long firstSeq, long lastSeq, EventHandler handler) {
         RuntimeException failure = null;
         for (Supplier<NodeSource> opener : nodes) {
-            try (NodeSource node = opener.get();
-                    EventReader reader = new EventReader(node, handler)) {
-                long oldestSeq = reader.firstSeq();
-                if (oldestSeq > firstSeq) {
-                    failure = new EventsPurgedException(firstSeq, oldestSeq);
-                    continue;
-                }
-                reader.seekSeq(firstSeq);
-                boolean hasMore = true;
-                while (hasMore && reader.nextSeq() <= lastSeq) {
-                    hasMore = reader.next();
-                }
-                if (reader.nextSeq() > lastSeq) {
+            try (NodeSource node = opener.get()) {
+                if (read(node, firstSeq, lastSeq, handler)) {
                     return;
                 }
+            } catch (EventsPurgedException e) {
+                failure = e;
             } catch (NodeLostException | StorageException e) {
                 failure = failure == null ? e : failure;
             }
         }
         if (failure != null) {
             throw failure;
+        }
+    }
+
+    /** Returns whether the record has them all. */
+    static boolean read(NodeSource node, long firstSeq, long lastSeq, EventHandler handler) {
+        try (EventReader reader = new EventReader(node, handler)) {
+            long oldestSeq = reader.firstSeq();
+            if (oldestSeq > firstSeq) {
+                throw new EventsPurgedException(firstSeq, oldestSeq);
+            }
+            reader.seekSeq(firstSeq);
+            boolean hasMore = true;
+            while (hasMore && reader.nextSeq() <= lastSeq) {
+                hasMore = reader.next();
+            }
+            return reader.nextSeq() > lastSeq;
         }
     }
 }

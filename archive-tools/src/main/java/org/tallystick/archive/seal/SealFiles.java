@@ -8,21 +8,35 @@ import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.util.Comparator;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.stream.Stream;
+import org.agrona.IoUtil;
 import org.tallystick.archive.proof.SealFolder;
+import org.tallystick.archive.proof.SealGenerations;
+import org.tallystick.archive.proof.SealOrigin;
+import org.tallystick.client.seal.SealText;
+import org.tallystick.client.seal.SignedCheckpoint;
 import org.tallystick.codecs.internal.AtomicFile;
 import org.tallystick.node.storage.DataFolder;
 
-/** The folder of a seal for its one writer: the lock, files that survive a loss of power, and the earlier generations. */
+/**
+ * The folder of a seal for its one writer: the lock, files that survive a loss of power, and the change of generations. A new
+ * generation is written into a draft folder, and replaces the current one once it has a state.
+ */
 final class SealFiles implements AutoCloseable {
     static final String SIGNING_KEY = "signing.key";
 
     private static final String LOCK = "lock";
-    private static final String GENERATION = "generation-";
     private static final String UNFINISHED = ".part";
+    private static final String DRAFT = "next" + UNFINISHED;
+
+    /** The draft, once the previous generation has made room for it. */
+    private static final String ARRIVING = "current" + UNFINISHED;
+
     private static final List<String> OF_A_GENERATION = List.of(
             SealFolder.STATE,
             SealFolder.CHECKPOINT,
@@ -34,6 +48,7 @@ final class SealFiles implements AutoCloseable {
     final Path folder;
 
     private final FileChannel lock;
+    private boolean isDrafting;
 
     SealFiles(Path folder) throws IOException {
         this.folder = Files.createDirectories(folder);
@@ -69,30 +84,106 @@ final class SealFiles implements AutoCloseable {
         return Files.exists(folder.resolve(name));
     }
 
-    /** The folder of the newest earlier generation, or null. */
-    Path lastGeneration() throws IOException {
-        return names().stream()
-                .filter(name -> name.matches(GENERATION + "[0-9]{1,9}"))
-                .max(Comparator.comparingInt(name -> Integer.parseInt(name.substring(GENERATION.length()))))
-                .map(folder::resolve)
-                .orElse(null);
-    }
-
-    /** Moves all files of the present generation into a folder of their own. */
-    void retire(int generation) throws IOException {
-        Path target = folder.resolve(GENERATION + generation);
-        if (Files.exists(target)) {
-            throw new IllegalStateException(target + " is in the way of the current generation: move it elsewhere");
-        }
-        Files.createDirectories(folder.resolve(GENERATION + generation + UNFINISHED));
-        DataFolder.force(folder);
+    /** Completes or drops the change of generations that a crash has interrupted. */
+    void recover() throws IOException {
         finishRetiring();
+        if (SealFolder.exists(folder.resolve(DRAFT))) {
+            retire();
+            Files.move(folder.resolve(DRAFT), folder.resolve(ARRIVING));
+            DataFolder.force(folder);
+        }
+        Path arriving = folder.resolve(ARRIVING);
+        if (Files.exists(arriving)) {
+            List<Path> files = new ArrayList<>(OF_A_GENERATION.stream()
+                    .map(arriving::resolve)
+                    .filter(Files::exists)
+                    .toList());
+            files.addAll(SealGenerations.foldersIn(arriving));
+            // Readers take the state for a sign that all else is there.
+            Collections.reverse(files);
+            for (Path file : files) {
+                Files.move(file, folder.resolve(file.getFileName()), StandardCopyOption.ATOMIC_MOVE);
+            }
+            DataFolder.force(folder);
+            IoUtil.delete(arriving.toFile(), false);
+        }
+        IoUtil.delete(folder.resolve(DRAFT).toFile(), false);
+        isDrafting = false;
     }
 
-    /** Completes a move that a crash has interrupted. */
-    void finishRetiring() throws IOException {
+    boolean isDrafting() {
+        return isDrafting;
+    }
+
+    /** Where the files of the generation that is being written are. */
+    Path target() {
+        return isDrafting ? folder.resolve(DRAFT) : folder;
+    }
+
+    void beginDraft() throws IOException {
+        Files.createDirectories(folder.resolve(DRAFT));
+        DataFolder.force(folder);
+        isDrafting = true;
+    }
+
+    /** Gives the draft the first bytes of a file. */
+    void carryOver(Path file, long length) throws IOException {
+        try (FileChannel from = FileChannel.open(file);
+                FileChannel to = appendTo(file.getFileName().toString(), 0)) {
+            requireLength(file, length);
+            for (long done = 0; done < length; ) {
+                long count = from.transferTo(done, length - done, to);
+                if (count == 0) {
+                    requireLength(file, length);
+                }
+                done += count;
+            }
+        }
+    }
+
+    /** Gives the draft a generation from another folder, as an earlier one. */
+    void keep(SealFolder generation) throws IOException {
+        Path copy = Files.createDirectory(freeFolder(target(), generation.checkpoint()));
+        for (String name : OF_A_GENERATION) {
+            if (Files.exists(generation.path().resolve(name))) {
+                DataFolder.force(Files.copy(generation.path().resolve(name), copy.resolve(name)));
+            }
+        }
+        DataFolder.force(copy);
+    }
+
+    /** The newest checkpoint that a folder has published; null if there is none. */
+    static SignedCheckpoint lastIn(Path folder) {
+        Path file = folder.resolve(SealFolder.CHECKPOINT);
+        if (Files.exists(file)) {
+            return SealText.read(file, SignedCheckpoint::parse);
+        }
+        return SealFolder.exists(folder) ? SealFolder.open(folder).checkpoint() : null;
+    }
+
+    /** Origins of the same generation can differ in key or salt. */
+    private static Path freeFolder(Path parent, SignedCheckpoint last) {
+        String name = SealGenerations.PREFIX + SealOrigin.parse(last.origin()).generation();
+        Path free = parent.resolve(name);
+        for (int count = 2; Files.exists(free); count++) {
+            free = parent.resolve(name + '-' + count);
+        }
+        return free;
+    }
+
+    /** Moves all files of the current generation into a folder of their own. */
+    private void retire() throws IOException {
+        SignedCheckpoint last = lastIn(folder);
+        if (last != null) {
+            Files.createDirectories(Path.of(freeFolder(folder, last) + UNFINISHED));
+            DataFolder.force(folder);
+            finishRetiring();
+        }
+    }
+
+    private void finishRetiring() throws IOException {
         for (String name : names()) {
-            if (name.startsWith(GENERATION) && name.endsWith(UNFINISHED)) {
+            if (name.startsWith(SealGenerations.PREFIX) && name.endsWith(UNFINISHED)) {
                 Path part = folder.resolve(name);
                 for (String file : OF_A_GENERATION) {
                     if (has(file)) {
@@ -108,27 +199,33 @@ final class SealFiles implements AutoCloseable {
 
     /** Opens a file for appending, and drops what a crash left beyond the length that counts. */
     FileChannel appendTo(String name, long length) throws IOException {
-        FileChannel file = FileChannel.open(folder.resolve(name), CREATE, WRITE);
-        if (file.size() < length) {
-            file.close();
-            throw new IllegalStateException(
-                    folder.resolve(name) + " is truncated. Put back a copy of the whole folder");
+        Path file = target().resolve(name);
+        requireLength(file, length);
+        return FileChannel.open(file, CREATE, WRITE).truncate(length).position(length);
+    }
+
+    private static void requireLength(Path file, long length) {
+        if (file.toFile().length() < length) {
+            throw new IllegalStateException(file + " is truncated. Put back a copy of the whole folder");
         }
-        return file.truncate(length).position(length);
     }
 
     /** Replaces a file at once and for good. The mode is as {@code ls} shows it. */
     void replace(String name, byte[] bytes, String mode) throws IOException {
-        AtomicFile next = AtomicFile.of(folder.resolve(name), AtomicFile.DRAFT).forced();
+        Path parent = SIGNING_KEY.equals(name) ? folder : target();
+        AtomicFile next = AtomicFile.of(parent.resolve(name), AtomicFile.DRAFT).forced();
         if (folder.getFileSystem().supportedFileAttributeViews().contains("posix")) {
             Files.createFile(next.draft(), PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(mode)));
         }
         next.write(bytes);
-        DataFolder.force(folder);
+        DataFolder.force(parent);
     }
 
     @Override
     public void close() throws IOException {
+        if (isDrafting && !SealFolder.exists(target())) {
+            IoUtil.delete(target().toFile(), true);
+        }
         lock.close();
     }
 }

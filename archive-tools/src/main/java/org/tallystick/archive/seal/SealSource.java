@@ -4,7 +4,10 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.agrona.CloseHelper;
+import org.tallystick.archive.source.ArchiveAddress;
 import org.tallystick.archive.source.EventReader;
+import org.tallystick.archive.source.NodeArchive;
+import org.tallystick.archive.source.NodeLostException;
 import org.tallystick.archive.source.NodeSource;
 import org.tallystick.client.ContradictingNodesException;
 import org.tallystick.client.EventStreamConfig;
@@ -44,6 +47,12 @@ public abstract class SealSource {
      */
     abstract void open(Checkpoint place, long logTimeNs);
 
+    /** Opens its record for reading at any place. The caller closes it. */
+    abstract NodeSource record();
+
+    /** Whether its record ends before the sealed events do. */
+    abstract boolean isShort();
+
     /** Reads some transactions into {@link #waiting}, and returns how much was done. */
     abstract int poll();
 
@@ -62,6 +71,8 @@ public abstract class SealSource {
     abstract void close();
 
     private static final class Live extends SealSource implements EventStreamListener {
+        private static final String SHORT = "the recording ends";
+
         private final Supplier<EventStreamConfig> config;
         private EventStreamReader reader;
         private String lost;
@@ -73,7 +84,23 @@ public abstract class SealSource {
 
         @Override
         void open(Checkpoint place, long logTimeNs) {
+            lost = null;
             reader = new EventStreamReader(config.get().checkpoint(place), waiting, this);
+        }
+
+        @Override
+        NodeSource record() {
+            if (name.startsWith("aeron:")) {
+                throw new NodeLostException(name + " has no address", null);
+            }
+            ArchiveAddress address = ArchiveAddress.parse(name.replaceFirst("\\|.*", ""));
+            return NodeArchive.connect(new ArchiveAddress(
+                    address.host(), address.port(), config.get().key()));
+        }
+
+        @Override
+        boolean isShort() {
+            return lost != null && lost.startsWith(SHORT);
         }
 
         @Override
@@ -83,7 +110,7 @@ public abstract class SealSource {
 
         @Override
         public void onNodeLost(String archive, String detail) {
-            lost = detail.startsWith("the recording ends") ? detail : "does not answer";
+            lost = detail.startsWith(SHORT) ? detail : "does not answer";
         }
 
         @Override
@@ -130,6 +157,16 @@ public abstract class SealSource {
         Recorded(String name, Supplier<NodeSource> opener) {
             super(name);
             this.opener = opener;
+        }
+
+        @Override
+        NodeSource record() {
+            return opener.get();
+        }
+
+        @Override
+        boolean isShort() {
+            return isShort;
         }
 
         @Override

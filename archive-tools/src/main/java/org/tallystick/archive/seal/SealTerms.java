@@ -7,7 +7,7 @@ import java.nio.file.Path;
  *
  * @param keyFile    of the signing key; null for the one in the folder, which is made at first use
  * @param name       first part of the origin; null to keep the present one
- * @param generation last part of the origin; 0 to keep the present one. A higher one begins a new tree
+ * @param generation the seal's own number; 0 to keep the present one. A higher one begins a new tree
  */
 public record SealTerms(Path folder, Path keyFile, String name, int generation) {
     public SealTerms {

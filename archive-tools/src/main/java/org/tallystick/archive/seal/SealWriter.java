@@ -8,9 +8,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.SecureRandom;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.HexFormat;
@@ -18,18 +16,23 @@ import java.util.List;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 import org.tallystick.archive.proof.GrowingTree;
+import org.tallystick.archive.proof.HistoryLeaves;
 import org.tallystick.archive.proof.SealFolder;
+import org.tallystick.archive.proof.SealGenerations;
+import org.tallystick.archive.proof.SealOrigin;
 import org.tallystick.archive.proof.SealState;
 import org.tallystick.client.EventStreamConfig.Checkpoint;
 import org.tallystick.client.seal.Leaves;
 import org.tallystick.client.seal.SealKey;
-import org.tallystick.client.seal.SealText;
 import org.tallystick.client.seal.SignedCheckpoint;
+import org.tallystick.client.seal.TreeHasher;
+import org.tallystick.codecs.events.ExchangeRestoredDecoder;
 import org.tallystick.codecs.keys.SigningKey;
 
 /**
  * Adds events to the tree in a seal's folder, and signs it. It only ever appends to the tree of the last checkpoint, and a
- * checkpoint is published only with all that is needed to extend it.
+ * checkpoint is published only with all that is needed to extend it. At a restore it carries the tree over into a new
+ * generation, which has another {@linkplain SealOrigin origin}.
  */
 public final class SealWriter implements AutoCloseable {
     private static final String DEFAULT_NAME = "tallystick";
@@ -42,9 +45,10 @@ public final class SealWriter implements AutoCloseable {
     private final GrowingTree.TileListener onTile = this::onTile;
     private SigningKey key;
     private String name = DEFAULT_NAME;
-    private int generation = 1;
-    private Leaves leaves;
-    private long saltCheck;
+    private boolean isKeyNew;
+    private int number = 1;
+    private byte[] salt;
+    private HistoryLeaves leaves;
     private GrowingTree tree = new GrowingTree();
     private BitSet signedSizes = new BitSet();
     private long pathCount;
@@ -53,6 +57,16 @@ public final class SealWriter implements AutoCloseable {
     private OutputStream hashes;
     private OutputStream paths;
     private SealState state;
+    private long added;
+
+    /** The folder whose tree it continues: its own, or a copy. Null for a new tree. */
+    private Path base;
+
+    /** What the folder or its copy last signed as; null if it is empty. */
+    private SealOrigin known;
+
+    /** Why nothing may be signed before the next restore is read; else null. */
+    private String refusal;
 
     private SealWriter(SealFiles files) {
         this.files = files;
@@ -60,12 +74,20 @@ public final class SealWriter implements AutoCloseable {
 
     /** Locks the folder, and makes what a new seal needs. */
     public static SealWriter open(SealTerms terms) throws IOException {
+        return open(terms, null);
+    }
+
+    /** The same, but an empty folder continues a copy of the seal, such as that in a backup. The copy may be null. */
+    public static SealWriter open(SealTerms terms, Path copy) throws IOException {
         SigningKey named = terms.keyFile() == null ? null : SigningKey.read(terms.keyFile());
         SealWriter writer = new SealWriter(new SealFiles(terms.folder()));
         try {
-            writer.chooseOrigin(terms);
-            writer.key = named == null ? writer.ownKey() : named;
-            writer.load();
+            writer.files.recover();
+            writer.chooseKey(named);
+            writer.chooseTree(terms, copy);
+            if (writer.base != null) {
+                writer.resume(writer.checkedBase(), named != null);
+            }
             return writer;
         } catch (IOException | RuntimeException e) {
             writer.close();
@@ -73,102 +95,150 @@ public final class SealWriter implements AutoCloseable {
         }
     }
 
-    private void chooseOrigin(SealTerms terms) throws IOException {
-        files.finishRetiring();
-        SignedCheckpoint last = lastIn(files.folder);
-        Path earlier = files.lastGeneration();
-        SignedCheckpoint known = last != null || earlier == null ? last : lastIn(earlier);
-        if (known != null) {
-            String origin = known.origin();
-            int end = origin.lastIndexOf('/');
-            name = origin.substring(0, origin.lastIndexOf('/', end - 1));
-            generation = Integer.parseInt(origin.substring(end + 1)) + (last == null ? 1 : 0);
+    private void chooseKey(SigningKey named) {
+        isKeyNew = named == null && !files.has(SealFiles.SIGNING_KEY);
+        key = named != null
+                ? named
+                : isKeyNew ? SigningKey.generate() : SigningKey.read(files.folder.resolve(SealFiles.SIGNING_KEY));
+    }
+
+    private void chooseTree(SealTerms terms, Path copy) {
+        if (SealFiles.lastIn(files.folder) != null) {
+            base = files.folder;
+        } else {
+            SealGenerations.foldersIn(files.folder).forEach(earlier -> learnFrom(earlier, 1));
+            base = known == null && copy != null && SealFolder.exists(copy) ? copy : null;
         }
-        if (terms.generation() != 0 && terms.generation() < generation) {
+        if (base != null) {
+            learnFrom(base, 0);
+        }
+        if (terms.generation() != 0 && terms.generation() < number) {
             throw new IllegalStateException(
-                    files.folder + " is at generation " + generation + " already: leave out --generation");
+                    files.folder + " is at generation " + number + " already: leave out --generation");
         }
-        if (last != null && terms.generation() > generation) {
-            files.retire(generation);
-        } else if (last != null && terms.name() != null && !terms.name().equals(name)) {
-            throw new IllegalStateException(files.folder + " signs as " + last.origin()
-                    + ". Leave out --name; only a new generation can have another");
+        if (terms.generation() > number) {
+            number = terms.generation();
+            base = null;
+        } else if (base != null && terms.name() != null && !terms.name().equals(name)) {
+            throw new IllegalStateException(
+                    base + " signs as " + known + ". Leave out --name; only a new generation can have another");
         }
-        generation = Math.max(generation, terms.generation());
         name = terms.name() == null ? name : terms.name();
     }
 
-    private static SignedCheckpoint lastIn(Path folder) {
-        Path file = folder.resolve(SealFolder.CHECKPOINT);
-        if (Files.exists(file)) {
-            return SealText.read(file, SignedCheckpoint::parse);
+    private void learnFrom(Path folder, int step) {
+        SignedCheckpoint last = SealFiles.lastIn(folder);
+        if (last != null && numberIn(folder, last) + step >= number) {
+            number = numberIn(folder, last) + step;
+            known = SealOrigin.parse(last.origin());
+            name = known.name();
         }
-        return SealFolder.exists(folder) ? SealFolder.open(folder).checkpoint() : null;
     }
 
-    private SigningKey ownKey() throws IOException {
-        if (!files.has(SealFiles.SIGNING_KEY)) {
-            if (files.has(SealFolder.STATE)) {
-                throw new IllegalStateException(
-                        files.folder + " has no " + SealFiles.SIGNING_KEY + ": name its key with --signing-key");
-            }
-            files.replace(SealFiles.SIGNING_KEY, SigningKey.generate().pem().getBytes(UTF_8), "rw-------");
+    /** A higher number must also get past a damaged state. */
+    private static int numberIn(Path folder, SignedCheckpoint last) {
+        try {
+            return SealFolder.open(folder).state().number();
+        } catch (IllegalStateException e) {
+            long generation = SealOrigin.parse(last.origin()).generation();
+            return generation > Integer.MAX_VALUE ? 1 : (int) generation;
         }
-        return SigningKey.read(files.folder.resolve(SealFiles.SIGNING_KEY));
     }
 
-    private void load() throws IOException {
-        SignedCheckpoint published = lastIn(files.folder);
-        SealFolder folder = files.has(SealFolder.STATE) ? SealFolder.open(files.folder) : null;
-        if (published != null && (folder == null || folder.state().size() < published.size())) {
-            throw new IllegalStateException(files.folder.resolve(SealFolder.STATE) + " is missing, or older than the"
+    private SealFolder checkedBase() {
+        SealFolder folder = SealFolder.exists(base) ? SealFolder.open(base) : null;
+        if (folder == null
+                || !isFromCopy()
+                        && folder.state().size() < SealFiles.lastIn(base).size()) {
+            throw new IllegalStateException(base.resolve(SealFolder.STATE) + " is missing, or older than the"
                     + " checkpoint. Put back a copy of the whole folder, or start over with --generation "
-                    + (generation + 1));
+                    + (number + 1));
         }
-        if (folder == null) {
-            byte[] secret = new byte[Leaves.SECRET_LENGTH];
-            new SecureRandom().nextBytes(secret);
-            files.replace(SealFolder.SALT, (HexFormat.of().formatHex(secret) + "\n").getBytes(UTF_8), FOR_GROUP);
+        folder.key().verify(folder.checkpoint());
+        if (folder.state().saltCheck() != SealState.checkOf(folder.salt())) {
+            throw new IllegalStateException(base.resolve(SealFolder.SALT)
+                    + " is not the salt of this seal. Put back a copy of the whole folder");
         }
-        byte[] salt = SealFolder.readSalt(files.folder.resolve(SealFolder.SALT));
-        leaves = new Leaves(salt);
-        saltCheck = SealState.checkOf(salt);
-        if (folder != null) {
-            resume(folder);
+        return folder;
+    }
+
+    private void resume(SealFolder folder, boolean isKeyNamed) throws IOException {
+        state = folder.state();
+        salt = folder.salt();
+        continueAt(folder, state.size(), state.openHashes());
+        if (!Arrays.equals(tree.root(), state.checkpoint().root())) {
+            throw new IllegalStateException(base.resolve(SealFolder.HASHES)
+                    + " does not give the root of the last checkpoint. Put back a copy of the whole folder");
         }
+        // An operator who once forgot to name the key can return to it.
+        if (isFromCopy()
+                || !hasSigned(folder)
+                        && isKeyNamed
+                        && new SealGenerations(folder).earlier().stream().anyMatch(this::hasSigned)) {
+            beginDraft();
+            return;
+        }
+        if (!hasSigned(folder)) {
+            refusal = base
+                    + (isKeyNew
+                            ? " has no " + SealFiles.SIGNING_KEY + ": name its key"
+                            : " was signed with " + folder.key().key().fingerprint() + ", not with " + key
+                                    + ": name that key")
+                    + " with --signing-key. If it is lost, begin a new tree with --generation " + (number + 1);
+            if (isKeyNamed) {
+                throw new IllegalStateException(refusal);
+            }
+        }
+        openFiles();
+        if (!files.has(SealFolder.CHECKPOINT) || SealFiles.lastIn(base).size() < state.size()) {
+            publish();
+        }
+    }
+
+    private boolean hasSigned(SealFolder folder) {
+        return folder.state().saltCheck() == state.saltCheck()
+                && folder.key().key().equals(key.publicKey());
+    }
+
+    private void continueAt(SealFolder folder, long size, byte[] openHashes) {
+        tree = new GrowingTree(size, folder::stored, openHashes);
+        leaves = new HistoryLeaves(salt, folder.state().restoresBefore(size + 1));
+        signedSizes = folder.signedSizesAt(size);
+        pathCount = folder.pathsBefore(size / TILE * TILE);
+    }
+
+    private void openFiles() throws IOException {
+        CloseHelper.closeAll(hashesFile, pathsFile);
         hashesFile = files.appendTo(SealFolder.HASHES, SealFolder.hashesLength(tree.size() / TILE));
         pathsFile = files.appendTo(SealFolder.PATHS, pathCount * SealFolder.PATH_LENGTH);
         hashes = new BufferedOutputStream(Channels.newOutputStream(hashesFile));
         paths = new BufferedOutputStream(Channels.newOutputStream(pathsFile));
     }
 
-    private void resume(SealFolder folder) throws IOException {
-        state = folder.state();
-        if (!folder.key().key().equals(key.publicKey())) {
-            throw new IllegalStateException(files.folder + " was signed with "
-                    + folder.key().key().fingerprint() + ", not with " + key + ": name that key with --signing-key");
+    /** Continues the tree in the files of a new generation. */
+    private void beginDraft() {
+        try {
+            if (hashes != null) {
+                hashes.flush();
+                paths.flush();
+            }
+            files.beginDraft();
+            if (base != null) {
+                files.carryOver(base.resolve(SealFolder.HASHES), SealFolder.hashesLength(tree.size() / TILE));
+                files.carryOver(base.resolve(SealFolder.PATHS), pathCount * SealFolder.PATH_LENGTH);
+            }
+            openFiles();
+        } catch (IOException e) {
+            throw cannotWrite(e);
         }
-        folder.key().verify(state.checkpoint());
-        tree = new GrowingTree(state.size(), folder::stored, state.openHashes());
-        if (!Arrays.equals(tree.root(), state.checkpoint().root())) {
-            throw new IllegalStateException(files.folder.resolve(SealFolder.HASHES)
-                    + " does not give the root of the last checkpoint. Put back a copy of the whole folder");
-        }
-        if (state.saltCheck() != saltCheck) {
-            throw new IllegalStateException(files.folder.resolve(SealFolder.SALT)
-                    + " is not the salt of this seal. Put back a copy of the whole folder");
-        }
-        signedSizes = (BitSet) state.signedSizes().clone();
-        pathCount = state.paths();
-        publish();
     }
 
     public Path folder() {
         return files.folder;
     }
 
-    int generation() {
-        return generation;
+    int number() {
+        return number;
     }
 
     /** As of the last checkpoint; null before the first. */
@@ -176,11 +246,80 @@ public final class SealWriter implements AutoCloseable {
         return state;
     }
 
-    void add(long seq, int topic, DirectBuffer frame, int offset, int length) {
+    /** How many events it has taken since it was opened. */
+    public long added() {
+        return added;
+    }
+
+    /** The tree of the last checkpoint; null before the first. */
+    SealFolder signed() {
+        return base == null ? null : SealFolder.open(base);
+    }
+
+    /** Whether its own folder is still empty. */
+    private boolean isFromCopy() {
+        return base != null && !base.equals(files.folder);
+    }
+
+    /** Why it cannot sign unless a restore follows; else null. */
+    String refusal() {
+        return refusal;
+    }
+
+    /** Whether a checkpoint would change the folder. */
+    boolean hasUnsigned() {
+        return files.isDrafting() || state != null && tree.size() > state.size();
+    }
+
+    void requireCluster(long clusterId) {
+        if (known != null) {
+            known.requireCluster(clusterId);
+        }
+    }
+
+    /** Goes back to where a restored record leaves the sealed one. */
+    void rewind(Fork fork) {
+        continueAt(signed(), fork.place().nextSeq() - 1, fork.openHashes().array());
+        refusal = "the record lacks the restore that was sealed as event "
+                + fork.place().nextSeq()
+                + ", and has no later one. If it is the right one, notify the participants, and begin a new tree"
+                + " with --generation " + (number + 1);
+        beginDraft();
+    }
+
+    void add(long seq, int topic, int templateId, DirectBuffer frame, int offset, int length) {
         if (seq != tree.size() + 1) {
             throw new IllegalStateException("event " + seq + " cannot follow event " + tree.size() + " in the seal");
         }
-        tree.add(leaves.of(seq, topic, frame, offset, length), onTile);
+        if (leaves == null) {
+            salt = deriveSalt(new Leaves(new byte[Leaves.SECRET_LENGTH]).of(seq, topic, frame, offset, length));
+            leaves = new HistoryLeaves(salt, List.of());
+            beginDraft();
+        }
+        if (templateId == ExchangeRestoredDecoder.TEMPLATE_ID) {
+            refusal = null;
+            if (!files.isDrafting()) {
+                beginDraft();
+            }
+        }
+        tree.add(leaves.of(seq, topic, templateId, frame, offset, length), onTile);
+        added++;
+    }
+
+    /**
+     * Ed25519 signatures are deterministic, so only the key's holder gets this salt, and gets it again. The first event has a
+     * time, which distinguishes even exchanges that were given the same cluster id.
+     */
+    private byte[] deriveSalt(Leaves.Leaf first) {
+        byte[] hash = new byte[TreeHasher.LENGTH];
+        first.hash(hash, 0);
+        byte[] signature = key.sign(("tallystick seal salt " + name + ' ' + number + ' '
+                        + HexFormat.of().formatHex(hash))
+                .getBytes(UTF_8));
+        return new TreeHasher()
+                .node(
+                        Arrays.copyOf(signature, hash.length),
+                        Arrays.copyOfRange(signature, hash.length, signature.length));
     }
 
     private void onTile(long tile, byte[] leafHashes, List<byte[]> completed) {
@@ -200,35 +339,71 @@ public final class SealWriter implements AutoCloseable {
 
     /** Signs all events so far. The cluster's id counts only for the first checkpoint. */
     void sign(long clusterId, Checkpoint place, long logTimeNs) {
-        String origin = state == null
-                ? String.format("%s/%016x/%d", name, clusterId, generation)
-                : state.checkpoint().origin();
+        if (refusal != null) {
+            throw new IllegalStateException(refusal);
+        }
+        String origin = origin(state == null ? clusterId : known.clusterId());
         signedSizes.set((int) (tree.size() % TILE));
         SealState next = new SealState(
                 SignedCheckpoint.sign(origin, tree.size(), tree.root(), key),
                 place,
                 logTimeNs,
-                saltCheck,
+                SealState.checkOf(salt),
                 pathCount,
                 (BitSet) signedSizes.clone(),
-                tree.openHashes());
+                tree.openHashes(),
+                number,
+                leaves.restores());
         try {
-            if (state == null) {
-                files.replace(
-                        SealFolder.PUBLIC_KEY,
-                        new SealKey(origin, key.publicKey()).text().getBytes(UTF_8),
-                        PUBLIC);
+            if (files.isDrafting()) {
+                completeDraft(origin);
             }
             hashes.flush();
             paths.flush();
             hashesFile.force(false);
             pathsFile.force(false);
             files.replace(SealFolder.STATE, next.bytes(), PUBLIC);
+            if (files.isDrafting()) {
+                files.recover();
+                base = files.folder;
+                known = next.origin();
+            }
             state = next;
             publish();
         } catch (IOException e) {
             throw cannotWrite(e);
         }
+    }
+
+    private String origin(long clusterId) {
+        if (state != null
+                && state.restores().equals(leaves.restores())
+                && (!files.isDrafting() || hasSigned(signed()))) {
+            return state.checkpoint().origin();
+        }
+        long generation =
+                leaves.lastRestore() == null ? number : leaves.lastRestore().generation();
+        return new SealOrigin(name, SealOrigin.idOf(key.publicKey(), salt), clusterId, generation).toString();
+    }
+
+    private void completeDraft(String origin) throws IOException {
+        if (isKeyNew) {
+            files.replace(SealFiles.SIGNING_KEY, key.pem().getBytes(UTF_8), "rw-------");
+            isKeyNew = false;
+        }
+        if (isFromCopy()) {
+            for (SealFolder earlier : new SealGenerations(signed()).earlier()) {
+                files.keep(earlier);
+            }
+            if (!origin.equals(state.checkpoint().origin())) {
+                files.keep(signed());
+            }
+        }
+        files.replace(SealFolder.SALT, (HexFormat.of().formatHex(salt) + "\n").getBytes(UTF_8), FOR_GROUP);
+        files.replace(
+                SealFolder.PUBLIC_KEY,
+                new SealKey(origin, key.publicKey()).text().getBytes(UTF_8),
+                PUBLIC);
     }
 
     private void publish() throws IOException {

@@ -6,7 +6,10 @@ import java.util.concurrent.TimeUnit;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.BackoffIdleStrategy;
 import org.agrona.concurrent.IdleStrategy;
+import org.tallystick.archive.proof.SealFolder;
+import org.tallystick.archive.proof.SealGenerations;
 import org.tallystick.archive.proof.SealState;
+import org.tallystick.archive.proof.SealedRestore;
 import org.tallystick.archive.source.JobProgress;
 import org.tallystick.archive.source.Text;
 import org.tallystick.client.ContradictingNodesException;
@@ -22,7 +25,8 @@ import org.tallystick.codecs.schema.Names;
 
 /**
  * Seals the events that a majority of its sources has. It signs at the end of a block, and when it ends. Every checkpoint
- * costs disk for ever, so blocks in which nothing else happened share one checkpoint a minute.
+ * costs disk for ever, so blocks in which nothing else happened share one checkpoint a minute. It follows a restored
+ * exchange into a new generation.
  */
 public final class Sealer {
     private static final long LEAST_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(500);
@@ -38,10 +42,19 @@ public final class Sealer {
     private final Duration patience;
     private final JobProgress progress;
     private final FrameReader frames = new FrameReader(new Events());
+    private List<SealSource> backups = List.of();
+
+    /** Where it last went back to, until it signs again. */
+    private Fork fork;
+
     private long position;
     private long logTimeNs;
     private long clusterId;
     private boolean hasBlockEnded;
+
+    /** Whether the sources were seen to be of the seal's exchange. */
+    private boolean isConfirmed;
+
     private boolean hasNews;
     private long signedNs = System.nanoTime() - IDLE_INTERVAL_NS;
     private long blockNs = System.nanoTime();
@@ -67,11 +80,15 @@ public final class Sealer {
         this.progress = progress;
         SealState state = writer.state();
         if (state != null) {
-            position = state.place().position();
-            logTimeNs = state.logTimeNs();
-            frames.continueAt(state.place().nextSeq(), state.place().runningHash());
+            continueAt(state.place(), state.logTimeNs());
         }
         publishStatus();
+    }
+
+    private void continueAt(Checkpoint place, long timeNs) {
+        position = place.position();
+        logTimeNs = timeNs;
+        frames.continueAt(place.nextSeq(), place.runningHash());
     }
 
     /** {@return its progress, which it updates five times a second} For any thread. */
@@ -98,6 +115,7 @@ public final class Sealer {
 
     /** Seals from running nodes. If they have purged the next event, it first seals what the backups have. */
     public void run(List<SealSource> nodes, List<SealSource> backups, boolean isFollowing) {
+        this.backups = backups;
         try {
             try {
                 seal(nodes, isFollowing);
@@ -110,6 +128,9 @@ public final class Sealer {
                 seal(backups, false);
                 seal(nodes, isFollowing);
             }
+            if (writer.refusal() != null && !isStopped) {
+                throw new IllegalStateException(writer.refusal());
+            }
         } catch (EventsPurgedException e) {
             throw new IllegalStateException(
                     "the seal needs the events from " + frames.nextSeq() + " on, and those before " + e.oldestSeq()
@@ -118,17 +139,48 @@ public final class Sealer {
         } catch (ContradictingNodesException e) {
             throw new IllegalStateException(
                     e.getMessage() + ". The seal stops at event " + (frames.nextSeq() - 1)
-                            + ", and its checkpoints remain valid. If this is the right exchange and it was"
-                            + " restored, notify the participants, and begin a new tree: run this command with"
-                            + " --generation " + (writer.generation() + 1),
+                            + ", and its checkpoints remain valid. No restore in this record explains the difference;"
+                            + " if it was purged since one, name a backup with --dir. Otherwise, if the record is the right one,"
+                            + " notify the participants, and begin a new tree: run this command with --generation "
+                            + (writer.number() + 1),
                     e);
         }
     }
 
     private void seal(List<SealSource> sources, boolean isFollowing) {
+        boolean isDone = false;
+        while (!isDone) {
+            try {
+                isDone = sealUntilFork(sources, isFollowing);
+            } catch (ContradictingNodesException | EventsPurgedException e) {
+                if (!rewindToFork(sources) && (e instanceof EventsPurgedException || !rewindToFork(backups))) {
+                    throw e;
+                }
+            }
+        }
+    }
+
+    /** Returns whether a restore has lost sealed events, so that the seal continues before them. */
+    private boolean rewindToFork(List<SealSource> sources) {
+        Fork found = writer.state() == null ? null : Fork.find(writer.signed(), sources, backups);
+        if (found == null || found.equals(fork)) {
+            return false;
+        }
+        fork = found;
+        progress.onNotice("a restore has lost the sealed events "
+                + found.place().nextSeq() + " to " + writer.state().size());
+        writer.rewind(found);
+        continueAt(found.place(), found.logTimeNs());
+        return true;
+    }
+
+    /** Returns false if the sources must be read again, from a fork. */
+    private boolean sealUntilFork(List<SealSource> sources, boolean isFollowing) {
         IdleStrategy idle = new BackoffIdleStrategy(0, 0, 10_000, LONGEST_PAUSE_NS);
         try (Majority majority = new Majority(sources, progress)) {
             long heardNs = System.nanoTime();
+            long searchNs = heardNs;
+            long busyNs = heardNs;
             boolean isWaitTold = false;
             RuntimeException failure = null;
             while (!isStopped && failure == null) {
@@ -137,12 +189,20 @@ public final class Sealer {
                 if (addAgreed(majority)) {
                     heardNs = System.nanoTime();
                     isWaitTold = false;
-                    obstacle = null;
+                    obstacle = writer.refusal();
                 }
                 signIfDue(nowNs, nowNs - blockNs >= NO_BLOCK_NS);
                 show(majority, nowNs, heardNs);
                 failure = failureOf(majority, isFollowing);
-                if (!isFollowing && majority.isAtEnd(frames.nextSeq())) {
+                if (failure == null && nowNs - searchNs >= 0 && majority.isShort()) {
+                    if (rewindToFork(sources)) {
+                        return false;
+                    }
+                    searchNs = System.nanoTime() + NO_BLOCK_NS;
+                }
+                // A restored node can be read shortly before it has recorded the restore.
+                busyNs = writer.refusal() != null && majority.isCaughtUp() ? busyNs : nowNs;
+                if (isFollowing ? nowNs - busyNs > patience.toNanos() : majority.isAtEnd(frames.nextSeq())) {
                     break;
                 }
                 if (!isWaitTold && work == 0 && nowNs - heardNs >= patience.toNanos()) {
@@ -157,6 +217,7 @@ public final class Sealer {
                 }
                 idle.idle(work);
             }
+            isConfirmed |= failure == null && majority.isCaughtUp();
             sign();
             if (failure != null) {
                 throw failure;
@@ -164,6 +225,7 @@ public final class Sealer {
             if (majority.lastSeq() > 0 && majority.lastSeq() < frames.nextSeq() - 1 && !isFollowing) {
                 progress.onNotice("this record ends at event " + majority.lastSeq() + ", before the end of the seal");
             }
+            return true;
         }
     }
 
@@ -185,6 +247,7 @@ public final class Sealer {
             } catch (EventStreamException e) {
                 throw (ContradictingNodesException) new ContradictingNodesException(e.getMessage()).initCause(e);
             }
+            isConfirmed = true;
             if (hasBlockEnded) {
                 hasBlockEnded = false;
                 blockNs = System.nanoTime();
@@ -203,11 +266,30 @@ public final class Sealer {
     /** The origin names the cluster, so nothing is signed before its genesis. */
     private void sign() {
         SealState state = writer.state();
-        if (state == null ? clusterId != 0 : frames.nextSeq() - 1 > state.size()) {
+        if (isConfirmed && writer.refusal() == null && writer.hasUnsigned() && (state != null || clusterId != 0)) {
             writer.sign(clusterId, place(), logTimeNs);
+            if (state != null
+                    && !state.checkpoint()
+                            .origin()
+                            .equals(writer.state().checkpoint().origin())) {
+                announce(state, writer.signed());
+            }
+            fork = null;
             hasNews = false;
             signedNs = System.nanoTime();
         }
+    }
+
+    private void announce(SealState before, SealFolder now) {
+        List<SealedRestore> restores = now.state().restores();
+        SealFolder kept = new SealGenerations(now).find(before.checkpoint().origin());
+        progress.onNotice((restores.equals(before.restores())
+                        ? ""
+                        : restores.get(restores.size() - 1).text() + "; ")
+                + "the seal now signs as " + now.checkpoint().origin()
+                + (kept.key().key().equals(now.key().key()) ? "" : ", WITH ANOTHER SIGNING KEY")
+                + ". Give the participants its " + SealFolder.PUBLIC_KEY + ". The earlier generation stays in "
+                + kept.path());
     }
 
     private Checkpoint place() {
@@ -219,7 +301,7 @@ public final class Sealer {
             shownNs = nowNs;
             publishStatus();
             if (majority.isCaughtUp()) {
-                obstacle = null;
+                obstacle = writer.refusal();
             } else if (nowNs - heardNs >= NO_BLOCK_NS) {
                 obstacle = "no majority gives event " + frames.nextSeq() + " (" + majority.describe() + ")";
             }
@@ -235,13 +317,14 @@ public final class Sealer {
     private final class Events implements EventHandler {
         @Override
         public void onEvent(long seq, int topic, int templateId, DirectBuffer frame, int offset, int length) {
-            writer.add(seq, topic, frame, offset, length);
+            writer.add(seq, topic, templateId, frame, offset, length);
             hasBlockEnded |= templateId == BlockEndedDecoder.TEMPLATE_ID;
             hasNews |= templateId != BlockEndedDecoder.TEMPLATE_ID;
             if (templateId == GenesisAppliedDecoder.TEMPLATE_ID) {
                 Names names = new Names();
                 names.learn(templateId, frame, offset);
                 clusterId = names.clusterId();
+                writer.requireCluster(clusterId);
             }
         }
 

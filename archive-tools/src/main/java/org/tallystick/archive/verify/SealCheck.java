@@ -9,15 +9,19 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.agrona.DirectBuffer;
 import org.tallystick.archive.proof.GrowingTree;
+import org.tallystick.archive.proof.HistoryLeaves;
 import org.tallystick.archive.proof.SealFolder;
+import org.tallystick.archive.proof.SealOrigin;
+import org.tallystick.archive.proof.SealedRestore;
 import org.tallystick.archive.seal.Checkpoints;
 import org.tallystick.archive.source.EventReader;
 import org.tallystick.archive.source.Text;
 import org.tallystick.archive.verify.Finding.Place;
 import org.tallystick.client.EventHandler;
-import org.tallystick.client.seal.Leaves;
+import org.tallystick.client.seal.SignedCheckpoint;
 import org.tallystick.node.storage.StorageException;
 
 /**
@@ -33,7 +37,9 @@ final class SealCheck implements Runnable {
     private final List<Reading> readings = new ArrayList<>();
 
     /** The trees that end where purged records begin, by their sizes. */
-    private final Map<Long, GrowingTree> starts = new HashMap<>();
+    private final Map<Long, Start> starts = new HashMap<>();
+
+    private record Start(GrowingTree tree, List<SealedRestore> restores) {}
 
     SealCheck(Checkpoints checkpoints, List<NodeExamination> nodes, Work work) {
         this.checkpoints = checkpoints;
@@ -60,12 +66,12 @@ final class SealCheck implements Runnable {
     private final class Reading implements EventHandler, GrowingTree.TileListener {
         private final NodeExamination node;
         private final CheckRun run;
-        private final Leaves leaves = new Leaves(checkpoints.salt());
         private final long length;
 
         /** Events that were purged. */
         private long before;
 
+        private HistoryLeaves leaves;
         private GrowingTree tree;
         private long treeStart;
         private long lastSeq;
@@ -87,10 +93,18 @@ final class SealCheck implements Runnable {
         }
 
         void read() {
+            SealOrigin.parse(checkpoints.all().get(0).origin()).requireCluster(node.clusterId());
             tree = before == 0
                     ? new GrowingTree()
-                    : starts.containsKey(before) ? starts.get(before).copy() : stored();
+                    : starts.containsKey(before) ? starts.get(before).tree().copy() : stored();
             treeStart = tree == null ? Long.MAX_VALUE : tree.size();
+            leaves = new HistoryLeaves(
+                    checkpoints.salt(),
+                    starts.containsKey(before)
+                            ? starts.get(before).restores()
+                            : tree == null || before == 0
+                                    ? List.of()
+                                    : checkpoints.folder().state().restoresBefore(treeStart + 1));
             sureSeq = treeStart;
             while (next < checkpoints.all().size()
                     && checkpoints.all().get(next).size() <= treeStart) {
@@ -124,19 +138,20 @@ final class SealCheck implements Runnable {
             if (seq <= treeStart || tree == null) {
                 return;
             }
-            tree.add(leaves.of(seq, topic, frame, offset, bytes), this);
+            tree.add(leaves.of(seq, topic, templateId, frame, offset, bytes), this);
             for (int i = 0; tree != null && i < readings.size(); i++) {
                 if (readings.get(i).before == seq) {
-                    starts.put(seq, tree.copy());
+                    starts.put(seq, new Start(tree.copy(), leaves.restores()));
                 }
             }
             while (tree != null
                     && next < checkpoints.all().size()
                     && checkpoints.all().get(next).size() == seq) {
-                if (Arrays.equals(tree.root(), checkpoints.all().get(next++).root())) {
+                SignedCheckpoint checkpoint = checkpoints.all().get(next++);
+                if (Arrays.equals(tree.root(), checkpoint.root())) {
                     matched++;
                     sureSeq = seq;
-                } else {
+                } else if (!reportIfLost(checkpoint)) {
                     differs(seq, Text.of("the root hash of the checkpoint of %,d events", seq));
                 }
             }
@@ -151,9 +166,23 @@ final class SealCheck implements Runnable {
             }
             if (Arrays.equals(completed.get(0), folder.stored(GrowingTree.TILE_HEIGHT, tile))) {
                 sureSeq = end;
-            } else {
+            } else if (leaves.restores().equals(folder.state().restoresBefore(end + 1))) {
                 differs(end, "the hash that the seal stored for them");
             }
+        }
+
+        /** Returns whether the record was restored before the end of a checkpoint of an earlier generation. */
+        private boolean reportIfLost(SignedCheckpoint checkpoint) {
+            long generation = SealOrigin.parse(checkpoint.origin()).generation();
+            Optional<SealedRestore> restore = leaves.restores().stream()
+                    .filter(each -> each.generation() > generation)
+                    .findFirst();
+            restore.ifPresent(first -> run.find(
+                    Problem.SEALED_EVENTS_MISSING,
+                    PLACE,
+                    first.text(),
+                    Text.of("%,d events of generation %d, as the checkpoint has", checkpoint.size(), generation)));
+            return restore.isPresent();
         }
 
         private void differs(long seq, String expected) {
@@ -165,13 +194,15 @@ final class SealCheck implements Runnable {
         /** A backup or a node that is behind may end early, if another record has the rest. */
         void conclude(boolean isLongest) {
             long size = checkpoints.lastSize();
-            if (lastSeq < size && isLongest) {
+            if (lastSeq < size
+                    && isLongest
+                    && !reportIfLost(checkpoints.all().get(checkpoints.all().size() - 1))) {
                 run.find(
                         Problem.SEALED_EVENTS_MISSING,
                         PLACE,
                         Text.of("the events end at %,d", lastSeq),
                         Text.of("%,d events, as the checkpoint has", size));
-            } else if (lastSeq < size) {
+            } else if (lastSeq < size && !isLongest) {
                 run.partly("its events end at %,d, before the checkpoint of %,d", lastSeq, size);
             }
             if (treeStart >= size) {

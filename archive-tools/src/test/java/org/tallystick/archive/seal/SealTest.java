@@ -17,6 +17,7 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -65,7 +66,7 @@ final class SealTest {
     private final List<String> notices = new ArrayList<>();
 
     /** Each round is two orders and their trade. Days with the same price begin alike. */
-    private static Scenario day(int rounds, long price) {
+    static Scenario day(int rounds, long price) {
         Scenario node = new Scenario(ClockMode.LOG).open(ClearedDay::withClearing);
         ScenarioClient ops = node.client(Scenario.OPERATOR, "desk").instrument(1, "ABC");
         ops.tradingPhase(1, TradingPhase.CONTINUOUS);
@@ -75,6 +76,12 @@ final class SealTest {
             ops.limit(1, i + 1, 1, Side.SELL, price, 10).limit(2, BUYER_ID + i, 1, Side.BUY, price, 10);
         }
         return node;
+    }
+
+    /** Restores a day some hours later. Each block is one event. */
+    static Scenario restored(Scenario day, int hours, int blocks) {
+        day.engine().onRestore(day.timeNs(), day.committed(), false);
+        return day.pass(TimeUnit.HOURS.toNanos(hours)).newTerm(0).timer(10 * blocks);
     }
 
     private SealFolder seal(int generation, List<NodeSource> backups, NodeSource... nodes) throws IOException {
@@ -97,17 +104,17 @@ final class SealTest {
         return seal(0, List.of(), nodes);
     }
 
-    private static List<SealSource> sources(List<NodeSource> nodes) {
+    static List<SealSource> sources(List<NodeSource> nodes) {
         return nodes.stream()
                 .map(node -> SealSource.of(node.name(), () -> node))
                 .toList();
     }
 
-    private static EventRange events(NodeSource node) {
+    static EventRange events(NodeSource node) {
         return new RecordedRange(List.of(() -> node));
     }
 
-    private static NodeSource purged(NodeSource node, long seq) {
+    static NodeSource purged(NodeSource node, long seq) {
         try (EventReader reader = new EventReader(node)) {
             reader.seekSeq(seq);
             return new PurgedNode(node, 0, reader.position());
@@ -174,7 +181,7 @@ final class SealTest {
         assertEquals(kept.text(), Files.readString(folder.resolve("seal/checkpoint")));
         seal(2, List.of(), day(80, 101));
         SealFolder next = seal(2, List.of(), day(90, 101));
-        assertEquals("tallystick/000000000000004d/2", next.checkpoint().origin());
+        assertTrue(next.checkpoint().origin().matches("tallystick/id-\\w{12}/000000000000004d/2"));
         assertEquals(kept.text(), Files.readString(folder.resolve("seal/generation-1/checkpoint")));
         assertThrows(SealException.class, () -> next.key().verify(kept));
     }
@@ -264,7 +271,7 @@ final class SealTest {
                                 .anyMatch(dir -> Files.isExecutable(Path.of(dir, "go"))),
                 "needs Debian's golang-go and golang-golang-x-mod-dev");
         SignedCheckpoint kept = seal(day(130, 100)).checkpoint();
-        Scenario day = day(700, 100);
+        Scenario day = restored(day(700, 100), 1, 5);
         SealFolder seal = seal(day);
         List<String> good = List.of(
                 seal.checkpoint().text(),
@@ -305,7 +312,7 @@ final class SealTest {
         if (text.startsWith(InclusionProof.HEAD)) {
             InclusionProof.parse(text).verify(key);
         } else if (text.startsWith(ConsistencyProof.HEAD)) {
-            ConsistencyProof.parse(text).verify(key, kept);
+            ConsistencyProof.parse(text).verify(key, kept, key.forOrigin(kept.origin()));
         } else {
             key.verify(SignedCheckpoint.parse(text));
         }

@@ -5,12 +5,18 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Locale;
 import org.tallystick.archive.proof.EventRange;
+import org.tallystick.archive.proof.NoProofException;
 import org.tallystick.archive.proof.SealFolder;
+import org.tallystick.archive.proof.SealGenerations;
 import org.tallystick.archive.seal.Checkpoints;
 import org.tallystick.archive.seal.RecordedRange;
+import org.tallystick.archive.source.EventReader;
+import org.tallystick.archive.source.NodeLostException;
+import org.tallystick.archive.source.NodeSource;
 import org.tallystick.client.seal.ConsistencyProof;
 import org.tallystick.client.seal.Leaves;
 import org.tallystick.client.seal.SignedCheckpoint;
+import org.tallystick.node.storage.StorageException;
 import org.tallystick.node.storage.WholeFile;
 import org.tallystick.terminal.console.ExitCodes;
 import org.tallystick.terminal.console.TallyCommand;
@@ -70,9 +76,7 @@ final class SealProveCommand extends TallyCommand {
         }
         SealFolder seal = SealFolder.openNamed(options.folder());
         EventRange events = options.hasEvents() ? new RecordedRange(options.records()) : null;
-        String proof = seq == null
-                ? consistency(seal, events)
-                : seal.inclusion(seq, part(), events).text();
+        String proof = seq == null ? consistency(seal, events) : inclusion(seal, events);
         if (file == null) {
             // The signed dash must stay UTF-8, whatever the terminal's encoding is.
             System.out.writeBytes(proof.getBytes(StandardCharsets.UTF_8));
@@ -86,14 +90,35 @@ final class SealProveCommand extends TallyCommand {
         return ExitCodes.DONE;
     }
 
+    private String inclusion(SealFolder seal, EventRange events) {
+        try {
+            return seal.inclusion(seq, part(), events).text();
+        } catch (NoProofException e) {
+            if (e.reason() == NoProofException.Reason.SEAL_MISMATCH) {
+                try (NodeSource node = options.records().get(0).get()) {
+                    seal.state().origin().requireCluster(EventReader.clusterId(node));
+                } catch (NodeLostException | StorageException unread) {
+                    e.addSuppressed(unread);
+                }
+            }
+            throw e;
+        }
+    }
+
     private Leaves.Part part() {
         return side == null ? Leaves.Part.WHOLE : Leaves.Part.valueOf(side.toUpperCase(Locale.ROOT));
     }
 
     private String consistency(SealFolder seal, EventRange events) {
-        SignedCheckpoint earlier = Checkpoints.verified(kept, seal.key());
+        SealGenerations generations = new SealGenerations(seal);
+        SignedCheckpoint earlier = Checkpoints.verifiedBy(kept, generations::keyOf);
+        generations.requireCarriedOver(earlier.origin(), earlier.size());
         ConsistencyProof proof = seal.consistency(earlier.size(), events);
-        proof.verify(seal.key(), earlier);
+        proof.verify(seal.key(), earlier, generations.keyOf(earlier.origin()));
+        if (!earlier.origin().equals(seal.checkpoint().origin())) {
+            warn("the seal has begun a new generation, as after a restore, with all events of this checkpoint: "
+                    + seal.checkpoint().origin());
+        }
         return proof.text();
     }
 }

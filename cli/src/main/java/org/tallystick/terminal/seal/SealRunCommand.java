@@ -74,7 +74,7 @@ final class SealRunCommand extends TallyCommand {
             names = "--generation",
             paramLabel = "N",
             description =
-                    "After a restore: begin a new tree as this generation, unless that was done. The old one stays in a folder.")
+                    "Begin a new tree from event 1, unless that was done for this number. The old one stays in a folder. A restore does not need this.")
     private Integer generation;
 
     @Option(
@@ -160,7 +160,7 @@ final class SealRunCommand extends TallyCommand {
                 try (progress) {
                     sealer.run(nodes, backups, isFollowing);
                 }
-                report(writer, before);
+                report(writer);
                 return ExitCodes.DONE;
             });
         }
@@ -175,13 +175,13 @@ final class SealRunCommand extends TallyCommand {
         return metrics.text();
     }
 
-    private void report(SealWriter writer, long before) {
+    private void report(SealWriter writer) {
         SealState state = writer.state();
         if (state == null) {
             say("Nothing is sealed: the exchange has no genesis yet.");
             return;
         }
-        say("Sealed      %,d events, %,d of them new", state.size(), state.size() - before);
+        say("Sealed      %,d events, %,d of them new", state.size(), writer.added());
         say("Origin      %s", state.checkpoint().origin());
         say("Checkpoint  %s", writer.folder().resolve(SealFolder.CHECKPOINT));
         say("Public key  %s", writer.folder().resolve(SealFolder.PUBLIC_KEY));

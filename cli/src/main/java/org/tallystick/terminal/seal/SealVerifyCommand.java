@@ -50,6 +50,12 @@ final class SealVerifyCommand extends TallyCommand {
             description = "For a consistency proof: the checkpoint that you kept, or a proof that holds it.")
     private Path keptFile;
 
+    @Option(
+            names = "--since-key",
+            paramLabel = "FILE",
+            description = "The public key for --since, if the signing key has changed since then.")
+    private Path keptKeyFile;
+
     @Parameters(
             paramLabel = "FILE",
             arity = "1..*",
@@ -59,11 +65,13 @@ final class SealVerifyCommand extends TallyCommand {
     @Override
     public Integer call() {
         SealKey key = SealText.read(keyFile, SealKey::parse);
-        SignedCheckpoint kept = keptFile == null ? null : Checkpoints.verified(keptFile, key);
+        check(keptKeyFile == null || keptFile != null, "--since-key needs --since");
+        SealKey keptKey = keptKeyFile == null ? key : SealText.read(keptKeyFile, SealKey::parse);
+        SignedCheckpoint kept = keptFile == null ? null : Checkpoints.verifiedBy(keptFile, keptKey::forOrigin);
         int exitCode = ExitCodes.DONE;
         for (Path file : files) {
             try {
-                List<String> lines = SealText.read(file, text -> verify(text, key, kept));
+                List<String> lines = SealText.read(file, text -> verify(text, key, kept, keptKey));
                 say("VALID %s", file);
                 lines.forEach(line -> say("  %s", line));
             } catch (SealException | UncheckedIOException e) {
@@ -74,19 +82,23 @@ final class SealVerifyCommand extends TallyCommand {
         return exitCode;
     }
 
-    private static List<String> verify(String text, SealKey key, SignedCheckpoint kept) {
+    private static List<String> verify(String text, SealKey key, SignedCheckpoint kept, SealKey keptKey) {
         if (text.startsWith(ConsistencyProof.HEAD)) {
             ConsistencyProof proof = ConsistencyProof.parse(text);
             if (kept == null) {
                 throw new SealException(
                         "is a consistency proof: name your checkpoint of " + proof.oldSize() + " events with --since");
             }
-            proof.verify(key, kept);
+            String origin = proof.checkpoint().origin();
+            proof.verify(key.forOrigin(origin), kept, keptKey.forOrigin(kept.origin()));
             return List.of(
                     signed(proof.checkpoint()),
                     Text.of(
-                            "It begins with the %,d events of the kept checkpoint, unchanged and in order.",
-                            kept.size()));
+                                    "It begins with the %,d events of the kept checkpoint, unchanged and in order.",
+                                    kept.size())
+                            + (origin.equals(kept.origin())
+                                    ? ""
+                                    : " It is of a new generation, as after a restore: later events of the earlier one may be lost."));
         }
         if (kept != null) {
             throw new SealException("is not a consistency proof, so it shows nothing about the checkpoint of --since");

@@ -66,6 +66,13 @@ final class SealRoutesTest {
             assertEquals("401 UNAUTHENTICATED", visitor.get(path + "buy").error());
             ConsistencyProof.parse(text(visitor, "/seal/consistency?from=" + kept.size()))
                     .verify(key, kept);
+            assertEquals(key.text(), text(visitor, "/seal/key?origin=" + kept.origin()));
+            assertEquals(
+                    "400 BAD_VALUE origin", visitor.get("/seal/key?origin=x").error());
+            assertEquals(
+                    "409 SEAL_MISMATCH",
+                    visitor.get("/seal/consistency?from=1&origin=" + kept.origin() + "7")
+                            .error());
             assertEquals(
                     "404 UNKNOWN_CHECKPOINT",
                     visitor.get("/seal/consistency?from=1").error());

@@ -11,7 +11,10 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.HexFormat;
+import java.util.List;
+import java.util.stream.LongStream;
 import org.tallystick.archive.proof.NoProofException.Reason;
 import org.tallystick.client.seal.ConsistencyProof;
 import org.tallystick.client.seal.InclusionProof;
@@ -114,6 +117,10 @@ public final class SealFolder {
         return record.array();
     }
 
+    public Path path() {
+        return path;
+    }
+
     public SealState state() {
         return state;
     }
@@ -149,8 +156,8 @@ public final class SealFolder {
         requireSealed(seq);
         long tile = (seq - 1) / TILE;
         boolean isOpen = tile == state.size() / TILE;
-        TileReader reader =
-                new TileReader(salt(), isOpen ? seq : tile * TILE + 1, isOpen ? seq : (tile + 1) * TILE, seq, part);
+        long first = isOpen ? seq : tile * TILE + 1;
+        TileReader reader = new TileReader(leavesFrom(first), first, isOpen ? seq : (tile + 1) * TILE, seq, part);
         Nodes nodes = nodes(GrowingTree.nodesOf(reader.read(events)));
         InclusionProof proof =
                 new InclusionProof(reader.extra(), seq - 1, nodes.inclusion(seq - 1, state.size()), checkpoint());
@@ -173,7 +180,7 @@ public final class SealFolder {
                     Reason.NOT_SEALED_YET,
                     "the seal has " + state.size() + " events, fewer than " + oldSize
                             + ". A checkpoint of that size is of"
-                            + " another generation, or this copy of the seal is behind");
+                            + " another generation, or this copy of the seal is behind" + restoreHint());
         }
         boolean needsTile = oldSize % TILE != 0 && oldSize / TILE < state.size() / TILE;
         Nodes nodes = nodes(needsTile ? tileAround(oldSize, events) : null);
@@ -182,6 +189,56 @@ public final class SealFolder {
             throw mismatch(null);
         }
         return proof;
+    }
+
+    /** Ends a message about a checkpoint that may be from before the last restore; empty if there was none. */
+    String restoreHint() {
+        List<SealedRestore> restores = state.restores();
+        return restores.isEmpty()
+                ? ""
+                : "; " + restores.get(restores.size() - 1).text();
+    }
+
+    private HistoryLeaves leavesFrom(long seq) {
+        return new HistoryLeaves(salt(), state.restoresBefore(seq));
+    }
+
+    /** The hashes that a record gives for the first leaves of a tile. */
+    public byte[] leafHashes(long tile, int count, EventRange events) {
+        long first = tile * TILE + 1;
+        return Arrays.copyOf(
+                new TileReader(leavesFrom(first), first, first + count - 1, 0, null).read(events), count * HASH);
+    }
+
+    /** How many records of the file {@link #PATHS} are of smaller checkpoints. */
+    public long pathsBefore(long size) {
+        long low = 0;
+        long high = state.paths();
+        while (low < high) {
+            long middle = low + high >>> 1;
+            if (pathSize(middle) < size) {
+                low = middle + 1;
+            } else {
+                high = middle;
+            }
+        }
+        return low;
+    }
+
+    private long pathSize(long index) {
+        return ByteBuffer.wrap(read(PATHS, index * PATH_LENGTH, Long.BYTES)).getLong();
+    }
+
+    /** What {@link SealState#signedSizes} was when the tree had a size. */
+    public BitSet signedSizesAt(long size) {
+        int open = (int) (size % TILE);
+        if (size / TILE == state.size() / TILE) {
+            return state.signedSizes().get(0, open + 1);
+        }
+        BitSet sizes = new BitSet();
+        LongStream.range(pathsBefore(size - open), pathsBefore(size + 1))
+                .forEach(index -> sizes.set((int) (pathSize(index) % TILE)));
+        return sizes;
     }
 
     private static NoProofException mismatch(Throwable cause) {
@@ -201,24 +258,16 @@ public final class SealFolder {
     }
 
     private Nodes tileAround(long size, EventRange events) {
-        long low = 0;
-        long high = state.paths();
-        while (low < high) {
-            long middle = low + high >>> 1;
-            byte[] record = read(PATHS, middle * PATH_LENGTH, PATH_LENGTH);
-            long found = ByteBuffer.wrap(record).getLong();
-            if (found == size) {
-                return (height, index) -> onPath(record, size - 1, height, index);
-            }
-            low = found < size ? middle + 1 : low;
-            high = found < size ? high : middle;
+        long at = pathsBefore(size);
+        if (at < state.paths() && pathSize(at) == size) {
+            byte[] record = read(PATHS, at * PATH_LENGTH, PATH_LENGTH);
+            return (height, index) -> onPath(record, size - 1, height, index);
         }
         if (events == null) {
             throw new NoProofException(
-                    Reason.UNKNOWN_CHECKPOINT, "this seal knows no checkpoint of " + size + " events");
+                    Reason.UNKNOWN_CHECKPOINT, "this seal knows no checkpoint of " + size + " events" + restoreHint());
         }
-        long first = size / TILE * TILE + 1;
-        return GrowingTree.nodesOf(new TileReader(salt(), first, first + TILE - 1, 0, null).read(events));
+        return GrowingTree.nodesOf(leafHashes(size / TILE, TILE, events));
     }
 
     /** A node is a sibling on the leaf's path, or ends with the leaf. */

@@ -2,7 +2,9 @@ package org.tallystick.archive.proof;
 
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.List;
 import java.util.zip.CRC32C;
 import org.tallystick.client.EventStreamConfig.Checkpoint;
 import org.tallystick.client.seal.SignedCheckpoint;
@@ -18,6 +20,8 @@ import org.tallystick.client.seal.TreeHasher;
  * @param paths       how many records of the file {@code paths} count
  * @param signedSizes the sizes of the checkpoints that end in the open tile, modulo the size of a tile
  * @param openHashes  of the leaves of the open tile
+ * @param number      the last value of {@code --generation}, or 1
+ * @param restores    among the sealed events, the oldest first
  */
 public record SealState(
         SignedCheckpoint checkpoint,
@@ -26,9 +30,39 @@ public record SealState(
         long saltCheck,
         long paths,
         BitSet signedSizes,
-        byte[] openHashes) {
+        byte[] openHashes,
+        int number,
+        List<SealedRestore> restores) {
     private static final int FORMAT = 1;
+
+    /** Ends with the number and the restores. Earlier releases reject it, because they would use the wrong salts. */
+    private static final int RESTORED_FORMAT = 2;
+
     private static final int FIXED_LENGTH = 5 * Integer.BYTES + 5 * Long.BYTES;
+
+    /** Of an exchange that was never restored. */
+    public SealState(
+            SignedCheckpoint checkpoint,
+            Checkpoint place,
+            long logTimeNs,
+            long saltCheck,
+            long paths,
+            BitSet signedSizes,
+            byte[] openHashes) {
+        this(checkpoint, place, logTimeNs, saltCheck, paths, signedSizes, openHashes, numberOf(checkpoint), List.of());
+    }
+
+    private static int numberOf(SignedCheckpoint checkpoint) {
+        return (int) SealOrigin.parse(checkpoint.origin()).generation();
+    }
+
+    public SealOrigin origin() {
+        return SealOrigin.parse(checkpoint.origin());
+    }
+
+    public List<SealedRestore> restoresBefore(long seq) {
+        return restores.stream().filter(restore -> restore.seq() < seq).toList();
+    }
 
     /** Part of a cryptographic hash, so it tells nothing about the salt. */
     public static long checkOf(byte[] salt) {
@@ -42,8 +76,9 @@ public record SealState(
     public byte[] bytes() {
         byte[] text = checkpoint.text().getBytes(StandardCharsets.UTF_8);
         byte[] sizes = signedSizes.toByteArray();
-        ByteBuffer bytes = ByteBuffer.allocate(FIXED_LENGTH + text.length + sizes.length + openHashes.length)
-                .putInt(FORMAT)
+        int tail = restores.isEmpty() ? 0 : Integer.BYTES + restores.size() * 2 * Long.BYTES;
+        ByteBuffer bytes = ByteBuffer.allocate(FIXED_LENGTH + tail + text.length + sizes.length + openHashes.length)
+                .putInt(restores.isEmpty() ? FORMAT : RESTORED_FORMAT)
                 .putLong(place.position())
                 .putLong(place.runningHash())
                 .putLong(logTimeNs)
@@ -51,6 +86,10 @@ public record SealState(
                 .putLong(paths);
         bytes.putInt(text.length).put(text).putInt(sizes.length).put(sizes);
         bytes.putInt(openHashes.length).put(openHashes);
+        if (!restores.isEmpty()) {
+            bytes.putInt(number);
+            restores.forEach(restore -> bytes.putLong(restore.seq()).putLong(restore.generation()));
+        }
         return bytes.putInt(checksum(bytes.array())).array();
     }
 
@@ -60,7 +99,8 @@ public record SealState(
         if (all.length < FIXED_LENGTH || bytes.getInt(all.length - Integer.BYTES) != checksum(all)) {
             throw new IllegalArgumentException("it does not match its checksum");
         }
-        if (bytes.getInt() != FORMAT) {
+        int format = bytes.getInt();
+        if (format != FORMAT && format != RESTORED_FORMAT) {
             throw new IllegalArgumentException("a newer release wrote it");
         }
         long position = bytes.getLong();
@@ -70,7 +110,15 @@ public record SealState(
         long paths = bytes.getLong();
         SignedCheckpoint checkpoint = SignedCheckpoint.parse(new String(part(bytes), StandardCharsets.UTF_8));
         Checkpoint place = new Checkpoint(position, checkpoint.size() + 1, runningHash);
-        return new SealState(checkpoint, place, logTimeNs, saltCheck, paths, BitSet.valueOf(part(bytes)), part(bytes));
+        BitSet sizes = BitSet.valueOf(part(bytes));
+        byte[] open = part(bytes);
+        int number = format == FORMAT ? numberOf(checkpoint) : bytes.getInt();
+        List<SealedRestore> restores = new ArrayList<>();
+        while (bytes.remaining() > 2 * Long.BYTES) {
+            restores.add(new SealedRestore(bytes.getLong(), bytes.getLong()));
+        }
+        return new SealState(
+                checkpoint, place, logTimeNs, saltCheck, paths, sizes, open, number, List.copyOf(restores));
     }
 
     private static byte[] part(ByteBuffer bytes) {

@@ -9,7 +9,7 @@ import org.tallystick.client.seal.TreeHasher;
 
 /** Hashes events of one tile again, and keeps what a proof shows of one of them. */
 final class TileReader implements EventHandler {
-    private final Leaves leaves;
+    private final HistoryLeaves leaves;
     private final long firstSeq;
     private final long lastSeq;
     private final long provedSeq;
@@ -18,8 +18,8 @@ final class TileReader implements EventHandler {
     private long nextSeq;
     private byte[] extra;
 
-    TileReader(byte[] salt, long firstSeq, long lastSeq, long provedSeq, Leaves.Part part) {
-        this.leaves = new Leaves(salt);
+    TileReader(HistoryLeaves leaves, long firstSeq, long lastSeq, long provedSeq, Leaves.Part part) {
+        this.leaves = leaves;
         this.firstSeq = firstSeq;
         this.lastSeq = lastSeq;
         this.provedSeq = provedSeq;
@@ -57,7 +57,7 @@ final class TileReader implements EventHandler {
     public void onEvent(long seq, int topic, int templateId, DirectBuffer buffer, int offset, int length) {
         if (seq == nextSeq && seq <= lastSeq) {
             nextSeq++;
-            Leaves.Leaf leaf = leaves.of(seq, topic, buffer, offset, length);
+            Leaves.Leaf leaf = leaves.of(seq, topic, templateId, buffer, offset, length);
             leaf.hash(hashes, (int) ((seq - 1) % GrowingTree.TILE) * TreeHasher.LENGTH);
             if (seq == provedSeq && (part == Leaves.Part.WHOLE || leaf.isTrade())) {
                 extra = leaf.extra(part);

@@ -42,13 +42,30 @@ public record ConsistencyProof(long oldSize, List<byte[]> hashes, SignedCheckpoi
      * @throws SealException if it does not
      */
     public void verify(SealKey key, SignedCheckpoint kept) {
-        key.verify(kept);
+        verify(key, kept, key);
+    }
+
+    /**
+     * The same across a restore, which changes the origin. It shows that the restore lost no event of the kept checkpoint.
+     *
+     * @param key     of this proof's checkpoint
+     * @param kept    the earlier checkpoint
+     * @param keptKey of the earlier checkpoint
+     * @throws SealException if the proof does not show that
+     */
+    public void verify(SealKey key, SignedCheckpoint kept, SealKey keptKey) {
+        keptKey.verify(kept);
         key.verify(checkpoint);
         if (kept.size() != oldSize) {
             throw new SealException("the proof starts at " + oldSize + " events, and the kept checkpoint has "
                     + kept.size() + ": ask for the proof from " + kept.size());
         }
         if (!leadsFrom(kept.root())) {
+            if (!kept.origin().equals(checkpoint.origin())) {
+                throw new SealException("the checkpoint is of another generation, as after a restore from a backup,"
+                        + " and does not have all " + oldSize
+                        + " events of the kept one. Keep both files, and ask the operator which events were lost");
+            }
             throw new SealException(
                     "the checkpoint of " + checkpoint.size() + " events does not follow from the kept one of " + oldSize
                             + ". The proof is damaged, or the exchange has changed its record: keep both files");

@@ -17,6 +17,7 @@ import org.tallystick.codecs.keys.VerifyingKey;
 public record SealKey(String origin, VerifyingKey key) {
     private static final byte ED25519 = 1;
     private static final int ID_LENGTH = 4;
+    private static final int MAX_QUOTED = 160;
 
     /**
      * Checks the origin.
@@ -71,8 +72,8 @@ public record SealKey(String origin, VerifyingKey key) {
      */
     public void verify(SignedCheckpoint checkpoint) {
         if (!origin.equals(checkpoint.origin())) {
-            throw new SealException("the checkpoint is of " + SealText.quote(checkpoint.origin())
-                    + ", and the key of " + SealText.quote(origin)
+            throw new SealException("the checkpoint is of " + SealText.quote(checkpoint.origin(), MAX_QUOTED)
+                    + ", and the key of " + SealText.quote(origin, MAX_QUOTED)
                     + (isOtherGeneration(checkpoint.origin())
                             ? ". The exchange has begun a new generation of its seal, as after a restore from a backup."
                                     + " Events of the earlier one may be lost: keep its key and checkpoints, and ask the operator"
@@ -92,8 +93,21 @@ public record SealKey(String origin, VerifyingKey key) {
         }
     }
 
+    /**
+     * {@return the same Ed25519 key under the origin of another generation} For an origin of another exchange it is this key.
+     *
+     * @param other the origin of a checkpoint
+     */
+    public SealKey forOrigin(String other) {
+        return isOtherGeneration(other) ? new SealKey(other, key) : this;
+    }
+
     private boolean isOtherGeneration(String other) {
-        return origin.indexOf('/') > 0 && other.startsWith(origin.substring(0, origin.lastIndexOf('/') + 1));
+        return exchangeOf(origin).equals(exchangeOf(other));
+    }
+
+    private static String exchangeOf(String origin) {
+        return origin.replaceFirst("/[^/]*$", "/").replaceFirst("/id-[0-9a-f]{12}(/[^/]+/)$", "$1");
     }
 
     byte[] id() {

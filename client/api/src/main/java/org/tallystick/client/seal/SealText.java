@@ -108,7 +108,11 @@ public final class SealText {
     }
 
     static String quote(String text) {
-        String shown = text.length() > MAX_QUOTED ? text.substring(0, MAX_QUOTED) + "..." : text;
+        return quote(text, MAX_QUOTED);
+    }
+
+    static String quote(String text, int limit) {
+        String shown = text.length() > limit ? text.substring(0, limit) + "..." : text;
         return "'" + shown.replaceAll("\\p{C}", "?") + "'";
     }
 }

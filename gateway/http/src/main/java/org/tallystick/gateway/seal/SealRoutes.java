@@ -12,6 +12,8 @@ import org.agrona.concurrent.IdleStrategy;
 import org.tallystick.archive.proof.NoProofException;
 import org.tallystick.archive.proof.NoProofException.Reason;
 import org.tallystick.archive.proof.SealFolder;
+import org.tallystick.archive.proof.SealGenerations;
+import org.tallystick.archive.proof.SealOrigin;
 import org.tallystick.client.EventHandler;
 import org.tallystick.client.internal.EventRecord;
 import org.tallystick.client.seal.InclusionProof;
@@ -64,13 +66,13 @@ public final class SealRoutes implements AutoCloseable {
                         "/seal/key",
                         RouteRole.PUBLIC,
                         Scope.ONE,
-                        call -> answer(() -> seal().key().text()))
+                        call -> answer(() -> generation(call).key().text()))
                 .local();
         routes.get(
                         "/seal/checkpoint",
                         RouteRole.PUBLIC,
                         Scope.ONE,
-                        call -> answer(() -> seal().checkpoint().text()))
+                        call -> answer(() -> generation(call).checkpoint().text()))
                 .local();
         routes.get("/seal/consistency", RouteRole.PUBLIC, Scope.ONE, this::consistency)
                 .local();
@@ -85,17 +87,45 @@ public final class SealRoutes implements AutoCloseable {
         return SealFolder.open(config.seal());
     }
 
+    private SealFolder generation(Call call) {
+        String origin = origin(call);
+        SealFolder found = origin == null ? seal() : new SealGenerations(seal()).find(origin);
+        if (found == null) {
+            throw new NoProofException(Reason.UNKNOWN_CHECKPOINT, "this seal keeps no generation with that origin");
+        }
+        return found;
+    }
+
+    private static String origin(Call call) {
+        String origin = call.param("origin");
+        if (origin != null && !SealOrigin.isValid(origin)) {
+            throw ApiException.badValue(
+                    "origin", "origin must be the first line of a checkpoint, not " + ApiException.quote(origin));
+        }
+        return origin;
+    }
+
+    private SealFolder extending(String origin, long size) {
+        SealFolder seal = seal();
+        if (origin != null) {
+            new SealGenerations(seal).requireCarriedOver(origin, size);
+        }
+        return seal;
+    }
+
     /** A size that the folder does not know may have been signed before the folder was put back from a copy. */
     private Object consistency(Call call) {
         long size = Call.wholeNumber("from", required(call, "from"), 0, Long.MAX_VALUE);
+        String origin = origin(call);
         try {
-            return new PlainText(seal().consistency(size, null).text());
+            return new PlainText(extending(origin, size).consistency(size, null).text());
         } catch (NoProofException e) {
             if (e.reason() != Reason.UNKNOWN_CHECKPOINT || call.caller() == null) {
                 throw refusal(e);
             }
             return inTurn(
-                    call.caller(), () -> seal().consistency(size, this::read).text());
+                    call.caller(),
+                    () -> extending(origin, size).consistency(size, this::read).text());
         }
     }
 
