@@ -20,7 +20,7 @@ gateway:
   service: {type: LoadBalancer, externalTrafficPolicy: Local, annotations: {example.com/internal: "true"}}
 fix: {tlsSecret: tls}
 feed: {keep: 30d}
-backup: {retention: 50G}
+backup: {retention: 50G, shared: true}
 networkPolicy:
   clients: [{namespaceSelector: {matchLabels: {team: desk}}}]
   users: [{ipBlock: {cidr: 10.0.0.0/8}}]

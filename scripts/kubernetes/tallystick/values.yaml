@@ -76,7 +76,7 @@ gateway:
   # Allows a LoadBalancer or NodePort without tlsSecret. So does an https `url` with trustedProxies.
   allowPlain: false
   trustedProxies: []
-  # The time of the last restore from a backup, such as "2026-03-01T09:30:00Z". Keep it set: a new pod cannot know it otherwise.
+  # Only for a restore by release 0.2.0, which is not in the log: its time, such as "2026-03-01T09:30:00Z".
   restoredAt: ""
   # How long a stopping pod keeps serving, while load balancers remove it.
   drainSeconds: 10
@@ -120,6 +120,8 @@ backup:
   heap: 512m
   # Purges the nodes down to a size or an age, such as 50G or 30d. It needs purge.key. Empty for no purge.
   retention: ""
+  # Makes the claim ReadWriteMany, so that gateways, feeds and the terminal read purged events from it. A claim's mode cannot change.
+  shared: false
   extraArgs: []
   storage: {size: 500Gi, className: ""}
   resources:

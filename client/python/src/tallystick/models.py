@@ -185,6 +185,11 @@ class Order(Model):
     def is_open(self) -> bool:
         return self.status in ("NEW", "PARTIALLY_FILLED")
 
+    @property
+    def missing_fills(self) -> int:
+        """How many fills a lookup has left out of `fills`."""
+        return int(self.raw.get("missingFills", 0))
+
 
 @dataclass(frozen=True, kw_only=True)
 class Balance(Model):

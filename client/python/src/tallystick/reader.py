@@ -85,7 +85,10 @@ class Reader:
 
     def order(self, order_id: str | int | None = None, *, client_order_id: str | None = None) -> Order:
         """Returns an open or ended order with all its fills. Raises Refused with UNKNOWN_ORDER if there is none."""
-        return Order.from_json(self.get(f"/orders/{order_name(order_id, client_order_id)}"))
+        order = Order.from_json(self.get(f"/orders/{order_name(order_id, client_order_id)}"))
+        if order.missing_fills:
+            warnings.warn(f"the gateway left out {order.missing_fills} fills of order {order.order_id}", stacklevel=2)
+        return order
 
     def open_orders(self, ticker: str | None = None, *, account: str | int | None = None) -> Rows[Order]:
         path = "/orders/open" if ticker is None else f"/assets/{segment(ticker)}/orders/open"

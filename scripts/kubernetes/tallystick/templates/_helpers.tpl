@@ -95,7 +95,7 @@ whenEmpty=reseed
 {{- end }}
 
 {{- define "tallystick.claimSpec" -}}
-accessModes: [ReadWriteOnce]
+accessModes: [{{ empty .shared | ternary "ReadWriteOnce" "ReadWriteMany" }}]
 {{- with .className }}
 storageClassName: {{ . | quote }}
 {{- end }}

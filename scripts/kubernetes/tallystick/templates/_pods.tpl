@@ -78,6 +78,9 @@ args: {{ concat .args (.values.extraArgs | default list) | toJson }}
 env:
   - name: TALLY_JAVA_OPTS
     value: {{ .values.javaOptions | default $values.javaOptions }}{{ with .values.heap }} -Xmx{{ . }}{{ end }}
+  {{- if include "tallystick.backupShards" . | fromJsonArray }}
+  - {name: TALLY_BACKUP, value: "/backups/{shard}/backup"}
+  {{- end }}
   {{- range .env }}
   - {{ toJson . }}
   {{- end }}
@@ -98,6 +101,9 @@ volumeMounts:
   - {name: keys, mountPath: /keys, readOnly: true}
   - {name: tmp, mountPath: /tmp}
   - {name: shm, mountPath: /dev/shm}
+  {{- range include "tallystick.backupShards" . | fromJsonArray }}
+  - {name: backup-{{ . }}, mountPath: /backups/{{ . }}, readOnly: true}
+  {{- end }}
 {{- end }}
 
 {{/*
@@ -167,6 +173,17 @@ readinessProbe:
   emptyDir: {}
 - name: shm
   emptyDir: {medium: Memory, sizeLimit: {{ .root.Values.sharedMemory }}}
+{{- range include "tallystick.backupShards" . | fromJsonArray }}
+- name: backup-{{ . }}
+  persistentVolumeClaim: {claimName: {{ include "tallystick.name" (dict "root" $.root "component" "backup" "shard" (int .)) }}}
+{{- end }}
+{{- end }}
+
+{{/* The shards whose backups a part with `readsBackup` mounts, as JSON. */}}
+{{- define "tallystick.backupShards" -}}
+{{- $values := .root.Values -}}
+{{- $shards := hasKey . "shard" | ternary (list .shard) (until (int $values.shards)) -}}
+{{- and .readsBackup $values.backup.enabled $values.backup.shared | empty | ternary list $shards | toJson -}}
 {{- end }}
 
 {{/* The start of a Deployment. With `hasClaim`, the old pod stops before the new one starts. */}}

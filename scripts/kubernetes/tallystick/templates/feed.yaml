@@ -1,7 +1,7 @@
 {{- $values := .Values.feed }}
 {{- range $shard := until (int .Values.shards) }}
 {{- range $index := until (int $values.replicas) }}
-{{- $part := dict "root" $ "component" "feed" "shard" $shard "index" $index "values" $values "keys" (list "reader.key") }}
+{{- $part := dict "root" $ "component" "feed" "readsBackup" true "shard" $shard "index" $index "values" $values "keys" (list "reader.key") }}
 {{- $args := list "feed" "--shard-file=/etc/tallystick/shards.properties" (printf "--shard=%d" $shard) "--key=/keys/reader.key" }}
 {{- $args = concat $args (list "--data=/data/feed" "--listen=$(POD_IP):20009" "--metrics=0.0.0.0:9100" "--open-network") }}
 {{- range $.Values.keys.bootstrap }}

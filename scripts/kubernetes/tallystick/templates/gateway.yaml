@@ -4,7 +4,7 @@
 {{- if not (contains "ephemeral-storage" (toJson $values.resources)) }}
 {{- $_ := merge $values.resources (dict "requests" (dict "ephemeral-storage" "5Gi") "limits" (dict "ephemeral-storage" "100Gi")) }}
 {{- end }}
-{{- $part := dict "root" $ "component" "gateway" "values" $values "keys" (list "gateway.key" "cookie.secret") }}
+{{- $part := dict "root" $ "component" "gateway" "readsBackup" true "values" $values "keys" (list "gateway.key" "cookie.secret") }}
 {{- $url := printf "%s://%s:8080" (empty $values.tlsSecret | ternary "http" "https") (include "tallystick.host" $part) }}
 {{- $args := list "gateway" "--shard-file=/etc/tallystick/shards.properties" "--key=/keys/gateway.key" }}
 {{- $args = concat $args (list "--cookie-secret=/keys/cookie.secret" "--data=/data/gateway" "--listen=0.0.0.0:8080") }}

@@ -45,7 +45,7 @@
 {{- range $name := list "backup" "seal" }}
 {{- if (get $.Values $name).enabled }}
 ---
-{{ include "tallystick.claim" (dict "root" $ "component" $name "shard" $shard "storage" (get $.Values $name).storage) }}
+{{ include "tallystick.claim" (dict "root" $ "component" $name "shard" $shard "storage" (merge (pick (get $.Values $name) "shared") (get $.Values $name).storage)) }}
 {{- end }}
 {{- end }}
 {{- end }}

@@ -1,5 +1,5 @@
 {{- if .Values.terminal.enabled }}
-{{- $part := dict "root" $ "component" "terminal" "values" .Values.terminal "isOperator" true }}
+{{- $part := dict "root" $ "component" "terminal" "readsBackup" true "values" .Values.terminal "isOperator" true }}
 {{- $shardFile := dict "name" "TALLY_SHARD_FILE" "value" "/etc/tallystick/shards.properties" }}
 {{- $_ := set $part "env" (list $shardFile (dict "name" "TALLY_KEY" "value" "/keys/operator.key")) }}
 {{ include "tallystick.deployment" $part }}

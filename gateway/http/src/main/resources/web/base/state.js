@@ -26,6 +26,8 @@ export const state = {
   averages: [],
   orders: new Map(),
   fills: [],
+  /** Where the gateway's fills begin, by shard, if it lacks earlier ones. */
+  fillsKeptFrom: new Map(),
   positions: new Map(),
   balances: new Map(),
   /** The newest close-outs, margin calls, haircuts and unpaid losses, oldest first. */

@@ -33,6 +33,10 @@ export const clock = (time) => time?.slice(11, 19) ?? "";
 
 export const dateAndClock = (time) => time?.slice(0, 19).replace("T", " ") ?? "";
 
+/** What a list lacks, or "" if the gateway has all of it. */
+export const lacking = (what, keptFrom) =>
+  keptFrom ? `Incomplete: this gateway has no ${what} from before ${dateAndClock(keptFrom.time)} UTC.` : "";
+
 /** "0:07", "2:05:00" or "3 d 2:05:00" */
 export function duration(ms) {
   const seconds = Math.max(0, Math.ceil(ms / 1000));

@@ -116,7 +116,11 @@ function addFills({ fills, busts = [] }) {
 function onFills(message, isSnapshot) {
   if (isSnapshot) {
     state.fills = ofOtherShards(state.fills, message.shard);
-    loadHistory(onShard(`/fills?limit=${KEPT_FILLS}&busted=true`, message.shard), addFills);
+    state.fillsKeptFrom.set(message.shard, message.keptFrom);
+    loadHistory(onShard(`/fills?limit=${KEPT_FILLS}&busted=true`, message.shard), (page) => {
+      state.fillsKeptFrom.set(message.shard, page.keptFrom);
+      addFills(page);
+    });
   }
   addFills(message);
   for (const bust of message.busts ?? []) {
@@ -170,6 +174,7 @@ follow(["session", "exchange"], () => {
   for (const end of ends) end();
   ends = [];
   loading.clear();
+  state.fillsKeptFrom.clear();
   set({ orders: new Map(), fills: [], positions: new Map(), blocks: [], limits: [], messages: [] });
   set({ balances: new Map(), marginEvents: [] });
   if (hadOwner) changed("ownerLeft");

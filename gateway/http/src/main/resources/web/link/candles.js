@@ -28,6 +28,9 @@ function merge(known, candles) {
 /** Whether the gateway may have candles before the first one here. */
 export const hasOlderCandles = () => !history?.isComplete;
 
+/** Where the gateway's candles begin, if it lacks earlier ones. */
+export const candlesKeptFrom = () => history?.keptFrom;
+
 export const dayOf = ({ seconds }) => Math.floor(seconds / 86_400);
 
 /** The VWAP needs the newest day from its start. */
@@ -41,12 +44,14 @@ export async function loadOlderCandles() {
   const mine = history;
   if (!mine?.hasMore || state.candles.length >= KEPT_CANDLES) return;
   mine.hasMore = false;
-  const query = new URLSearchParams({ timescale: state.interval, limit: PAGE, until: state.candles[0].time });
+  const query = new URLSearchParams({ timescale: state.interval, limit: PAGE });
+  if (state.candles.length > 0) query.set("until", state.candles[0].time);
   try {
     const page = await read(`${assetPath(state.asset)}/data/priceHistory?${query}`, () => mine === history);
     if (!page) return;
     mine.hasMore = page.next !== undefined;
-    mine.isComplete = !mine.hasMore;
+    mine.keptFrom = page.keptFrom;
+    mine.isComplete = !mine.hasMore && !page.keptFrom;
     merge(state.candles, page.candles);
     // The VWAP of the first day is known now, even if the page had no new candle.
     if (mine.isComplete) changed("averages");
@@ -56,10 +61,11 @@ export async function loadOlderCandles() {
   }
 }
 
-function onCandles({ candles }, isSnapshot) {
+function onCandles({ candles, keptFrom }, isSnapshot) {
   merge(isSnapshot ? [] : state.candles, candles);
   if (!isSnapshot) return;
-  history = { hasMore: candles.length > 0, isComplete: candles.length === 0 };
+  const hasMore = candles.length > 0 || Boolean(keptFrom);
+  history = { hasMore, isComplete: !hasMore, keptFrom };
   loadOlderCandles();
 }
 

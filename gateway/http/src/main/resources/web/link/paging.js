@@ -13,6 +13,7 @@ export class PagedList {
   cursors = [];
   next;
   problem;
+  keptFrom;
   isLoading = false;
   isShown = () => false;
   #filter = {};
@@ -44,7 +45,7 @@ export class PagedList {
     this.isLoading = true;
     const page = await this.#readPage(mine).catch((error) => ({ [this.key]: [], problem: error.message }));
     if (this.#asked !== mine) return;
-    Object.assign(this, { next: page.next, problem: page.problem, isLoading: false });
+    Object.assign(this, { next: page.next, problem: page.problem, keptFrom: page.keptFrom, isLoading: false });
     set({ [this.part]: page[this.key].reverse() });
   }
 

@@ -4,6 +4,7 @@ import { arrowFocus, button, byId, element, setText } from "../base/dom.js";
 import { hasMoney } from "../base/money.js";
 import { commandNamed, draw, follow, isRecorded, mayCancel, state } from "../base/state.js";
 import { preferences } from "../base/storage.js";
+import { lacking } from "../base/words.js";
 import { onOwnerLeaving } from "../link/account.js";
 import { loadLimits, loadLimitsWhile } from "../link/limits.js";
 import { askCancelAll } from "../ticket/amend.js";
@@ -23,8 +24,10 @@ const tabs = TABLES.map((table) => {
   byId("tabs").append(tab);
   byId("own-panel").append(panel);
   if (table.list) panel.append(byId(`${name}-bar`));
+  const note = element("p", { className: "warn lacking", hidden: true });
+  panel.append(note);
   arrowFocus(panel, "tbody tr");
-  return { ...table, tab, panel, show: createTable(panel, table) };
+  return { ...table, tab, panel, note, show: createTable(panel, table) };
 });
 let chosen;
 let current;
@@ -63,12 +66,20 @@ function emptyText({ name, empty, list }) {
   return name === "limits" && isRecorded() ? "A recorded day shows no limits." : empty;
 }
 
+function showLacking({ name, list, note }) {
+  const starts = name === "fills" ? [...state.fillsKeptFrom.values()] : [list?.keptFrom];
+  const latest = starts.filter(Boolean).sort((a, b) => Date.parse(b.time) - Date.parse(a.time))[0];
+  note.hidden = !latest;
+  setText(note, lacking("rows", latest));
+}
+
 function render() {
   showTabs();
   const isWanted = (row) => !filter.checked || [undefined, state.asset?.assetID].includes((row.order ?? row).assetID);
   const rows = [...state[current.name].values()].filter(isWanted);
   shownRows = holding ? heldRows(rows) : rows;
   current.show(shownRows, emptyText(current));
+  showLacking(current);
   if (rows.length > 0) offerTables();
   setText(byId("tab-orders"), `Open orders (${state.orders.size})`);
   byId("cancel-all").disabled = !mayCancel();

@@ -5,8 +5,8 @@ import { marginedIn } from "../base/money.js";
 import { waitingPrice } from "../base/order.js";
 import { draw, ordersOf, set, state } from "../base/state.js";
 import { preferences } from "../base/storage.js";
-import { grouped } from "../base/words.js";
-import { loadOlderCandles } from "../link/candles.js";
+import { grouped, lacking } from "../base/words.js";
+import { candlesKeptFrom, loadOlderCandles } from "../link/candles.js";
 import {
   CandlestickSeries,
   CrosshairMode,
@@ -172,6 +172,8 @@ draw(["asset", "interval"], () => {
 });
 
 draw(["candles", "orders"], drawCandles);
+
+draw(["candles"], () => setText(byId("legend-lacking"), lacking("candles", candlesKeptFrom())));
 
 draw(["averages"], () => {
   drawn = [];

@@ -4,7 +4,7 @@ import { CITED_RULES } from "../base/cited-rules.js";
 import { byId, element, setText } from "../base/dom.js";
 import { describe, isAlert, terms } from "../base/order.js";
 import { ruleLink } from "../base/rules.js";
-import { dateAndClock, words } from "../base/words.js";
+import { dateAndClock, lacking, words } from "../base/words.js";
 import { onOwnerLeaving } from "../link/account.js";
 import { read } from "../link/http.js";
 import { proofOffer } from "./proof.js";
@@ -53,6 +53,7 @@ async function load(orderID, query = "", laterSteps = []) {
     );
     const steps = [...page.steps, ...laterSteps];
     byId("story").replaceChildren(...toItems(steps, page.order));
+    if (page.keptFrom) byId("story").prepend(element("li", { className: "warn" }, lacking("steps", page.keptFrom)));
     byId("why-earlier").hidden = page.next === undefined;
     byId("why-earlier").onclick = () => load(orderID, `?before=${encodeURIComponent(page.next)}`, steps);
   } catch (error) {

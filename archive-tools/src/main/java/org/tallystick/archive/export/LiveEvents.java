@@ -63,7 +63,7 @@ final class LiveEvents implements EventStreamListener {
                 }
                 follow(reader, feed, isStopped, onCaughtUp);
             } catch (ContradictingNodesException e) {
-                throw new ExportException(e.getMessage() + ". " + ExportCheckpoint.KEEP_STORE, e);
+                throw ExportException.ofDivergedHistory(e.getMessage() + ". " + ExportCheckpoint.KEEP_STORE, e);
             } catch (EventStreamException e) {
                 throw new ExportException(
                         "the stream of " + node + " does not continue where the store ends: " + e.getMessage()

@@ -31,7 +31,7 @@ record OrderLedger(Connection connection, Differences differences) {
 
     private static final int TRADE_GAPS_NAMED = 10;
 
-    /** Every trade id from the first to the last is there, once. */
+    /** Every trade id from the first to the last is there, once, except for those that a restore has skipped. */
     void checkTradeIds(Recount recount) throws SQLException {
         try (Statement statement = connection.createStatement()) {
             try (ResultSet row = statement.executeQuery(
@@ -44,8 +44,12 @@ record OrderLedger(Connection connection, Differences differences) {
             }
             try (ResultSet row = statement.executeQuery("SELECT trade_id, following FROM (SELECT trade_id,"
                     + " lead(trade_id) OVER (ORDER BY trade_id) AS following FROM trades) t"
-                    + " WHERE following <> trade_id + 1 ORDER BY trade_id LIMIT " + TRADE_GAPS_NAMED)) {
+                    + " WHERE following <> trade_id + 1 ORDER BY trade_id LIMIT "
+                    + (TRADE_GAPS_NAMED + recount.idJumps.size()))) {
                 while (row.next()) {
+                    if (recount.idJumps.getOrDefault(row.getLong(2), -1L) == row.getLong(1)) {
+                        continue;
+                    }
                     differences.add(
                             "trade ids not consecutive",
                             "trade " + row.getLong(1),

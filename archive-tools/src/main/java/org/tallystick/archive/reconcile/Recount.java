@@ -10,6 +10,7 @@ import org.tallystick.archive.table.ExportTable;
 import org.tallystick.client.EventHandler;
 import org.tallystick.client.market.MarketReplica;
 import org.tallystick.client.market.ReplicaOrder;
+import org.tallystick.codecs.events.ExchangeRestoredDecoder;
 import org.tallystick.codecs.events.FrameHeaderDecoder;
 import org.tallystick.codecs.events.MessageHeaderDecoder;
 import org.tallystick.codecs.events.OrderStateDecoder;
@@ -30,6 +31,10 @@ final class Recount implements EventHandler {
     final Map<Part, Sums> sums = new HashMap<>();
     long firstTradeId;
     long lastTradeId;
+
+    /** The last trade id before each restore, by the first one after it. */
+    final Map<Long, Long> idJumps = new HashMap<>();
+
     long trades;
 
     private final EventHandler rows;
@@ -90,6 +95,10 @@ final class Recount implements EventHandler {
 
     private void onOther(long seq, int templateId, DirectBuffer buffer, int offset) {
         WireMessage event = WireSchema.events().message(templateId);
+        if (templateId == ExchangeRestoredDecoder.TEMPLATE_ID) {
+            idJumps.put(
+                    event.field("firstId").number(buffer, offset + MessageHeaderDecoder.ENCODED_LENGTH), lastTradeId);
+        }
         CountedTable table = tables.computeIfAbsent(templateId, id -> CountedTable.of(event));
         if (table == null) {
             throw new ExportException("event " + seq + " is of template " + templateId

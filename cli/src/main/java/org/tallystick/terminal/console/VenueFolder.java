@@ -14,7 +14,7 @@ public final class VenueFolder {
     private VenueFolder() {}
 
     /** The working directory or its subdirectory {@code venue}, or null. Another user's venue must be named. */
-    static Path nearby() {
+    public static Path nearby() {
         return Stream.of(Path.of("."), DEFAULT)
                 .filter(folder -> Files.isRegularFile(folder.resolve(FILE)) && isOwn(folder))
                 .findFirst()

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.function.ToIntFunction;
 import org.tallystick.archive.export.FileExport;
 import org.tallystick.archive.export.StoreExport;
 import org.tallystick.archive.export.StoreExport.ExportResult;
@@ -18,6 +19,7 @@ import org.tallystick.archive.source.ArchiveAddress;
 import org.tallystick.archive.source.JobProgress;
 import org.tallystick.archive.source.NodeSource;
 import org.tallystick.archive.store.FileFormat;
+import org.tallystick.archive.store.OldStores;
 import org.tallystick.archive.store.RowStore;
 import org.tallystick.archive.store.ShardedStore;
 import org.tallystick.archive.table.ExportCheckpoint;
@@ -125,17 +127,27 @@ public final class LogExportCommand extends TallyCommand {
             description = "Follow running nodes until Ctrl-C; needs --connect or shards, and a store.")
     private boolean isFollowing;
 
+    @Option(
+            names = "--rebuild-after-restore",
+            description = "With --follow: if a restore has lost events that the store has, rename the store to"
+                    + " NAME_before_GENERATION and fill a new one, in place of exit code 1.")
+    private boolean rebuilds;
+
     @Mixin
     private MetricsPages pages;
 
     private final ExportMetrics metrics = new ExportMetrics();
     private volatile boolean isStopped;
 
+    /** Not null while the export ends in order to replace its store. */
+    private volatile LastRestore restore;
+
     @Override
     public Integer call() throws Exception {
         check(to != null, "Say where to: --to duckdb:FILE, --to postgres://..., or --to FOLDER --format csv");
         check(depth >= 1, "--depth must be 1 or more but was " + depth);
         check(candles.toNanos() % TimeUnit.SECONDS.toNanos(1) == 0, "--candles must be whole seconds");
+        check(isFollowing || !rebuilds, "--rebuild-after-restore needs --follow");
         check(isFollowing || !pages.isGiven(), "--metrics needs --follow");
         try (MetricsPages open = pages.open();
                 Progress progress = Progress.on(err(), "opening", "events", 0)) {
@@ -161,6 +173,9 @@ public final class LogExportCommand extends TallyCommand {
         }
         ShardJobs shards = new ShardJobs(sources, backup, this::warn);
         shards.verifyBackup(isFollowing);
+        if (isFollowing) {
+            return followAll(shards, progress);
+        }
         if (shards.numbers().isEmpty()) {
             return isStore
                     ? intoStore(shards, progress)
@@ -172,6 +187,62 @@ public final class LogExportCommand extends TallyCommand {
                         files(Path.of(to, "shard-" + shard), progress).expect(shard),
                         () -> shards.node(shard),
                         progress));
+    }
+
+    private int followAll(ShardJobs shards, Progress progress) {
+        boolean hasShards = !shards.numbers().isEmpty();
+        while (true) {
+            int exitCode = hasShards
+                    ? intoShardedStore(shards, progress)
+                    : follow(
+                            new StoreExport(RowStore.at(to), options(), progress),
+                            shards,
+                            0,
+                            metrics.follow(),
+                            result -> {
+                                progress.close();
+                                return report("", result);
+                            });
+            if (restore == null) {
+                return exitCode;
+            }
+            warn(restore + ". The store has events that were lost, and is kept as "
+                    + OldStores.setAside(to, hasShards, "_before_" + restore.generation())
+                    + ". A new one takes its place");
+            restore = null;
+        }
+    }
+
+    private int follow(
+            StoreExport export,
+            ShardJobs shards,
+            int shard,
+            Consumer<ExportCheckpoint> onWritten,
+            ToIntFunction<ExportResult> report) {
+        List<ArchiveAddress> archives = shards.archives(shard);
+        try {
+            return report.applyAsInt(
+                    export.live(archives, backup.folder(sources.cluster(), shard), end(), this::isOver, onWritten));
+        } catch (ExportException e) {
+            LastRestore found = e.isOfDivergedHistory()
+                    ? LastRestore.at(archives, node -> backup.join(node, sources.cluster(), shard, this::warn))
+                    : null;
+            if (found == null) {
+                throw e;
+            }
+            if (!rebuilds) {
+                throw new ExportException(
+                        found + ", so the store's history has diverged. " + ExportCheckpoint.KEEP_STORE
+                                + ", or add --rebuild-after-restore",
+                        e);
+            }
+            restore = found;
+            return ExitCodes.FAILED;
+        }
+    }
+
+    private boolean isOver() {
+        return isStopped || restore != null;
     }
 
     private int intoShardedStore(ShardJobs shards, Progress progress) {
@@ -186,15 +257,12 @@ public final class LogExportCommand extends TallyCommand {
                     List<ArchiveAddress> archives = shards.archives(shard);
                     new ClusterWait(() -> isStopped, why -> {}, notices::onNotice)
                             .untilRouted(() -> ArchiveAddress.replyChannel(archives));
-                    return report(
-                            "shard " + shard + ": ",
-                            new StoreExport(stores.get(shard), options, notices)
-                                    .live(
-                                            archives,
-                                            backup.folder(sources.cluster(), shard),
-                                            end(),
-                                            () -> isStopped,
-                                            onWritten));
+                    return follow(
+                            new StoreExport(stores.get(shard), options, notices),
+                            shards,
+                            shard,
+                            onWritten,
+                            result -> report("shard " + shard + ": ", result));
                 });
             }
             return shards.inTurn(shard -> {
@@ -211,14 +279,8 @@ public final class LogExportCommand extends TallyCommand {
     private int intoStore(ShardJobs shards, Progress progress) {
         StoreExport export = new StoreExport(RowStore.at(to), options(), progress);
         ExportResult result;
-        if (isFollowing) {
-            List<ArchiveAddress> archives = sources.archives();
-            result = export.live(
-                    archives, backup.folder(sources.cluster(), 0), end(), () -> isStopped, metrics.follow());
-        } else {
-            try (NodeSource node = shards.node()) {
-                result = export.recorded(node, end(), () -> isStopped);
-            }
+        try (NodeSource node = shards.node()) {
+            result = export.recorded(node, end(), () -> isStopped);
         }
         progress.close();
         return report("", result);

@@ -17,8 +17,8 @@ import org.tallystick.client.EventStreamConfig;
 import org.tallystick.client.access.ExchangeEndpoint;
 import org.tallystick.client.internal.EventRecord;
 import org.tallystick.node.storage.StorageException;
-import org.tallystick.terminal.console.ConnectionOptions;
 import org.tallystick.terminal.console.SharedOptions;
+import org.tallystick.terminal.console.VenueFolder;
 import org.tallystick.terminal.venue.VenueBackup;
 import picocli.CommandLine.Option;
 
@@ -44,7 +44,7 @@ public final class PurgedEventsOption extends SharedOptions {
     /** The backup's directory, or null. The cluster's directory may be null, and the shard negative for none. */
     public Path folder(Path cluster, int shard) {
         int number = Math.max(0, shard);
-        Path home = cluster == null ? ConnectionOptions.folderOfVariable() : cluster;
+        Path home = cluster == null ? VenueFolder.nearby() : cluster;
         Path ofVenue = isGiven() || home == null ? null : VenueBackup.of(home, number);
         String text = isGiven() ? named.toString() : System.getenv().getOrDefault("TALLY_BACKUP", "");
         if (ofVenue != null || text.isEmpty()) {

@@ -57,7 +57,8 @@ final class Venue {
                     List.of("gateway", "--wait", "--cluster=" + folder));
         }
         if (file.export != null) {
-            List<String> words = new ArrayList<>(List.of("log", "export", "--follow", "--to=" + file.export));
+            List<String> words = new ArrayList<>(
+                    List.of("log", "export", "--follow", "--rebuild-after-restore", "--to=" + file.export));
             words.addAll(
                     isSharded()
                             ? List.of("--dir=" + folder)
@@ -245,11 +246,17 @@ final class Venue {
                         ? nodeSettings()
                         : List.of(
                                 part.arguments(),
+                                readsBackup(part) ? String.valueOf(file.backup) : "",
                                 part.shard() == Part.ALL_SHARDS
                                         ? IntStream.range(0, file.shards)
                                                 .mapToObj(this::members)
                                                 .toList()
                                         : members(part.shard())));
+    }
+
+    /** These parts find the backup in the venue file. */
+    private static boolean readsBackup(Part part) {
+        return List.of(PartKind.FEED, PartKind.HTTP, PartKind.EXPORT).contains(part.kind());
     }
 
     /** Variables for the parts' environment. */

@@ -78,7 +78,7 @@ public final class Gateway implements AutoCloseable {
     }
 
     /**
-     * States when the exchange was last restored from a backup, which a gateway with a new folder cannot find out. Requests
+     * States the time of a restore that the log does not show, because an earlier release has made it. Requests
      * that name an earlier history are then rejected, on all shards. Call it before {@link #start}.
      */
     public void restoredAt(Instant time) {

@@ -160,7 +160,7 @@ final class MarketService implements AutoCloseable {
         Checkpoint state = market.checkpoint();
         market.replayKept(trail);
         trail.beginAt(market.timeNs());
-        served.beginAt(state, probe);
+        served.beginAt(state, keeper.generation(), probe);
         IdleStrategy idle = config.exchange().idleStrategy();
         lag.advance(market.seq(), 0);
         own(LiveMarket.follow(
@@ -169,7 +169,7 @@ final class MarketService implements AutoCloseable {
         await(
                 market.reached(newest),
                 () -> config.log().accept("reading the event stream: " + market.seq() + " of " + newest + " events"));
-        loss = served.check(before);
+        loss = served.check(before, otherHistory::complete);
         keeper.start();
         link.beginSweeps();
         syncTokens();
@@ -330,7 +330,7 @@ final class MarketService implements AutoCloseable {
 
     /** Notes that its events are lost, and tells its sockets. */
     HistoryLoss abandon() {
-        HistoryLoss noted = served.noteLoss(market.seq());
+        HistoryLoss noted = served.abandon();
         if (sockets != null) {
             sockets.closeForOtherHistory();
         }

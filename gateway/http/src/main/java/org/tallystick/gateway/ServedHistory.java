@@ -5,18 +5,22 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.agrona.DirectBuffer;
 import org.tallystick.client.EventHandler;
 import org.tallystick.client.EventStreamConfig.Checkpoint;
+import org.tallystick.codecs.events.ExchangeRestoredDecoder;
 import org.tallystick.codecs.events.FrameHeaderDecoder;
+import org.tallystick.codecs.events.MessageHeaderDecoder;
 import org.tallystick.codecs.internal.AtomicFile;
 import org.tallystick.gateway.market.HistoryLoss;
 import org.tallystick.gateway.market.StreamProbe;
 
 /**
  * Notes in the gateways' folder how far they have served the event stream, and the last loss of events. So a gateway
- * that was stopped during a restore notices it, too. Each file is a line of two numbers.
+ * that was stopped during a restore notices it, too. Each file is a line of numbers.
  */
 final class ServedHistory implements EventHandler {
     private static final String LOSS_FILE = "lost-events";
@@ -27,6 +31,8 @@ final class ServedHistory implements EventHandler {
     private final Consumer<String> log;
     private final long[] served;
     private HistoryLoss loss;
+    private Consumer<String> onRestore;
+    private long generation;
     private long seq;
     private long runningHash;
     private boolean hasServedPlace;
@@ -49,7 +55,19 @@ final class ServedHistory implements EventHandler {
 
     @Override
     public void onEvent(long eventSeq, int topic, int templateId, DirectBuffer buffer, int offset, int length) {
+        if (templateId == ExchangeRestoredDecoder.TEMPLATE_ID) {
+            onRestored(new ExchangeRestoredDecoder()
+                    .wrapAndApplyHeader(buffer, offset, new MessageHeaderDecoder())
+                    .generation());
+        }
         next.onEvent(eventSeq, topic, templateId, buffer, offset, length);
+    }
+
+    private synchronized void onRestored(long begun) {
+        generation = begun;
+        if (onRestore != null) {
+            onRestore.accept("the exchange was restored from a backup, and has generation " + begun + " now");
+        }
     }
 
     @Override
@@ -61,12 +79,13 @@ final class ServedHistory implements EventHandler {
     }
 
     /** Takes the place of the state that the gateway starts from. It will not read what was served before that. */
-    void beginAt(Checkpoint state, StreamProbe probe) {
+    void beginAt(Checkpoint state, long stateGeneration, StreamProbe probe) {
         long lastSeq = state.nextSeq() - 1;
         boolean isSame = served[0] == lastSeq
                 ? served[1] == state.runningHash()
                 : served[0] > 0 && served[0] < lastSeq && probe.mayHave(served[0], served[1]);
         synchronized (this) {
+            generation = stateGeneration;
             seq = lastSeq;
             runningHash = state.runningHash();
             hasServedPlace = isSame;
@@ -76,45 +95,38 @@ final class ServedHistory implements EventHandler {
     /**
      * Compares the stream, which has been read to its end, with what was served before.
      *
-     * @param before the loss that this process has noted last, or null at its start
+     * @param before what this process has served last, or null at its start
+     * @param restores is told of each later restore, which need not have lost an event
      */
-    HistoryLoss check(HistoryLoss before) {
-        boolean isSame;
-        synchronized (this) {
-            isSame = served[0] == 0 || hasServedPlace;
-        }
-        if (before != null) {
-            // The folder may have failed, or a peer that noticed it later has noted more.
-            HistoryLoss noted = readLoss();
-            loss = new HistoryLoss(
-                    Math.max(before.timeMs(), noted.timeMs()), Math.max(before.lastSeq(), noted.lastSeq()));
-        } else if (!isSame) {
+    synchronized HistoryLoss check(HistoryLoss before, Consumer<String> restores) {
+        HistoryLoss lost = before;
+        if (before == null && served[0] != 0 && !hasServedPlace) {
             log.accept("the exchange's history has diverged from the one that was served up to event " + served[0]
                     + ", as after a restore from a backup; clients that resume get snapshots");
-            noteLoss(served[0]);
+            lost = new HistoryLoss(served.length > 2 ? served[2] : loss.timeMs(), served[0]);
         }
+        HistoryLoss noted = readLoss();
+        loss = noted.next(generation, lost, System.currentTimeMillis());
+        if (!loss.equals(noted)) {
+            write(lossFile, loss.timeMs(), loss.lastSeq());
+        }
+        onRestore = restores;
         save();
         return loss;
     }
 
-    /** Notes that events up to the present one, or a later one, may be lost. Peers that notice the same loss share its time. */
-    HistoryLoss noteLoss(long lastSeq) {
-        HistoryLoss noted = readLoss();
-        long upTo = Math.max(lastSeq, place()[0]);
-        loss = noted.timeMs() > loss.timeMs()
-                ? new HistoryLoss(noted.timeMs(), Math.max(upTo, noted.lastSeq()))
-                : new HistoryLoss(Math.max(System.currentTimeMillis(), loss.timeMs() + 1), upTo);
-        write(lossFile, loss.timeMs(), loss.lastSeq());
-        return loss;
+    /** Notes how far it has come, in case the gateway stops before it serves again, and returns that with its history. */
+    HistoryLoss abandon() {
+        save();
+        return new HistoryLoss(loss.timeMs(), place()[0]);
     }
 
     void save() {
-        long[] place = place();
-        write(placeFile, place[0], place[1]);
+        write(placeFile, place());
     }
 
     private synchronized long[] place() {
-        return new long[] {seq, runningHash};
+        return new long[] {seq, runningHash, loss.timeMs()};
     }
 
     private HistoryLoss readLoss() {
@@ -140,19 +152,20 @@ final class ServedHistory implements EventHandler {
             long[] numbers = Stream.of(Files.readString(file).strip().split(" "))
                     .mapToLong(Long::parseLong)
                     .toArray();
-            return numbers.length == 2 ? numbers : new long[2];
+            return numbers.length >= 2 ? numbers : new long[2];
         } catch (IOException | NumberFormatException e) {
             return new long[2];
         }
     }
 
-    private static void store(Path file, long first, long second) throws IOException {
-        AtomicFile.ownerOnly(file).write((first + " " + second + "\n").getBytes(StandardCharsets.US_ASCII));
+    private static void store(Path file, long... numbers) throws IOException {
+        String line = LongStream.of(numbers).mapToObj(Long::toString).collect(Collectors.joining(" ", "", "\n"));
+        AtomicFile.ownerOnly(file).write(line.getBytes(StandardCharsets.US_ASCII));
     }
 
-    private void write(Path file, long first, long second) {
+    private void write(Path file, long... numbers) {
         try {
-            store(file, first, second);
+            store(file, numbers);
             hasFailed = false;
         } catch (IOException e) {
             if (!hasFailed) {

@@ -13,6 +13,7 @@ import java.util.Objects;
 import java.util.Properties;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.regex.Matcher;
 import java.util.stream.Collectors;
 import org.agrona.IoUtil;
 import org.duckdb.DuckDBAppender;
@@ -188,6 +189,17 @@ final class DuckDbStore extends RowStore {
         run("CHECKPOINT");
         connection.close();
         Files.move(unfinished, file);
+    }
+
+    /** The checkpoint empties its log, so that one move takes all of it. */
+    @Override
+    String rename(String suffix) throws SQLException, IOException {
+        connect(file, false);
+        run("CHECKPOINT");
+        connection.close();
+        String name =
+                file.getFileName().toString().replaceFirst("\\.\\w+\\z|\\z", Matcher.quoteReplacement(suffix) + "$0");
+        return Files.move(file, file.resolveSibling(name)).toString();
     }
 
     private void createRowCount() throws SQLException {

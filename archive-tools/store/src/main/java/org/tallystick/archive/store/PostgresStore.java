@@ -104,6 +104,23 @@ final class PostgresStore extends RowStore {
         connection.close();
     }
 
+    @Override
+    String rename(String suffix) throws SQLException {
+        String old = address.schema() + suffix;
+        if ("public".equals(address.schema())) {
+            throw new ExportException(
+                    name() + ": the schema public is shared, and is not renamed. Export into another one");
+        }
+        connect();
+        lock();
+        for (int shard : hasShards ? shards() : List.<Integer>of()) {
+            run("ALTER SCHEMA " + schemaOf(shard) + " RENAME TO " + quoted(old + "_shard_" + shard));
+        }
+        run("ALTER SCHEMA " + schema() + " RENAME TO " + quoted(old));
+        connection.commit();
+        return "the schema " + old;
+    }
+
     private void define(List<String> views) throws SQLException {
         for (String definition : views) {
             Matcher view = VIEW.matcher(definition);

@@ -1,5 +1,6 @@
 package org.tallystick.archive.store;
 
+import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -95,6 +96,9 @@ public abstract class RowStore implements RowSink, AutoCloseable {
     abstract void commit() throws SQLException;
 
     abstract void complete() throws SQLException;
+
+    /** See {@link OldStores#setAside}. It is not open. */
+    abstract String rename(String suffix) throws SQLException, IOException;
 
     /** The store of one shard within this one, not yet open. */
     abstract RowStore shard(int number);

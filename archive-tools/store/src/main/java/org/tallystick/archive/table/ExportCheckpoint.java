@@ -32,15 +32,17 @@ public record ExportCheckpoint(long clusterId, Checkpoint place, long logPositio
     /** Refuses a stream that has another place with the same event number. */
     public void checkHistory(Checkpoint found) {
         if (!place.equals(found)) {
-            throw new ExportException(String.format(
-                    "the store was fed from a diverged history: up to event %d its running hash is %016x"
-                            + " at position %d, in the stream event %d has %016x at position %d. " + KEEP_STORE,
-                    lastSeq(),
-                    place.runningHash(),
-                    place.position(),
-                    found.nextSeq() - 1,
-                    found.runningHash(),
-                    found.position()));
+            throw ExportException.ofDivergedHistory(
+                    String.format(
+                            "the store was fed from a diverged history: up to event %d its running hash is %016x"
+                                    + " at position %d, in the stream event %d has %016x at position %d. " + KEEP_STORE,
+                            lastSeq(),
+                            place.runningHash(),
+                            place.position(),
+                            found.nextSeq() - 1,
+                            found.runningHash(),
+                            found.position()),
+                    null);
         }
     }
 }

@@ -4,11 +4,26 @@ package org.tallystick.archive.table;
 public final class ExportException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
+    /** See {@link #isOfDivergedHistory}. */
+    private boolean isDiverged;
+
     public ExportException(String message) {
         super(message);
     }
 
     public ExportException(String message, Throwable cause) {
         super(message, cause);
+    }
+
+    /** A failure because the store has events that the stream does not have. The cause may be null. */
+    public static ExportException ofDivergedHistory(String message, Throwable cause) {
+        ExportException failure = new ExportException(message, cause);
+        failure.isDiverged = true;
+        return failure;
+    }
+
+    /** Whether the store has events that the stream does not have. */
+    public boolean isOfDivergedHistory() {
+        return isDiverged;
     }
 }

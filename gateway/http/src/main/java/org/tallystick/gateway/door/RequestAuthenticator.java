@@ -119,7 +119,7 @@ public final class RequestAuthenticator implements Entrance {
         }
     }
 
-    /** A client may name the history that its ids are of. In a later one, they mean other orders. */
+    /** A client may name the history that its ids are of. A later one may have lost them. */
     private void checkHistory(Call call) {
         call.response().getHeaders().put(HistoryLoss.HEADER, loss.timeMs());
         String known = call.header(HistoryLoss.HEADER);

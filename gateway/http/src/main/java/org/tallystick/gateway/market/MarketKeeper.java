@@ -119,6 +119,11 @@ public final class MarketKeeper implements AutoCloseable {
         return failure == null ? state : null;
     }
 
+    /** {@return the generation of the market's last event} */
+    public long generation() {
+        return market.read(() -> market.model().state.feed().generation());
+    }
+
     /** To be called once the market follows the exchange. */
     public void start() {
         worker.start();

@@ -5,6 +5,7 @@ import java.math.BigInteger;
 import java.util.List;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import org.tallystick.archive.store.HistoryStart;
 import org.tallystick.archive.store.Timescale;
 import org.tallystick.archive.table.TableRows;
 import org.tallystick.client.market.ReplicaLevel;
@@ -26,14 +27,19 @@ public final class MarketRoutes {
     private static final int MAX_STEPS = 1_000;
 
     /** An asset at one moment. It becomes JSON while the market goes on. */
-    private record Described(AssetMarket.Ticker ticker, Protection protection, MarkChannel.State marks) {
-        Described(AssetMarket data) {
-            this(data.ticker(), data.protection.state(), data.marks.state());
+    private record Described(
+            AssetMarket.Ticker ticker, Protection protection, MarkChannel.State marks, HistoryStart start) {
+        Described(AssetMarket data, HistoryStart start) {
+            this(data.ticker(), data.protection.state(), data.marks.state(), start);
         }
 
         ObjectNode json() {
             ObjectNode json = ticker.asset().json().setAll(ticker.json());
             json.setAll(marks.json());
+            if (!start.isWhole() && ticker.last() != TableRows.ABSENT && ticker.dayBefore() == null) {
+                // The figures of the day, or the close before it, are left out.
+                json.set("keptFrom", Sparse.keptFrom(start));
+            }
             return json.setAll(ProtectionChannel.json(ticker.asset(), protection));
         }
     }
@@ -116,7 +122,7 @@ public final class MarketRoutes {
                 ? List.of(describe(market, only))
                 : market
                         .read(() -> market.model().assets.values().stream()
-                                .map(Described::new)
+                                .map(data -> new Described(data, market.start()))
                                 .toList())
                         .stream()
                         .map(Described::json)
@@ -144,7 +150,8 @@ public final class MarketRoutes {
     public static ObjectNode describe(MarketState market, Asset asset) {
         return asset.isDelisted()
                 ? asset.json()
-                : market.read(() -> new Described(market.model().listed(asset))).json();
+                : market.read(() -> new Described(market.model().listed(asset), market.start()))
+                        .json();
     }
 
     /** {@return the asset that a user names; an {@link ApiException} where there is none} */
