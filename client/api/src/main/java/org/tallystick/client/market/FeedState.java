@@ -353,6 +353,7 @@ final class FeedState implements EventHandler {
         generation = new ExchangeRestoredDecoder()
                 .wrapAndApplyHeader(buffer, offset, header)
                 .generation();
+        subscribers.onRestored(generation);
     }
 
     private void applyChange(int templateId, DirectBuffer buffer, int offset) {

@@ -138,4 +138,11 @@ public interface MarketListener {
 
     /** The feed had caught up, and has lost its node. The books may be old until {@link #onCaughtUp}. */
     default void onStale() {}
+
+    /**
+     * The feed has read of a restore from a backup, in an event or a snapshot. What was reported under an earlier generation may be lost.
+     *
+     * @param generation as {@link MarketFeed#generation} has it now
+     */
+    default void onRestored(long generation) {}
 }

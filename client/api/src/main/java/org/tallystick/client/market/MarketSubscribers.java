@@ -156,4 +156,11 @@ final class MarketSubscribers implements MarketListener {
             each.listener.onStale();
         }
     }
+
+    @Override
+    public void onRestored(long generation) {
+        for (Subscriber each : all) {
+            each.listener.onRestored(generation);
+        }
+    }
 }

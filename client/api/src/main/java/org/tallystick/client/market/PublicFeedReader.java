@@ -137,7 +137,7 @@ final class PublicFeedReader implements FeedSource {
                 return;
             }
             snapshotSeq = packet.packetSeq();
-            if (snapshot.add(packet, offset + length) && snapshotSeq >= state.seq) {
+            if (snapshot.add(packet, offset + length) && accepts(snapshotSeq, snapshot)) {
                 isInStep = updates.applySnapshot(snapshotSeq, packet.engineTime(), snapshot.items, snapshot.end);
                 nextSeq = snapshotSeq + 1;
                 advancedNs = System.nanoTime();
@@ -183,6 +183,20 @@ final class PublicFeedReader implements FeedSource {
             isInStep = false;
         }
         return work;
+    }
+
+    /** An older snapshot comes from a publisher that lags, unless a restore has set the numbers back. */
+    private boolean accepts(long snapshotSeq, Parts snapshot) {
+        long generation = updates.generationOf(snapshot.items, snapshot.end);
+        if (generation > state.generation && state.seq > 0) {
+            if (snapshotSeq <= state.seq) {
+                throw new ContradictingNodesException("the exchange was restored from a backup (generation "
+                        + generation + "), and has lost packets that this feed has read");
+            }
+            waiting.clear();
+            newestSeq = snapshotSeq;
+        }
+        return snapshotSeq >= state.seq;
     }
 
     private int takeWaiting() {

@@ -10,6 +10,7 @@ import org.tallystick.client.ContradictingNodesException;
 import org.tallystick.client.EventStreamException;
 import org.tallystick.codecs.Rules;
 import org.tallystick.codecs.events.AccountDefinedDecoder;
+import org.tallystick.codecs.events.ExchangeRestoredDecoder;
 import org.tallystick.codecs.events.FrameHeaderDecoder;
 import org.tallystick.codecs.events.FrameHeaderEncoder;
 import org.tallystick.codecs.events.MessageHeaderDecoder;
@@ -184,6 +185,19 @@ final class ViewUpdates {
         } finally {
             state.endLoad();
         }
+    }
+
+    /** The generation of a public snapshot. */
+    long generationOf(DirectBuffer items, int end) {
+        for (DirectBuffer event : eventsIn(items, end)) {
+            if (event.capacity() >= HEADER
+                    && header.wrap(event, 0).templateId() == ExchangeRestoredDecoder.TEMPLATE_ID) {
+                return new ExchangeRestoredDecoder()
+                        .wrap(event, HEADER, header.blockLength(), header.version())
+                        .generation();
+            }
+        }
+        return 0;
     }
 
     /** The events among the items. One for newer readers comes before its substitute. */

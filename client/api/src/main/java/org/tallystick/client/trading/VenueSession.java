@@ -427,6 +427,14 @@ final class VenueSession implements SessionListener, ConnectionListener {
     }
 
     @Override
+    public void onRestored(long generation) {
+        stop(
+                "has stopped: the exchange was restored from a backup (generation " + generation
+                        + "), and may have lost orders and fills. Connect again",
+                RejectReason.BAD_SEQUENCE);
+    }
+
+    @Override
     public void onTerminated(TerminationReason reason) {
         AccessRefusedException refusal = connection.refusal();
         if (refusal != null) {

@@ -48,11 +48,10 @@ public final class FixFixture implements AutoCloseable {
     /** What the gateways have told their operator. */
     public final List<String> warnings = new CopyOnWriteArrayList<>();
 
-    private final EmbeddedExchange exchange =
-            EmbeddedExchange.launch(EmbeddedConfig.defaults().durability(Durability.MEMORY));
+    private final EmbeddedExchange exchange;
     private final List<FixGateway> gateways = new CopyOnWriteArrayList<>();
-    private final Path tokenFolder = exchange.folder().resolve("gateway");
-    private final TokenStore tokens = new TokenStore(tokenFolder);
+    private final Path tokenFolder;
+    private final TokenStore tokens;
     private String feedAddress;
     private FeedServer feed;
 
@@ -61,6 +60,13 @@ public final class FixFixture implements AutoCloseable {
     }
 
     public FixFixture(UnaryOperator<GenesisParameters> changes) {
+        this(EmbeddedConfig.defaults(), changes);
+    }
+
+    public FixFixture(EmbeddedConfig config, UnaryOperator<GenesisParameters> changes) {
+        exchange = EmbeddedExchange.launch(config.durability(Durability.MEMORY));
+        tokenFolder = exchange.folder().resolve("gateway");
+        tokens = new TokenStore(tokenFolder);
         GenesisParameters genesis = GenesisParameters.of(System.nanoTime(), ClockMode.LOG, OPERATOR);
         try (MarketSetup market = MarketSetup.on(admin(), changes.apply(genesis))) {
             market.instrument("ABC").participant("ALICE").participant("BOB");

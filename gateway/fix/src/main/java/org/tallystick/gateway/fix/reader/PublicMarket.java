@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.agrona.CloseHelper;
 import org.agrona.collections.Int2ObjectHashMap;
+import org.tallystick.client.ContradictingNodesException;
 import org.tallystick.client.access.ExchangeEndpoint;
 import org.tallystick.client.market.MarketFeed;
 import org.tallystick.client.market.MarketListener;
@@ -30,7 +31,7 @@ public final class PublicMarket implements AutoCloseable {
     /** A book that is up to date; null where there is none now. */
     ReplicaBook book(Tradable security) {
         if (feed == null) {
-            feed = new MarketFeed().subscribe(new Changes()).connect(exchange.publicFeedConfig());
+            connect();
         }
         ReplicaBook book = feed.isCaughtUp() ? feed.book(security.symbol()) : null;
         return book != null && book.instrumentId() == security.id() ? book : null;
@@ -68,7 +69,18 @@ public final class PublicMarket implements AutoCloseable {
     }
 
     public int poll() {
-        return feed == null ? 0 : feed.poll();
+        try {
+            return feed == null ? 0 : feed.poll();
+        } catch (ContradictingNodesException e) {
+            // The sessions that followed its books ended with the lost exchange.
+            feed.close();
+            connect();
+            return 1;
+        }
+    }
+
+    private void connect() {
+        feed = new MarketFeed().subscribe(new Changes()).connect(exchange.publicFeedConfig());
     }
 
     private final class Changes implements MarketListener {

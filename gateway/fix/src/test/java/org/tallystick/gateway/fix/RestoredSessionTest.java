@@ -1,0 +1,79 @@
+package org.tallystick.gateway.fix;
+
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.tallystick.gateway.fix.RawFixClient.field;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.tallystick.archive.purge.Bound;
+import org.tallystick.archive.restore.RecordSpan;
+import org.tallystick.archive.restore.Restore;
+import org.tallystick.archive.source.JobProgress;
+import org.tallystick.archive.source.NodeFolder;
+import org.tallystick.embedded.EmbeddedConfig;
+import org.tallystick.node.NodeConfig;
+
+/** FIX sessions through two restores from one backup. */
+@Tag("slow")
+class RestoredSessionTest {
+    private final Set<String> execIds = new HashSet<>();
+
+    @TempDir
+    private Path folder;
+
+    @Test
+    void aClientLearnsOfTheRestoreAndNoExecIdRepeats() throws IOException {
+        try (FixFixture venue = launch("backup");
+                RawFixClient alice = venue.client("ALICE")) {
+            order(alice.logOn(venue.start()), "kept");
+        }
+        for (String name : List.of("first", "second")) {
+            RecordSpan span = RecordSpan.of(
+                    NodeFolder.open(folder.resolve("backup")),
+                    Long.MAX_VALUE,
+                    new Bound("all", 0, 0),
+                    JobProgress.NONE);
+            Restore.run(List.of(NodeConfig.builder(folder.resolve(name)).build()), span, JobProgress.NONE);
+            try (FixFixture venue = launch(name);
+                    RawFixClient lost = venue.client("BOB");
+                    RawFixClient alice = venue.client("ALICE")) {
+                FixGateway gateway = venue.start();
+                alice.nextOut = 40;
+                lost.nextOut = 40;
+                for (RawFixClient client : List.of(alice, lost, alice, lost)) {
+                    client.connect(gateway).sendLogon();
+                    client.expect("35=5|58=EXCHANGE_RESTORED*");
+                    assertNull(client.read());
+                    client.close();
+                }
+                alice.nextOut = 1;
+                alice.logOn(gateway, "141=Y").expect("35=B|34=2|58=EXCHANGE_RESTORED*");
+                order(alice, "a");
+                order(alice.logOn(gateway), "b");
+            }
+        }
+    }
+
+    private FixFixture launch(String name) {
+        return new FixFixture(EmbeddedConfig.defaults().folder(folder.resolve(name)), UnaryOperator.identity());
+    }
+
+    private void order(RawFixClient client, String id) throws IOException {
+        client.order(id + "1", 1, "1", "100");
+
+        client.order(id + "2", 2, "1", "100.000000001");
+        for (String type : List.of("0", "8")) {
+            String report = client.expect("35=8|150=" + type);
+            assertTrue(execIds.add(field(report, 17)), report);
+        }
+        client.logOut();
+    }
+}
