@@ -54,6 +54,11 @@ public final class Backup implements NodeSource {
                         && Files.exists(path.resolve(BackupFolder.LOCK));
     }
 
+    /** Whether a folder is a backup in which a run has finished. */
+    public static boolean hasIncrement(Path path) {
+        return new BackupFolder(path).newestRun() > 0;
+    }
+
     /** Opens a backup up to its newest manifest; a {@link StorageException} names a file that this run lacks. */
     public static Backup open(Path path) {
         return open(path, false, JobProgress.NONE);
@@ -118,6 +123,16 @@ public final class Backup implements NodeSource {
     /** The manifest of a run, from 1 to the last. */
     public Manifest manifest(long run) {
         return folder.manifest(run);
+    }
+
+    /** Settings, seal and file-based tokens, as of its last run. */
+    public Attachments attachments() {
+        return new Attachments(folder, newest.run());
+    }
+
+    /** The manifest of the run that holds a log position, or of the last run. */
+    public Manifest manifestAt(long logPosition) {
+        return folder.manifest(folder.runAt(Manifest::log, logPosition, newest.run()));
     }
 
     /** Checks every file against its SHA-256, and all frames, entries, events and snapshots in them. */

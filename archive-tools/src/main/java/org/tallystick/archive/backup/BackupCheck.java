@@ -1,6 +1,5 @@
 package org.tallystick.archive.backup;
 
-import java.io.IOException;
 import java.nio.file.Path;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
@@ -144,6 +143,10 @@ final class BackupCheck {
         log(manifest);
         events(manifest);
         manifest.snapshots().forEach(snapshot -> snapshot(run, snapshot));
+        for (Attachment attachment : folder.read(run).added()) {
+            new Attachments(folder, run).check(attachment);
+            onRead(attachment.file().length());
+        }
     }
 
     private void checkBegin(Manifest manifest, Function<Manifest, Part> of) {
@@ -187,17 +190,7 @@ final class BackupCheck {
     }
 
     private void sum(long run, DataFile file) {
-        Path path = folder.dataFile(run, file);
-        BackupFolder.checkLength(path, file.length());
-        try {
-            String found = Sha256.of(path, this::onRead);
-            if (!found.equals(file.sha256())) {
-                throw BackupFolder.damaged(
-                        path, "was changed or replaced: its SHA-256 is " + found + ", expected " + file.sha256());
-            }
-        } catch (IOException e) {
-            throw BackupFolder.damaged(path, "cannot be read: " + e, e);
-        }
+        BackupFolder.checkSum(folder.dataFile(run, file), file, this::onRead);
     }
 
     private void onRead(long bytes) {

@@ -11,11 +11,13 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.function.LongConsumer;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.tallystick.archive.backup.Manifest.DataFile;
 import org.tallystick.archive.backup.Manifest.Part;
 import org.tallystick.archive.source.Text;
+import org.tallystick.node.storage.DataFolder;
 import org.tallystick.node.storage.Recording;
 import org.tallystick.node.storage.StorageException;
 
@@ -28,7 +30,9 @@ final class BackupFolder {
     static final String DATA = "data";
     static final String DRAFTS = "drafts";
     static final String LOCK = "lock";
+    static final String SUPERSEDED = "superseded";
 
+    static final int RUNS_PER_FOLDER = 1000;
     static final String ADVICE =
             ". Fetch the file again from another copy of the backup. To read only the increments before"
                     + " it, add --last-complete";
@@ -66,7 +70,7 @@ final class BackupFolder {
 
     /** The data files that carry the number of a run, whether its manifest names them or not. */
     List<Path> dataFiles(long run) {
-        return list(folder(DATA, run), number(run) + "-[a-z]+-[0-9a-f]{16}\\.frames");
+        return list(folder(DATA, run), number(run) + "-[a-z]+-[0-9a-f]{16}\\.(frames|zip)");
     }
 
     /** Number of the newest manifest; 0 if there is none. */
@@ -76,7 +80,7 @@ final class BackupFolder {
                 List<Path> found =
                         list(thousands, "" + millions.getFileName() + thousands.getFileName() + "[0-9]{3}\\.json");
                 if (!found.isEmpty()) {
-                    return Long.parseLong(found.get(0).getFileName().toString().substring(0, RUN_DIGITS));
+                    return runOf(found.get(0));
                 }
             }
         }
@@ -181,9 +185,23 @@ final class BackupFolder {
         }
     }
 
+    /** Refuses a data file that differs from its manifest, and reports each number of bytes that were read. */
+    static void checkSum(Path path, DataFile file, LongConsumer onRead) {
+        checkLength(path, file.length());
+        try {
+            String found = Sha256.of(path, onRead);
+            if (!found.equals(file.sha256())) {
+                throw damaged(path, "was changed or replaced: its SHA-256 is " + found + ", expected " + file.sha256());
+            }
+        } catch (IOException e) {
+            throw damaged(path, "cannot be read: " + e, e);
+        }
+    }
+
     /** Refuses a run whose manifest does not continue the one before, or that lacks bytes. Reads no data. */
     void checkComplete(long run) {
-        for (DataFile file : linked(run).files()) {
+        linked(run);
+        for (DataFile file : read(run).files()) {
             checkLength(dataFile(run, file), file.length());
         }
     }
@@ -203,7 +221,7 @@ final class BackupFolder {
         }
     }
 
-    private Path folder(String kind, long run) {
+    Path folder(String kind, long run) {
         String number = number(run);
         return path.resolve(kind).resolve(number.substring(0, 3)).resolve(number.substring(3, 6));
     }
@@ -211,5 +229,24 @@ final class BackupFolder {
     private static String number(long run) {
         String digits = Long.toString(run);
         return "0".repeat(RUN_DIGITS - digits.length()) + digits;
+    }
+
+    /** The lock is the system's, on an empty file: it ends with the process, and a copy of the file means nothing. */
+    static DataFolder lock(Path path) {
+        try {
+            return DataFolder.take(path);
+        } catch (IllegalStateException e) {
+            throw new StorageException(
+                    "another 'tally backup create' is writing to " + path + ": wait for it, or stop it", e);
+        }
+    }
+
+    static long runOf(Path file) {
+        return Long.parseLong(file.getFileName().toString().substring(0, RUN_DIGITS));
+    }
+
+    /** After runs were removed, whose numbers will be used again. */
+    synchronized void forget() {
+        kept.clear();
     }
 }

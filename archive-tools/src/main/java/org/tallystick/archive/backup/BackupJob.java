@@ -164,6 +164,7 @@ public final class BackupJob {
     /** Counts an attempt, and answers its outcome; null where it is a failure. */
     private Outcome judge(NodeSource node, Result result, List<String> problems) throws IOException {
         count(result, result.outcome() == Outcome.ADDED && result.shortfall() == null && node.isLive());
+        writer.problems().stream().filter(each -> !problems.contains(each)).forEach(problems::add);
         if (result.bytesWritten() > 0) {
             listener.onRun(writer.backup(), result);
         }
@@ -185,7 +186,7 @@ public final class BackupJob {
                 isUpToDate ? Instant.now() : status.checkedAt,
                 status.bytesRead + result.bytesRead(),
                 status.bytesWritten + result.bytesWritten(),
-                status.failures);
+                status.failures + (writer.problems().isEmpty() ? 0 : 1));
     }
 
     private boolean isRecent() {

@@ -8,7 +8,9 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Arrays;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.tallystick.archive.replay.EventFrame;
 import org.tallystick.archive.source.EventReader;
@@ -32,7 +34,13 @@ public final class BackupWriter implements AutoCloseable {
     private static final long MAX_RUN_LENGTH = 512L << 20;
 
     private static final String OWN_NAMES = String.join(
-            "|", BackupFolder.MANIFESTS, BackupFolder.DATA, BackupFolder.DRAFTS, BackupFolder.LOCK, "lost\\+found");
+            "|",
+            BackupFolder.MANIFESTS,
+            BackupFolder.DATA,
+            BackupFolder.DRAFTS,
+            BackupFolder.LOCK,
+            BackupFolder.SUPERSEDED,
+            "lost\\+found");
 
     private final BackupFolder folder;
     private final Disk disk;
@@ -40,6 +48,10 @@ public final class BackupWriter implements AutoCloseable {
     private final Set<String> refusedSnapshots = new HashSet<>();
     private final DataFolder lock;
     private Backup backup;
+    private AttachmentSources attached = AttachmentSources.NONE;
+    private List<String> problems = List.of();
+    private boolean followsRestores;
+    private boolean isSealChecked;
 
     /** What became of an attempt to add a run. */
     public enum Outcome {
@@ -72,7 +84,7 @@ public final class BackupWriter implements AutoCloseable {
         } else {
             folder.checkComplete(folder.newestRun());
         }
-        this.lock = lock(path);
+        this.lock = BackupFolder.lock(path);
         try {
             findNewest();
         } catch (StorageException | IOException e) {
@@ -95,6 +107,24 @@ public final class BackupWriter implements AutoCloseable {
         }
     }
 
+    /** From now on, each run also copies what has changed in these. */
+    public void attach(AttachmentSources sources) {
+        attached = sources;
+    }
+
+    /**
+     * Lets the backup continue with a cluster that was restored to a point before the backup's end. All that it holds by then is
+     * kept as a backup of its own, under {@code superseded}.
+     */
+    public void followRestores() {
+        followsRestores = true;
+    }
+
+    /** Why the last attempt could not copy some of what is {@linkplain #attach attached}. */
+    public List<String> problems() {
+        return problems;
+    }
+
     /** The backup after its last run; null before the first. */
     public Backup backup() {
         return backup;
@@ -108,6 +138,9 @@ public final class BackupWriter implements AutoCloseable {
         findNewest();
         if (node.log() == null || node.events() == null) {
             return nothingRecorded(node);
+        }
+        if (followsRestores && backup != null) {
+            followRestore(node, progress);
         }
         if (backup == null) {
             long clusterId = EventReader.clusterId(node);
@@ -123,7 +156,7 @@ public final class BackupWriter implements AutoCloseable {
         if (backup == null
                 || node.log() == null
                 || node.events() == null
-                || !new Continuity(node, backup).holds()
+                || !new Continuity(node, backup).hasEndOf(backup.manifest())
                 || !RunCopy.newSnapshots(node, backup.manifest(), refusedSnapshots)
                         .isEmpty()) {
             return false;
@@ -140,13 +173,51 @@ public final class BackupWriter implements AutoCloseable {
                     }
                 }
             }
-            return hasNew && frames.damage() == null;
+            return hasNew && frames.damage() == null && !hasNewAttachments();
         }
     }
 
     @Override
     public void close() {
         lock.close();
+    }
+
+    /** An idle exchange's seal grows too, but only a new generation cannot wait. */
+    private boolean hasNewAttachments() {
+        AttachmentCopy copy = new AttachmentCopy(folder, disk, backup.manifest().run());
+        copy.copySettings(attached);
+        return copy.hasChanged() || attached.seal() != null && copy.lacksGeneration(attached.seal());
+    }
+
+    private void followRestore(NodeSource node, JobProgress progress) throws IOException {
+        Continuity.Fork fork = new Continuity(node, backup).restoredFork();
+        if (fork != null) {
+            backup = null;
+            try {
+                Path kept = BackupBranch.cut(folder, fork.lastCommonRun(), fork.generation(), disk);
+                progress.onNotice(Text.of(
+                        "the cluster was restored to an earlier point, so the backup continues after increment %d. %s keeps all that it held. Begin a new off-site copy",
+                        fork.lastCommonRun(), kept));
+            } finally {
+                folder.forget();
+            }
+            findNewest();
+        }
+    }
+
+    /** Before the record, so that the seal covers no event that the backup lacks. */
+    private AttachmentCopy copyAttached(Manifest last) {
+        if (attached.seal() != null && !isSealChecked) {
+            SealCopy.checkCluster(attached.seal(), last.clusterId());
+            isSealChecked = true;
+        }
+        AttachmentCopy copy = new AttachmentCopy(folder, disk, last.run());
+        copy.copySettings(attached);
+        if (attached.seal() != null) {
+            copy.copySeal(attached.seal(), last.clusterId());
+        }
+        problems = copy.problems;
+        return copy;
     }
 
     private Result nothingRecorded(NodeSource node) {
@@ -164,11 +235,20 @@ public final class BackupWriter implements AutoCloseable {
         // The events of one log entry stay in one run, however many they are.
         for (long length = runLength; ; length *= 2) {
             removeDrafts();
+            AttachmentCopy attachments = copyAttached(last);
             try (RunCopy copy =
                     new RunCopy(node, last, new RunCopy.Target(drafts, disk, length, refusedSnapshots), progress)) {
                 Manifest manifest = copy.copy(previous);
                 if (manifest != null) {
-                    long written = publish(manifest, copy.drafts) + manifest.bytes();
+                    // A node's settings change only with a restart, which the log shows.
+                    attachments.copyNode(node);
+                } else if (last.run() > 0 && !copy.hasMore && attachments.hasChanged()) {
+                    manifest = last.next(previous);
+                }
+                if (manifest != null) {
+                    long written = publish(manifest.plusBytes(attachments.bytes()), copy.drafts, attachments)
+                            + manifest.bytes()
+                            + attachments.bytes();
                     boolean hasMore = copy.hasMore && copy.shortfall == null;
                     return new Result(hasMore ? Outcome.MORE : Outcome.ADDED, copy.bytesRead, written, copy.shortfall);
                 }
@@ -187,16 +267,16 @@ public final class BackupWriter implements AutoCloseable {
     }
 
     /** Gives the data files their names, and the manifest last; answers the manifest's length. */
-    private long publish(Manifest manifest, List<Draft> drafts) throws IOException {
+    private long publish(Manifest manifest, List<Draft> drafts, AttachmentCopy attachments) throws IOException {
         Set<Path> named = new HashSet<>();
-        Path data = folder.dataFile(manifest.run(), manifest.files().get(0)).getParent();
+        Path data = folder.folder(BackupFolder.DATA, manifest.run());
         disk.makeFolder(data);
-        for (Draft draft : drafts) {
-            if (draft.file() != null) {
-                Path file = folder.dataFile(manifest.run(), draft.file());
-                disk.rename(draft.path, file);
-                named.add(file);
-            }
+        Map<Path, Manifest.DataFile> finished = new LinkedHashMap<>(attachments.drafts);
+        drafts.stream().filter(draft -> draft.file() != null).forEach(draft -> finished.put(draft.path, draft.file()));
+        for (Map.Entry<Path, Manifest.DataFile> draft : finished.entrySet()) {
+            Path file = folder.dataFile(manifest.run(), draft.getValue());
+            disk.rename(draft.getKey(), file);
+            named.add(file);
         }
         for (Path file : folder.dataFiles(manifest.run())) {
             if (!named.contains(file)) {
@@ -204,7 +284,7 @@ public final class BackupWriter implements AutoCloseable {
             }
         }
         disk.force(data);
-        byte[] bytes = ManifestFile.bytes(manifest);
+        byte[] bytes = ManifestFile.bytes(manifest, attachments.all());
         Path draft = folder.path.resolve(BackupFolder.DRAFTS).resolve("manifest.draft");
         try (OutputStream out = Channels.newOutputStream(disk.create(draft))) {
             out.write(bytes);
@@ -264,15 +344,5 @@ public final class BackupWriter implements AutoCloseable {
             Files.setPosixFilePermissions(path, PosixFilePermissions.fromString("rwx------"));
         }
         disk.makeFolder(path.resolve(BackupFolder.DRAFTS));
-    }
-
-    /** The lock is the system's, on an empty file: it ends with the process, and a copy of the file means nothing. */
-    private static DataFolder lock(Path path) {
-        try {
-            return DataFolder.take(path);
-        } catch (IllegalStateException e) {
-            throw new StorageException(
-                    "another 'tally backup create' is writing to " + path + ": wait for it, or stop it", e);
-        }
     }
 }

@@ -7,13 +7,16 @@ import org.tallystick.archive.source.LogReader;
 import org.tallystick.archive.source.NodeLostException;
 import org.tallystick.archive.source.NodeSource;
 import org.tallystick.archive.source.Text;
+import org.tallystick.codecs.events.ExchangeRestoredDecoder;
+import org.tallystick.codecs.events.MessageHeaderDecoder;
 import org.tallystick.node.storage.Frames;
 import org.tallystick.node.storage.Recording;
 import org.tallystick.node.storage.StorageException;
 
 /** Finds out whether a node's record continues a backup. Where it does, two frames of the node are read. */
 final class Continuity {
-    private static final String NEW_FOLDER = "Keep this backup as it is, and begin a new one in another folder";
+    private static final String NEW_FOLDER =
+            "Keep this backup as it is, and begin a new one in another folder. After a restore, --follow-restores continues it instead";
 
     private final NodeSource node;
     private final Backup backup;
@@ -27,7 +30,7 @@ final class Continuity {
 
     /** False where the node has the same history but less of it; a {@link StorageException} where it never will continue. */
     boolean holds() {
-        if (hasLastFrame(node.events(), last.events()) && hasLastFrame(node.log(), last.log())) {
+        if (hasEndOf(last)) {
             return true;
         }
         long clusterId = EventReader.clusterId(node);
@@ -45,6 +48,59 @@ final class Continuity {
         return clusterId != 0
                 && eventsEnd >= last.events().end()
                 && committed >= last.log().end();
+    }
+
+    /** The last run that a restored cluster shares with the backup, which may be 0, and the generation of that restore. */
+    record Fork(long lastCommonRun, long generation) {}
+
+    boolean hasEndOf(Manifest run) {
+        return hasLastFrame(node.events(), run.events()) && hasLastFrame(node.log(), run.log());
+    }
+
+    /** Null unless the node's history leaves that of the backup, by a restore that is later than any in the backup. */
+    Fork restoredFork() {
+        if (hasEndOf(last) || isPurged(last) || EventReader.clusterId(node) != last.clusterId()) {
+            return null;
+        }
+        long low = 0;
+        long high = last.run() - 1;
+        while (low < high) {
+            Manifest middle = backup.manifest(low + high + 1 >>> 1);
+            if (isPurged(middle) || hasEndOf(middle)) {
+                low = middle.run();
+            } else {
+                high = middle.run() - 1;
+            }
+        }
+        long from = low == 0 ? 1 : backup.manifest(low).eventSeq() + 1;
+        long generation = lastGeneration(node, from);
+        if (generation == 0 || generation <= lastGeneration(backup, from) || hasEndOf(last)) {
+            return null;
+        }
+        return new Fork(low > 0 && isPurged(backup.manifest(low)) ? 0 : low, generation);
+    }
+
+    private boolean isPurged(Manifest run) {
+        return run.events().lastFrame().position() < node.events().startPosition()
+                || run.log().lastFrame().position() < node.log().startPosition();
+    }
+
+    private static long lastGeneration(NodeSource source, long fromSeq) {
+        long[] generation = {0};
+        try (EventReader reader = new EventReader(source, (seq, topic, templateId, buffer, offset, length) -> {
+            if (templateId == ExchangeRestoredDecoder.TEMPLATE_ID) {
+                generation[0] = new ExchangeRestoredDecoder()
+                        .wrapAndApplyHeader(buffer, offset, new MessageHeaderDecoder())
+                        .generation();
+            }
+        })) {
+            reader.seekSeq(fromSeq);
+            boolean hasFrame;
+            do {
+                hasFrame = reader.next();
+            } while (hasFrame);
+        }
+        return generation[0];
     }
 
     private boolean hasLastFrame(Recording recording, Part part) {

@@ -2,6 +2,7 @@ package org.tallystick.archive.backup;
 
 import io.aeron.Aeron;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
@@ -159,6 +160,45 @@ public record Manifest(
                 Part.before(node.events()),
                 List.of(),
                 SnapshotIndex.NONE);
+    }
+
+    /** The next run, if it adds nothing to the record. */
+    Manifest next(String sha256) {
+        return new Manifest(
+                format,
+                run + 1,
+                sha256,
+                clusterId,
+                Instant.now().truncatedTo(ChronoUnit.MILLIS).toString(),
+                source,
+                recordTimeNs,
+                firstEventSeq,
+                eventSeq,
+                runningHash,
+                totalBytes,
+                log.unchanged(),
+                events.unchanged(),
+                List.of(),
+                allSnapshots());
+    }
+
+    Manifest plusBytes(long more) {
+        return new Manifest(
+                format,
+                run,
+                previous,
+                clusterId,
+                createdAt,
+                source,
+                recordTimeNs,
+                firstEventSeq,
+                eventSeq,
+                runningHash,
+                totalBytes + more,
+                log,
+                events,
+                snapshots,
+                snapshotsBefore);
     }
 
     /** The snapshots of this run and all before. */

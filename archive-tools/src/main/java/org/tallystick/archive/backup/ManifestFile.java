@@ -6,17 +6,21 @@ import com.fasterxml.jackson.core.JacksonException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.regex.Pattern;
 import org.tallystick.node.storage.StorageException;
 
 /** A manifest as its file has it: JSON, whose first line states the SHA-256 of all other lines. */
-record ManifestFile(String sha256, Manifest manifest) {
+record ManifestFile(String sha256, Manifest manifest, List<Attachment> attachments) {
+    private static final String ATTACHMENTS = "attachments";
     private static final int MAX_LENGTH = 16 << 20;
     private static final String FIRST_LINE = "{\"sha256\": \"%s\", \"manifest\":\n";
     private static final int FIRST_LINE_LENGTH =
@@ -28,8 +32,22 @@ record ManifestFile(String sha256, Manifest manifest) {
             .enable(DeserializationFeature.FAIL_ON_MISSING_CREATOR_PROPERTIES)
             .enable(DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES);
 
-    static byte[] bytes(Manifest manifest) throws IOException {
-        String rest = JSON.writeValueAsString(manifest) + "\n}\n";
+    /** The attachments whose files are among the data of this increment. */
+    List<Attachment> added() {
+        return attachments.stream().filter(each -> each.run() == manifest.run()).toList();
+    }
+
+    /** All data files of this increment. */
+    List<Manifest.DataFile> files() {
+        List<Manifest.DataFile> files = manifest.files();
+        added().forEach(each -> files.add(each.file()));
+        return files;
+    }
+
+    static byte[] bytes(Manifest manifest, List<Attachment> attachments) throws IOException {
+        ObjectNode tree = JSON.valueToTree(manifest);
+        tree.set(ATTACHMENTS, JSON.valueToTree(attachments));
+        String rest = JSON.writeValueAsString(tree) + "\n}\n";
         byte[] bytes = rest.getBytes(StandardCharsets.UTF_8);
         return (FIRST_LINE.formatted(Sha256.of(bytes, 0)) + rest).getBytes(StandardCharsets.UTF_8);
     }
@@ -47,7 +65,17 @@ record ManifestFile(String sha256, Manifest manifest) {
                         "was truncated or changed: its " + bytes.length
                                 + " bytes do not have the SHA-256 that its first line states");
             }
-            return new ManifestFile(sha256, parse(file, JSON.readTree(bytes).path("manifest")));
+            JsonNode tree = JSON.readTree(bytes).path("manifest");
+            Manifest manifest = parse(file, tree);
+            List<Attachment> attachments = new ArrayList<>();
+            for (JsonNode each : tree.path(ATTACHMENTS)) {
+                Attachment attachment = JSON.treeToValue(each, Attachment.class);
+                if (attachment == null || !attachment.isWellFormed(manifest.run())) {
+                    throw BackupFolder.damaged(file, "is not a manifest: it names an attachment that no backup has");
+                }
+                attachments.add(attachment);
+            }
+            return new ManifestFile(sha256, manifest, attachments);
         } catch (NoSuchFileException e) {
             throw BackupFolder.damaged(file, "is missing", e);
         } catch (JacksonException e) {

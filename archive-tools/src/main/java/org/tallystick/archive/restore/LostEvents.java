@@ -70,7 +70,10 @@ public final class LostEvents {
             if (clusterId != 0 && clusterId != span.clusterId()
                     || overlaps && reader.runningHash() != span.eventsTo().runningHash()) {
                 throw new StorageException(record.name() + " does not continue "
-                        + span.source().name() + ": it is of another cluster or history");
+                        + span.source().name() + ": it is of another cluster or history"
+                        + (clusterId == span.clusterId()
+                                ? ""
+                                : " (cluster " + clusterId + ", not " + span.clusterId() + ")"));
             }
             for (long frames = 0; reader.next(); frames++) {
                 if (frames % FRAMES_A_REPORT == 0) {

@@ -10,6 +10,8 @@ import org.tallystick.archive.source.JobProgress;
 import org.tallystick.archive.source.LogEntry;
 import org.tallystick.archive.source.LogReader;
 import org.tallystick.archive.source.NodeSource;
+import org.tallystick.codecs.events.GenesisAppliedDecoder;
+import org.tallystick.codecs.events.MessageHeaderDecoder;
 import org.tallystick.node.storage.EventStreamPoint;
 import org.tallystick.node.storage.Frames;
 import org.tallystick.node.storage.LogEntries;
@@ -105,6 +107,27 @@ public record RecordSpan(
             }
         }
         return timeNs;
+    }
+
+    /** The shard number in the cluster's genesis. */
+    public int shard() {
+        if (!snapshots.isEmpty()) {
+            return source.read(snapshots.get(0)).shard();
+        }
+        int[] shard = {-1};
+        try (EventReader reader = new EventReader(source, (seq, topic, templateId, buffer, offset, length) -> {
+            if (templateId == GenesisAppliedDecoder.TEMPLATE_ID) {
+                shard[0] = new GenesisAppliedDecoder()
+                        .wrapAndApplyHeader(buffer, offset, new MessageHeaderDecoder())
+                        .shard();
+            }
+        })) {
+            boolean hasFrame;
+            do {
+                hasFrame = reader.next();
+            } while (hasFrame && shard[0] < 0);
+        }
+        return Math.max(0, shard[0]);
     }
 
     /** What a copy takes on the disk. */

@@ -7,6 +7,8 @@ import java.util.List;
 import org.agrona.CloseHelper;
 import org.tallystick.archive.source.JobProgress;
 import org.tallystick.node.NodeConfig;
+import org.tallystick.node.storage.CopyNote;
+import org.tallystick.node.storage.DataFolder;
 import org.tallystick.node.storage.MemberCount;
 import org.tallystick.node.storage.ReseedNote;
 import org.tallystick.node.storage.StorageException;
@@ -18,9 +20,23 @@ public final class Restore {
     /** Refuses with a {@link StorageException} where a folder holds other data than this restore would write. */
     public static void checkEmpty(List<Path> folders, RecordSpan span) {
         for (Path folder : folders) {
-            if (NodeCopy.holdsData(folder) && !NodeCopy.holds(folder, span)) {
+            if (!isEmpty(folder, span)) {
                 throw new StorageException(folder + " holds data, and a restore overwrites nothing. Stop its node and"
                         + " move the folder away. Name it with --later to learn what the backup lacks");
+            }
+        }
+    }
+
+    /** Whether a node's folder holds nothing, or only what this restore has written. */
+    public static boolean isEmpty(Path folder, RecordSpan span) {
+        return !NodeCopy.holdsData(folder) || NodeCopy.holds(folder, span);
+    }
+
+    /** Keeps a node from starting on an empty folder, where it would begin a new exchange, until a restore has filled it. */
+    public static void reserve(Path folder) throws IOException {
+        try (DataFolder taken = DataFolder.take(folder)) {
+            if (!NodeCopy.holdsData(folder)) {
+                CopyNote.write(taken.path());
             }
         }
     }

@@ -217,11 +217,16 @@ public final class EventReader implements RecordedStream.Reader {
 
     /** The log position from which on a node's rules take rows; 0 if no event tells of older rules. */
     static long firstPositionOfRows(NodeSource node) {
+        return firstPositionOf(Rules.Feature.ROWS, node);
+    }
+
+    /** The log position from which a node's events state rules that have a feature. */
+    public static long firstPositionOf(Rules.Feature feature, NodeSource node) {
         if (node.events() == null) {
             return 0;
         }
         try (EventReader reader = new EventReader(node)) {
-            reader.seek(frame -> !new Rules(frame.rulesVersion()).has(Rules.Feature.ROWS));
+            reader.seek(frame -> !new Rules(frame.rulesVersion()).has(feature));
             if (reader.logPositionBefore == 0) {
                 return 0;
             }

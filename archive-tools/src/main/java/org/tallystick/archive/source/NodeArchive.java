@@ -25,7 +25,9 @@ import org.tallystick.client.transport.ClientCredentials;
 import org.tallystick.codecs.internal.Daemons;
 import org.tallystick.codecs.snapshot.SnapshotFooterDecoder;
 import org.tallystick.node.ClientDriver;
+import org.tallystick.node.Member;
 import org.tallystick.node.Threading;
+import org.tallystick.node.status.RemoteCluster;
 import org.tallystick.node.storage.EventRecording;
 import org.tallystick.node.storage.Frames;
 import org.tallystick.node.storage.LogEntries;
@@ -150,6 +152,11 @@ public final class NodeArchive implements NodeSource {
     @Override
     public boolean isLive() {
         return true;
+    }
+
+    @Override
+    public Map<String, String> settings() {
+        return RemoteCluster.settingsOf(new Member(address.host(), address.port() - (Member.PORTS - 1)), address.key());
     }
 
     /** The newest recording of the consensus module's log stream. */

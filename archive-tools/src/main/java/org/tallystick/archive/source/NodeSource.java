@@ -2,7 +2,9 @@ package org.tallystick.archive.source;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.tallystick.codecs.HighWaterMark;
+import org.tallystick.node.SettingsNote;
 import org.tallystick.node.storage.Frames;
 import org.tallystick.node.storage.LogEntries;
 import org.tallystick.node.storage.Recording;
@@ -51,6 +53,11 @@ public interface NodeSource extends AutoCloseable {
     /** The newest undamaged high-water mark; null if there is none. */
     default HighWaterMark mark() {
         return null;
+    }
+
+    /** The settings that the node was last started with, without private keys; none if they are not known. */
+    default Map<String, String> settings() {
+        return path() == null ? Map.of() : SettingsNote.read(path());
     }
 
     /** Reads a recording from the begin of a frame up to a position, {@link Long#MAX_VALUE} for its end. */

@@ -10,7 +10,8 @@ import picocli.CommandLine.Command;
             BackupCreateCommand.class,
             BackupListCommand.class,
             BackupVerifyCommand.class,
-            RestoreCommand.class
+            RestoreCommand.class,
+            BackupExtractCommand.class
         },
         description = "Copies the record into a folder of plain files, and lists, checks and restores such backups.")
 public final class BackupCommand extends CommandGroup {}

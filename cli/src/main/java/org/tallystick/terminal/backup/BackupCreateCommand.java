@@ -1,16 +1,20 @@
 package org.tallystick.terminal.backup;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.stream.Stream;
+import org.tallystick.archive.backup.AttachmentSources;
 import org.tallystick.archive.backup.Backup;
 import org.tallystick.archive.backup.BackupJob;
 import org.tallystick.archive.backup.BackupSources;
 import org.tallystick.archive.backup.BackupWriter;
 import org.tallystick.archive.backup.Manifest;
+import org.tallystick.archive.proof.SealFolder;
 import org.tallystick.archive.source.ArchiveAddress;
 import org.tallystick.archive.source.NodeFolder;
 import org.tallystick.client.access.ClientKey;
@@ -36,12 +40,13 @@ import picocli.CommandLine.Option;
         name = "create",
         description = {
             "Copies the committed log, the events and the snapshots of a running or stopped cluster into a folder.",
+            "Settings and seal go with them, but no private key.",
             "A later call adds only what is new. It reads back what it wrote, and may be killed at any time.",
             "The folder holds the tokens of clients: keep it private. docs/backup.md says how to carry it elsewhere."
         },
         exitCodeList = {
             "0:the backup holds what the node had",
-            "1:no node could be read, or the folder was rejected or cannot be written"
+            "1:no node could be read, the seal or settings could not be, or the folder was rejected or cannot be written"
         },
         footer = {
             "  tally backup create --cluster target/c3 --to target/backup",
@@ -100,20 +105,45 @@ final class BackupCreateCommand extends TallyCommand {
             description = "With --follow: time between increments; default: 10s.")
     private Duration interval;
 
+    @Option(
+            names = "--follow-restores",
+            description =
+                    "If the cluster was restored to a point before the backup's end, keep the backup under superseded/, and continue from that point.")
+    private boolean followsRestores;
+
+    @Option(
+            names = "--settings",
+            paramLabel = "DIR",
+            description = "With --members: the folder of that cluster, for the files that --cluster would back up.")
+    private Path settings;
+
+    @Option(
+            names = "--gateway",
+            paramLabel = "DIR",
+            description = "A gateway's folder, whose file-based API tokens are backed up; default: a local cluster's.")
+    private Path gateway;
+
     @Mixin
     private MetricsPages pages;
 
     @Mixin
     private RetentionOptions retention;
 
+    private ShardFile shards;
+
     @Override
     public Integer call() throws Exception {
         check(follows || interval == null && !pages.isGiven(), "--interval and --metrics need --follow");
+        AttachmentSources attached = attached();
         try (MetricsPages open = pages.open();
                 BackupSources sources = sources();
                 RetentionOptions purges = retention;
                 BackupWriter writer = BackupWriter.open(to);
                 Progress progress = progress("copying", "bytes")) {
+            writer.attach(attached);
+            if (followsRestores) {
+                writer.followRestores();
+            }
             BackupJob job =
                     new BackupJob(writer, sources, progress, (backup, result) -> afterRun(backup, result, progress));
             Runnable stop = () -> {
@@ -126,7 +156,7 @@ final class BackupCreateCommand extends TallyCommand {
                 if (!follows && writer.backup() != null) {
                     purges.purge(writer.backup(), progress, line -> say("%s", line));
                 }
-                return ExitCodes.DONE;
+                return follows || writer.problems().isEmpty() ? ExitCodes.DONE : ExitCodes.FAILED;
             });
         }
     }
@@ -182,8 +212,7 @@ final class BackupCreateCommand extends TallyCommand {
         long ways = Stream.of(cluster != null, !dirs.isEmpty(), members != null, choice.hasFile(), !archives.isEmpty())
                 .filter(way -> way)
                 .count();
-        ShardFile shards =
-                ways > 1 ? null : choice.file(Stream.ofNullable(cluster).toList(), ways > 0 && !choice.hasFile());
+        shards = ways > 1 ? null : choice.file(Stream.ofNullable(cluster).toList(), ways > 0 && !choice.hasFile());
         if (shards != null) {
             return choice.one(shards);
         }
@@ -201,6 +230,41 @@ final class BackupCreateCommand extends TallyCommand {
         }
         check(number == null, "--shard " + number + ": the source has no shards");
         return local == null ? null : new ShardFile.Entry(ExchangeEndpoint.ANY_SHARD, null, local, null);
+    }
+
+    private AttachmentSources attached() {
+        ShardFile.Entry named = named();
+        check(
+                settings == null
+                        || named != null
+                                && named.members() != null
+                                && !Collections.disjoint(
+                                        named.members(),
+                                        LocalCluster.open(settings).members()),
+                "--settings " + settings + ": expected the folder of the cluster that --members names");
+        check(gateway == null || Files.isDirectory(gateway), "--gateway " + gateway + " is not a directory");
+        // A sealer that starts at the same time has not made its folder yet.
+        check(
+                follows || retention.seal == null || Files.isDirectory(retention.seal),
+                "--seal " + retention.seal + " is not a directory");
+        Path local = settings != null
+                ? settings
+                : named != null
+                        ? named.cluster()
+                        : dirs.stream()
+                                .map(dir -> dir.toAbsolutePath().normalize())
+                                .filter(dir -> String.valueOf(dir.getFileName()).matches("node-\\d")
+                                        && Files.exists(dir.resolveSibling(SettingFiles.CLUSTER)))
+                                .map(Path::getParent)
+                                .findFirst()
+                                .orElse(null);
+        return new AttachmentSources(
+                new SettingFiles(
+                        local,
+                        shards == null ? null : shards.path(),
+                        named != null && named.number() != ExchangeEndpoint.ANY_SHARD),
+                retention.seal == null && local != null ? local.resolve(SealFolder.NAME) : retention.seal,
+                gateway == null && local != null ? SettingFiles.rootOf(local).resolve(SettingFiles.GATEWAY) : gateway);
     }
 
     private BackupSources sources() {

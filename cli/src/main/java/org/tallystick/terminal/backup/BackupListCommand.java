@@ -1,11 +1,14 @@
 package org.tallystick.terminal.backup;
 
+import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.LongStream;
+import org.tallystick.archive.backup.Attachments;
 import org.tallystick.archive.backup.Backup;
 import org.tallystick.archive.backup.Manifest;
 import org.tallystick.archive.internal.TextTable;
@@ -21,7 +24,8 @@ import picocli.CommandLine.Option;
 /** {@code tally backup list}: what a backup holds, and how old it is. */
 @Command(
         name = "list",
-        description = "Shows what a backup holds, with its last increments (runs) and snapshots. Reads manifests only.",
+        description =
+                "Shows what a backup holds, with its last increments (runs) and snapshots. Reads only manifests and settings.",
         exitCodeList = {"0:done", "1:the backup is older than --max-age, or its newest increment is incomplete"},
         footer = {
             "  tally backup list --from target/backup",
@@ -68,7 +72,10 @@ final class BackupListCommand extends TallyCommand {
             long runCount,
             int snapshotCount,
             List<Run> runs,
-            List<Snapshot> snapshots) {}
+            List<Snapshot> snapshots,
+            Set<String> settings,
+            Boolean requiresKeys,
+            List<Attachments.Seal> seals) {}
 
     record Run(
             long run,
@@ -83,7 +90,7 @@ final class BackupListCommand extends TallyCommand {
     record Snapshot(long logPosition, long lastEvent, long run, long bytes) {}
 
     @Override
-    public Integer call() {
+    public Integer call() throws IOException {
         check(last >= 0 && last <= MAX_LAST, "--last " + last + ": expected 0 to " + MAX_LAST);
         check(!isJson || !isPrometheus, "--json and --prometheus: choose one");
         Backup backup;
@@ -95,6 +102,7 @@ final class BackupListCommand extends TallyCommand {
             out().print(BackupMetrics.of(newest));
             out().flush();
         } else if (isJson) {
+            SavedSettings saved = new SavedSettings(backup);
             Text.printJson(
                     out(),
                     new Listing(
@@ -111,7 +119,10 @@ final class BackupListCommand extends TallyCommand {
                             newest.run(),
                             newest.allSnapshots().count(),
                             runs(backup),
-                            snapshots(backup)));
+                            snapshots(backup),
+                            saved.files.keySet(),
+                            saved.requiresKeys,
+                            backup.attachments().seals()));
         } else {
             print(backup);
         }
@@ -125,12 +136,13 @@ final class BackupListCommand extends TallyCommand {
         return ExitCodes.DONE;
     }
 
-    private void print(Backup backup) {
+    private void print(Backup backup) throws IOException {
         say("%s holds %s.", backup.name(), BackupText.holds(backup.manifest()));
         String lateBegin = BackupText.lateBegin(backup.manifest());
         if (lateBegin != null) {
             say("%s", lateBegin);
         }
+        sayAll(BackupText.attachments(backup));
         TextTable runs = new TextTable(
                 "increment", "made", "record up to", "last event", "log position", "bytes", "snapshots", "from");
         for (Run run : runs(backup)) {

@@ -1,9 +1,15 @@
 package org.tallystick.terminal.backup;
 
+import java.io.IOException;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import org.tallystick.archive.backup.Attachments;
+import org.tallystick.archive.backup.Backup;
 import org.tallystick.archive.backup.Manifest;
 import org.tallystick.archive.source.Text;
+import org.tallystick.node.access.AccessConfig;
 
 /** What the commands say of a backup. */
 final class BackupText {
@@ -31,6 +37,26 @@ final class BackupText {
                 : Text.of(
                         "The node had purged its oldest record: this backup begins at log position %,d and event %,d.",
                         newest.log().start(), newest.firstEventSeq());
+    }
+
+    /** What it holds beside the record. */
+    static List<String> attachments(Backup backup) throws IOException {
+        SavedSettings saved = new SavedSettings(backup);
+        Attachments attachments = backup.attachments();
+        List<String> lines = new ArrayList<>();
+        lines.add("Settings: " + (saved.files.isEmpty() ? "none" : String.join(", ", saved.files.keySet())) + "; "
+                + (saved.requiresKeys == null
+                        ? "a restore requires keys unless the log shows that none were"
+                        : AccessConfig.describe(saved.requiresKeys))
+                + ".");
+        attachments.seals().forEach(seal -> lines.add(Text.of("Seal: %s, %,d events.", seal.origin(), seal.events())));
+        if (attachments.seals().isEmpty()) {
+            lines.add("Seal: none.");
+        }
+        if (attachments.tokenCount() > 0) {
+            lines.add(Text.of("File-based API tokens: %,d.", attachments.tokenCount()));
+        }
+        return lines;
     }
 
     static String time(Instant time) {

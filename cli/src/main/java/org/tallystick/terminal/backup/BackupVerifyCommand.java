@@ -1,5 +1,6 @@
 package org.tallystick.terminal.backup;
 
+import java.io.IOException;
 import org.tallystick.archive.backup.Backup;
 import org.tallystick.terminal.console.ExitCodes;
 import org.tallystick.terminal.console.Progress;
@@ -22,12 +23,13 @@ final class BackupVerifyCommand extends TallyCommand {
     private BackupOptions options;
 
     @Override
-    public Integer call() {
+    public Integer call() throws IOException {
         Backup backup;
         try (Progress progress = progress("verifying", "bytes")) {
             backup = options.verified(progress);
         }
         say("%s is intact. It holds %s.", backup.name(), BackupText.holds(backup.manifest()));
+        sayAll(BackupText.attachments(backup));
         return ExitCodes.DONE;
     }
 }

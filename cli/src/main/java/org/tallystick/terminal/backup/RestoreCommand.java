@@ -5,34 +5,28 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Properties;
-import java.util.stream.Stream;
 import org.tallystick.archive.backup.Backup;
-import org.tallystick.archive.purge.Bound;
-import org.tallystick.archive.purge.KeptPart;
-import org.tallystick.archive.replay.ReplayPlan;
-import org.tallystick.archive.restore.LostEvents;
-import org.tallystick.archive.restore.RecordSpan;
 import org.tallystick.archive.restore.Restore;
-import org.tallystick.archive.source.NodeSource;
-import org.tallystick.client.access.TokenTable;
-import org.tallystick.codecs.EngineTime;
+import org.tallystick.embedded.ShardFile;
 import org.tallystick.node.Durability;
+import org.tallystick.node.Member;
 import org.tallystick.node.NodeConfig;
 import org.tallystick.node.NodeSettings;
 import org.tallystick.node.Threading;
-import org.tallystick.node.local.LocalCluster;
+import org.tallystick.node.access.AccessConfig;
 import org.tallystick.node.local.LocalClusterConfig;
-import org.tallystick.node.local.LocalNode;
+import org.tallystick.node.storage.StorageException;
 import org.tallystick.terminal.console.ConnectionOptions;
-import org.tallystick.terminal.console.EngineTimeConverter;
 import org.tallystick.terminal.console.ExitCodes;
-import org.tallystick.terminal.console.Figures;
 import org.tallystick.terminal.console.Progress;
 import org.tallystick.terminal.console.TallyCommand;
+import org.tallystick.terminal.console.VenueFolder;
+import org.tallystick.terminal.desk.Wording;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -41,13 +35,13 @@ import picocli.CommandLine.Option;
 @Command(
         name = "restore",
         description = {
-            "Fills the empty folders of all nodes from a backup.",
+            "Fills the empty folders of all nodes from a backup, and brings back settings and seal.",
             "For the loss of all nodes; for the loss of one, see 'tally cluster reseed'. It verifies the backup",
             "first, says what is lost, and overwrites no data. If it is interrupted, repeat it."
         },
         exitCodeList = {
             "0:restored",
-            "1:the backup is damaged, a folder holds data, or the disk is too small",
+            "1:the backup is damaged or of another exchange, a folder holds data, the settings are weaker, or the disk is too small",
             "2:usage error"
         },
         footer = {
@@ -65,20 +59,30 @@ final class RestoreCommand extends TallyCommand {
             description = "Folder of a cluster on this machine, created if missing; default: TALLY_CLUSTER.")
     private Path cluster;
 
-    @Option(names = "--nodes", paramLabel = "N", description = "For a new cluster: 1, 3 or 5; default: 3.")
+    @Option(
+            names = "--nodes",
+            paramLabel = "N",
+            description = "For a new cluster: 1, 3 or 5; default: as in the backup, else 3.")
     private Integer nodes;
 
     @Option(
             names = "--durability",
             paramLabel = "LEVEL",
-            description = "For a new cluster: disk or memory; default: disk.")
+            description = "For a new cluster: disk or memory; default: as in the backup, else disk.")
     private Durability durability;
 
     @Option(
             names = "--threading",
             paramLabel = "PROFILE",
-            description = "For a new cluster: local, quiet or dedicated; default: local.")
+            description = "For a new cluster: local, quiet or dedicated; default: as in the backup, else local.")
     private Threading threading;
+
+    @Option(
+            names = "--base-port",
+            paramLabel = "PORT",
+            description =
+                    "For a new cluster: its first port; default: as in the backup if the folder has its old name, else a free one.")
+    private Integer basePort;
 
     @Option(
             names = "--node",
@@ -86,30 +90,15 @@ final class RestoreCommand extends TallyCommand {
             description = "Or the settings of one node on its own machine. Restore every member in the same way.")
     private Path nodeFile;
 
-    @Option(names = "--to-event", paramLabel = "N", description = "Restore no event after this one.")
-    private Long toEvent;
-
     @Option(
-            names = "--to-time",
-            paramLabel = "TIME",
-            converter = EngineTimeConverter.class,
-            description = "Restore nothing after this engine time, ISO 8601 with a zone.")
-    private Long toTimeNs;
+            names = "--shard",
+            paramLabel = "N",
+            description =
+                    "The backup must be of this one of several shards. With --node, give it on every member or on none.")
+    private Integer shard;
 
-    @Option(
-            names = "--keep",
-            paramLabel = "SIZE|AGE",
-            description = "Copy only the newest part of the record, such as 200G or 30d; default: all.")
-    private KeptPart keep;
-
-    @Option(
-            names = "--later",
-            paramLabel = "FOLDER",
-            description = "A node's old folder or another backup, which shows what is lost; can be repeated.")
-    private List<Path> later = List.of();
-
-    @Option(names = "--dry-run", description = "Verify, and say what would be restored and lost. Write nothing.")
-    private boolean isDryRun;
+    @Mixin
+    private RestoreOptions options;
 
     @Override
     public Integer call() throws IOException {
@@ -117,142 +106,142 @@ final class RestoreCommand extends TallyCommand {
         cluster = cluster == null && nodeFile == null ? new ConnectionOptions().folder() : cluster;
         check(cluster != null || nodeFile != null, "Restore where? Give --cluster DIR or --node CONFIG");
         check(
-                cluster != null || nodes == null && durability == null && threading == null,
-                "--nodes, --durability and --threading need --cluster");
-        check(toEvent == null || toTimeNs == null, "--to-event and --to-time: give only one of them");
-        check(toEvent == null || toEvent > 0, "--to-event " + toEvent + ": expected 1 or more");
+                cluster != null || wanted().isEmpty() && options.keys == null,
+                "--nodes, --durability, --threading, --base-port and --keys need --cluster");
+        check(
+                basePort == null || basePort >= 1024 && basePort <= 65_485,
+                "--base-port " + basePort + ": expected 1024 to 65485");
+        options.checkUsage();
         NodeConfig node = nodeFile == null
                 ? null
                 : checked("--node: ", () -> NodeSettings.read(nodeFile, System.getenv(), new Properties()));
-        LocalClusterConfig local = cluster == null
-                ? null
-                : checked(
-                        "--nodes: ",
-                        () -> LocalClusterConfig.builder(cluster)
-                                .nodes(nodes)
-                                .durability(durability)
-                                .threading(threading)
-                                .build());
+        if (cluster != null) {
+            checked(
+                    "--nodes: ",
+                    () -> LocalClusterConfig.builder(cluster).nodes(nodes).build());
+        }
+
         try (Progress progress = progress("restoring", "bytes");
                 Backup backup = from.verified(progress)) {
-            RecordSpan span = span(backup, progress);
-            if (!isDryRun) {
-                Restore.checkEmpty(node == null ? existingFolders() : List.of(node.folder()), span);
+            RestorePlan plan = new RestorePlan(backup, options, progress);
+            if (shard != null) {
+                plan.checkShard(shard, "the target");
+                plan.markAsShard();
             }
-            List<LostEvents> lost = lost(backup, span, progress);
-            if (!isDryRun) {
-                Restore.run(node == null ? prepare(local) : List.of(node), span, progress);
-            }
+            options.later.forEach(plan::readLater);
+            List<String> next = node == null ? restoreCluster(plan) : restoreNode(plan, node);
             progress.clear();
-            sayRestored(span);
-            sayLost(span, lost);
-            if (!isDryRun) {
-                sayNextSteps(backup, span);
+            sayAll(plan.report());
+            if (!options.isDryRun) {
+                sayAll(next);
+                if (plan.span.logTo() < backup.committed()) {
+                    say(
+                            "%s has events that the cluster no longer has. Continue it with 'tally backup create --follow-restores', as a venue does, or keep it and make further backups into a new folder",
+                            backup.name());
+                }
             }
         }
         return ExitCodes.DONE;
     }
 
-    private RecordSpan span(Backup backup, Progress progress) {
-        long last = toEvent != null
-                ? RecordSpan.positionOfEvent(backup, toEvent)
-                : toTimeNs != null ? ReplayPlan.positionAt(backup, toTimeNs) : Long.MAX_VALUE;
-        return RecordSpan.of(backup, last, keep == null ? new Bound("all", 0, 0) : keep.of(backup), progress);
+    private Map<String, String> wanted() {
+        Map<String, String> wanted = new HashMap<>();
+        wanted.put(SavedSettings.NODES, Objects.toString(nodes, null));
+        wanted.put(SavedSettings.BASE_PORT, Objects.toString(basePort, null));
+        wanted.put(SavedSettings.DURABILITY, durability == null ? null : Wording.word(durability));
+        wanted.put(SavedSettings.THREADING, threading == null ? null : Wording.word(threading));
+        wanted.values().removeIf(Objects::isNull);
+        return wanted;
     }
 
-    private List<Path> existingFolders() throws IOException {
-        if (!Files.isDirectory(cluster)) {
-            return List.of();
-        }
-        try (Stream<Path> files = Files.list(cluster)) {
-            return files.filter(file -> file.getFileName().toString().matches("node-\\d"))
-                    .sorted()
-                    .toList();
-        }
-    }
-
-    private List<NodeConfig> prepare(LocalClusterConfig config) {
-        LocalCluster prepared = checked("", () -> LocalCluster.prepare(config));
-        if (prepared.isAnyRunning()) {
-            throw new IllegalStateException(
-                    cluster + " has running nodes. Stop them: tally cluster stop --dir " + cluster);
-        }
-        return prepared.nodes().stream().map(LocalNode::config).toList();
-    }
-
-    private List<LostEvents> lost(Backup backup, RecordSpan span, Progress progress) {
-        List<LostEvents> lost = new ArrayList<>(List.of(LostEvents.of(backup, span, progress)));
-        for (Path folder : later) {
-            try (NodeSource record = Backup.orNode(folder)) {
-                lost.add(LostEvents.of(record, span, progress));
+    /** Returns the next steps. */
+    private List<String> restoreCluster(RestorePlan plan) throws IOException {
+        Path folder = checked("--cluster: ", () -> ShardFile.in(cluster).map(file -> file.entry(plan.shard)))
+                .orElse(new ShardFile.Entry(0, null, cluster, null))
+                .cluster();
+        check(folder != null, "Shard " + plan.shard + " runs on other machines: restore each member with --node");
+        ClusterRestore restore = new ClusterRestore(plan, folder, false);
+        try {
+            restore.check(wanted(), options.keys);
+            if (!options.isDryRun) {
+                restore.run();
             }
+        } catch (IllegalArgumentException e) {
+            check(false, e.getMessage());
         }
-        return lost;
+        boolean isInShards = Files.exists(restore.root().resolve(ShardFile.NAME));
+        String root = Wording.quoted((isInShards ? restore.root() : folder).toString());
+        List<String> next = new ArrayList<>();
+        ShardFile.in(restore.root()).stream()
+                .flatMap(file -> file.entries().stream())
+                .filter(other -> other.cluster() != null
+                        && Files.notExists(other.cluster().resolve(SettingFiles.CLUSTER)))
+                .forEach(other -> next.add("first: restore shard " + other.number() + " too"));
+        boolean isVenue = VenueFolder.owns(restore.root());
+        next.add("next: tally " + (isVenue ? "venue up" : "cluster start") + " --dir " + root);
+        if (restore.isShard()) {
+            next.add(RestorePlan.reconcileAdvice(isInShards ? "--cluster " + root : "--shard-file FILE"));
+        }
+        if (!isVenue && plan.saved.files.containsKey(VenueFolder.FILE)) {
+            next.add("this is the backup of a venue: 'tally venue restore' also brings back its other parts");
+        }
+        return next;
     }
 
-    private void sayRestored(RecordSpan span) {
-        say(
-                "%s cluster %d up to event %d of %s: log position %d, %s for each node",
-                isDryRun ? "would restore" : "restored",
-                span.clusterId(),
-                span.eventsTo().eventSeq(),
-                EngineTime.text(span.lastTimeNs()),
-                span.logTo(),
-                Figures.bytes(span.bytes()));
-        if (toEvent != null && span.eventsTo().eventSeq() < toEvent) {
-            say("event %d is left out, because its log entry also caused later events", toEvent);
+    private List<String> restoreNode(RestorePlan plan, NodeConfig node) throws IOException {
+        AccessConfig access = node.access();
+        checkSameExchange(plan, node);
+        plan.checkNotWeaker(
+                nodeFile,
+                Map.of(
+                        SavedSettings.REQUIRE_KEYS,
+                        Boolean.toString(access.areKeysRequired(node.self())),
+                        SavedSettings.DURABILITY,
+                        Wording.word(node.durability()),
+                        SavedSettings.SET + NodeSettings.Key.MAX_MESSAGE_RATE.text,
+                        Integer.toString(access.rates().max()),
+                        SavedSettings.SET + NodeSettings.Key.SHARED_MESSAGE_RATE.text,
+                        Integer.toString(access.rates().shared())));
+        if (!options.isDryRun) {
+            Restore.run(List.of(node), plan.span, plan.isShard(), plan.progress);
         }
+        List<String> next = new ArrayList<>(
+                List.of("next: restore every other member in the same way, and only then start the nodes"));
+        if (plan.isShard()) {
+            next.add(RestorePlan.reconcileAdvice("--shard-file FILE"));
+        }
+        if (!plan.backup.attachments().seals().isEmpty()) {
+            next.add(
+                    "if the seal's directory is lost too, get it with 'tally backup extract' before the sealer starts");
+        }
+        return next;
     }
 
-    private void sayLost(RecordSpan span, List<LostEvents> records) {
-        long next = span.eventsTo().eventSeq() + 1;
-        LostEvents longest = Collections.max(records, Comparator.comparingLong(LostEvents::lastSeq));
-        say("lost: whatever the exchange acknowledged from event %d on", next);
-        if (longest.lastSeq() > 0) {
-            say(
-                    "  known: events %d to %d, the last of %s",
-                    longest.firstSeq(), longest.lastSeq(), EngineTime.text(longest.lastTimeNs()));
-            longest.counts().forEach((kind, count) -> say("  %s: %,d", kind, count));
+    /** New machines have other addresses, and lost keys are replaced, but both at once suggest another exchange. */
+    private void checkSameExchange(RestorePlan plan, NodeConfig node) throws IOException {
+        Path local = node.folder().toAbsolutePath().getParent();
+        if (local != null && Files.exists(local.resolve(SettingFiles.CLUSTER))) {
+            ClusterRestore whole = new ClusterRestore(plan, local, false);
+            whole.checkSameExchange();
+            if (whole.isShard()) {
+                plan.markAsShard();
+            }
+            return;
         }
-        records.stream()
-                .map(LostEvents::damage)
-                .filter(Objects::nonNull)
-                .forEach(damage -> warn("a later record is damaged, and may have had more: " + damage));
-        if (later.isEmpty()) {
-            say(
-                    "  a key that was revoked after the backup works again. --later FOLDER finds such keys in a node's old data");
-        }
-        List<LostEvents.RevokedKey> keys = records.stream()
-                .flatMap(record -> record.revokedKeys().stream())
-                .distinct()
-                .toList();
-        if (!keys.isEmpty()) {
-            say("keys that were revoked later. Revoke them again before you let traders in:");
-            keys.forEach(key ->
-                    say("  tally keys revoke %s --unregistered   # %s %s", key.publicKey(), key.owner(), key.client()));
-        }
-        List<TokenTable.Entry> tokens = records.stream()
-                .flatMap(lost -> lost.revokedTokens().stream())
-                .distinct()
-                .toList();
-        if (!tokens.isEmpty()) {
-            say("tokens that were revoked later. Revoke them again before you start a gateway:");
-            tokens.forEach(token ->
-                    say("  tally gateway token revoke %s   # %s %s", token.id(), token.participant(), token.label()));
-        }
-    }
-
-    private void sayNextSteps(Backup backup, RecordSpan span) {
-        say("an HTTP gateway with a new directory needs --restored-at from now on; with Helm, set gateway.restoredAt");
-        say(
-                cluster == null
-                        ? "next: restore every other member in the same way, and only then start the nodes"
-                        : "next: tally cluster start --dir %s",
-                cluster);
-        if (span.logTo() < backup.committed()) {
-            say(
-                    "%s has events that the cluster no longer has. Keep it, and make further backups into a new folder",
-                    backup.name());
+        SavedSettings saved = plan.saved;
+        if (!saved.members.isEmpty() && Collections.disjoint(Member.parse(saved.members), node.members())) {
+            if (!saved.bootstrapKeys.isEmpty()
+                    && !node.access().bootstrapKeys().isEmpty()
+                    && node.access().bootstrapKeys().stream()
+                            .noneMatch(key -> saved.bootstrapKeys.contains(key.hex()))) {
+                plan.rejectForeign(
+                        nodeFile, "it has none of its bootstrap keys, and none of its members " + saved.members);
+            }
+            if (plan.isShard() && shard == null) {
+                throw new StorageException(plan.backup.name() + " is a backup of shard " + plan.shard
+                        + " with the members " + saved.members + ", and " + nodeFile
+                        + " has others. Nothing was written. If that shard has moved, add --shard " + plan.shard);
+            }
         }
     }
 }

@@ -42,8 +42,9 @@ final class RetentionOptions extends SharedOptions implements AutoCloseable {
     @Option(
             names = "--seal",
             paramLabel = "DIR",
-            description = "With --retention: events that this seal has not signed stay; default: a local cluster's.")
-    private Path seal;
+            description =
+                    "The seal to back up; default: a local cluster's. With --retention, events that it has not signed stay.")
+    Path seal;
 
     /** Opened for the first purge: when the backup starts, the members' hosts may not be known yet. */
     private RemoteExchange.Builder purgeWay;
@@ -57,7 +58,7 @@ final class RetentionOptions extends SharedOptions implements AutoCloseable {
 
     /** Prepares to purge a local cluster, or the one with these members. Both are null where single nodes were named. */
     void open(ShardFile.Entry named, Path keyFile) {
-        check(retention != null || feeds == null && seal == null, "--feed and --seal need --retention");
+        check(retention != null || feeds == null, "--feed needs --retention");
         if (retention == null) {
             return;
         }

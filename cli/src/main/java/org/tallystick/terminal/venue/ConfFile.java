@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -71,6 +72,17 @@ final class ConfFile {
 
     String text() {
         return text;
+    }
+
+    /** The same file with another value for a key. */
+    ConfFile with(String key, String value) {
+        List<String> all = new ArrayList<>(text.lines().toList());
+        if (line(key) == 0) {
+            all.add(key + " = " + value);
+        } else {
+            all.set(line(key) - 1, key + " = " + value);
+        }
+        return new ConfFile(path, String.join("\n", all) + "\n");
     }
 
     Map<String, String> values() {

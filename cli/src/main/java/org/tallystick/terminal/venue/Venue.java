@@ -16,21 +16,26 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.tallystick.archive.backup.Backup;
 import org.tallystick.archive.proof.SealFolder;
 import org.tallystick.node.Member;
 import org.tallystick.node.NodeSettings;
 import org.tallystick.node.local.LocalCluster;
+import org.tallystick.terminal.backup.SettingFiles;
 
 /** The processes that a venue file asks for, with their ports, files and command lines. */
 final class Venue {
-    static final String CLUSTER_FILE = "cluster.properties";
+    static final String CLUSTER_FILE = SettingFiles.CLUSTER;
     static final String SECRETS = "secrets.env";
 
     /** The venue file as {@code up} last applied it. */
-    static final String APPLIED = "venue.applied";
+    static final String APPLIED = SettingFiles.VENUE_APPLIED;
 
     /** In a cluster's directory once it has a record. */
     static final String BEGUN = "venue.begun";
+
+    /** In a cluster's directory from a restore to a point before the end of its backup, until the next start. */
+    static final String RESTORED_EARLIER = "venue.restored";
 
     private static final int PORTS_PER_NODE = 10;
 
@@ -118,6 +123,8 @@ final class Venue {
                     "create",
                     "--follow",
                     "--to=" + backup(shard),
+                    "--follow-restores",
+                    "--settings=" + home,
                     members.stream().map(Member::toString).collect(Collectors.joining(",", "--members=", ""))));
             if (isSharded()) {
                 words.add("--shard=" + shard);
@@ -185,6 +192,10 @@ final class Venue {
 
     Path backup(int shard) {
         return ofShard(folder.resolve(file.backup).normalize(), shard);
+    }
+
+    boolean hasBackup(int shard) {
+        return file.backup != null && Backup.hasIncrement(backup(shard));
     }
 
     Path seal(int shard) {

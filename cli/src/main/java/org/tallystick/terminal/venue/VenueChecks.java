@@ -75,14 +75,19 @@ final class VenueChecks {
 
     /** All but whether the ports are free. */
     void checkFile(CommandTree commands) throws IOException {
-        checkFixed();
-        checkNodeSettings();
-        checkPortsDiffer();
-        checkTargets();
+        checkWithoutSecrets();
         Map<String, String> secrets = venue.secrets();
         venue.parts.stream()
                 .filter(part -> !part.isNode() && part.shard() <= 0)
                 .forEach(part -> checkOptions(part, commands, secrets));
+    }
+
+    /** All that needs neither keys nor passwords. */
+    void checkWithoutSecrets() throws IOException {
+        checkFixed();
+        checkNodeSettings();
+        checkPortsDiffer();
+        checkTargets();
     }
 
     private void checkFixed() throws IOException {
@@ -255,13 +260,14 @@ final class VenueChecks {
     void checkRecordExists() {
         for (int shard = 0; shard < file.shards; shard++) {
             Path mark = venue.folder(shard).resolve(Venue.BEGUN);
-            if (Files.exists(mark)
+
+            if ((Files.exists(mark) || venue.hasBackup(shard))
                     && venue.cluster(shard).stream()
                             .flatMap(cluster -> cluster.nodes().stream())
                             .allMatch(node -> Reseed.isEmpty(node.folder()))) {
                 throw new IllegalStateException(
                         venue.folder(shard)
-                                + ": no node has its data any more, so nothing was started. Bring it back, or run 'tally backup restore'. For a new exchange, use a new directory");
+                                + ": no node has its data any more, so nothing was started. Bring it back, or run 'tally venue restore'. For a new exchange, use new directories for venue and backup");
             }
         }
     }

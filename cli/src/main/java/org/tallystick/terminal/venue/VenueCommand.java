@@ -13,6 +13,7 @@ import picocli.CommandLine.Command;
             VenueCustomerCommand.class,
             VenueStatusCommand.class,
             VenueDownCommand.class,
+            VenueRestoreCommand.class,
             VenueUnitsCommand.class
         })
 public final class VenueCommand extends CommandGroup {}

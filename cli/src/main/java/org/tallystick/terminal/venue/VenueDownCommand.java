@@ -120,6 +120,7 @@ final class VenueDownCommand extends VenueJob {
                     commands(),
                     "backup",
                     "create",
+                    "--follow-restores",
                     "--cluster=" + venue.folder(backup.shard()),
                     "--to=" + venue.backup(backup.shard()));
             report(backup.name() + " is complete");

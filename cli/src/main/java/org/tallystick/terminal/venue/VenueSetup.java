@@ -17,15 +17,13 @@ import org.tallystick.codecs.internal.AtomicFile;
 import org.tallystick.codecs.keys.KeyRole;
 import org.tallystick.codecs.keys.VerifyingKey;
 import org.tallystick.node.local.LocalCluster;
+import org.tallystick.terminal.backup.SettingFiles;
 import org.tallystick.terminal.console.ConnectionOptions;
 
 /** Gives the exchange the participants, keys and first instruments of a venue. Every step can be interrupted and repeated. */
 final class VenueSetup {
     /** Keys of other clients are the operator's own, and are left alone. */
     private static final String CLIENT = "venue";
-
-    /** Symbols that were added once. An instrument that is delisted later must not come back. */
-    private static final String LISTED = "venue.listed";
 
     private static final String PUBLIC_KEY = "publicKey";
     private static final String STATE = "state";
@@ -67,11 +65,22 @@ final class VenueSetup {
         List<JsonNode> known = OperatorDesk.where(keys, PUBLIC_KEY, key.hex());
         if (OperatorDesk.where(known, STATE, "revoked").isEmpty()
                 && OperatorDesk.where(known, STATE, "live").stream().noneMatch(this::isOnAllShards)) {
+            // A client has at most two keys, and each restore without the old keys brings a new one.
+            boolean isFull =
+                    OperatorDesk.where(
+                                            OperatorDesk.where(keys, "participant", ConnectionOptions.OPERATOR),
+                                            STATE,
+                                            "live")
+                                    .stream()
+                                    .filter(row ->
+                                            CLIENT.equals(row.path("client").asText()) && !known.contains(row))
+                                    .count()
+                            > 1;
             desk.ask(
                     "keys register",
                     key.hex(),
                     "--participant=" + ConnectionOptions.OPERATOR,
-                    "--client=" + CLIENT,
+                    "--client=" + CLIENT + (isFull ? "-" + key.fingerprint() : ""),
                     KeyRole.of(KeyRole.ALL).stream()
                             .map(KeyRole::toString)
                             .collect(Collectors.joining(",", "--roles=", "")));
@@ -132,7 +141,7 @@ final class VenueSetup {
     }
 
     void addInstruments() throws IOException {
-        Path file = venue.folder.resolve(LISTED);
+        Path file = venue.folder.resolve(SettingFiles.VENUE_LISTED);
         Set<String> listed = new TreeSet<>(Files.exists(file) ? Files.readAllLines(file) : List.of());
         for (String symbol : venue.file.instruments) {
             if (listed.add(symbol)) {

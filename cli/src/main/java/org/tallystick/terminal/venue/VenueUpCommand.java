@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -69,7 +68,15 @@ final class VenueUpCommand extends VenueJob {
         check(timeout > 0, "--timeout " + timeout + ": expected 1 or more");
         try (OperatorDesk desk = operator.desk(commands(), folder())) {
             checkBeforeFirstLock();
-            return locked(() -> apply(desk));
+            return locked(() -> {
+                int exitCode = apply(desk);
+                VenueKeys keys = new VenueKeys(venue);
+                if (keys.collect()) {
+                    report("Copy " + keys.folder()
+                            + " to a safe place: with it and the backup, the venue can be restored.");
+                }
+                return exitCode;
+            });
         }
     }
 
@@ -105,9 +112,7 @@ final class VenueUpCommand extends VenueJob {
         boolean hasNewShards = ShardFile.in(venue.folder)
                 .filter(known -> known.entries().size() < venue.file.shards)
                 .isPresent();
-        Files.createDirectories(
-                venue.folder.resolve(PartKey.FOLDER),
-                PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+        new VenueKeys(venue).createFolder();
         VenueNodes nodes = new VenueNodes(venue, Duration.ofSeconds(timeout), this::report);
         VenueFile before = readApplied().file;
         nodes.prepare();
@@ -130,6 +135,7 @@ final class VenueUpCommand extends VenueJob {
         }
         PartProcess.stop(running.stream().filter(this::isRemoved).toList(), this::report);
         due.addAll(setUp(desk));
+        continueBackups();
         startServers(due);
         if (hasNewShards) {
             warn("new shards lack the customers and assets. 'tally shards check' prints the commands that add them");
@@ -146,6 +152,16 @@ final class VenueUpCommand extends VenueJob {
                         "  %-7s %s",
                         part.name(), part.kind() == PartKind.HTTP ? Venue.url(part) : Part.text(part.address())));
         return ExitCodes.DONE;
+    }
+
+    /** Other parts read purged events from the backup, so it must have left a lost history before they start. */
+    private void continueBackups() throws IOException {
+        for (Part backup : venue.parts(PartKind.BACKUP)) {
+            if (Files.deleteIfExists(venue.folder(backup.shard()).resolve(Venue.RESTORED_EARLIER))
+                    && inPlaceOf(backup, running()).isEmpty()) {
+                await(Map.of(backup, start(backup)));
+            }
+        }
     }
 
     private boolean isRemoved(PartProcess process) {
@@ -237,6 +253,9 @@ final class VenueUpCommand extends VenueJob {
     private BooleanSupplier start(Part part) throws IOException {
         if (!Files.isDirectory(part.log().getParent())) {
             Files.createDirectories(part.log().getParent());
+        }
+        if (part.kind() == PartKind.SEAL && new VenueKeys(venue).recoverSeal(part.shard())) {
+            report(part.name() + " had lost its directory, and continues from the backup");
         }
         List<String> flags = new ArrayList<>(part.jvmFlags());
         flags.add(PartProcess.flag(venue, part));

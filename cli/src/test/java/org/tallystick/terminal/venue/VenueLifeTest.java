@@ -93,7 +93,7 @@ final class VenueLifeTest {
 
         write("nodes = 1");
         Files.move(dir.resolve("node-0"), dir.resolve("lost"));
-        tally("venue up").fails(1, "tally backup restore");
+        tally("venue up").fails(1, "tally venue restore");
     }
 
     @Test

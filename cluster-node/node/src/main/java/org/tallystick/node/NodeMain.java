@@ -42,6 +42,7 @@ public final class NodeMain {
     /** Null unless the node reseeds itself. */
     private final RecordCopier copier;
 
+    private final SettingsNote note;
     private final NodeLog log;
     private final CountDownLatch ended = new CountDownLatch(1);
     private volatile boolean isStopping;
@@ -52,9 +53,16 @@ public final class NodeMain {
     /** Zero once the process is warm. */
     private Duration warmUp;
 
-    private NodeMain(NodeConfig config, Duration warmUp, ServiceFactory service, RecordCopier copier, PrintStream out) {
+    private NodeMain(
+            NodeConfig config,
+            SettingsNote note,
+            Duration warmUp,
+            ServiceFactory service,
+            RecordCopier copier,
+            PrintStream out) {
         this.warmUp = warmUp;
         this.config = config;
+        this.note = note;
         this.copier = config.whenEmpty() == WhenEmpty.RESEED ? copier : null;
         this.service = service;
         this.log = NodeLog.toStream(config.memberId(), out);
@@ -82,6 +90,7 @@ public final class NodeMain {
     private static ExitCode run(String[] arguments, ServiceFactory service, RecordCopier copier, PrintStream out) {
         HostNames.shortenJvmCache();
         NodeConfig config;
+        SettingsNote note;
         Duration warmUp;
         try {
             if (arguments.length > 1) {
@@ -90,12 +99,13 @@ public final class NodeMain {
             Path file = arguments.length == 0 ? null : Path.of(arguments[0]);
             NodeSettings settings = NodeSettings.from(file, System.getenv(), System.getProperties());
             config = settings.config();
+            note = new SettingsNote(settings, config);
             warmUp = service == null ? settings.warmUp() : Duration.ZERO;
         } catch (IllegalArgumentException e) {
             out.println("tallystick node: " + e.getMessage());
             return ExitCode.CONFIGURATION;
         }
-        return new NodeMain(config, warmUp, service, copier, out).run();
+        return new NodeMain(config, note, warmUp, service, copier, out).run();
     }
 
     private ExitCode run() {
@@ -216,7 +226,10 @@ public final class NodeMain {
                 + (config.isSharedMemoryAlone() ? ", alone" : ", members " + config.members())
                 + "; " + AccessConfig.describe(config.access().areKeysRequired(config.self())));
         try {
-            if (!node.startAfter(() -> warmUp(node))) {
+            if (!node.startAfter(() -> {
+                note.write(node.gate());
+                return warmUp(node);
+            })) {
                 log.info("shut down gracefully");
                 return ExitCode.STOPPED;
             }
@@ -311,6 +324,7 @@ public final class NodeMain {
             }
             elections.poll(nowNs);
             room.poll(nowNs, warn);
+            note.poll(node.gate(), warn);
         }
         if (config.snapshots().onStop()) {
             takeSnapshot(node, idle);

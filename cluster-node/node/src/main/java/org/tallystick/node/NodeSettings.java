@@ -221,6 +221,10 @@ public final class NodeSettings {
         return settings;
     }
 
+    Map<Key, String> stated() {
+        return values;
+    }
+
     /** Zero for none. It belongs to the process, so it is no part of {@link NodeConfig}. */
     Duration warmUp() {
         return "off".equals(values.get(Key.WARM_UP))

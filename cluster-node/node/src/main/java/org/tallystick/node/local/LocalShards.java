@@ -67,6 +67,20 @@ public final class LocalShards {
         return PortBlock.find(folder, count / PortBlock.PORTS_PER_NODE);
     }
 
+    /**
+     * {@return the first port for a cluster that had these ports before} It is another one if they are taken.
+     *
+     * @param folder of the cluster
+     * @param nodes  of the cluster
+     * @param wanted its former first port; 0 for any
+     * @param taken  first ports of other clusters, which may not run now
+     */
+    public static int portsFor(Path folder, int nodes, int wanted, Set<Integer> taken) {
+        return wanted > 0 && !taken.contains(wanted) && PortBlock.isFree(wanted, nodes * PortBlock.PORTS_PER_NODE)
+                ? wanted
+                : PortBlock.find(folder, nodes, taken);
+    }
+
     private static List<LocalCluster> prepareLocked(Path folder, int count, Function<Path, LocalClusterConfig> config)
             throws IOException {
         Path file = folder.resolve(LocalCluster.SHARD_FILE);

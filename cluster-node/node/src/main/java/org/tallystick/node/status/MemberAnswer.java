@@ -21,6 +21,7 @@ final class MemberAnswer {
     static final String SNAPSHOT_POSITION = "snapshotPosition";
     static final String SNAPSHOT_BEGUN = "snapshotBegun";
 
+    static final String SETTING = "set.";
     static final int MAX_LENGTH = 4096;
 
     private static final int MAX_VALUE_LENGTH = 1024;
@@ -121,6 +122,14 @@ final class MemberAnswer {
     /** Null where it is not told. */
     String text(String name) {
         return values.get(name);
+    }
+
+    Map<String, String> settings() {
+        Map<String, String> settings = new LinkedHashMap<>();
+        values.keySet().stream()
+                .filter(key -> key.startsWith(SETTING))
+                .forEach(key -> settings.put(key.substring(SETTING.length()), text(key)));
+        return settings;
     }
 
     boolean isRefused(RejectReason reason) {

@@ -8,6 +8,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.node.NodeConfig;
+import org.tallystick.node.SettingsNote;
 import org.tallystick.node.access.Gate;
 import org.tallystick.node.local.DiskUse;
 import org.tallystick.node.local.NodeStatus;
@@ -51,6 +52,10 @@ public final class OwnStatus {
                 gate.admitOperation(request.publicKey(), isSnapshot, () -> request.isSignedFor(greeting));
         if (refusal != RejectReason.NONE) {
             return answer.put(MemberAnswer.REFUSAL, refusal);
+        }
+        if (StatusRequest.SETTINGS.equals(request.verb())) {
+            SettingsNote.read(config.folder()).forEach((name, value) -> answer.put(MemberAnswer.SETTING + name, value));
+            return answer;
         }
         ProcessHandle process = ProcessHandle.current();
         Duration uptime = process.info()

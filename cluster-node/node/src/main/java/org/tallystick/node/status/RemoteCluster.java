@@ -78,6 +78,17 @@ public final class RemoteCluster {
                 .toList());
     }
 
+    /** The settings that a member runs with; none if it does not report them. The key may be null. */
+    public static Map<String, String> settingsOf(Member member, SigningKey key) {
+        try {
+            return new StatusClient(member, key, TIMEOUT)
+                    .ask(StatusRequest.SETTINGS)
+                    .settings();
+        } catch (IOException e) {
+            return Map.of();
+        }
+    }
+
     /** As of the last status; empty before the genesis, and where no member has told it. */
     public Optional<Identity> identity() {
         return answers.values().stream()

@@ -15,13 +15,15 @@ import org.tallystick.codecs.keys.VerifyingKey;
 record StatusRequest(String verb, String publicKey, String signature) {
     static final String STATUS = "status";
     static final String SNAPSHOT = "snapshot";
+    static final String SETTINGS = "settings";
 
     /** Begins the member's first line, which ends with random digits. */
     static final String GREETING = "tallystick-member-1 ";
 
     static final int MAX_LENGTH = 256;
 
-    private static final Pattern LINE = Pattern.compile("(status|snapshot)(?: ([0-9a-f]{64}) ([0-9a-f]{128}))?");
+    private static final Pattern LINE =
+            Pattern.compile("(status|snapshot|settings)(?: ([0-9a-f]{64}) ([0-9a-f]{128}))?");
 
     /** Signs with a key, unless that is null. */
     static StatusRequest of(String verb, String greeting, SigningKey key) {

@@ -28,6 +28,7 @@ public final class StoredSnapshot {
     private long eventSeq;
     private long runningHash;
     private long clusterId;
+    private int shard;
     private long orders;
 
     private StoredSnapshot() {}
@@ -73,6 +74,10 @@ public final class StoredSnapshot {
     /** Id that the genesis gave, 0 before it. */
     public long clusterId() {
         return clusterId;
+    }
+
+    public int shard() {
+        return shard;
     }
 
     private void read(
@@ -141,6 +146,7 @@ public final class StoredSnapshot {
                 eventSeq = snapshotHeader.eventSeq();
                 runningHash = snapshotHeader.runningHash();
                 clusterId = snapshotHeader.clusterId();
+                shard = snapshotHeader.shard();
             }
             case SnapshotFooterDecoder.TEMPLATE_ID -> {
                 onFooter();

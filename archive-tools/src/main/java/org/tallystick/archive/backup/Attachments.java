@@ -1,0 +1,265 @@
+package org.tallystick.archive.backup;
+
+import java.io.BufferedInputStream;
+import java.io.EOFException;
+import java.io.FileOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayDeque;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipException;
+import java.util.zip.ZipInputStream;
+import org.agrona.IoUtil;
+import org.tallystick.archive.proof.SealFolder;
+import org.tallystick.codecs.internal.AtomicFile;
+import org.tallystick.node.storage.DataFolder;
+
+/** What a backup holds beside the record: settings, file-based API tokens and the seal. Earlier releases wrote none. */
+public final class Attachments {
+    /** Among the {@link #settings}: those of the node that was last read. */
+    public static final String NODE_FILE = "node.properties";
+
+    static final String TOKENS_FOLDER = "tokens";
+    static final String REVOKED_FOLDER = "revoked-tokens";
+    static final Set<String> GROWING = Set.of(SealFolder.HASHES, SealFolder.PATHS);
+    static final int MAX_SMALL_FILE = 4 << 20;
+
+    final List<Attachment> all;
+    private final BackupFolder folder;
+
+    /**
+     * One generation of the seal.
+     *
+     * @param events that its last checkpoint covers
+     */
+    public record Seal(String origin, long events) {}
+
+    @FunctionalInterface
+    private interface EntryReader {
+        void read(String name, InputStream bytes) throws IOException;
+    }
+
+    Attachments(BackupFolder folder, long run) {
+        this.folder = folder;
+        this.all = run == 0 ? List.of() : folder.read(run).attachments();
+    }
+
+    /** The files of settings, by name. */
+    public SortedMap<String, byte[]> settings() {
+        SortedMap<String, byte[]> files = files(Attachment.SETTINGS);
+        files.putAll(files(Attachment.NODE));
+        return files;
+    }
+
+    /** Whether {@link #NODE_FILE} has changed since the other settings did. */
+    public boolean isNodeFileNewer() {
+        return of(Attachment.NODE)
+                .anyMatch(node -> of(Attachment.SETTINGS).allMatch(other -> other.run() < node.run()));
+    }
+
+    /** The generations of the seal, the current one last. */
+    public List<Seal> seals() {
+        return of(Attachment.SEAL)
+                .map(Attachment::seal)
+                .sorted(Comparator.comparing(seal -> seal.folder().isEmpty()))
+                .map(seal -> new Seal(seal.origin(), seal.size()))
+                .toList();
+    }
+
+    /** The text of a small file of the seal with this origin, such as its salt or public key. */
+    public Optional<String> sealFile(String origin, String name) {
+        return of(Attachment.SEAL)
+                .filter(each -> each.seal().origin().equals(origin))
+                .findFirst()
+                .map(each -> smallFiles(each).get(name))
+                .map(bytes -> new String(bytes, StandardCharsets.UTF_8));
+    }
+
+    /** The number of file-based API tokens that are not in the log. */
+    public int tokenCount() {
+        return files(Attachment.TOKENS).size();
+    }
+
+    /** Adds the revocations to a gateway's directory, and the tokens if it has no directory for them. */
+    public void restoreTokens(Path gateway) throws IOException {
+        addMissing(gateway.resolve(REVOKED_FOLDER), files(Attachment.REVOCATIONS));
+        Map<String, byte[]> tokens = files(Attachment.TOKENS);
+        if (!tokens.isEmpty() && Files.notExists(gateway.resolve(TOKENS_FOLDER))) {
+            Path draft = emptyDraft(gateway.resolve(TOKENS_FOLDER));
+            addMissing(draft, tokens);
+            commit(draft, gateway.resolve(TOKENS_FOLDER));
+        }
+    }
+
+    /**
+     * Writes the seal's directory, whole or not at all. A directory that has signed anything is left alone, because it may
+     * know later checkpoints. Keys in the directory stay.
+     *
+     * @return whether it was written
+     */
+    public boolean restoreSeal(Path target) throws IOException {
+        Path seal = Files.exists(target) ? target.toRealPath() : target;
+        Path former = seal.resolveSibling(seal.getFileName() + ".former");
+        boolean isDue = !seals().isEmpty()
+                && SealCopy.generations(seal).isEmpty()
+                && Files.notExists(seal.resolve(SealFolder.CHECKPOINT));
+        if (isDue) {
+            Path draft = emptyDraft(seal);
+            for (Attachment each : of(Attachment.SEAL).toList()) {
+                restoreGeneration(
+                        each, Files.createDirectories(draft.resolve(each.seal().folder())));
+            }
+            if (Files.exists(seal) && Files.notExists(former)) {
+                Files.move(seal, former);
+            }
+            for (Path key : BackupFolder.list(former, ".*\\.(key|pem)")) {
+                addMissing(draft, Map.of(key.getFileName().toString(), Files.readAllBytes(key)));
+            }
+            commit(draft, seal);
+            // It has only what was carried over, unless the operator kept something else there.
+            if (BackupFolder.list(former, "(?!(lock|.*\\.(key|pem))$).*").isEmpty()) {
+                IoUtil.delete(former.toFile(), false);
+            }
+        }
+        return isDue;
+    }
+
+    private void restoreGeneration(Attachment newest, Path target) throws IOException {
+        try (FileOutputStream hashes =
+                        new FileOutputStream(target.resolve(SealFolder.HASHES).toFile());
+                FileOutputStream paths =
+                        new FileOutputStream(target.resolve(SealFolder.PATHS).toFile())) {
+            for (long run : chain(newest)) {
+                read(in(run, newest), (name, bytes) -> {
+                    if (GROWING.contains(name)) {
+                        bytes.transferTo(SealFolder.HASHES.equals(name) ? hashes : paths);
+                    }
+                });
+            }
+            hashes.getFD().sync();
+            paths.getFD().sync();
+        }
+        Map<String, byte[]> files = smallFiles(newest);
+        addMissing(target, files);
+        // As the sealer leaves them, for a gateway that runs as another user.
+        for (String name : files.keySet()) {
+            Files.setPosixFilePermissions(
+                    target.resolve(name),
+                    PosixFilePermissions.fromString(SealFolder.SALT.equals(name) ? "rw-r-----" : "rw-r--r--"));
+        }
+    }
+
+    private static Path emptyDraft(Path target) throws IOException {
+        Path draft = target.resolveSibling(target.getFileName() + AtomicFile.DRAFT);
+        IoUtil.delete(draft.toFile(), false);
+        return Files.createDirectories(draft);
+    }
+
+    private static void commit(Path draft, Path target) throws IOException {
+        DataFolder.force(draft);
+        Files.move(draft, target, StandardCopyOption.ATOMIC_MOVE);
+        DataFolder.force(target.toAbsolutePath().getParent());
+    }
+
+    /** Writes those of some files that a directory lacks: each whole, forced to the disk, and for its owner only. */
+    public static void addMissing(Path target, Map<String, byte[]> files) throws IOException {
+        for (Map.Entry<String, byte[]> each : files.entrySet()) {
+            Path file = target.resolve(each.getKey()).toAbsolutePath();
+            if (Files.notExists(file)) {
+                new Disk().makeFolder(file.getParent());
+                AtomicFile.ownerOnly(file).forced().write(each.getValue());
+                DataFolder.force(file.getParent());
+            }
+        }
+    }
+
+    /** Checks the names in an attachment, and that it adds to a seal what its manifest says. */
+    void check(Attachment attachment) {
+        Attachment.Seal before = attachment.extendsRun() == 0
+                ? Attachment.Seal.NONE
+                : in(attachment.extendsRun(), attachment).seal();
+        Map<String, Long> lengths = new HashMap<>();
+        read(attachment, (name, bytes) -> lengths.put(name, bytes.transferTo(OutputStream.nullOutputStream())));
+        if (before.hashesLength() + lengths.getOrDefault(SealFolder.HASHES, 0L)
+                        != attachment.seal().hashesLength()
+                || before.pathsLength() + lengths.getOrDefault(SealFolder.PATHS, 0L)
+                        != attachment.seal().pathsLength()) {
+            throw BackupFolder.damaged(path(attachment), "does not continue the seal of the increments before");
+        }
+    }
+
+    SortedMap<String, byte[]> files(String kind) {
+        SortedMap<String, byte[]> files = new TreeMap<>();
+        of(kind).forEach(newest -> chain(newest).forEach(run -> files.putAll(smallFiles(in(run, newest)))));
+        return files;
+    }
+
+    private Stream<Attachment> of(String kind) {
+        return all.stream().filter(each -> each.kind().equals(kind));
+    }
+
+    /** The increments that an attachment consists of, the oldest first. */
+    private Deque<Long> chain(Attachment newest) {
+        Deque<Long> runs = new ArrayDeque<>();
+        for (long run = newest.run(); run > 0; run = in(run, newest).extendsRun()) {
+            runs.addFirst(run);
+        }
+        return runs;
+    }
+
+    private Attachment in(long run, Attachment later) {
+        return folder.read(run).added().stream()
+                .filter(each -> each.key().equals(later.key()))
+                .findFirst()
+                .orElseThrow(() -> BackupFolder.damaged(
+                        folder.manifestFile(run), "lacks an attachment that a later increment needs"));
+    }
+
+    private Map<String, byte[]> smallFiles(Attachment attachment) {
+        Map<String, byte[]> files = new TreeMap<>();
+        read(attachment, (name, bytes) -> {
+            if (!GROWING.contains(name)) {
+                files.put(name, bytes.readNBytes(MAX_SMALL_FILE));
+            }
+        });
+        return files;
+    }
+
+    private Path path(Attachment attachment) {
+        return folder.dataFile(attachment.run(), attachment.file());
+    }
+
+    private void read(Attachment attachment, EntryReader reader) {
+        Path file = path(attachment);
+        BackupFolder.checkSum(file, attachment.file(), bytes -> {});
+        try (ZipInputStream zip = new ZipInputStream(new BufferedInputStream(Files.newInputStream(file)))) {
+            for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
+                if (!Attachment.NAME.matcher(entry.getName()).matches()) {
+                    throw BackupFolder.damaged(file, "holds a file with a name that no backup has");
+                }
+                reader.read(entry.getName(), zip);
+            }
+        } catch (ZipException | EOFException | IllegalArgumentException e) {
+            throw BackupFolder.damaged(file, "is not a ZIP file: " + e.getMessage(), e);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

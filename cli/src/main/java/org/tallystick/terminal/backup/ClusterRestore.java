@@ -1,0 +1,335 @@
+package org.tallystick.terminal.backup;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.tallystick.archive.backup.AttachmentSources;
+import org.tallystick.archive.backup.Attachments;
+import org.tallystick.archive.proof.SealFolder;
+import org.tallystick.archive.restore.Restore;
+import org.tallystick.codecs.keys.SigningKey;
+import org.tallystick.codecs.keys.VerifyingKey;
+import org.tallystick.embedded.ShardFile;
+import org.tallystick.node.NodeConfig;
+import org.tallystick.node.NodeSettings;
+import org.tallystick.node.SettingsNote;
+import org.tallystick.node.access.AccessConfig;
+import org.tallystick.node.local.LocalCluster;
+import org.tallystick.node.local.LocalClusterConfig;
+import org.tallystick.node.local.LocalNode;
+import org.tallystick.node.local.LocalShards;
+import org.tallystick.terminal.desk.Wording;
+
+/**
+ * Restores a cluster's directory: keys, settings, seal, tokens, and last the nodes. It adds only what is missing, so it can be
+ * interrupted anywhere and repeated.
+ */
+public final class ClusterRestore {
+    private final RestorePlan plan;
+    private final SavedSettings saved;
+    private final Path folder;
+
+    /** The directory of all shards, or else the cluster's own. */
+    private final Path root;
+
+    private final SortedMap<String, String> settings;
+    private final Map<String, byte[]> keys = new TreeMap<>();
+
+    /** @param isInShards whether the directory above is known to be that of its shards */
+    public ClusterRestore(RestorePlan plan, Path cluster, boolean isInShards) throws IOException {
+        this.plan = plan;
+        saved = plan.saved;
+        folder = cluster.toAbsolutePath().normalize();
+        root = isInShards || hasLostShardFile() ? folder.getParent() : SettingFiles.rootOf(folder);
+        settings = SettingFiles.properties(folder.resolve(SettingFiles.CLUSTER));
+    }
+
+    /** Whether the backup's shard file would name this directory, which has none beside it. */
+    private boolean hasLostShardFile() {
+        String name = String.valueOf(folder.getFileName());
+        return name.matches("shard-\\d{1,4}")
+                && Stream.of(ShardFile.NAME, SettingFiles.CLUSTER)
+                        .allMatch(file -> Files.notExists(folder.resolveSibling(file)))
+                && new String(saved.files.getOrDefault(ShardFile.NAME, new byte[0]), StandardCharsets.UTF_8)
+                        .lines()
+                        .anyMatch((name.replace('-', '.') + ".cluster=" + name)::equals);
+    }
+
+    Path root() {
+        return root;
+    }
+
+    boolean isShard() {
+        return plan.isShard() || siblings().size() > 1;
+    }
+
+    private List<ShardFile.Entry> siblings() {
+        return ShardFile.in(root).map(ShardFile::entries).orElse(List.of());
+    }
+
+    /** The directories of this cluster, of its shards' root, and of the other shards. */
+    private List<Path> family() {
+        return Stream.concat(Stream.of(folder, root), siblings().stream().map(ShardFile.Entry::cluster))
+                .filter(Objects::nonNull)
+                .distinct()
+                .toList();
+    }
+
+    private List<Path> nodeFolders() {
+        return IntStream.range(0, NodeConfig.MAX_MEMBERS)
+                .mapToObj(id -> folder.resolve("node-" + id))
+                .toList();
+    }
+
+    /** Whether a node has data that this restore has not written. */
+    public boolean holdsData() {
+        return !nodeFolders().stream().allMatch(node -> Restore.isEmpty(node, plan.span));
+    }
+
+    /**
+     * Decides everything, and throws if anything stands against it. Writes nothing.
+     *
+     * @param wanted   values of {@code cluster.properties} that take the place of the backup's
+     * @param keptKeys may be null
+     */
+    public void check(Map<String, String> wanted, Path keptKeys) throws IOException {
+        checkSameExchange();
+        if (!plan.options.isDryRun) {
+            Restore.checkEmpty(nodeFolders(), plan.span);
+            if (!settings.isEmpty() && LocalCluster.open(folder).isAnyRunning()) {
+                throw new IllegalStateException(
+                        folder + " has running nodes. Stop them: tally cluster stop --dir " + folder);
+            }
+        }
+        findKeys(keptKeys);
+        if (settings.isEmpty()) {
+            chooseSettings(wanted);
+        } else {
+            checkExisting(wanted);
+        }
+        plan.notes.add("access: " + AccessConfig.describe(SavedSettings.requiresKeys(settings)));
+        if (!plan.backup.attachments().seals().isEmpty()
+                && !keys.containsKey(KeptKeys.SIGNING_KEY)
+                && Files.notExists(folder.resolve(KeptKeys.SIGNING_KEY))) {
+            plan.notes.add(
+                    "seal: its signing key is not here. Unless you name it, the sealer creates one, whose public key you must publish");
+        }
+    }
+
+    /** Throws if the directory is of another exchange or shard. */
+    public void checkSameExchange() throws IOException {
+        if (!root.equals(folder)) {
+            plan.checkShard(
+                    SettingFiles.entryOf(folder)
+                            .map(ShardFile.Entry::number)
+                            .orElseGet(() -> Integer.valueOf(
+                                    folder.getFileName().toString().replace("shard-", ""))),
+                    folder);
+        }
+        long clusterId = SettingsNote.readClusterId(folder);
+        if (clusterId != 0 && clusterId != plan.span.clusterId()) {
+            plan.rejectForeign(folder, "it last ran cluster " + clusterId);
+        }
+        AttachmentSources.checkSeal(folder.resolve(SealFolder.NAME), plan.span.clusterId());
+        boolean hasRun = false;
+        Set<String> trusted = new HashSet<>();
+        for (Path each : family()) {
+            hasRun |= SettingsNote.readClusterId(each) != 0;
+            trusted.addAll(bootstrapKeysOf(each));
+        }
+        if (clusterId == 0
+                && hasRun
+                && !saved.bootstrapKeys.isEmpty()
+                && Collections.disjoint(trusted, saved.bootstrapKeys)) {
+            plan.rejectForeign(root, "its other shards have other keys");
+        }
+    }
+
+    private static Set<String> bootstrapKeysOf(Path cluster) throws IOException {
+        Set<String> all = new HashSet<>(SavedSettings.keysIn(
+                SettingFiles.properties(cluster.resolve(SettingFiles.CLUSTER)).get(SavedSettings.BOOTSTRAP_KEY)));
+        if (Files.exists(cluster.resolve(LocalCluster.DEVELOPMENT_KEY))) {
+            all.add(VerifyingKey.read(cluster.resolve(LocalCluster.DEVELOPMENT_KEY))
+                    .hex());
+        }
+        return all;
+    }
+
+    private void findKeys(Path kept) throws IOException {
+        if (kept != null) {
+            keys.putAll(KeptKeys.of(kept, plan));
+        }
+        takeKeysInPlace();
+        if (!keys.containsKey(LocalCluster.DEVELOPMENT_KEY)) {
+            plan.notes.add("keys: " + root.resolve(LocalCluster.DEVELOPMENT_KEY)
+                    + " is new, and administers the exchange. Registered keys and API tokens still work");
+        }
+    }
+
+    /** All shards share these two. */
+    private void takeKeysInPlace() throws IOException {
+        for (String name : List.of(LocalCluster.DEVELOPMENT_KEY, KeptKeys.NODES_KEY)) {
+            Optional<Path> present = family().stream()
+                    .map(each -> each.resolve(name))
+                    .filter(Files::exists)
+                    .findFirst();
+            if (present.isPresent()) {
+                keys.put(name, Files.readAllBytes(present.get()));
+            }
+        }
+    }
+
+    private void checkExisting(Map<String, String> wanted) throws IOException {
+        wanted.forEach((key, value) -> {
+            if (!key.startsWith(SavedSettings.SET) && !value.equals(settings.get(key))) {
+                throw new IllegalArgumentException(folder + " was first started with " + key + " " + settings.get(key)
+                        + "; you asked for " + value + ". Use a new folder for other settings");
+            }
+        });
+        // Where the backup has no settings, those of the cluster's own directory are what held before.
+        boolean isOwn = saved.requiresKeys == null
+                && (SettingsNote.readClusterId(folder) == plan.span.clusterId()
+                        || !Collections.disjoint(
+                                bootstrapKeysOf(folder), saved.logged().bootstrapKeys()));
+        if (!isOwn) {
+            Map<String, String> judged = new TreeMap<>(settings);
+            judged.keySet().removeIf(key -> SavedSettings.DURABILITY.equals(key) && wanted.containsKey(key));
+            plan.checkNotWeaker(folder.resolve(SettingFiles.CLUSTER), judged);
+        }
+        plan.notes.add("settings: as in " + folder.resolve(SettingFiles.CLUSTER));
+    }
+
+    private void chooseSettings(Map<String, String> wanted) throws IOException {
+        settings.putAll(Map.of(
+                SavedSettings.NODES,
+                Integer.toString(LocalClusterConfig.DEFAULT_NODES),
+                SavedSettings.DURABILITY,
+                Wording.word(LocalClusterConfig.DEFAULT_DURABILITY),
+                SavedSettings.THREADING,
+                Wording.word(LocalClusterConfig.DEFAULT_THREADING),
+                "heap",
+                LocalClusterConfig.NEW_CLUSTER_HEAP));
+        settings.putAll(saved.cluster);
+        settings.remove(SavedSettings.SET + NodeSettings.Key.ACCEPT_LOSS.text);
+        settings.computeIfPresent(
+                SavedSettings.SET + NodeSettings.Key.NODE_KEY.text,
+                (key, file) -> Files.isReadable(Path.of(file)) ? file : null);
+        boolean isWaived = saved.requiresKeys == null && plan.options.allowsWeaker;
+        if (!isWaived && saved.mustRequireKeys()) {
+            settings.put(SavedSettings.REQUIRE_KEYS, "true");
+        }
+        settings.putAll(wanted);
+        if (!wanted.containsKey(SavedSettings.BASE_PORT)) {
+            settings.put(SavedSettings.BASE_PORT, Integer.toString(choosePorts()));
+        }
+        if (Stream.of(SavedSettings.NODES, SavedSettings.BASE_PORT)
+                .anyMatch(key -> !settings.get(key).equals(saved.cluster.get(key)))) {
+            settings.keySet().removeIf(key -> key.matches("(host|launcher|jvmFlags)\\.\\d"));
+            settings.computeIfPresent(
+                    SavedSettings.SET + NodeSettings.Key.METRICS.text,
+                    (key, address) -> address.contains(":+") ? address : null);
+        }
+        plan.notes.add("settings: "
+                + (saved.cluster.isEmpty() ? "the backup has none, so these are defaults: " : "from the backup: ")
+                + Stream.of(
+                                SavedSettings.NODES,
+                                SavedSettings.DURABILITY,
+                                SavedSettings.THREADING,
+                                SavedSettings.BASE_PORT)
+                        .map(key -> key + " " + settings.get(key))
+                        .collect(Collectors.joining(", ")));
+        String before = saved.cluster.get(SavedSettings.BASE_PORT);
+        if (before != null && !before.equals(settings.get(SavedSettings.BASE_PORT))) {
+            plan.notes.add("  its ports began at " + before + ": clients that name the members need the new ones");
+        }
+    }
+
+    /** A copy under another name gets ports of its own, so that it can run beside the original or a second copy. */
+    private int choosePorts() throws IOException {
+        Set<Integer> taken = new HashSet<>();
+        for (Path each : family()) {
+            taken.add(basePort(SettingFiles.properties(each.resolve(SettingFiles.CLUSTER))));
+        }
+        boolean isSame = saved.directory != null
+                && saved.directory.endsWith(folder.getFileName())
+                && !saved.existsBeside(folder);
+        if (!isSame) {
+            taken.add(basePort(settings));
+        }
+        int nodes = Integer.parseInt(settings.get(SavedSettings.NODES));
+        return LocalShards.portsFor(folder, nodes, basePort(settings), taken);
+    }
+
+    private static int basePort(Map<String, String> cluster) {
+        return Integer.parseInt(cluster.getOrDefault(SavedSettings.BASE_PORT, "0"));
+    }
+
+    /** After this, no node starts here until {@link #run} has finished. */
+    public void reserve() throws IOException {
+        if (Files.notExists(root)) {
+            Files.createDirectories(root.getParent());
+            // The log holds all orders, and the tokens with which clients connect.
+            Files.createDirectory(
+                    root, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+        }
+        for (Path node : nodeFolders().subList(0, Integer.parseInt(settings.get(SavedSettings.NODES)))) {
+            Restore.reserve(node);
+        }
+    }
+
+    public void run() throws IOException {
+        reserve();
+        if (!root.equals(folder)) {
+            addSaved(root, ShardFile.NAME);
+        }
+        Attachments attachments = plan.backup.attachments();
+        if (attachments.restoreSeal(folder.resolve(SealFolder.NAME))) {
+            plan.notes.add(
+                    "seal: restored to " + folder.resolve(SealFolder.NAME) + ". It continues under a new origin");
+        }
+        writeKeys();
+        Attachments.addMissing(folder, Map.of(SettingFiles.CLUSTER, SettingsNote.bytes(settings)));
+        addSaved(folder, SettingFiles.FEED);
+        SettingsNote.writeClusterId(folder, plan.span.clusterId());
+        attachments.restoreTokens(root.resolve(SettingFiles.GATEWAY));
+        LocalCluster cluster =
+                LocalCluster.prepare(LocalClusterConfig.builder(folder).build());
+        Restore.run(cluster.nodes().stream().map(LocalNode::config).toList(), plan.span, isShard(), plan.progress);
+    }
+
+    /** A bootstrap key that is not at hand now may still be in use elsewhere, so it stays valid. */
+    private void writeKeys() throws IOException {
+        takeKeysInPlace();
+        for (String name : List.of(LocalCluster.DEVELOPMENT_KEY, KeptKeys.NODES_KEY)) {
+            keys.computeIfAbsent(name, any -> SigningKey.generate().pem().getBytes(StandardCharsets.US_ASCII));
+        }
+        Attachments.addMissing(folder, keys);
+        Attachments.addMissing(root, Map.of(LocalCluster.DEVELOPMENT_KEY, keys.get(LocalCluster.DEVELOPMENT_KEY)));
+        Set<String> others = new TreeSet<>(saved.bootstrapKeys);
+        others.remove(
+                VerifyingKey.read(folder.resolve(LocalCluster.DEVELOPMENT_KEY)).hex());
+        settings.compute(
+                SavedSettings.BOOTSTRAP_KEY, (key, stated) -> others.isEmpty() ? null : String.join(",", others));
+    }
+
+    private void addSaved(Path target, String name) throws IOException {
+        if (saved.files.containsKey(name)) {
+            Attachments.addMissing(target, Map.of(name, saved.files.get(name)));
+        }
+    }
+}

@@ -1,0 +1,84 @@
+package org.tallystick.terminal.backup;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.tallystick.archive.backup.Backup;
+import org.tallystick.archive.backup.Manifest;
+import org.tallystick.archive.purge.Bound;
+import org.tallystick.archive.purge.KeptPart;
+import org.tallystick.archive.replay.ReplayPlan;
+import org.tallystick.archive.restore.RecordSpan;
+import org.tallystick.archive.source.JobProgress;
+import org.tallystick.terminal.console.EngineTimeConverter;
+import org.tallystick.terminal.console.SharedOptions;
+import picocli.CommandLine.Option;
+
+/** What the restores of a cluster and of a venue have in common; a mixin. */
+public final class RestoreOptions extends SharedOptions {
+    @Option(
+            names = "--keys",
+            paramLabel = "DIR",
+            description =
+                    "The private keys that you kept: a venue's 'keys' directory, or one with development.key, nodes.key and signing.key. Missing keys are created.")
+    public Path keys;
+
+    @Option(names = "--to-event", paramLabel = "N", description = "Restore no event after this one.")
+    public Long toEvent;
+
+    @Option(
+            names = "--to-time",
+            paramLabel = "TIME",
+            converter = EngineTimeConverter.class,
+            description = "Restore nothing after this engine time, ISO 8601 with a zone.")
+    private Long toTimeNs;
+
+    @Option(
+            names = "--keep",
+            paramLabel = "SIZE|AGE",
+            description = "Copy only the newest part of the record, such as 200G or 30d; default: all.")
+    private KeptPart keep;
+
+    @Option(
+            names = "--later",
+            paramLabel = "FOLDER",
+            description = "A node's old folder or another backup, which shows what is lost; can be repeated.")
+    public List<Path> later = List.of();
+
+    @Option(
+            names = "--allow-weaker",
+            description =
+                    "Accept settings that ask for less than the backup's: keys, durability or message rates. If the backup has no settings, require no keys.")
+    boolean allowsWeaker;
+
+    @Option(
+            names = "--reuse-target",
+            description =
+                    "Accept a directory or node settings that belonged to another exchange. Its keys then administer this one.")
+    boolean reusesTarget;
+
+    @Option(names = "--dry-run", description = "Verify, and say what would be restored and lost. Write nothing.")
+    public boolean isDryRun;
+
+    public void checkUsage() {
+        check(toEvent == null || toTimeNs == null, "--to-event and --to-time: give only one of them");
+        check(toEvent == null || toEvent > 0, "--to-event " + toEvent + ": expected 1 or more");
+        check(keys == null || Files.isDirectory(keys), "--keys " + keys + " is not a directory");
+    }
+
+    RecordSpan span(Backup backup, JobProgress progress) {
+        long last = toEvent != null
+                ? RecordSpan.positionOfEvent(backup, toEvent)
+                : toTimeNs != null ? ReplayPlan.positionAt(backup, toTimeNs) : Long.MAX_VALUE;
+        Bound kept = keep == null ? new Bound("all", 0, 0) : keep.of(backup);
+        if (last < backup.committed()) {
+            // The backup can then continue after the last whole increment that the nodes share with it.
+            Manifest cut = backup.manifestAt(last - 1);
+            kept = new Bound(
+                    kept.reason(),
+                    Math.min(kept.log(), Math.max(0, cut.log().from() - 1)),
+                    Math.min(kept.events(), Math.max(0, cut.events().from() - 1)));
+        }
+        return RecordSpan.of(backup, last, kept, progress);
+    }
+}

@@ -1,0 +1,102 @@
+package org.tallystick.terminal.venue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.tallystick.archive.backup.Attachments;
+import org.tallystick.archive.backup.Backup;
+import org.tallystick.archive.proof.SealFolder;
+import org.tallystick.codecs.internal.AtomicFile;
+import org.tallystick.node.local.LocalCluster;
+
+/** Keeps a copy of every secret of a venue in its directory {@code keys}, so that this and the backup are all that it needs. */
+record VenueKeys(Venue venue) {
+    /** Options of parts that name a file with a secret. */
+    private static final Set<String> OPTIONS = Set.of("--tls-keystore", "--cookie-secret", "--signing-key");
+
+    private static final String SIGNING_KEY = "signing.key";
+
+    Path folder() {
+        return venue.folder.resolve(PartKey.FOLDER);
+    }
+
+    void createFolder() throws IOException {
+        Files.createDirectories(
+                folder(), PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+    }
+
+    /** The parts' secrets within the venue's directory, which no cluster knows of. */
+    private List<Path> ofParts() {
+        List<Path> files = new ArrayList<>(List.of(venue.folder.resolve(Venue.SECRETS)));
+        for (Part part : venue.parts) {
+            List<String> words = part.arguments().stream()
+                    .flatMap(word -> Stream.of(word.split("=", 2)))
+                    .toList();
+            IntStream.range(1, words.size())
+                    .filter(i -> OPTIONS.contains(words.get(i - 1)))
+                    .mapToObj(i -> venue.folder.resolve(words.get(i)).normalize())
+                    .filter(file -> file.startsWith(venue.folder))
+                    .forEach(files::add);
+        }
+        return files;
+    }
+
+    /** The path of a file's copy within {@code keys}. */
+    private Path nameOf(Path file) {
+        return (file.startsWith(folder()) ? folder() : venue.folder).relativize(file);
+    }
+
+    /** Brings the copies up to date, and returns whether any has changed. */
+    boolean collect() throws IOException {
+        List<Path> files = ofParts();
+        files.add(venue.folder.resolve(LocalCluster.DEVELOPMENT_KEY));
+        for (int shard = 0; shard < venue.file.shards; shard++) {
+            files.addAll(List.of(
+                    venue.folder(shard).resolve("nodes.key"), venue.seal(shard).resolve(SIGNING_KEY)));
+        }
+        boolean hasChanged = false;
+        for (Path file : files) {
+            Path copy = folder().resolve(nameOf(file));
+            if (Files.isReadable(file) && (Files.notExists(copy) || Files.mismatch(file, copy) >= 0)) {
+                Files.createDirectories(copy.getParent());
+                AtomicFile.ownerOnly(copy).forced().write(Files.readAllBytes(file));
+                hasChanged = true;
+            }
+        }
+        return hasChanged;
+    }
+
+    /** Puts back the parts' keys and secrets that the venue lacks. */
+    void restoreFrom(Path kept) throws IOException {
+        List<Path> files = ofParts();
+        Stream.of(PartKey.values()).forEach(key -> files.add(key.file(venue.folder)));
+        for (Path file : files) {
+            putBack(kept, file);
+        }
+    }
+
+    /** Gives a sealer that has lost its directory the tree from the backup, and its key. Returns whether it had. */
+    boolean recoverSeal(int shard) throws IOException {
+        Path seal = venue.seal(shard);
+        if (SealFolder.exists(seal)) {
+            return false;
+        }
+        putBack(folder(), seal.resolve(SIGNING_KEY));
+        return venue.hasBackup(shard)
+                && Backup.open(venue.backup(shard)).attachments().restoreSeal(seal);
+    }
+
+    private void putBack(Path kept, Path file) throws IOException {
+        Path copy = kept.resolve(nameOf(file));
+        if (Files.isRegularFile(copy)) {
+            Attachments.addMissing(file.getParent(), Map.of(file.getFileName().toString(), Files.readAllBytes(copy)));
+        }
+    }
+}

@@ -1,0 +1,124 @@
+package org.tallystick.node;
+
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Properties;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import org.tallystick.codecs.internal.AtomicFile;
+import org.tallystick.node.access.Gate;
+
+/** What a node's process leaves for backups and restores: the settings that it runs with, and the id of its cluster. */
+public final class SettingsNote {
+    /** In a local cluster's directory, where it outlives the nodes' data. */
+    public static final String CLUSTER_ID = "cluster.id";
+
+    private static final String NAME = "settings.txt";
+
+    /** These belong to one member or to one start. */
+    private static final Set<NodeSettings.Key> LEFT_OUT = Set.of(
+            NodeSettings.Key.FOLDER,
+            NodeSettings.Key.MEMBER_ID,
+            NodeSettings.Key.NODE_KEY,
+            NodeSettings.Key.LOG,
+            NodeSettings.Key.ACCEPT_LOSS,
+            NodeSettings.Key.WHEN_EMPTY,
+            NodeSettings.Key.CPUS,
+            NodeSettings.Key.METRICS);
+
+    private final Path folder;
+    private final Map<String, String> values = new TreeMap<>();
+    private boolean isClusterNoted;
+
+    SettingsNote(NodeSettings settings, NodeConfig config) {
+        folder = config.folder().toAbsolutePath();
+        settings.stated().forEach((key, value) -> {
+            if (!LEFT_OUT.contains(key) && !value.isEmpty()) {
+                values.put(key.text, value.replaceAll("\\s", ""));
+            }
+        });
+    }
+
+    /** The settings of the last start in a node's folder; none if an earlier release or an embedded node ran there. */
+    public static Map<String, String> read(Path folder) {
+        try {
+            return parse(Files.readAllBytes(folder.resolve(NAME)));
+        } catch (IOException | IllegalArgumentException e) {
+            return Map.of();
+        }
+    }
+
+    /** Reads a file of properties. */
+    public static SortedMap<String, String> parse(byte[] bytes) throws IOException {
+        Properties properties = new Properties();
+        properties.load(new ByteArrayInputStream(bytes));
+        SortedMap<String, String> all = new TreeMap<>();
+        properties.stringPropertyNames().forEach(name -> all.put(name, properties.getProperty(name)));
+        return all;
+    }
+
+    /** A file of properties, sorted and without a date, so that equal settings give equal bytes. */
+    public static byte[] bytes(Map<String, String> settings) throws IOException {
+        Properties properties = new Properties();
+        properties.putAll(settings);
+        ByteArrayOutputStream text = new ByteArrayOutputStream();
+        properties.store(text, null);
+        return text.toString(StandardCharsets.ISO_8859_1)
+                .lines()
+                .skip(1)
+                .sorted()
+                .collect(Collectors.joining("\n", "", "\n"))
+                .getBytes(StandardCharsets.ISO_8859_1);
+    }
+
+    public static void writeClusterId(Path cluster, long clusterId) throws IOException {
+        AtomicFile.ownerOnly(cluster.resolve(CLUSTER_ID)).write((clusterId + "\n").getBytes(StandardCharsets.US_ASCII));
+    }
+
+    /** 0 if the directory has none. */
+    public static long readClusterId(Path cluster) throws IOException {
+        try {
+            return Long.parseLong(Files.readString(cluster.resolve(CLUSTER_ID), StandardCharsets.ISO_8859_1)
+                    .strip());
+        } catch (NoSuchFileException | NumberFormatException e) {
+            return 0;
+        }
+    }
+
+    /** While the node holds its folder. A stale note could weaken a restore, so a failure stops the start. */
+    void write(Gate gate) {
+        values.put(NodeSettings.Key.REQUIRE_KEYS.text, Boolean.toString(gate.areKeysRequired()));
+        try {
+            if (!values.equals(read(folder))) {
+                AtomicFile.of(folder.resolve(NAME), AtomicFile.DRAFT).forced().write(bytes(values));
+            }
+        } catch (IOException e) {
+            throw new IllegalStateException("cannot write to " + folder + ": " + e.getMessage(), e);
+        }
+    }
+
+    /** Notes the cluster's id once, when the genesis is known. */
+    void poll(Gate gate, Consumer<String> warn) {
+        if (isClusterNoted || gate.genesis().clusterId() == 0) {
+            return;
+        }
+        isClusterNoted = true;
+        try {
+            if (Files.exists(folder.resolveSibling("cluster.properties"))
+                    && readClusterId(folder.getParent()) != gate.genesis().clusterId()) {
+                writeClusterId(folder.getParent(), gate.genesis().clusterId());
+            }
+        } catch (IOException e) {
+            warn.accept("cannot write " + folder.resolveSibling(CLUSTER_ID) + ": " + e.getMessage());
+        }
+    }
+}
