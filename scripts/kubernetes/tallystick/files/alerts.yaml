@@ -121,6 +121,15 @@ groups:
         for: 1h
         labels: {severity: warning}
         annotations: {summary: "At this rate the disk is full within a day."}
+      - alert: TallystickFilesDamaged
+        expr: tallystick_damaged_files > 0
+        labels: {severity: critical}
+        annotations: {summary: "The node has damaged files, and may not start again. 'tally cluster status' names them. Reseed it."}
+      - alert: TallystickScrubOld
+        expr: time() - (tallystick_scrub_timestamp_seconds > 0) > 14 * 86400
+        for: 1h
+        labels: {severity: warning}
+        annotations: {summary: "The node has not checked all its files for two weeks. Raise scrubRate, or purge."}
       - alert: TallystickMemoryTooSmall
         expr: tallystick_heap_needed_bytes > tallystick_heap_max_bytes or tallystick_heap_needed_bytes > tallystick_machine_memory_bytes
         for: 5m

@@ -2,6 +2,7 @@ package org.tallystick.archive.source;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -10,6 +11,8 @@ import org.tallystick.client.access.ClientKey;
 import org.tallystick.codecs.keys.SigningKey;
 import org.tallystick.node.Member;
 import org.tallystick.node.NodeConfig;
+import org.tallystick.node.storage.Frames;
+import org.tallystick.node.storage.LogsComparison;
 import org.tallystick.node.storage.Recording;
 import org.tallystick.node.storage.RecordsComparison;
 
@@ -72,6 +75,22 @@ public final class MemberArchives implements AutoCloseable {
                     events == null ? null : archive.frames(events, events.startPosition(), Long.MAX_VALUE)));
         });
         return RecordsComparison.compareSources(sources);
+    }
+
+    /** What is wrong in their committed logs. An archive ends its replay at a damaged frame. */
+    public List<String> compareLogs() {
+        Map<String, Frames> logs = new LinkedHashMap<>();
+        try {
+            archives.forEach((id, archive) -> {
+                Recording log = archive.log();
+                if (log != null) {
+                    logs.put("node-" + id, archive.frames(log, log.startPosition(), Long.MAX_VALUE));
+                }
+            });
+            return LogsComparison.compare(logs);
+        } catch (NodeLostException e) {
+            return List.of("a log cannot be read to its end: " + e.getMessage());
+        }
     }
 
     /** Ids of the members that do not answer. */

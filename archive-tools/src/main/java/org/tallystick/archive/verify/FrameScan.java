@@ -1,12 +1,7 @@
 package org.tallystick.archive.verify;
 
-import io.aeron.logbuffer.FrameDescriptor;
-import io.aeron.protocol.DataHeaderFlyweight;
-import io.aeron.protocol.HeaderFlyweight;
-import java.nio.ByteOrder;
 import java.nio.file.Path;
 import java.util.NavigableMap;
-import java.util.StringJoiner;
 import java.util.function.Consumer;
 import org.tallystick.archive.verify.Finding.Place;
 import org.tallystick.node.storage.Frames;
@@ -253,27 +248,9 @@ final class FrameScan {
 
     /** Fields that no checksum covers, and that every frame has alike. */
     private void checkOtherFields() {
-        int offset = bytes.offset(at);
-        int length = bytes.length(at);
-        StringJoiner wrong = new StringJoiner(", ");
-        int version = bytes.buffer().getByte(offset + HeaderFlyweight.VERSION_FIELD_OFFSET);
-        int flags = bytes.buffer().getByte(offset + HeaderFlyweight.FLAGS_FIELD_OFFSET) & 0xFF;
-        long reserved =
-                bytes.buffer().getLong(offset + DataHeaderFlyweight.RESERVED_VALUE_OFFSET, ByteOrder.LITTLE_ENDIAN);
-        if (version != 0) {
-            wrong.add("its version is " + version);
-        }
-        if ((flags | FrameDescriptor.UNFRAGMENTED & 0xFF) != (FrameDescriptor.UNFRAGMENTED & 0xFF)) {
-            wrong.add("its flags are 0x" + Integer.toHexString(flags));
-        }
-        if (reserved != 0) {
-            wrong.add("its reserved value is " + reserved);
-        }
-        if (bytes.firstByte(at + length, behind(at)) < behind(at)) {
-            wrong.add("its length is " + length + ", and data follows that");
-        }
-        if (wrong.length() > 0) {
-            onDamage(Problem.HEADER_CHANGED, behind(at), wrong.toString(), "zeros in these places");
+        String wrong = bytes.wrongUnusedFields(at);
+        if (!wrong.isEmpty()) {
+            onDamage(Problem.HEADER_CHANGED, behind(at), wrong, "zeros in these places");
         }
     }
 

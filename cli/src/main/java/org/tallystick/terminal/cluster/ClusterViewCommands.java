@@ -17,6 +17,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.StringJoiner;
 import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.tallystick.archive.internal.TextTable;
 import org.tallystick.archive.source.MemberArchives;
 import org.tallystick.embedded.ShardFile;
@@ -26,6 +28,7 @@ import org.tallystick.node.local.LocalCluster;
 import org.tallystick.node.local.LocalFeed;
 import org.tallystick.node.local.LocalNode;
 import org.tallystick.node.local.NodeStatus;
+import org.tallystick.node.storage.LogsComparison;
 import org.tallystick.node.storage.RecordsComparison;
 import org.tallystick.terminal.console.ExitCodes;
 import org.tallystick.terminal.console.PlainWriter;
@@ -254,10 +257,10 @@ final class ClusterViewCommands {
     @Command(
             name = "verify",
             description = {
-                "Compares the event streams that the nodes have recorded.",
+                "Compares the logs and event streams of the nodes, and checks their files.",
                 "Reads them from the nodes' files and compares bytes, positions, numbers and hashes. While the",
                 "cluster runs, it compares the part that all nodes have. Changes nothing. With --members it reads",
-                "the archives of the running nodes, with a key of the role view."
+                "the archives of the running nodes, with a key of the role view, and adds the damage that they know of."
             },
             exitCodeList = {"0:the nodes agree", "1:they differ, a record is damaged, or a node does not answer"},
             footer = {
@@ -276,10 +279,9 @@ final class ClusterViewCommands {
         @Override
         int run() {
             if (dir() != null) {
-                return tell(
-                        RecordsComparison.compare(
-                                open().nodes().stream().map(LocalNode::folder).toList()),
-                        List.of());
+                List<Path> folders =
+                        open().nodes().stream().map(LocalNode::folder).toList();
+                return tell(LogsComparison.doubtsIn(folders), RecordsComparison.compare(folders), List.of());
             }
             members.open(cluster()).check();
             try (MemberArchives archives = MemberArchives.of(cluster().members(), members.key())) {
@@ -287,16 +289,38 @@ final class ClusterViewCommands {
                     throw new IllegalStateException("no archive of " + cluster().members()
                             + " answers: is the cluster running, and can it reach this machine?");
                 }
-                return tell(archives.compareEvents(), archives.silent());
+                List<String> damages = knownDamages();
+                if (damages.isEmpty()) {
+                    damages.addAll(archives.compareLogs());
+                    damages.addAll(knownDamages());
+                }
+                // A replay of damaged events would end with a less precise error.
+                return damages.isEmpty()
+                        ? tell(damages, archives.compareEvents(), archives.silent())
+                        : tellDoubts(damages);
             }
         }
 
-        private int tell(RecordsComparison.Result result, List<Integer> silent) {
+        private List<String> knownDamages() {
+            return members.open(cluster()).status().nodes().stream()
+                    .filter(NodeStatus::isDamaged)
+                    .map(node -> "node-" + node.id() + ": " + node.warning())
+                    .collect(Collectors.toCollection(ArrayList::new));
+        }
+
+        private int tellDoubts(List<String> doubts) {
+            doubts.forEach(doubt -> say("doubt: %s", doubt));
+            say("repair a damaged node with 'tally cluster reseed'; see 'Damaged files' in docs/failures.md");
+            say("the nodes do NOT have the same record");
+            return ExitCodes.FAILED;
+        }
+
+        private int tell(List<String> damages, RecordsComparison.Result result, List<Integer> silent) {
             sayAll(lines(result));
-            if (!result.isGood()) {
-                result.doubts().forEach(doubt -> say("doubt: %s", doubt));
-                say("the nodes do NOT have the same record");
-                return ExitCodes.FAILED;
+            if (!result.isGood() || !damages.isEmpty()) {
+                return tellDoubts(Stream.concat(damages.stream(), result.doubts().stream())
+                        .distinct()
+                        .toList());
             }
             sayWhoHasLess(result);
             if (!silent.isEmpty()) {
@@ -418,6 +442,9 @@ final class ClusterViewCommands {
                                 each.withObjectProperty("capacityUsed").put(limit, BigDecimal.valueOf(used, 4)));
                 if (node.warning() != null) {
                     each.put("warning", node.warning());
+                }
+                if (node.isDamaged()) {
+                    each.put("damaged", true);
                 }
             }
             return json;

@@ -12,6 +12,7 @@ record PartStatus(
     static final String UP = "up";
     static final String DOWN = "down";
     static final String LAGGING = "lagging";
+    static final String DAMAGED = "damaged";
     static final String NOT_READY = "not-ready";
 
     boolean isUp() {

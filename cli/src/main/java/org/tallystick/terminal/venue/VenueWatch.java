@@ -108,7 +108,7 @@ final class VenueWatch {
                 : node.state() == NodeStatus.State.UP ? "it has no leader" : Wording.word(node.state());
         return new PartStatus(
                 part,
-                obstacle == null ? PartStatus.UP : PartStatus.NOT_READY,
+                obstacle == null ? node.isDamaged() ? PartStatus.DAMAGED : PartStatus.UP : PartStatus.NOT_READY,
                 node.pid(),
                 behind(part.shard(), node.market().lastSeq()),
                 null,

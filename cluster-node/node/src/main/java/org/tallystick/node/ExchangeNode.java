@@ -28,6 +28,7 @@ import org.tallystick.node.status.OwnStatus;
 import org.tallystick.node.status.StatusServer;
 import org.tallystick.node.storage.DataFolder;
 import org.tallystick.node.storage.LogEntries;
+import org.tallystick.node.storage.Scrubber;
 import org.tallystick.node.storage.StorageConfig;
 
 /**
@@ -60,6 +61,8 @@ public final class ExchangeNode implements Agent {
     private boolean isCopied;
     private boolean isScratch;
     private long beganNs;
+    private long scrubRate = Scrubber.DEFAULT_RATE;
+    private volatile Scrubber scrubber;
     private volatile boolean isStarted;
     private volatile Duration startTime;
     private volatile String waiting;
@@ -120,7 +123,7 @@ public final class ExchangeNode implements Agent {
         this.log = log;
         this.gate = new Gate(config.access(), config.self(), log::warn);
         this.memory = isStartedAnew ? MemoryWatch.ofOwnProcess(log::warn) : MemoryWatch.ofSharedProcess(log::warn);
-        this.failStop = new FailStop((part, e) -> log.warn(part + ": " + e), memory::adviceOn);
+        this.failStop = new FailStop(this::onWarning, memory::adviceOn);
         this.dutyCycle = new DutyCycle(failStop, longestWait(config));
         this.aeronFolder = config.aeronFolder() == null
                 ? SharedMemory.newFolder()
@@ -180,6 +183,10 @@ public final class ExchangeNode implements Agent {
                     snapshots.isEmpty() ? 0 : snapshots.get(0).logPosition(),
                     System.nanoTime());
             ExchangeService.readSchemas();
+            if (!isScratch) {
+                scrubber = new Scrubber(config.folder(), scrubRate, log::warn);
+                scrubber.start();
+            }
             launch(new NodeContexts(config, aeronFolder, folder, dutyCycle, gate));
         } catch (IllegalStateException | NodeFailedException e) {
             onClose();
@@ -204,6 +211,11 @@ public final class ExchangeNode implements Agent {
         }
         task.run();
         launchMetrics();
+    }
+
+    /** Bytes per second; before the start. */
+    void scrubRate(long rate) {
+        scrubRate = rate;
     }
 
     boolean hadLogAtStart() {
@@ -265,7 +277,7 @@ public final class ExchangeNode implements Agent {
         ErrorHandler warn = e -> log.warn("while closing: " + e);
         CloseHelper.closeAll(warn, statusServer, purgedLog);
         parts.close(warn, isHandover, wasLeader);
-        CloseHelper.closeAll(warn, metrics, sharedMemory);
+        CloseHelper.closeAll(warn, scrubber, metrics, sharedMemory);
         metrics = null;
         RunningFile.delete(config.folder());
         CloseHelper.closeAll(warn, storage, folder);
@@ -411,6 +423,13 @@ public final class ExchangeNode implements Agent {
         waiting = reason;
         if (metrics != null) {
             metrics.onWaiting(reason);
+        }
+    }
+
+    private void onWarning(String part, Throwable error) {
+        log.warn(part + ": " + error);
+        if (scrubber != null) {
+            scrubber.onError(error);
         }
     }
 

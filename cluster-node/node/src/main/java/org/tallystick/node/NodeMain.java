@@ -53,6 +53,8 @@ public final class NodeMain {
     /** Zero once the process is warm. */
     private Duration warmUp;
 
+    private long scrubRate;
+
     private NodeMain(
             NodeConfig config,
             SettingsNote note,
@@ -89,6 +91,7 @@ public final class NodeMain {
 
     private static ExitCode run(String[] arguments, ServiceFactory service, RecordCopier copier, PrintStream out) {
         HostNames.shortenJvmCache();
+        long scrubRate;
         NodeConfig config;
         SettingsNote note;
         Duration warmUp;
@@ -98,6 +101,7 @@ public final class NodeMain {
             }
             Path file = arguments.length == 0 ? null : Path.of(arguments[0]);
             NodeSettings settings = NodeSettings.from(file, System.getenv(), System.getProperties());
+            scrubRate = settings.scrubRate();
             config = settings.config();
             note = new SettingsNote(settings, config);
             warmUp = service == null ? settings.warmUp() : Duration.ZERO;
@@ -105,7 +109,9 @@ public final class NodeMain {
             out.println("tallystick node: " + e.getMessage());
             return ExitCode.CONFIGURATION;
         }
-        return new NodeMain(config, note, warmUp, service, copier, out).run();
+        NodeMain main = new NodeMain(config, note, warmUp, service, copier, out);
+        main.scrubRate = scrubRate;
+        return main.run();
     }
 
     private ExitCode run() {
@@ -225,6 +231,7 @@ public final class NodeMain {
                 + config.threading().name().toLowerCase(Locale.ROOT)
                 + (config.isSharedMemoryAlone() ? ", alone" : ", members " + config.members())
                 + "; " + AccessConfig.describe(config.access().areKeysRequired(config.self())));
+        node.scrubRate(scrubRate);
         try {
             if (!node.startAfter(() -> {
                 note.write(node.gate());

@@ -151,6 +151,8 @@ public final class NodeSettings {
                 "256m",
                 "0 for never",
                 "free space below which the node stops; to start it needs 256m more, and 512m at least"),
+        SCRUB_RATE(
+                "scrubRate", "bytes", "16m", "0 for never", "most bytes per second that the check of old files reads"),
         ACCEPT_LOSS(
                 "acceptLoss",
                 "log position",
@@ -217,6 +219,7 @@ public final class NodeSettings {
         }
         settings.readEnvironment(environment);
         settings.readSystem(system);
+        settings.scrubRate();
         settings.warmUp();
         return settings;
     }
@@ -230,6 +233,10 @@ public final class NodeSettings {
         return "off".equals(values.get(Key.WARM_UP))
                 ? Duration.ZERO
                 : durationOf(Key.WARM_UP, Key.WARM_UP.defaultValue, "0", "30s");
+    }
+
+    long scrubRate() {
+        return bytesOf(Key.SCRUB_RATE);
     }
 
     private void readFile(Path file, Properties system) {

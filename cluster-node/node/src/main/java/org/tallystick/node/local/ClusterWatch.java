@@ -18,6 +18,7 @@ import org.tallystick.node.NodeSettings;
 import org.tallystick.node.RunningFile;
 import org.tallystick.node.status.StatusReader;
 import org.tallystick.node.storage.Reseed;
+import org.tallystick.node.storage.ScrubNote;
 
 /** Sees what the nodes of a cluster do, waits for them, and says what is wrong with those that do not come. */
 record ClusterWatch(List<LocalNode> nodes, List<NodeProcess> processes) {
@@ -133,6 +134,7 @@ record ClusterWatch(List<LocalNode> nodes, List<NodeProcess> processes) {
                 process.uptime(),
                 state == NodeStatus.State.WAITING ? "started empty; its log says what it waits for" : null,
                 StatusReader.warmingUp(aeronFolder),
+                ScrubNote.read(nodes.get(id).folder()).warning(),
                 diskShortage);
     }
 

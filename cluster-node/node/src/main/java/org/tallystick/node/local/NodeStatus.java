@@ -2,6 +2,7 @@ package org.tallystick.node.local;
 
 import java.time.Duration;
 import java.util.Map;
+import org.tallystick.node.storage.ScrubNote;
 
 /**
  * What can be seen of a node from outside. Positions, counts and times are {@link #NONE} or null where the node does not
@@ -144,6 +145,11 @@ public record NodeStatus(
     /** Whether its process lives. */
     public boolean isRunning() {
         return pid != NONE;
+    }
+
+    /** Whether it has found damage in its files, which its warning describes. */
+    public boolean isDamaged() {
+        return warning != null && warning.contains(ScrubNote.DAMAGED);
     }
 
     /** Whether it leads, as far as it knows itself. */

@@ -9,6 +9,7 @@ import org.tallystick.node.counters.ApplyTimes;
 import org.tallystick.node.counters.CounterValues;
 import org.tallystick.node.counters.NodeCounter;
 import org.tallystick.node.storage.DiskRoom;
+import org.tallystick.node.storage.ScrubNote;
 
 /** All metrics of a node as text. */
 record MetricsPage(int memberId, DiskRoom room) {
@@ -55,6 +56,14 @@ record MetricsPage(int memberId, DiskRoom room) {
                 .sample(room.warning());
         text.family("disk_reserve_bytes", "gauge", "Free space below which the node stops, 0 for never.")
                 .sample(room.reserve());
+        ScrubNote scrub = ScrubNote.read(room.folder());
+        text.family("damaged_files", "gauge", "Files of log, events and snapshots in which the node has found damage.")
+                .sample(scrub.damagedFiles());
+        text.family(
+                        "scrub_timestamp_seconds",
+                        "gauge",
+                        "When the node last finished checking all its files, 0 for never.")
+                .sample(scrub.passedSeconds());
     }
 
     private static void writeRejects(CounterValues values, PrometheusText text) {

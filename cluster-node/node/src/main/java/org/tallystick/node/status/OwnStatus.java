@@ -13,6 +13,7 @@ import org.tallystick.node.access.Gate;
 import org.tallystick.node.local.DiskUse;
 import org.tallystick.node.local.NodeStatus;
 import org.tallystick.node.memory.MemoryLimits;
+import org.tallystick.node.storage.ScrubNote;
 
 /** Answers requests about this node as another process would, from its counters and files. So the node never waits for it. */
 public final class OwnStatus {
@@ -69,6 +70,7 @@ public final class OwnStatus {
                 uptime,
                 reason,
                 StatusReader.warmingUp(aeronFolder),
+                ScrubNote.read(config.folder()).warning(),
                 config.diskRoom().shortage());
         if (isSnapshot) {
             answer.put(MemberAnswer.SNAPSHOT_BEGUN, status.isLeading() && StatusReader.requestSnapshot(aeronFolder));

@@ -78,6 +78,10 @@ public final class DiskRoom {
         return reserve;
     }
 
+    public Path folder() {
+        return folder;
+    }
+
     /** What an operator should know, in one line; null where there is room. */
     public String shortage() {
         long bytes = free();

@@ -9,7 +9,6 @@ import io.aeron.protocol.HeaderFlyweight;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
-import java.nio.MappedByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,7 +31,8 @@ public final class RecordingBytes implements AutoCloseable {
     private final Recording recording;
     private final UnsafeBuffer buffer = new UnsafeBuffer(0, 0);
     private final Checksum checksum = Checksums.crc32c();
-    private MappedByteBuffer segment;
+    private ByteBuffer segment;
+    private boolean isShown;
     private long segmentBegin = -1;
     private long segmentEnd;
 
@@ -43,6 +43,16 @@ public final class RecordingBytes implements AutoCloseable {
     /** What a frame of a length takes of the recording, in bytes. */
     public static int aligned(int length) {
         return BitUtil.align(length, ALIGNMENT);
+    }
+
+    /** Shows bytes that the caller has read from a position on, in place of their mapped file. The buffer must be direct. */
+    void show(ByteBuffer bytes, long begin) {
+        close();
+        buffer.wrap(bytes, 0, bytes.limit());
+        segment = bytes;
+        isShown = true;
+        segmentBegin = begin;
+        segmentEnd = Long.MAX_VALUE;
     }
 
     /** Bytes that the file of a position has from there on; 0 where there is no such file. */
@@ -103,6 +113,30 @@ public final class RecordingBytes implements AutoCloseable {
         add(wrong, "term id", termId(position), recording.termId(position));
         add(wrong, "stream id", streamId(position), recording.streamId());
         return wrong.toString();
+    }
+
+    /** The same for what reading ignores, and no checksum covers. The frame must be whole. */
+    public String wrongUnusedFields(long position) {
+        int offset = offset(position);
+        int length = length(position);
+        int version = buffer.getByte(offset + HeaderFlyweight.VERSION_FIELD_OFFSET);
+        int flags = flags(position) & 0xFF;
+        long reserved = buffer.getLong(offset + DataHeaderFlyweight.RESERVED_VALUE_OFFSET, LITTLE_ENDIAN);
+        long end = position + aligned(length);
+        if (version != 0) {
+            return "its version is " + version;
+        }
+        if ((flags & ~DataHeaderFlyweight.BEGIN_AND_END_FLAGS) != 0) {
+            return "its flags are 0x" + Integer.toHexString(flags);
+        }
+        if (reserved != 0) {
+            return "its reserved value is " + reserved;
+        }
+        return firstByte(position + length, end) < end ? "its length is " + length + ", and data follows that" : "";
+    }
+
+    byte flags(long position) {
+        return buffer.getByte(offset(position) + HeaderFlyweight.FLAGS_FIELD_OFFSET);
     }
 
     private static void add(StringJoiner wrong, String field, int found, int expected) {
@@ -196,7 +230,10 @@ public final class RecordingBytes implements AutoCloseable {
     public void close() {
         if (segment != null) {
             buffer.wrap(0, 0);
-            IoUtil.unmap(segment);
+            if (!isShown) {
+                IoUtil.unmap(segment);
+            }
+            isShown = false;
             segment = null;
         }
         segmentBegin = -1;
