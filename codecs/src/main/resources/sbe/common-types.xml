@@ -320,6 +320,8 @@
       <validValue name="OPERATOR_NEEDED" description="The first operator and the sender must stay operators" sinceVersion="3">175</validValue>
       <validValue name="BELOW_USAGE" description="The capacity limit would be below its usage" sinceVersion="3">176</validValue>
       <validValue name="INSUFFICIENT_MEMORY" description="A node's heap is too small for the capacity limit" sinceVersion="3">177</validValue>
+      <validValue name="MONEY_HELD" description="The money is held after a restore, until an operator has run 'tally shards reconcile'" sinceVersion="3">180</validValue>
+      <validValue name="OTHER_GENERATION" description="A shard was restored after the command was prepared" sinceVersion="3">181</validValue>
       <validValue name="CLOCK_NOT_AHEAD" description="Engine time is not ahead of the clock" sinceVersion="3">179</validValue>
     </enum>
 
@@ -414,6 +416,7 @@
       <validValue name="FREEZES" description="The frozen participants and accounts that the requester may see" sinceVersion="3">22</validValue>
       <validValue name="CAPACITY" description="The capacity limits and their usage; only for requesters that see all accounts" sinceVersion="3">23</validValue>
       <validValue name="DIRECTORY" description="One entry, with the next ids and the revisions of definitions" sinceVersion="3">24</validValue>
+      <validValue name="SHARD_DIFFERENCES" description="Lost transfers that are not booked yet; only for requesters that see all accounts" sinceVersion="3">25</validValue>
     </enum>
     <composite name="alertState" description="A price alert">
         <ref name="alertId" type="Sequence" description="Assigned by the exchange"/>
@@ -566,6 +569,7 @@
         <validValue name="UNKNOWN_ACCOUNT" description="The receiver has no account with this id">5</validValue>
         <validValue name="OTHER_ACCOUNT" description="The receiver's account with this id has a different name or owner">6</validValue>
         <validValue name="NO_ROOM" description="The receiver has reached a capacity limit of its ledger">7</validValue>
+        <validValue name="NUMBER_TAKEN" description="After a restore: the receiver took a different transfer under this number" sinceVersion="3">8</validValue>
     </enum>
     <enum name="MarkKind" encodingType="uint8" description="What starts a settlement cycle">
         <validValue name="GIVEN">1</validValue>

@@ -652,6 +652,7 @@
         <field name="transferNumber" id="5955" type="Sequence"/>
         <field name="reference" id="5808" type="OptionalClOrdId"/>
         <field name="transferStatus" id="5957" type="ShardTransferStatus"/>
+        <field name="accountId" id="1" type="OptionalId" sinceVersion="3" description="The account that paid, if it is known and differs from toAccountId"/>
     </sbe:message>
 
     <sbe:message name="ShardTransferEnded" id="99" sinceVersion="2" description="A transfer to another shard has arrived, or came back. It follows its TransferBooked, if any">
@@ -675,6 +676,16 @@
         <field name="toShard" id="5950" type="ShardNumber"/>
         <field name="otherClusterId" id="5953" type="Hash64"/>
         <field name="endedNumber" id="5961" type="Count" description="The transfers continue after this one"/>
+    </sbe:message>
+    <sbe:message name="MoneyHoldChanged" id="373" sinceVersion="3" description="A restored shard holds its money, or has released it. The hold occurs under all versions of the rules">
+        <field name="held" id="6442" type="uint8"/>
+    </sbe:message>
+    <sbe:message name="ShardDifferenceChanged" id="374" sinceVersion="3" description="What remains to be booked of lost transfers. It precedes the TransferBooked, if any">
+        <field name="assetId" id="5806" type="Id"/>
+        <field name="accountId" id="1" type="OptionalId" description="Absent if it is unknown"/>
+        <field name="differenceId" id="6443" type="Sequence"/>
+        <field name="ownerName" id="5958" type="Name" description="Of the account, or the label of a reset"/>
+        <field name="excess" id="6444" type="WideAmount" description="What the account still owes; negative for what it is owed"/>
     </sbe:message>
     <sbe:message name="FrameJoiningSet" id="270" sinceVersion="3" description="Whether later frames may be joined">
         <field name="joining" id="6209" type="FrameJoining"/>

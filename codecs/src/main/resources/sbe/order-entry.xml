@@ -711,6 +711,71 @@
         <field name="endedNumber" id="5961" type="Count" description="The last transfer that has ended at the sender"/>
         <field name="takenNumber" id="5962" type="Count" description="The last transfer that the receiver has taken so far"/>
     </sbe:message>
+    <sbe:message name="ShardReceipt" id="158" sinceVersion="3" description="Relay: a ShardDelivery that is bound to the generations of both shards. It also books a receipt that a restore has lost">
+        <field name="header" id="5000" type="commandHeader"/>
+        <field name="assetId" id="5806" type="Id"/>
+        <field name="toAccountId" id="5809" type="Id"/>
+        <field name="amount" id="5807" type="Amount"/>
+        <field name="fromShard" id="5951" type="ShardNumber"/>
+        <field name="otherClusterId" id="5953" type="Hash64"/>
+        <field name="toShard" id="5950" type="ShardNumber"/>
+        <field name="toClusterId" id="5954" type="Hash64"/>
+        <field name="transferNumber" id="5955" type="Sequence"/>
+        <field name="transferHash" id="5956" type="Hash64"/>
+        <field name="reference" id="5808" type="OptionalClOrdId"/>
+        <field name="symbol" id="55" type="Symbol"/>
+        <field name="decimals" id="5804" type="uint8"/>
+        <field name="ownerName" id="5958" type="Name"/>
+        <field name="accountName" id="5959" type="OptionalName"/>
+        <field name="accountId" id="1" type="Id" description="The account that paid"/>
+        <field name="transferStatus" id="5957" type="ShardTransferStatus" description="The outcome in the sender's record; UNDER_WAY lets the receiver decide"/>
+        <field name="listOnly" id="6441" type="uint8" description="1: list a lost transfer as a difference, and move no money"/>
+        <field name="generation" id="6400" type="Count" description="Of the shard that gets the command"/>
+        <field name="otherGeneration" id="6440" type="Count" description="Of the other shard, when it was read"/>
+    </sbe:message>
+    <sbe:message name="ShardOutcome" id="159" sinceVersion="3" description="Relay: a ShardConfirmation that is bound to the generations of both shards. It also books a sent transfer that a restore has lost">
+        <field name="header" id="5000" type="commandHeader"/>
+        <field name="assetId" id="5806" type="Id"/>
+        <field name="toAccountId" id="5809" type="Id"/>
+        <field name="amount" id="5807" type="Amount"/>
+        <field name="toShard" id="5950" type="ShardNumber"/>
+        <field name="otherClusterId" id="5953" type="Hash64"/>
+        <field name="transferNumber" id="5955" type="Sequence"/>
+        <field name="reference" id="5808" type="OptionalClOrdId"/>
+        <field name="ownerName" id="5958" type="Name"/>
+        <field name="accountId" id="1" type="Id" description="The account that paid, or toAccountId if that is unknown"/>
+        <field name="transferStatus" id="5957" type="ShardTransferStatus"/>
+        <field name="listOnly" id="6441" type="uint8" description="1: list a lost transfer as a difference, and move no money"/>
+        <field name="generation" id="6400" type="Count" description="Of the shard that gets the command"/>
+        <field name="otherGeneration" id="6440" type="Count" description="Of the other shard, when it was read"/>
+    </sbe:message>
+    <sbe:message name="ShardGenerationRequest" id="160" sinceVersion="3" description="Relay: register a linked shard's generation, so that nothing from its lost history is booked later">
+        <field name="header" id="5000" type="commandHeader"/>
+        <field name="otherShard" id="5952" type="ShardNumber"/>
+        <field name="otherClusterId" id="5953" type="Hash64"/>
+        <field name="previousGeneration" id="6401" type="Count" description="The one that is registered now"/>
+        <field name="generation" id="6400" type="Count" description="Of the shard that gets the command"/>
+        <field name="otherGeneration" id="6440" type="Count" description="Of the other shard, when it was read"/>
+    </sbe:message>
+    <sbe:message name="ShardReleaseRequest" id="161" sinceVersion="3" description="Operator: end the hold that a restore has put on the money of a shard">
+        <field name="header" id="5000" type="commandHeader"/>
+        <field name="ofShard" id="6447" type="ShardNumber"/>
+        <field name="generation" id="6400" type="Count" description="Of the shard that gets the command"/>
+    </sbe:message>
+    <sbe:message name="ShardDifferenceRequest" id="162" sinceVersion="3" description="Operator: book as much of a listed difference as possible, or write it off">
+        <field name="header" id="5000" type="commandHeader"/>
+        <field name="assetId" id="5806" type="Id"/>
+        <field name="differenceId" id="6443" type="Sequence"/>
+        <field name="writeOff" id="6445" type="uint8" description="1: remove it from the list, and move no money"/>
+        <field name="generation" id="6400" type="Count" description="Of the shard that gets the command"/>
+    </sbe:message>
+    <sbe:message name="ShardExcessRequest" id="163" sinceVersion="3" description="Operator: list a difference whose accounts are unknown, before a reset hides it">
+        <field name="header" id="5000" type="commandHeader"/>
+        <field name="assetId" id="5806" type="Id"/>
+        <field name="amount" id="5807" type="Amount" description="What exists twice; negative for what is missing"/>
+        <field name="resetName" id="6448" type="Name" description="Names the reset. A repeat changes nothing"/>
+        <field name="generation" id="6400" type="Count" description="Of the shard that gets the command"/>
+    </sbe:message>
     <sbe:message name="MarginTermsRequest" id="135" sinceVersion="3" description="Replace a derivative's margin tiers, liquidation range and maximum price age. A settlement cycle follows if it has a mark price">
         <field name="header" id="5000" type="commandHeader"/>
         <field name="instrumentId" id="48" type="Id"/>
@@ -1166,6 +1231,21 @@
         <field name="underWay" id="5966" type="Amount" description="How much of that is in flight"/>
         <field name="oldestAmount" id="5967" type="Amount" description="Of the oldest transfer in flight if it is in this asset, else 0. Only that one may be booked there already"/>
         <field name="received" id="5965" type="WideAmount"/>
+    </sbe:message>
+    <sbe:message name="ListedRestore" id="164" sinceVersion="3" description="An entry of the list SHARDS: the generation of this shard or a linked one. Omitted if its figures are all 0">
+        <field name="header" id="5000" type="reportHeader"/>
+        <field name="ofShard" id="6447" type="ShardNumber"/>
+        <field name="generation" id="6400" type="Count"/>
+        <field name="differences" id="6446" type="Count" description="Entries of the list SHARD_DIFFERENCES; 0 for a linked shard"/>
+        <field name="held" id="6442" type="uint8" description="1: this shard holds its money until it is reconciled"/>
+    </sbe:message>
+    <sbe:message name="ListedDifference" id="165" sinceVersion="3" description="An entry of the list SHARD_DIFFERENCES">
+        <field name="header" id="5000" type="reportHeader"/>
+        <field name="assetId" id="5806" type="Id"/>
+        <field name="accountId" id="1" type="OptionalId" description="Absent if it is unknown"/>
+        <field name="differenceId" id="6443" type="Sequence"/>
+        <field name="ownerName" id="5958" type="Name" description="Of the account, or the label of a reset"/>
+        <field name="excess" id="6444" type="WideAmount" description="What the account still owes; negative for what it is owed"/>
     </sbe:message>
   <sbe:message name="ListedFreeze" id="97" sinceVersion="3" description="An entry of the list FREEZES">
     <field name="header" id="5000" type="reportHeader"/>

@@ -482,6 +482,21 @@
         <field name="sentTime" id="5968" type="TimeNs"/>
         <field name="sessionId" id="5005" type="Id"/>
     </sbe:message>
+    <sbe:message name="ShardGenerationRecord" id="81" sinceVersion="3" description="Follows the link to a shard that was restored">
+        <field name="otherGeneration" id="6440" type="Count"/>
+    </sbe:message>
+    <sbe:message name="MoneyHoldRecord" id="82" sinceVersion="3" description="If money is held, or a difference was ever listed">
+        <field name="differenceId" id="6443" type="Count" description="The last that was assigned"/>
+        <field name="held" id="6442" type="uint8"/>
+    </sbe:message>
+    <sbe:message name="ShardDifferenceRecord" id="83" sinceVersion="3" description="By id">
+        <field name="assetId" id="5806" type="Id"/>
+        <field name="accountId" id="1" type="OptionalId" description="Absent if it is unknown"/>
+        <field name="differenceId" id="6443" type="Sequence"/>
+        <field name="ownerName" id="5958" type="Name" description="Of the account, or the label of a reset"/>
+        <field name="excess" id="6444" type="WideAmount" description="What the account still owes; negative for what it is owed"/>
+        <field name="participantId" id="453" type="OptionalId" description="Whose money it holds"/>
+    </sbe:message>
     <sbe:message name="SnapshotFooter" id="10" description="Last message: what must have been read">
         <field name="participants" id="1" type="Count"/>
         <field name="accounts" id="2" type="Count"/>

@@ -28,6 +28,8 @@ final class ClientMessages {
             Map.entry("clientSeq", from1(MAX_SEQUENCE)),
             Map.entry("sessionId", ID),
             Map.entry("allParticipants", new ValueRange(0, 1)),
+            Map.entry("listOnly", new ValueRange(0, 1)),
+            Map.entry("writeOff", new ValueRange(0, 1)),
             Map.entry("SessionNote.numbers", new ValueRange(0, MessageLimits.MAX_NOTE_NUMBERS)),
             Map.entry("SessionNote.restart", new ValueRange(0, 1)),
             Map.entry("priceDecimals", new ValueRange(0, MAX_DECIMALS)),

@@ -29,6 +29,7 @@ final class ClientMessagesTest {
     private static final Set<String> MAY_BE_EMPTY = Set.of(
             "AmendRequest.description",
             "ShardDelivery.accountName",
+            "ShardReceipt.accountName",
             "AccountDefinition.name",
             "InstrumentDefinition.description",
             "ClearedInstrumentDefinition.description",

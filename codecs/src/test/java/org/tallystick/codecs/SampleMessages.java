@@ -80,6 +80,8 @@ import org.tallystick.codecs.types.TrailUnit;
 
 /** A valid message of every kind that clients send, made with the generated encoders. */
 final class SampleMessages {
+    private static final String TRANSFER = "assetId=9 accountId=1 toAccountId=2 amount=10 toShard=1 otherClusterId=77"
+            + " transferNumber=1 ownerName=ANN transferStatus=arrived listOnly=0 generation=9 otherGeneration=0";
     static final long TOKEN = 0x0123_4567_89ab_cdefL;
     static final long CLIENT_SEQ = 42;
     static final long TRANSACT_TIME = 1_700_000_000_000_000_000L;
@@ -210,7 +212,15 @@ final class SampleMessages {
                 command(
                         "ShardConfirmation",
                         "toShard=1 otherClusterId=77 transferNumber=1 transferHash=5 transferStatus=ARRIVED"),
-                command("ShardResetRequest", "fromShard=0 toShard=1 otherClusterId=77 endedNumber=0 takenNumber=0"));
+                command("ShardResetRequest", "fromShard=0 toShard=1 otherClusterId=77 endedNumber=0 takenNumber=0"),
+                command("ShardReceipt", TRANSFER + " fromShard=0 toClusterId=78 transferHash=5 symbol=USD decimals=2"),
+                command("ShardOutcome", TRANSFER),
+                command(
+                        "ShardGenerationRequest",
+                        "otherShard=1 otherClusterId=77 previousGeneration=0 generation=0 otherGeneration=9"),
+                command("ShardReleaseRequest", "ofShard=0 generation=9"),
+                command("ShardDifferenceRequest", "assetId=9 differenceId=1 writeOff=0 generation=9"),
+                command("ShardExcessRequest", "assetId=9 amount=-5 resetName=0-1-ab generation=0"));
     }
 
     private static void cleared(ClearedInstrumentDefinitionEncoder message, UnsafeBuffer buffer) {

@@ -90,6 +90,7 @@ const REASONS = {
   AMENDED: "it does not fit the new terms of its instrument",
   DELISTED: "its instrument was delisted",
   FROZEN: "your money is frozen",
+  MONEY_HELD: "your money is held after a restore",
 };
 
 export const reasonText = (code) => REASONS[code] ?? words(code).toLowerCase();

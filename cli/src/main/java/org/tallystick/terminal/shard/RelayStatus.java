@@ -23,9 +23,10 @@ record RelayStatus(long timeNs, List<Integer> shards, Map<Integer, String> away,
         return all;
     }
 
-    /** Null while it can move money between any two shards, or the only shard answers. */
+    /** Null while it can move money between any two shards, or the only shard answers. A restored venue must start before it is reconciled, so a hold does not count. */
     String obstacle() {
-        if (routes.stream().anyMatch(ShardRelay.Route::isOpen) || shards.size() == 1 && away.isEmpty()) {
+        if (routes.stream().anyMatch(route -> route.isOpen() || route.isHeld())
+                || shards.size() == 1 && away.isEmpty()) {
             return null;
         }
         return troubles().isEmpty() ? "it is linking the shards" : String.join(" ", troubles());

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.tallystick.client.relay.ShardReconciliation;
 import org.tallystick.client.relay.ShardRelay;
 import org.tallystick.client.relay.TransferAudit;
 import org.tallystick.codecs.entry.ShardTransferReportDecoder;
@@ -192,14 +193,15 @@ class ShardTransfersTest {
         "0, 1, Shard 0 has lost transfers, 0.07 USD too much",
         "1, 1, Shard 1 has lost transfers, 0.07 USD missing"
     })
-    void shouldStopAfterARestoreUntilAnOperatorResets(int restored, int sentSince, String cause, String excess) {
+    void shouldStopAfterAnUnreconciledRestoreUntilAnOperatorResets(
+            int restored, int sentSince, String cause, String excess) {
         shards.send(0, 1, 1, 1, 1);
         shards.relayAll();
-        List<byte[]> backup = shards.shards.get(restored).backUp();
+        SteppedShard.Backup backup = shards.shards.get(restored).backUp();
         shards.send(0, 1, 1, 1, 7);
         shards.relayAll();
-        shards.shards.get(restored).restore(backup);
-        shards.forgetDesks();
+        shards.restore(restored, backup);
+        assertEquals(List.of(restored), shards.reconcile(1 - restored).released());
         for (int i = 0; i < sentSince; i++) {
             shards.send(0, 1, 3, 3, 30);
         }
@@ -213,6 +215,10 @@ class ShardTransfersTest {
         shards.send(0, 1, 3, 3, 5);
         shards.relayAll();
         assertEquals(1_005 + 30 * sentSince, shards.balances(1).get(2));
+        assertTrue(shards.audit().problems().get(0).startsWith("Difference 0:1: " + excess + " since the reset"));
+        try (ShardReconciliation reconciliation = shards.reconciliation()) {
+            reconciliation.writeOff(0, 1);
+        }
         assertEquals(List.of(), shards.audit().problems());
     }
 

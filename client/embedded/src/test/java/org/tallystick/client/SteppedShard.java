@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import org.agrona.DirectBuffer;
@@ -19,6 +20,8 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.tallystick.client.access.ExchangeEndpoint;
 import org.tallystick.client.transport.ClusterLink;
 import org.tallystick.codecs.MessageLimits;
+import org.tallystick.codecs.NodePrincipal;
+import org.tallystick.codecs.Rules;
 import org.tallystick.engine.EgressSink;
 import org.tallystick.engine.ExchangeEngine;
 import org.tallystick.engine.FrameSink;
@@ -30,7 +33,12 @@ final class SteppedShard implements ExchangeEndpoint, EgressSink, IdleStrategy {
 
     private final int number;
     private final AtomicLong clock;
-    private FrameSink frames;
+    private FrameSink reader;
+    private final List<byte[]> recording = new ArrayList<>();
+    private final FrameSink frames = (buffer, offset, length) -> {
+        recording.add(bytes(buffer, offset, length));
+        reader.onFrame(buffer, offset, length);
+    };
     private final Map<Long, Link> links = new LinkedHashMap<>();
     private final Map<Integer, long[]> cursors = new HashMap<>();
     private final UnsafeBuffer report = new UnsafeBuffer(0, 0);
@@ -41,10 +49,10 @@ final class SteppedShard implements ExchangeEndpoint, EgressSink, IdleStrategy {
     private BooleanSupplier mayStep = () -> true;
     private Runnable meanwhile = () -> {};
 
-    SteppedShard(int number, AtomicLong clock, FrameSink frames) {
+    SteppedShard(int number, AtomicLong clock, FrameSink reader) {
         this.number = number;
         this.clock = clock;
-        this.frames = frames;
+        this.reader = reader;
         engine = new ExchangeEngine(frames, this, 0);
     }
 
@@ -58,10 +66,35 @@ final class SteppedShard implements ExchangeEndpoint, EgressSink, IdleStrategy {
         meanwhile = work;
     }
 
-    List<byte[]> backUp() {
+    record Backup(List<byte[]> snapshot, List<byte[]> frames) {}
+
+    ExchangeEngine engine() {
+        return engine;
+    }
+
+    /** As a node does before an upgrade. */
+    void stateRules() {
+        byte[] principal = new NodePrincipal.KnownRules(0, 1, Rules.NEWEST.version())
+                .principal()
+                .getBytes(StandardCharsets.US_ASCII);
+        engine.onConnectionOpen(
+                Integer.MAX_VALUE, clock.get(), nextPosition(), new UnsafeBuffer(principal), 0, principal.length);
+    }
+
+    void fireTimer() {
+        engine.onTimer(clock.get(), nextPosition());
+    }
+
+    /** Tells all events of its present history. */
+    void replay(EventHandler handler) {
+        FrameReader events = new FrameReader(handler);
+        recording.forEach(frame -> events.onFrame(new UnsafeBuffer(frame), 0, frame.length));
+    }
+
+    Backup backUp() {
         List<byte[]> records = new ArrayList<>();
         engine.writeSnapshot((buffer, offset, length) -> records.add(bytes(buffer, offset, length)));
-        return records;
+        return new Backup(records, List.copyOf(recording));
     }
 
     /** All connections end, and their messages are lost. */
@@ -73,10 +106,14 @@ final class SteppedShard implements ExchangeEndpoint, EgressSink, IdleStrategy {
     }
 
     /** Its events then contradict those that were read before, so nobody reads them. */
-    void restore(List<byte[]> backup) {
+    void restore(Backup backup, boolean isShard) {
         stop();
-        frames = (buffer, offset, length) -> {};
-        start(backup);
+        reader = (buffer, offset, length) -> {};
+        recording.clear();
+        recording.addAll(backup.frames);
+        start(backup.snapshot);
+        engine.onRestore(clock.get(), nextPosition(), isShard);
+        engine.onNewTerm(clock.addAndGet(TimeUnit.SECONDS.toNanos(1)), nextPosition());
     }
 
     private void start(List<byte[]> backup) {
@@ -88,7 +125,7 @@ final class SteppedShard implements ExchangeEndpoint, EgressSink, IdleStrategy {
     void restart() {
         long hash = engine.stateHash();
         stop();
-        start(backUp());
+        start(backUp().snapshot);
         assertEquals(hash, engine.stateHash());
     }
 

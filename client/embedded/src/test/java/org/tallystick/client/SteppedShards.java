@@ -9,14 +9,18 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.ToLongFunction;
 import org.tallystick.client.access.Shard;
 import org.tallystick.client.clearing.Treasury;
+import org.tallystick.client.relay.ShardReconciliation;
 import org.tallystick.client.relay.ShardRelay;
 import org.tallystick.client.relay.TransferAudit;
+import org.tallystick.client.relay.TransferRecord;
+import org.tallystick.codecs.Rules;
 import org.tallystick.codecs.events.CommandRejectedDecoder;
 import org.tallystick.codecs.schema.MessageLines;
 import org.tallystick.codecs.schema.Names;
@@ -36,7 +40,7 @@ final class SteppedShards {
     static final long FUNDS = 1_000;
     static final String OPERATOR = "OPERATOR";
 
-    final AtomicLong clock = new AtomicLong(1_000_000);
+    final AtomicLong clock = new AtomicLong(TimeUnit.SECONDS.toNanos(1_800_000_000));
     final List<SteppedShard> shards = new ArrayList<>();
 
     /** The events about money and the refusals of all shards, as text. */
@@ -45,7 +49,14 @@ final class SteppedShards {
     private final Map<String, BlockingClient<IllegalStateException>> desks = new HashMap<>();
     private int sessions;
 
+    private final int rulesVersion;
+
     SteppedShards(int count) {
+        this(count, Rules.NEWEST.version());
+    }
+
+    SteppedShards(int count, int rulesVersion) {
+        this.rulesVersion = rulesVersion;
         for (int number = 0; number < count; number++) {
             shards.add(null);
             replace(number, 100 + number);
@@ -68,8 +79,9 @@ final class SteppedShards {
         shards.set(number, shard);
         forgetDesks();
         try (BlockingClient<IllegalStateException> first = connect(number, OPERATOR)) {
-            first.sendGenesis(
-                    GenesisParameters.of(clusterId, ClockMode.LOG, OPERATOR).withShard(number));
+            first.sendGenesis(GenesisParameters.of(clusterId, ClockMode.LOG, OPERATOR)
+                    .withShard(number)
+                    .rulesVersion(rulesVersion));
         }
         apply(number, session -> session.defineParticipant(2, "ANN", Participant.TRADER));
         apply(number, session -> session.defineParticipant(3, "BOB", Participant.TRADER));
@@ -171,6 +183,26 @@ final class SteppedShards {
         while (!isDone.getAsBoolean()) {
             assertTrue(clock.get() < deadlineNs, () -> relay.away() + " " + relay.routes());
             relay.idle(relay.poll());
+        }
+    }
+
+    void restore(int shard, SteppedShard.Backup backup) {
+        shards.get(shard).restore(backup, true);
+        forgetDesks();
+    }
+
+    ShardReconciliation reconciliation(Integer... without) {
+        return reconciliation(record -> shards.get(record.shard()).replay(record), without);
+    }
+
+    ShardReconciliation reconciliation(TransferRecord.Source source, Integer... without) {
+        return new ShardReconciliation(
+                all(), Set.of(without), source, sessionName(), Duration.ofSeconds(5), clock::get);
+    }
+
+    ShardReconciliation.Result reconcile(Integer... without) {
+        try (ShardReconciliation reconciliation = reconciliation(without)) {
+            return reconciliation.book();
         }
     }
 

@@ -26,7 +26,13 @@ import org.tallystick.codecs.entry.PriceConfirmationRequestDecoder;
 import org.tallystick.codecs.entry.PriceGuardRequestDecoder;
 import org.tallystick.codecs.entry.ShardConfirmationDecoder;
 import org.tallystick.codecs.entry.ShardDeliveryDecoder;
+import org.tallystick.codecs.entry.ShardDifferenceRequestDecoder;
+import org.tallystick.codecs.entry.ShardExcessRequestDecoder;
+import org.tallystick.codecs.entry.ShardGenerationRequestDecoder;
 import org.tallystick.codecs.entry.ShardLinkRequestDecoder;
+import org.tallystick.codecs.entry.ShardOutcomeDecoder;
+import org.tallystick.codecs.entry.ShardReceiptDecoder;
+import org.tallystick.codecs.entry.ShardReleaseRequestDecoder;
 import org.tallystick.codecs.entry.ShardResetRequestDecoder;
 import org.tallystick.codecs.entry.ShardTransferRequestDecoder;
 import org.tallystick.codecs.entry.TransferRequestDecoder;
@@ -58,6 +64,7 @@ final class ClearingCommands {
     private static final String REFERENCE = "reference";
     private static final String TO_ACCOUNT = "toAccountId";
     private static final Problem NOT_AUTHORIZED = Problem.of(RejectReason.NOT_AUTHORIZED);
+    private static final Problem MONEY_HELD = Problem.of(RejectReason.MONEY_HELD);
     private static final Problem UNSUPPORTED = new Problem(RejectReason.UNSUPPORTED, INSTRUMENT);
 
     private final TradingVenue venue;
@@ -65,6 +72,7 @@ final class ClearingCommands {
     private final Clearing clearing;
     private final EventSink events;
     private final ShardCommands shards;
+    private final ReconcileCommands reconciliation;
     private final DepositRequestDecoder depositRequest = new DepositRequestDecoder();
     private final MarkRequestDecoder markRequest = new MarkRequestDecoder();
     private final IndexRequestDecoder indexRequest = new IndexRequestDecoder();
@@ -78,6 +86,7 @@ final class ClearingCommands {
 
     ClearingCommands(TradingVenue venue, EventSink events, ReportEncoder reports) {
         shards = new ShardCommands(venue, reports);
+        reconciliation = new ReconcileCommands(venue, shards);
         this.venue = venue;
         this.events = events;
         instruments = venue.exchange().instruments();
@@ -87,7 +96,8 @@ final class ClearingCommands {
     static boolean include(int templateId) {
         return templateId >= AssetDefinitionDecoder.TEMPLATE_ID && templateId <= FeeRatesRequestDecoder.TEMPLATE_ID
                 || templateId >= ShardTransferRequestDecoder.TEMPLATE_ID
-                        && templateId <= PriceConfirmationRequestDecoder.TEMPLATE_ID;
+                        && templateId <= PriceConfirmationRequestDecoder.TEMPLATE_ID
+                || templateId >= ShardReceiptDecoder.TEMPLATE_ID && templateId <= ShardExcessRequestDecoder.TEMPLATE_ID;
     }
 
     void dispatch(Session session, int templateId, DirectBuffer from, int offset) {
@@ -127,9 +137,19 @@ final class ClearingCommands {
             case FeeRatesRequestDecoder.TEMPLATE_ID -> setFeeRates(wrap(new FeeRatesRequestDecoder()));
             case ShardTransferRequestDecoder.TEMPLATE_ID -> once(templateId, ShardTransferRequestDecoder.BLOCK_LENGTH);
             case ShardLinkRequestDecoder.TEMPLATE_ID -> shards.link(wrap(new ShardLinkRequestDecoder()));
-            case ShardDeliveryDecoder.TEMPLATE_ID -> shards.deliver(wrap(new ShardDeliveryDecoder()));
+            case ShardDeliveryDecoder.TEMPLATE_ID -> shards.deliver(wrap(new ShardDeliveryDecoder()), NO_ID);
             case ShardConfirmationDecoder.TEMPLATE_ID -> shards.confirm(wrap(new ShardConfirmationDecoder()));
             case ShardResetRequestDecoder.TEMPLATE_ID -> shards.reset(wrap(new ShardResetRequestDecoder()));
+            case ShardReceiptDecoder.TEMPLATE_ID ->
+                reconciliation.receive(wrap(new ShardReceiptDecoder()), wrap(new ShardDeliveryDecoder()));
+            case ShardOutcomeDecoder.TEMPLATE_ID -> reconciliation.end(wrap(new ShardOutcomeDecoder()));
+            case ShardGenerationRequestDecoder.TEMPLATE_ID ->
+                reconciliation.register(wrap(new ShardGenerationRequestDecoder()));
+            case ShardReleaseRequestDecoder.TEMPLATE_ID ->
+                reconciliation.release(sender, wrap(new ShardReleaseRequestDecoder()));
+            case ShardDifferenceRequestDecoder.TEMPLATE_ID ->
+                reconciliation.resolve(sender, wrap(new ShardDifferenceRequestDecoder()));
+            case ShardExcessRequestDecoder.TEMPLATE_ID -> reconciliation.list(wrap(new ShardExcessRequestDecoder()));
             default -> applyToDerivative(templateId);
         };
     }
@@ -244,6 +264,10 @@ final class ClearingCommands {
         if (ownerId == 0 || ownerId != sender.participantId() && !isOperator()) {
             return new Problem(ownerId == 0 ? RejectReason.UNKNOWN_ACCOUNT : RejectReason.NOT_OWNER, "accountId");
         }
+        if (templateId != DepositRequestDecoder.TEMPLATE_ID
+                && venue.exchange().blocks().isMoneyHeld(ownerId)) {
+            return MONEY_HELD;
+        }
         Problem frozen = venue.checkUnfrozen(message.accountId(), "accountId");
         if (frozen != null) {
             return frozen;
@@ -297,6 +321,9 @@ final class ClearingCommands {
                             wrap(new InsuranceRequestDecoder()).amount(),
                             reference);
         }
+        if (venue.exchange().blocks().isMoneyHeld()) {
+            return MONEY_HELD;
+        }
         PayoutRequestDecoder message = wrap(new PayoutRequestDecoder());
         boolean takesFees = message.source() == PayoutSource.FEES;
         return takesFees && named == null
@@ -319,6 +346,12 @@ final class ClearingCommands {
             return problem;
         }
         Instrument instrument = instruments.get(entityId);
+        // A settlement cycle would judge accounts by balances that are not known yet.
+        if (venue.exchange().blocks().isMoneyHeld()
+                && templateId != PriceGuardRequestDecoder.TEMPLATE_ID
+                && templateId != LiquidationBudgetRequestDecoder.TEMPLATE_ID) {
+            return MONEY_HELD;
+        }
         Runs runs = clearing.runs();
         return switch (templateId) {
             case MarkRequestDecoder.TEMPLATE_ID ->

@@ -22,6 +22,7 @@ record CustomerChanges(TradingVenue venue, AccessChanges access, EventSink event
     private static final String REPRESENTED = "representedId";
     private static final Problem OPERATOR_NEEDED = new Problem(RejectReason.OPERATOR_NEEDED, "participantId");
     private static final Problem WORK_PENDING = Problem.of(RejectReason.WORK_PENDING);
+    private static final Problem MONEY_HELD = Problem.of(RejectReason.MONEY_HELD);
 
     Problem setRoles(Session sender, Participant old, int roles) {
         boolean isGateway = (roles & Participant.GATEWAY) != 0;
@@ -92,6 +93,9 @@ record CustomerChanges(TradingVenue venue, AccessChanges access, EventSink event
     }
 
     Problem checkClosure(Session sender, Participant participant) {
+        if (venue.exchange().blocks().isMoneyHeld(participant.id())) {
+            return MONEY_HELD;
+        }
         Problem problem =
                 isNeeded(sender, participant) ? OPERATOR_NEEDED : checkAccounts(participant, this::checkEmpty);
         boolean isBusy = venue.exchange().cancelJobs().concern(participant.id());
@@ -142,6 +146,9 @@ record CustomerChanges(TradingVenue venue, AccessChanges access, EventSink event
     }
 
     private Problem checkEmpty(int accountId) {
+        if (venue.exchange().blocks().isMoneyHeld(venue.accounts().ownerOf(accountId))) {
+            return MONEY_HELD;
+        }
         Problem problem = checkFlat(accountId);
         if (problem == null && ledger().hasFunds(accountId)) {
             problem = new Problem(RejectReason.HAS_FUNDS, ACCOUNT, accountId);

@@ -113,7 +113,9 @@ final class ListPages implements LedgerLists.Page {
         if (message.instrumentId() != ALL && venue.exchange().instruments().get(message.instrumentId()) == null) {
             return RejectReason.UNKNOWN_INSTRUMENT;
         }
-        boolean isOfShards = message.list() == ListKind.SHARDS || message.list() == ListKind.SHARD_ASSETS;
+        boolean isOfShards = message.list() == ListKind.SHARDS
+                || message.list() == ListKind.SHARD_ASSETS
+                || message.list() == ListKind.SHARD_DIFFERENCES;
         if ((isOfShards || message.list() == ListKind.CAPACITY) && !showsAll()) {
             return RejectReason.NOT_AUTHORIZED;
         }
@@ -161,7 +163,10 @@ final class ListPages implements LedgerLists.Page {
                                 each -> ledgerLists.listTerms(
                                         each, clearing.feeRates(), session.participantId(), engine.engineTimeNs()));
                     case POSITIONS -> listAll(cleared(clearing), ledgerLists::listPositions);
-                    case SHARDS -> listAll(clearing.shardLinks().byShard(), link -> shardLists.listLink(venue, link));
+                    case SHARD_DIFFERENCES -> shardLists.listDifferences(clearing.lostTransfers());
+                    case SHARDS ->
+                        (fromId > 0 || shardLists.listOwnRestore(venue))
+                                && listAll(clearing.shardLinks().byShard(), link -> shardLists.listLink(venue, link));
                     case SHARD_ASSETS -> listAll(clearing.shardLinks().byShard(), shardLists::listSums);
                     default -> true;
                 });

@@ -15,6 +15,12 @@ final class Restores {
         Generations.Marker marker = venue.sessions().generations().marker();
         if (marker != null) {
             beginGeneration(venue, events, marker.logTimeNs(), transaction.logTimeNs);
+            if (marker.isShard()
+                    || venue.genesis().shard() > 0
+                    || !venue.exchange().clearing().shardLinks().byShard().isEmpty()) {
+                // Another shard may have received money that this one has again.
+                venue.exchange().holdMoney(true);
+            }
             // A client can outwait a quick restore. It must negotiate again, and so learn of it.
             venue.exchange().advance(transaction.engineTimeNs, false);
             venue.sessions().closeAll();

@@ -86,7 +86,25 @@ final class ShardCommands {
                 : checkLink(shard, message.otherClusterId(), OTHER_SHARD);
     }
 
-    Problem deliver(ShardDeliveryDecoder message) {
+    /** The account that paid may be absent. */
+    Problem deliver(ShardDeliveryDecoder message, int payerId) {
+        Problem problem = checkDelivery(message);
+        if (problem == null) {
+            links.take(
+                    links.byShard().get(message.fromShard()),
+                    message.transferHash(),
+                    payerId,
+                    creditOf(message),
+                    statusOf(message));
+        }
+        return problem;
+    }
+
+    static ShardLinks.Credit creditOf(ShardDeliveryDecoder message) {
+        return new ShardLinks.Credit(message.assetId(), message.toAccountId(), message.amount(), message.reference());
+    }
+
+    Problem checkDelivery(ShardDeliveryDecoder message) {
         if (message.toShard() != ownShard
                 || message.toClusterId() != venue.genesis().clusterId()) {
             return new Problem(RejectReason.OTHER_CLUSTER, message.toShard() == ownShard ? "toClusterId" : TO_SHARD);
@@ -101,13 +119,7 @@ final class ShardCommands {
             boolean isLast = message.transferNumber() == last.number() && message.transferHash() == last.hash();
             return isLast ? REPEATED : new Problem(RejectReason.TRANSFER_OUT_OF_ORDER, NUMBER, last.number() + 1);
         }
-        if (message.amount() <= 0) {
-            return new Problem(RejectReason.BAD_VALUE, "amount");
-        }
-        ShardLinks.Credit credit =
-                new ShardLinks.Credit(message.assetId(), message.toAccountId(), message.amount(), message.reference());
-        links.take(link, message.transferHash(), credit, statusOf(message));
-        return null;
+        return message.amount() <= 0 ? new Problem(RejectReason.BAD_VALUE, "amount") : null;
     }
 
     /** Ids are meant to be equal on all shards. Where they are not, the money must not reach somebody else. */
@@ -146,13 +158,22 @@ final class ShardCommands {
         if (message.transferStatus() == ShardTransferStatus.UNDER_WAY) {
             return new Problem(RejectReason.BAD_VALUE, "transferStatus");
         }
-        links.end(link, message.transferStatus());
-        report(oldest, message.transferStatus());
+        end(link, message.transferStatus());
         return null;
+    }
+
+    void end(ShardLink link, ShardTransferStatus status) {
+        ShardTransfer oldest = link.underWay().peek();
+        links.end(link, status);
+        report(oldest, status);
     }
 
     /** Each side compares its own number, so that a reset fails where a relay has moved money since it was planned. */
     Problem reset(ShardResetRequestDecoder message) {
+        if (venue.exchange().blocks().isMoneyHeld()) {
+            // It would erase the numbers by which the lost transfers are found.
+            return Problem.of(RejectReason.MONEY_HELD);
+        }
         boolean isSender = message.fromShard() == ownShard;
         if (!isSender && message.toShard() != ownShard) {
             return new Problem(RejectReason.OTHER_CLUSTER, TO_SHARD);
@@ -181,7 +202,7 @@ final class ShardCommands {
         return new Problem(shard == ownShard ? RejectReason.BAD_VALUE : RejectReason.UNKNOWN_SHARD, field);
     }
 
-    private Problem checkLink(int shard, long clusterId, String field) {
+    Problem checkLink(int shard, long clusterId, String field) {
         ShardLink link = links.byShard().get(shard);
         if (link == null) {
             return notLinked(shard, field);

@@ -1,12 +1,16 @@
 package org.tallystick.engine;
 
 import java.util.Map;
+import org.tallystick.codecs.entry.ListedDifferenceEncoder;
+import org.tallystick.codecs.entry.ListedRestoreEncoder;
 import org.tallystick.codecs.entry.ListedShardAssetEncoder;
 import org.tallystick.codecs.entry.ListedShardEncoder;
 import org.tallystick.codecs.entry.MessageHeaderEncoder;
 import org.tallystick.codecs.entry.ShardTransferReportEncoder;
 import org.tallystick.codecs.types.ShardTransferStatus;
 import org.tallystick.engine.event.ReportEncoder;
+import org.tallystick.engine.ledger.LostTransfers;
+import org.tallystick.engine.ledger.ShardDifference;
 import org.tallystick.engine.ledger.ShardLink;
 import org.tallystick.engine.ledger.ShardTransfer;
 import org.tallystick.engine.session.Account;
@@ -18,6 +22,9 @@ final class ShardLists {
             RingBudget.sizeOf(MessageHeaderEncoder.ENCODED_LENGTH + ListedShardEncoder.BLOCK_LENGTH)
                     + RingBudget.sizeOf(MessageHeaderEncoder.ENCODED_LENGTH + ShardTransferReportEncoder.BLOCK_LENGTH);
 
+    private static final int RESTORE_BYTES =
+            RingBudget.sizeOf(MessageHeaderEncoder.ENCODED_LENGTH + ListedRestoreEncoder.BLOCK_LENGTH);
+
     private final ReportEncoder reports;
     private final LedgerLists.Page page;
 
@@ -28,8 +35,12 @@ final class ShardLists {
 
     /** A link and its oldest transfer must be of one moment, so they stand on one page. */
     boolean listLink(TradingVenue venue, ShardLink link) {
-        if (!page.hasRoom(PAIR_BYTES)) {
+        boolean isRestored = link.generation() != 0;
+        if (!page.hasRoom(PAIR_BYTES + (isRestored ? RESTORE_BYTES : 0))) {
             return false;
+        }
+        if (isRestored) {
+            listRestore(link.shard(), link.generation(), 0, false);
         }
         page.offer(reports.wrap(new ListedShardEncoder())
                 .otherShard(link.shard())
@@ -42,6 +53,41 @@ final class ShardLists {
         ShardTransfer oldest = link.underWay().peek();
         return oldest == null
                 || page.offer(describe(venue, oldest, reports).transferStatus(ShardTransferStatus.UNDER_WAY));
+    }
+
+    boolean listOwnRestore(TradingVenue venue) {
+        int differences =
+                venue.exchange().clearing().lostTransfers().differences().size();
+        return venue.generation() == 0 && differences == 0
+                || listRestore(
+                        venue.genesis().shard(),
+                        venue.generation(),
+                        differences,
+                        venue.exchange().blocks().isMoneyHeld());
+    }
+
+    private boolean listRestore(int shard, long generation, int differences, boolean isHeld) {
+        return page.offer(reports.wrap(new ListedRestoreEncoder())
+                .ofShard(shard)
+                .generation(generation)
+                .differences(differences)
+                .held((short) (isHeld ? 1 : 0)));
+    }
+
+    boolean listDifferences(LostTransfers lost) {
+        for (ShardDifference each : lost.differences().tailMap(page.place()).values()) {
+            page.place(each.id());
+            ListedDifferenceEncoder entry = reports.wrap(new ListedDifferenceEncoder())
+                    .assetId(each.asset().id())
+                    .accountId(each.accountId())
+                    .differenceId(each.id())
+                    .ownerName(each.ownerName());
+            each.excess().write(entry.buffer(), entry.offset() + ListedDifferenceEncoder.excessEncodingOffset());
+            if (!page.offer(entry)) {
+                return false;
+            }
+        }
+        return true;
     }
 
     boolean listSums(ShardLink link) {

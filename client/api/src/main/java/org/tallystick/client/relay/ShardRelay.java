@@ -66,7 +66,13 @@ public final class ShardRelay implements AutoCloseable {
             long oldestAgeNs,
             long relayed,
             boolean isOpen,
-            String problem) {}
+            String problem) {
+        /** {@return whether it waits for the reconciliation of a restored shard} */
+        public boolean isHeld() {
+            return TransferAudit.holdOf(fromShard).equals(problem)
+                    || TransferAudit.holdOf(toShard).equals(problem);
+        }
+    }
 
     /**
      * Begins to connect.

@@ -7,6 +7,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.NanoClock;
 import org.tallystick.client.ConnectionListener;
@@ -170,10 +171,24 @@ final class ShardSession implements AutoCloseable {
         });
     }
 
-    /** Reads the links, the sums and the assets. */
+    CompletableFuture<RequestOutcome> request(ToLongFunction<ExchangeSession> writer) {
+        return ask(() -> writer.applyAsLong(requests.session()));
+    }
+
+    /** Reads the participants, the accounts and the assets. */
+    CompletableFuture<ShardView> readNames() {
+        return read(ListKind.ACCOUNTS, new ShardView())
+                .thenCompose(accounts -> read(ListKind.PARTICIPANTS, accounts))
+                .thenCompose(owners -> read(ListKind.ASSETS, owners));
+    }
+
+    /** Reads the links, the sums, the differences and the assets. */
     CompletableFuture<ShardView> readAll() {
         return read(ListKind.SHARDS, new ShardView())
                 .thenCompose(links -> read(ListKind.SHARD_ASSETS, links))
+                .thenCompose(sums -> sums.hasDifferences()
+                        ? read(ListKind.SHARD_DIFFERENCES, sums)
+                        : CompletableFuture.completedFuture(sums))
                 .thenCompose(sums -> read(ListKind.ASSETS, sums));
     }
 

@@ -1,24 +1,37 @@
 package org.tallystick.client.relay;
 
+import java.util.ArrayList;
 import java.util.Collections;
+import java.util.List;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 import org.tallystick.client.RequestOutcome;
 import org.tallystick.client.clearing.Asset;
 import org.tallystick.codecs.entry.ListEndDecoder;
+import org.tallystick.codecs.entry.ListedAccountDecoder;
 import org.tallystick.codecs.entry.ListedAssetDecoder;
+import org.tallystick.codecs.entry.ListedDifferenceDecoder;
+import org.tallystick.codecs.entry.ListedParticipantDecoder;
+import org.tallystick.codecs.entry.ListedRestoreDecoder;
 import org.tallystick.codecs.entry.ListedShardAssetDecoder;
 import org.tallystick.codecs.entry.ListedShardDecoder;
+import org.tallystick.codecs.entry.ShardReceiptDecoder;
 import org.tallystick.codecs.entry.ShardTransferReportDecoder;
+import org.tallystick.codecs.schema.DataDictionary;
+import org.tallystick.codecs.schema.OperatorCommand;
 
 /** What one shard has listed about its transfers with the others. */
 final class ShardView {
-    private static final String RESTORED = " Was it restored from an older backup?";
+    private static final String RESTORED = " If it was restored from a backup, run 'tally shards reconcile'.";
 
     private final NavigableMap<Integer, ListedShardDecoder> links = new TreeMap<>();
     private final NavigableMap<Integer, ShardTransferReportDecoder> oldest = new TreeMap<>();
     private final NavigableMap<Integer, NavigableMap<Integer, ListedShardAssetDecoder>> sums = new TreeMap<>();
     private final NavigableMap<Integer, Asset> assets = new TreeMap<>();
+    private final NavigableMap<Integer, ListedRestoreDecoder> restores = new TreeMap<>();
+    private final NavigableMap<Integer, ListedParticipantDecoder> participants = new TreeMap<>();
+    private final NavigableMap<Integer, ListedAccountDecoder> accounts = new TreeMap<>();
+    private final List<ListedDifferenceDecoder> differences = new ArrayList<>();
     private ListEndDecoder end;
 
     void add(RequestOutcome page) {
@@ -29,6 +42,10 @@ final class ShardView {
                         .put(entry.assetId(), entry));
         page.all(ListedAssetDecoder::new)
                 .forEach(each -> assets.put(each.assetId(), new Asset(each.assetId(), each.symbol(), each.decimals())));
+        page.all(ListedRestoreDecoder::new).forEach(each -> restores.put(each.ofShard(), each));
+        page.all(ListedParticipantDecoder::new).forEach(each -> participants.put(each.participantId(), each));
+        page.all(ListedAccountDecoder::new).forEach(each -> accounts.put(each.accountId(), each));
+        differences.addAll(page.all(ListedDifferenceDecoder::new));
         end = page.first(ListEndDecoder::new);
     }
 
@@ -38,6 +55,57 @@ final class ShardView {
 
     long clusterId() {
         return end.clusterId();
+    }
+
+    long eventSeq() {
+        return end.eventSeq();
+    }
+
+    /** Whether its rules have the commands that are bound to a generation. */
+    boolean canReconcile() {
+        return end.rulesVersion()
+                >= DataDictionary.command(ShardReceiptDecoder.TEMPLATE_ID).rules();
+    }
+
+    long generation() {
+        return generationOf(shard());
+    }
+
+    /** As it is registered here. */
+    long generationOf(int shard) {
+        return restores.containsKey(shard) ? restores.get(shard).generation() : 0;
+    }
+
+    boolean isHeld() {
+        return restores.containsKey(shard()) && restores.get(shard()).held() != 0;
+    }
+
+    boolean hasDifferences() {
+        return restores.containsKey(shard()) && restores.get(shard()).differences() > 0;
+    }
+
+    List<TransferDifference> differences() {
+        return differences.stream()
+                .map(each -> TransferDifference.of(shard(), asset(each.assetId()), each))
+                .toList();
+    }
+
+    NavigableMap<Integer, ListedParticipantDecoder> participants() {
+        return participants;
+    }
+
+    NavigableMap<Integer, ListedAccountDecoder> accounts() {
+        return accounts;
+    }
+
+    /** Begins a command for this generation of the shard. */
+    OperatorCommand command(String message) {
+        return OperatorCommand.of(message).set("generation", generation());
+    }
+
+    /** The same for one that relies on what another shard has listed. */
+    OperatorCommand command(String message, ShardView other) {
+        return command(message).set("otherClusterId", other.clusterId()).set("otherGeneration", other.generation());
     }
 
     /** Engine time. */
@@ -104,7 +172,8 @@ final class ShardView {
                         + " from it, and its own record agrees only up to " + after.endedTo(to) + "." + RESTORED;
     }
 
-    private String strangerIn(ShardView other) {
+    /** Why the other shard is not the cluster that this one is linked to, or null. */
+    String strangerIn(ShardView other) {
         ListedShardDecoder link = links.get(other.shard());
         return link == null || link.otherClusterId() == other.clusterId()
                 ? null

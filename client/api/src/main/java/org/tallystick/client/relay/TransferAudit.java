@@ -1,22 +1,18 @@
 package org.tallystick.client.relay;
 
-import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
+import java.util.stream.Stream;
 import org.agrona.concurrent.NanoClock;
 import org.tallystick.client.access.Shard;
-import org.tallystick.client.clearing.Asset;
 import org.tallystick.codecs.InternalApi;
 import org.tallystick.codecs.clearing.ExactNumber;
-import org.tallystick.codecs.entry.ListedShardAssetDecoder;
 import org.tallystick.codecs.schema.OperatorCommand;
 import org.tallystick.codecs.types.RejectReason;
 
@@ -53,13 +49,22 @@ public final class TransferAudit implements AutoCloseable {
         this.timeout = timeout;
     }
 
+    /**
+     * {@return the sentence for a shard that holds its money}
+     *
+     * @param shard its number
+     */
+    public static String holdOf(int shard) {
+        return "Shard " + shard + " was restored, and holds its money until you run 'tally shards reconcile'.";
+    }
+
     /** {@return the sums and the problems} It changes nothing. */
     public Result read() {
-        connect();
+        sessions.connect(timeout, clock);
         // No moment is common to two shards, so each sender is read before and after its receivers.
-        Map<Integer, ShardView> before = readAll();
-        Map<Integer, ShardView> between = readAll();
-        Map<Integer, ShardView> after = readAll();
+        Map<Integer, ShardView> before = sessions.readAll();
+        Map<Integer, ShardView> between = sessions.readAll();
+        Map<Integer, ShardView> after = sessions.readAll();
         after.keySet().retainAll(before.keySet());
         after.keySet().retainAll(between.keySet());
         between.keySet().retainAll(after.keySet());
@@ -69,8 +74,15 @@ public final class TransferAudit implements AutoCloseable {
             Set<Integer> others = new TreeSet<>(sender.links().keySet());
             others.addAll(after.keySet());
             others.remove(from);
-            others.forEach(to -> addPair(new Pair(before.get(from), between.get(to), sender, to), sums, problems));
+            others.forEach(
+                    to -> addPair(new TransferPair(before.get(from), between.get(to), sender, to), sums, problems));
         });
+        for (ShardView each : after.values()) {
+            if (each.isHeld()) {
+                problems.add(holdOf(each.shard()));
+            }
+            each.differences().forEach(difference -> problems.add(difference.text()));
+        }
         return new Result(
                 sums,
                 List.copyOf(problems),
@@ -80,87 +92,32 @@ public final class TransferAudit implements AutoCloseable {
                         .toList());
     }
 
-    /** The receiver is null where it was not read. */
-    private record Pair(ShardView before, ShardView receiver, ShardView after, int to) {
-        String conflict() {
-            return receiver == null ? null : ShardView.conflict(before, receiver, after);
-        }
-    }
+    private void addPair(TransferPair pair, List<TransferSums> all, Set<String> problems) {
+        int from = pair.after().shard();
 
-    private void addPair(Pair pair, List<TransferSums> all, Set<String> problems) {
-        int from = pair.after.shard();
-        Set<Integer> assetIds = new TreeSet<>(pair.after.sumsWith(pair.to).keySet());
-        if (pair.receiver != null) {
-            assetIds.addAll(pair.receiver.sumsWith(from).keySet());
-        }
         if (pair.conflict() != null) {
             problems.add(pair.conflict());
-        } else if (sessions.get(pair.to) == null && pair.after.oldestTo(pair.to) != null) {
+        } else if (sessions.get(pair.to()) == null && pair.after().oldestTo(pair.to()) != null) {
             problems.add(
-                    "Shard " + from + " has money in flight to shard " + pair.to + ", which the shard file lacks.");
+                    "Shard " + from + " has money in flight to shard " + pair.to() + ", which the shard file lacks.");
         }
-        for (int assetId : assetIds) {
-            TransferSums sums = sums(pair, assetId);
+        for (TransferSums sums : pair.sums()) {
             if (sums.sent().signum() != 0 || sums.excess().signum() != 0) {
                 all.add(sums);
             }
             if (sums.excess().signum() != 0) {
-                problems.add("The transfers from shard " + from + " to shard " + pair.to + " do not add up: "
+                problems.add("The transfers from shard " + from + " to shard " + pair.to() + " do not add up: "
                         + sums.asset().text(sums.excess().abs())
                         + (sums.excess().signum() > 0 ? " too much." : " missing."));
             }
         }
     }
 
-    private static TransferSums sums(Pair pair, int assetId) {
-        int from = pair.after.shard();
-        Asset asset = pair.after.asset(assetId) == null ? pair.receiver.asset(assetId) : pair.after.asset(assetId);
-        Side last = Side.of(asset, pair.after.sumsWith(pair.to).get(assetId));
-        BigDecimal underWay = last.underWay;
-        BigDecimal received = null;
-        if (pair.receiver != null) {
-            received = Side.of(asset, pair.receiver.sumsWith(from).get(assetId)).received;
-            // Between the readings of the sender, a relay may have booked all that has ended since, and one transfer
-            // more.
-            BigDecimal least =
-                    Side.of(asset, pair.before.sumsWith(pair.to).get(assetId)).arrived();
-            boolean isExplained = received.compareTo(last.arrived().add(last.oldest)) == 0
-                    || received.compareTo(least) >= 0 && received.compareTo(last.arrived()) <= 0;
-            if (isExplained && pair.conflict() == null) {
-                underWay = underWay.add(last.arrived()).subtract(received);
-            }
-        }
-        return new TransferSums(asset, from, pair.to, last.sent, received, last.returned, underWay);
-    }
-
-    /** What one shard lists of one asset and one other shard. */
-    private record Side(
-            BigDecimal sent, BigDecimal returned, BigDecimal underWay, BigDecimal oldest, BigDecimal received) {
-        static Side of(Asset asset, ListedShardAssetDecoder entry) {
-            BigDecimal zero = asset.amount(0);
-            return entry == null
-                    ? new Side(zero, zero, zero, zero, zero)
-                    : new Side(
-                            wide(asset, entry, ListedShardAssetDecoder.sentEncodingOffset()),
-                            wide(asset, entry, ListedShardAssetDecoder.returnedEncodingOffset()),
-                            asset.amount(entry.underWay()),
-                            asset.amount(entry.oldestAmount()),
-                            wide(asset, entry, ListedShardAssetDecoder.receivedEncodingOffset()));
-        }
-
-        private static BigDecimal wide(Asset asset, ListedShardAssetDecoder entry, int offset) {
-            return asset.amount(new ExactNumber().read(entry.buffer(), entry.offset() + offset));
-        }
-
-        BigDecimal arrived() {
-            return sent.subtract(returned).subtract(underWay);
-        }
-    }
-
     /**
      * Lets the transfers from one shard to another go on after one of the two was restored or replaced. The receiver then
      * expects the sender's oldest transfer under way, and their sums begin anew. It books nothing: the
-     * {@linkplain TransferSums#excess excess} is for the operator to correct. The key needs the role {@code money}.
+     * {@linkplain TransferSums#excess excess} is for the operator to correct, and under version 4 of the rules it stays listed.
+     * A shard that holds its money needs {@link ShardReconciliation} instead. The key needs the role {@code money}.
      *
      * @param fromShard that sends
      * @param toShard   that receives
@@ -174,19 +131,48 @@ public final class TransferAudit implements AutoCloseable {
             throw new IllegalArgumentException(
                     "expected two different shards of the file, but got " + fromShard + " and " + toShard);
         }
-        connect();
-        Pair pair = new Pair(await(from.refresh()), await(to.refresh()), await(from.refresh()), toShard);
-        if (pair.conflict() == null) {
+        sessions.connect(timeout, clock);
+        TransferPair pair = sessions.readPair(fromShard, toShard);
+        boolean isAtRest = pair.numbers().stream().distinct().count() == 1;
+        if (pair.conflict() == null && (!isAtRest || pair.wrongSums().isEmpty())) {
             return false;
         }
+        if (pair.after().isHeld() || pair.receiver().isHeld()) {
+            throw new IllegalStateException(holdOf(pair.after().isHeld() ? fromShard : toShard));
+        }
+        pair.wrongSums().forEach(sums -> keepListed(pair, sums));
         OperatorCommand reset = OperatorCommand.of("ShardResetRequest")
                 .set("fromShard", fromShard)
                 .set("toShard", toShard)
-                .set("endedNumber", pair.after.endedTo(toShard))
-                .set("takenNumber", pair.receiver.takenFrom(fromShard));
-        resetSide(from, pair.after, pair.receiver, reset);
-        resetSide(to, pair.receiver, pair.after, reset);
+                .set("endedNumber", pair.after().endedTo(toShard))
+                .set("takenNumber", pair.receiver().takenFrom(fromShard));
+        resetSide(from, pair.after(), pair.receiver(), reset);
+        resetSide(to, pair.receiver(), pair.after(), reset);
         return true;
+    }
+
+    /** The label stays the same until both sides are reset, so a repeat lists nothing twice. */
+    private void keepListed(TransferPair pair, TransferSums sums) {
+        ShardView keeper = pair.after().asset(sums.asset().id()) == null ? pair.receiver() : pair.after();
+        int hash = Objects.hash(
+                pair.numbers(),
+                pair.after().clusterId(),
+                pair.after().generation(),
+                pair.receiver().clusterId(),
+                pair.receiver().generation());
+        if (keeper.canReconcile()) {
+            OperatorCommand listing = keeper.command("ShardExcessRequest")
+                    .set("assetId", sums.asset().id())
+                    .set(
+                            "amount",
+                            new ExactNumber()
+                                    .set(sums.excess()
+                                            .movePointRight(sums.asset().decimals())
+                                            .toBigInteger())
+                                    .saturated())
+                    .set("resetName", sums.fromShard() + "-" + sums.toShard() + "-" + Integer.toHexString(hash));
+            sessions.apply(keeper.shard(), Stream.of(listing));
+        }
     }
 
     private void resetSide(ShardSession shard, ShardView own, ShardView other, OperatorCommand reset) {
@@ -197,38 +183,9 @@ public final class TransferAudit implements AutoCloseable {
     }
 
     private void apply(ShardSession shard, OperatorCommand command) {
-        RejectReason reason = await(shard.command(command)).reason();
+        RejectReason reason = sessions.await(shard.command(command)).reason();
         if (reason != RejectReason.NONE) {
             throw new IllegalStateException("Shard " + shard.number() + " rejects the reset (" + reason + ").");
-        }
-    }
-
-    private void connect() {
-        long deadlineNs = clock.nanoTime() + timeout.toNanos();
-        while (clock.nanoTime() - deadlineNs < 0
-                && !sessions.all().stream().allMatch(each -> each.isAttached() || each.isRefused())) {
-            sessions.idle(sessions.poll());
-        }
-    }
-
-    private Map<Integer, ShardView> readAll() {
-        Map<Integer, ShardView> views = new TreeMap<>();
-        await(CompletableFuture.allOf(sessions.all().stream()
-                .map(each ->
-                        each.readAll().handle((view, failure) -> view == null ? null : views.put(each.number(), view)))
-                .toArray(CompletableFuture<?>[]::new)));
-        return views;
-    }
-
-    /** Every request of a session has a time-out. */
-    private <T> T await(CompletableFuture<T> answer) {
-        while (!answer.isDone()) {
-            sessions.idle(sessions.poll());
-        }
-        try {
-            return answer.join();
-        } catch (CompletionException e) {
-            throw new IllegalStateException(e.getCause().getMessage(), e);
         }
     }
 

@@ -8,6 +8,7 @@ import org.tallystick.codecs.entry.ListedShardDecoder;
 import org.tallystick.codecs.entry.ShardTransferReportDecoder;
 import org.tallystick.codecs.schema.OperatorCommand;
 import org.tallystick.codecs.types.RejectReason;
+import org.tallystick.codecs.types.ShardTransferStatus;
 
 /**
  * The relay's work for the transfers from one shard to another. Each step follows from what the two shards list, and both
@@ -62,8 +63,11 @@ final class TransferRoute {
         }
         ShardTransferReportDecoder oldest = sender.oldestTo(to.number());
         ListedShardDecoder taken = receiver.links().get(from.number());
-        if (ShardView.conflict(sender, receiver, sender) != null) {
+        if (sender.isHeld() || receiver.isHeld()) {
+            problem = TransferAudit.holdOf((sender.isHeld() ? sender : receiver).shard());
+        } else if (ShardView.conflict(sender, receiver, sender) != null) {
             step = examine();
+
         } else if (!isLinked || !sender.links().containsKey(to.number())) {
             step = send(from, link(receiver), () -> {
                 isLinked = true;
@@ -72,11 +76,32 @@ final class TransferRoute {
             problem = null;
         } else if (taken == null) {
             step = send(to, link(sender), () -> {});
+        } else if (!isRegistered(receiver, sender)) {
+            step = register(to, from);
+        } else if (!isRegistered(sender, receiver)) {
+            step = register(from, to);
         } else if (taken.takenNumber() < oldest.transferNumber()) {
             step = send(to, delivery(oldest, sender, receiver), () -> {});
         } else {
-            step = send(from, confirmation(oldest, taken, receiver), () -> ended++);
+            step = send(from, confirmation(oldest, sender, receiver), () -> ended++);
         }
+    }
+
+    static boolean isRegistered(ShardView own, ShardView other) {
+        return !own.canReconcile() || own.generationOf(other.shard()) == other.generation();
+    }
+
+    private CompletableFuture<?> register(ShardSession shard, ShardSession other) {
+        return shard.refresh()
+                .thenCompose(own ->
+                        other.refresh().thenCompose(later -> send(shard, registration(own, later), () -> {})));
+    }
+
+    /** The other shard must have been read later, or this could bring back a generation that has ended. */
+    static OperatorCommand registration(ShardView own, ShardView other) {
+        return own.command("ShardGenerationRequest", other)
+                .set("otherShard", other.shard())
+                .set("previousGeneration", own.generationOf(other.shard()));
     }
 
     /** Lists of different age disagree while another relay works. */
@@ -98,8 +123,8 @@ final class TransferRoute {
                     onApplied.run();
                     holdUp(null);
                 }
-                // Another relay was first.
-                case DUPLICATE_REQUEST, TRANSFER_OUT_OF_ORDER -> holdUp(null);
+                // Another relay was first, or a list is older than a restore.
+                case DUPLICATE_REQUEST, TRANSFER_OUT_OF_ORDER, OTHER_GENERATION -> holdUp(null);
                 default ->
                     holdUp("Shard " + shard.number() + " rejects the relay (" + reason + ")"
                             + (isForbidden ? ": it needs a key of an operator with the role money." : "."));
@@ -118,9 +143,13 @@ final class TransferRoute {
                 .set("otherClusterId", other.clusterId());
     }
 
-    private static OperatorCommand delivery(ShardTransferReportDecoder transfer, ShardView sender, ShardView receiver) {
-        return about("ShardDelivery", transfer, sender)
-                .set("assetId", transfer.assetId())
+    static OperatorCommand delivery(ShardTransferReportDecoder transfer, ShardView sender, ShardView receiver) {
+        OperatorCommand command = receiver.canReconcile()
+                ? RecordedTransfer.of(sender.shard(), transfer, ShardTransferStatus.UNDER_WAY)
+                        .receipt(sender, receiver)
+                        .set("transferHash", transfer.transferHash())
+                : about("ShardDelivery", transfer, sender);
+        return command.set("assetId", transfer.assetId())
                 .set("toAccountId", transfer.toAccountId())
                 .set("amount", transfer.amount())
                 .set("fromShard", sender.shard())
@@ -132,10 +161,13 @@ final class TransferRoute {
                 .set("accountName", transfer.accountName());
     }
 
-    private static OperatorCommand confirmation(
-            ShardTransferReportDecoder transfer, ListedShardDecoder taken, ShardView receiver) {
-        return about("ShardConfirmation", transfer, receiver)
-                .set("transferStatus", taken.transferStatus().value());
+    static OperatorCommand confirmation(ShardTransferReportDecoder transfer, ShardView sender, ShardView receiver) {
+        ShardTransferStatus status = receiver.links().get(sender.shard()).transferStatus();
+        return sender.canReconcile()
+                ? RecordedTransfer.of(sender.shard(), transfer, status)
+                        .outcome(sender, receiver)
+                        .set("ownerName", transfer.ownerName())
+                : about("ShardConfirmation", transfer, receiver).set("transferStatus", status.value());
     }
 
     private static OperatorCommand about(String message, ShardTransferReportDecoder transfer, ShardView other) {

@@ -54,12 +54,14 @@ final class RejectCauses {
                     PRICE_JUMP,
                     NO_HELD_PRICE,
                     FROZEN,
+                    MONEY_HELD,
                     OPEN_ORDERS,
                     OPEN_POSITIONS,
                     HAS_FUNDS,
                     ID_RETIRED,
                     BELOW_USAGE,
-                    INSUFFICIENT_MEMORY -> true;
+                    INSUFFICIENT_MEMORY,
+                    CLOCK_NOT_AHEAD -> true;
             case PRICE_NOT_ALLOWED, FIELD_NOT_ALLOWED, QUANTITY_BELOW_MINIMUM, QUANTITY_ABOVE_MAXIMUM -> isChange;
             case NONE,
                     TOO_SHORT,
@@ -124,6 +126,7 @@ final class RejectCauses {
                     TOO_MANY_TOKENS,
                     OTHER_CLUSTER,
                     TRANSFER_OUT_OF_ORDER,
+                    OTHER_GENERATION,
                     OPERATOR_NEEDED,
                     NULL_VAL -> false;
         };

@@ -26,11 +26,13 @@ import org.tallystick.codecs.events.LossUnpaidEncoder;
 import org.tallystick.codecs.events.MarginCalledEncoder;
 import org.tallystick.codecs.events.MarginTermsSetEncoder;
 import org.tallystick.codecs.events.MarkSetEncoder;
+import org.tallystick.codecs.events.MoneyHoldChangedEncoder;
 import org.tallystick.codecs.events.PositionChangedEncoder;
 import org.tallystick.codecs.events.PriceGuardSetEncoder;
 import org.tallystick.codecs.events.PriceHeldEncoder;
 import org.tallystick.codecs.events.ReferencesForgottenEncoder;
 import org.tallystick.codecs.events.RunSettledEncoder;
+import org.tallystick.codecs.events.ShardDifferenceChangedEncoder;
 import org.tallystick.codecs.events.ShardLinkedEncoder;
 import org.tallystick.codecs.events.ShardTransferEndedEncoder;
 import org.tallystick.codecs.events.ShardTransferSentEncoder;
@@ -49,6 +51,7 @@ import org.tallystick.engine.book.Orders;
 import org.tallystick.engine.ledger.Asset;
 import org.tallystick.engine.ledger.Balances;
 import org.tallystick.engine.ledger.ClearedInstrument;
+import org.tallystick.engine.ledger.ShardDifference;
 import org.tallystick.engine.ledger.ShardLink;
 import org.tallystick.engine.ledger.ShardTransfer;
 
@@ -383,9 +386,35 @@ abstract class LedgerEventEncoder extends ControlEventEncoder {
     }
 
     @Override
-    public void shardTransferTaken(ShardLink link, int assetId, int accountId, long amount, long reference) {
-        begin(Topic.MONEY, new ShardTransferTakenEncoder())
-                .assetId(assetId)
+    public void moneyHoldChanged(boolean isHeld) {
+        begin(Topic.MONEY, new MoneyHoldChangedEncoder()).held((short) (isHeld ? 1 : 0));
+    }
+
+    @Override
+    public void shardDifferenceChanged(ShardDifference difference) {
+        ShardDifferenceChangedEncoder event = begin(Topic.MONEY, new ShardDifferenceChangedEncoder())
+                .assetId(difference.asset().id())
+                .accountId(difference.accountId())
+                .differenceId(difference.id())
+                .ownerName(difference.ownerName());
+        difference.excess().write(buffer, event.offset() + ShardDifferenceChangedEncoder.excessEncodingOffset());
+    }
+
+    @Override
+    public void shardTransferTaken(
+            ShardLink link, int assetId, int payerId, int accountId, long amount, long reference) {
+        boolean hasPayer = payerId > 0 && payerId != accountId;
+        int body = writer.claim(
+                Topic.MONEY,
+                ShardTransferTakenEncoder.TEMPLATE_ID,
+                hasPayer ? ShardTransferTakenEncoder.accountIdSinceVersion() : 0,
+                hasPayer ? ShardTransferTakenEncoder.BLOCK_LENGTH : ShardTransferTakenEncoder.accountIdEncodingOffset(),
+                0);
+        ShardTransferTakenEncoder event = new ShardTransferTakenEncoder().wrap(buffer, body);
+        if (hasPayer) {
+            event.accountId(payerId);
+        }
+        event.assetId(assetId)
                 .toAccountId(accountId)
                 .amount(amount)
                 .fromShard(link.shard())

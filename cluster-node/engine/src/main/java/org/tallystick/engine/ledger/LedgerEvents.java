@@ -113,7 +113,13 @@ public interface LedgerEvents {
     default void shardTransferSent(ShardTransfer transfer) {}
 
     /** The link has its number and its status. The reference may be absent. */
-    default void shardTransferTaken(ShardLink link, int assetId, int accountId, long amount, long reference) {}
+    default void moneyHoldChanged(boolean isHeld) {}
+
+    default void shardDifferenceChanged(ShardDifference difference) {}
+
+    /** The account that paid may be absent. */
+    default void shardTransferTaken(
+            ShardLink link, int assetId, int payerId, int accountId, long amount, long reference) {}
 
     default void shardTransferEnded(ShardTransfer transfer, ShardTransferStatus status) {}
 

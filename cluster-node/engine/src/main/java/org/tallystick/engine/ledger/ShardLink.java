@@ -23,11 +23,12 @@ public final class ShardLink {
     /** Of one asset. Money that goes back and forth takes them beyond 63 bits. */
     public record Sums(ExactNumber sent, ExactNumber returned, ExactNumber received) {}
 
-    // Only ShardLinks changes these.
+    // Only ShardLinks and LostTransfers change these.
     long clusterId;
     long endedNumber;
     Taken taken = Taken.upTo(0);
 
+    private long generation;
     private final int shard;
     private final Deque<ShardTransfer> underWay = new ArrayDeque<>();
     private final NavigableMap<Integer, Sums> sums = new TreeMap<>();
@@ -43,6 +44,15 @@ public final class ShardLink {
 
     public long clusterId() {
         return clusterId;
+    }
+
+    /** Of the other shard, as a relay last registered it. */
+    public long generation() {
+        return generation;
+    }
+
+    public void generation(long next) {
+        generation = next;
     }
 
     /** The last transfer to it that has arrived or come back. */

@@ -85,7 +85,7 @@ public final class ShardLinks {
      *
      * @param status {@code ARRIVED} where this shard has its asset and its account; else why it goes back
      */
-    public void take(ShardLink link, long hash, Credit credit, ShardTransferStatus status) {
+    public void take(ShardLink link, long hash, int payerId, Credit credit, ShardTransferStatus status) {
         Asset asset = ledger.assets().get(credit.assetId);
         int accountId = credit.accountId;
         long amount = credit.amount;
@@ -100,7 +100,7 @@ public final class ShardLinks {
         }
         link.taken = new ShardLink.Taken(
                 link.taken.number() + 1, hash, isKnown && !isBooked ? ShardTransferStatus.NO_ROOM : status);
-        events.shardTransferTaken(link, credit.assetId, accountId, amount, credit.reference);
+        events.shardTransferTaken(link, credit.assetId, payerId, accountId, amount, credit.reference);
     }
 
     /** Ends the oldest transfer under way. A return cannot fail: the balance is there, and the total has kept the room. */
@@ -141,15 +141,15 @@ public final class ShardLinks {
         events.shardTransfersReset(link.shard(), ownShard, clusterId, endedNumber);
     }
 
-    private void book(int from, int to, long amount, TransferKind kind, long reference) {
+    void book(int from, int to, long amount, TransferKind kind, long reference) {
         ledger.transfer(from, to, amount, kind, cause.set(Owner.NO_ID, reference));
     }
 
-    private boolean hasRoomForSums(ShardLink link, Asset asset) {
+    boolean hasRoomForSums(ShardLink link, Asset asset) {
         return sumsCount < MessageLimits.MAX_SHARD_SUMS || link.sums().containsKey(asset.id());
     }
 
-    private ShardLink.Sums sumsOf(ShardLink link, Asset asset) {
+    ShardLink.Sums sumsOf(ShardLink link, Asset asset) {
         ShardLink.Sums sums = link.sums().get(asset.id());
         if (sums == null) {
             sums = new ShardLink.Sums(new ExactNumber(), new ExactNumber(), new ExactNumber());

@@ -64,7 +64,7 @@ final class Cascades {
         electionsLeft = budget;
         for (int id = unsettled.next(0); id != 0; id = unsettled.next(id)) {
             Instrument instrument = instruments.get(id);
-            if (instrument != null && !instrument.hasDueOrders()) {
+            if (instrument != null && !instrument.hasDueOrders() && !live.isMoneyHeld(instrument)) {
                 settle(instrument, isTimer || !instrument.hasCascade());
             }
         }

@@ -12,6 +12,7 @@ import org.tallystick.engine.ledger.ClearedInstrument;
 import org.tallystick.engine.ledger.ContractRules;
 import org.tallystick.engine.ledger.FeeRates;
 import org.tallystick.engine.ledger.Ledger;
+import org.tallystick.engine.ledger.LostTransfers;
 import org.tallystick.engine.ledger.Payments;
 import org.tallystick.engine.ledger.ShardLinks;
 import org.tallystick.engine.request.InstrumentDefinition;
@@ -27,6 +28,7 @@ public final class Clearing {
     private final Ledger ledger;
     private final Payments payments;
     private final ShardLinks shardLinks;
+    private final LostTransfers lostTransfers;
     private final FeeRates feeRates;
     private final Runs runs;
     private final Listings listings;
@@ -45,6 +47,7 @@ public final class Clearing {
         ledger = live.ledger();
         payments = new Payments(ledger);
         shardLinks = new ShardLinks(ledger, events, live.clock());
+        lostTransfers = new LostTransfers(ledger, shardLinks, events, live.blocks());
     }
 
     public Ledger ledger() {
@@ -57,6 +60,10 @@ public final class Clearing {
 
     public ShardLinks shardLinks() {
         return shardLinks;
+    }
+
+    public LostTransfers lostTransfers() {
+        return lostTransfers;
     }
 
     public FeeRates feeRates() {

@@ -75,6 +75,11 @@ public final class Controls {
     public void freeze(Owner owner, int sessionId, int askerId) {
         blocks.freeze(owner, true);
         events.freezeChanged(owner, true);
+        cancelAtOnce(owner, sessionId, askerId);
+    }
+
+    /** As {@link #cancelAllOf}, within this transaction. */
+    public void cancelAtOnce(Owner owner, int sessionId, int askerId) {
         cancelAllOf(owner, sessionId, askerId);
         jobs.hurryKill(owner, MessageLimits.MAX_AMENDED_ORDERS);
     }
@@ -111,6 +116,9 @@ public final class Controls {
     }
 
     public Problem bust(Instrument instrument, long tradeId) {
+        if (live.isMoneyHeld(instrument)) {
+            return Problem.of(RejectReason.MONEY_HELD);
+        }
         RecentTrade trade = new RecentTrade();
         boolean isKnown = effects.recent().find(tradeId, trade)
                 && trade.instrumentId == instrument.id()

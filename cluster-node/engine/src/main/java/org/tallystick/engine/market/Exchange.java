@@ -52,7 +52,7 @@ public final class Exchange {
     private final Expiries expiries;
     private final TradingPhases phases;
     private final MarketEvents events;
-    private final TraderBlocks blocks = new TraderBlocks();
+    private final TraderBlocks blocks;
     private final CancelJobs jobs;
     private final Quotes quotes;
     private final Timetable timetable;
@@ -72,6 +72,7 @@ public final class Exchange {
         this.events = events;
         prefetch = new Prefetch(live);
         clock = live.clock();
+        blocks = live.blocks();
         ledger = live.ledger();
         instruments = live.instruments();
         expiries = live.expiries();
@@ -208,6 +209,17 @@ public final class Exchange {
     public void settle() {
         cascades.afterCommand();
         ledger.endTransaction();
+    }
+
+    /** Begins or ends the hold of a restored shard. At its end, the steps and stops that have waited take their turn. */
+    public void holdMoney(boolean isHeld) {
+        blocks.holdMoney(isHeld);
+        events.moneyHoldChanged(isHeld);
+        if (!isHeld) {
+            timetable.resume();
+            steps.takeDue();
+            instruments.forEach(Instrument::touched);
+        }
     }
 
     /** Where a further check is added. */

@@ -60,6 +60,9 @@ public final class Listings {
 
     /** The instrument has not expired. */
     public Problem amend(Instrument instrument, Amendment amendment) {
+        if (live.isMoneyHeld(instrument)) {
+            return Problem.of(RejectReason.MONEY_HELD);
+        }
         InstrumentDefinition old = instrument.definition();
         InstrumentDefinition next = amendment.applyTo(old);
         Problem problem = check(instrument, amendment, next);
@@ -187,6 +190,9 @@ public final class Listings {
 
     /** The final price may be absent. */
     public Problem delist(Instrument instrument, long finalPrice) {
+        if (live.isMoneyHeld(instrument)) {
+            return Problem.of(RejectReason.MONEY_HELD);
+        }
         ClearedInstrument cleared = instrument.cleared();
         boolean settles = instrument.isDerivative() && !cleared.prices().isExpired;
         Problem problem = checkOrderCount(instrument);

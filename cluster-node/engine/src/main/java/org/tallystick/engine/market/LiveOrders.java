@@ -21,6 +21,7 @@ import org.tallystick.engine.request.NewOrder;
 import org.tallystick.engine.request.Owner;
 import org.tallystick.engine.risk.AccountOwners;
 import org.tallystick.engine.risk.Limits;
+import org.tallystick.engine.risk.TraderBlocks;
 
 /** All live orders: their records, their places, and every index that finds them. */
 final class LiveOrders {
@@ -38,6 +39,7 @@ final class LiveOrders {
     private final Holds holds;
     private final ReduceOnlyOrders reduceOnly;
     private final EngineClock clock = new EngineClock();
+    private final TraderBlocks blocks = new TraderBlocks();
     private final long indexSeed;
 
     /** The sides of quotes, by account, instrument and side; null before the first. */
@@ -389,5 +391,14 @@ final class LiveOrders {
 
     long memoryBytes() {
         return orders.memoryBytes() + names.memoryBytes() + byId.memoryBytes();
+    }
+
+    TraderBlocks blocks() {
+        return blocks;
+    }
+
+    /** Whether an instrument must not trade or settle, because the shard is restored and not reconciled. */
+    boolean isMoneyHeld(Instrument instrument) {
+        return blocks.isMoneyHeld() && instrument.cleared() != null;
     }
 }

@@ -32,6 +32,7 @@ import org.tallystick.engine.risk.TraderBlocks;
  */
 public final class PreTradeChecks {
     private static final Refusal COLLAR = new Refusal(RejectReason.PRICE_COLLAR, null);
+    private static final Refusal MONEY_HELD = new Refusal(RejectReason.MONEY_HELD, null);
 
     private final LiveOrders live;
     private final Orders orders;
@@ -304,6 +305,10 @@ public final class PreTradeChecks {
     /** Blocks, collar and limits, for a request. */
     private Refusal judge(Instrument instrument, long stopPrice, boolean statesPrice) {
         Refusal refusal = blocks.check(candidate);
+        if (refusal == null && instrument.cleared() != null && blocks.isMoneyHeld(candidate.participantId)) {
+            candidate.breach.clear();
+            return MONEY_HELD;
+        }
         if (refusal == null && statesPrice && instrument.protection() != null) {
             refusal = checkCollar(instrument.protection());
         }

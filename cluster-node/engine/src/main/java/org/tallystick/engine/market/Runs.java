@@ -226,7 +226,9 @@ public final class Runs {
         }
         for (int id = due.next(0); id != 0; id = due.next(id)) {
             Instrument instrument = live.instruments().get(id);
-            if (instrument.hasDueOrders() || instrument.phase() != TradingPhase.CONTINUOUS) {
+            if (instrument.hasDueOrders()
+                    || instrument.phase() != TradingPhase.CONTINUOUS
+                    || live.isMoneyHeld(instrument)) {
                 instrument.cleared().scheduleMark();
                 continue;
             }

@@ -61,7 +61,7 @@ final class ScheduledSteps {
             } else {
                 timetable.setAside(instrument);
                 // It must not trade in a phase that is over.
-                if (!instrument.hasDueOrders()) {
+                if (!instrument.hasDueOrders() && !phases.isMoneyHeld(instrument)) {
                     expiries.postpone(instrument);
                 }
             }
@@ -69,7 +69,7 @@ final class ScheduledSteps {
     }
 
     private boolean mayStep(Instrument instrument) {
-        return left > 0 && !instrument.isExpiring() && !instrument.hasDueOrders();
+        return left > 0 && !instrument.isExpiring() && !instrument.hasDueOrders() && !phases.isMoneyHeld(instrument);
     }
 
     private void take(Instrument instrument) {

@@ -77,6 +77,10 @@ public final class TradingPhases {
         return NONE;
     }
 
+    boolean isMoneyHeld(Instrument instrument) {
+        return live.isMoneyHeld(instrument);
+    }
+
     /** An operator sets a phase. */
     void override(Instrument instrument, TradingPhase phase) {
         hold(instrument, phase == TradingPhase.HALTED);
@@ -112,6 +116,9 @@ public final class TradingPhases {
         }
         if (instrument.hasDueOrders() || instrument.isExpiring()) {
             return RejectReason.WORK_PENDING;
+        }
+        if (isMoneyHeld(instrument)) {
+            return RejectReason.MONEY_HELD;
         }
         boolean isClosing = instrument.phase() == TradingPhase.CLOSING_AUCTION;
         TradingPhase usual = isClosing ? TradingPhase.CLOSED : TradingPhase.CONTINUOUS;
@@ -195,6 +202,9 @@ public final class TradingPhases {
         Instrument instrument = instruments.get(instrumentId);
         if (instruments.refusalOf(instrumentId) != NONE) {
             return instruments.refusalOf(instrumentId);
+        }
+        if (isMoneyHeld(instrument)) {
+            return RejectReason.MONEY_HELD;
         }
         // New slices and trailing stops would move orders past the walk of an expiry.
         if (instrument.hasDueOrders() || instrument.isExpiring() && rules.has(Rules.Feature.UNCROSS_WAITS_FOR_EXPIRY)) {

@@ -5,6 +5,7 @@ import java.util.Collection;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 import org.agrona.collections.Long2ObjectHashMap;
+import org.tallystick.codecs.MessageLimits;
 import org.tallystick.codecs.types.CancelReason;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.codecs.types.Scope;
@@ -34,6 +35,8 @@ public final class TraderBlocks implements OrderCheck {
     private final BitSet frozenParticipants = new BitSet();
     private final BitSet frozenAccounts = new BitSet();
 
+    private final BitSet debtors = new BitSet();
+    private boolean isMoneyHeld;
     private int killed;
 
     public boolean isEmpty() {
@@ -44,7 +47,7 @@ public final class TraderBlocks implements OrderCheck {
         return byOwner.size();
     }
 
-    /** Whether a participant, or one of its accounts or sessions, is blocked or frozen. */
+    /** Whether a participant, or one of its accounts or sessions, is blocked or frozen, or its money is held. */
     public boolean concern(int participantId) {
         return participants.get(participantId);
     }
@@ -78,7 +81,8 @@ public final class TraderBlocks implements OrderCheck {
     private void review(int participantId) {
         participants.set(
                 participantId,
-                !from(participantId, 0).isEmpty()
+                isMoneyHeld(participantId)
+                        || !from(participantId, 0).isEmpty()
                         || !freezesFrom(participantId, 0).isEmpty());
     }
 
@@ -89,6 +93,29 @@ public final class TraderBlocks implements OrderCheck {
                 (place, before) -> isFrozen ? owner : null);
         (owner.scope() == Scope.ACCOUNT ? frozenAccounts : frozenParticipants).set(owner.id(), isFrozen);
         review(owner.participantId());
+    }
+
+    /** Holds or releases everybody's money. It marks all participants, so that ordinary orders need no further test. */
+    public void holdMoney(boolean isHeld) {
+        isMoneyHeld = isHeld;
+        participants.set(0, MessageLimits.MAX_PARTICIPANTS + 1, isHeld);
+        participants.or(debtors);
+        inOrder.values().forEach(block -> participants.set(block.owner.participantId()));
+        freezes.values().forEach(owner -> participants.set(owner.participantId()));
+    }
+
+    /** The same for one participant, who owes a lost transfer. */
+    public void holdMoneyOf(int participantId, boolean isHeld) {
+        debtors.set(participantId, isHeld);
+        review(participantId);
+    }
+
+    public boolean isMoneyHeld() {
+        return isMoneyHeld;
+    }
+
+    public boolean isMoneyHeld(int participantId) {
+        return isMoneyHeld || debtors.get(participantId);
     }
 
     /** The account may be absent. */

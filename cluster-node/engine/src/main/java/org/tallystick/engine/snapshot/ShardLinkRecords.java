@@ -3,8 +3,15 @@ package org.tallystick.engine.snapshot;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.tallystick.codecs.MessageLimits;
+import org.tallystick.codecs.clearing.ExactNumber;
 import org.tallystick.codecs.snapshot.MessageHeaderDecoder;
 import org.tallystick.codecs.snapshot.MessageHeaderEncoder;
+import org.tallystick.codecs.snapshot.MoneyHoldRecordDecoder;
+import org.tallystick.codecs.snapshot.MoneyHoldRecordEncoder;
+import org.tallystick.codecs.snapshot.ShardDifferenceRecordDecoder;
+import org.tallystick.codecs.snapshot.ShardDifferenceRecordEncoder;
+import org.tallystick.codecs.snapshot.ShardGenerationRecordDecoder;
+import org.tallystick.codecs.snapshot.ShardGenerationRecordEncoder;
 import org.tallystick.codecs.snapshot.ShardLinkRecordDecoder;
 import org.tallystick.codecs.snapshot.ShardLinkRecordEncoder;
 import org.tallystick.codecs.snapshot.ShardSumsRecordDecoder;
@@ -14,20 +21,25 @@ import org.tallystick.codecs.snapshot.ShardTransferRecordEncoder;
 import org.tallystick.engine.SnapshotSink;
 import org.tallystick.engine.TradingVenue;
 import org.tallystick.engine.ledger.Asset;
+import org.tallystick.engine.ledger.LostTransfers;
+import org.tallystick.engine.ledger.ShardDifference;
 import org.tallystick.engine.ledger.ShardLink;
 import org.tallystick.engine.ledger.ShardLinks;
 import org.tallystick.engine.ledger.ShardTransfer;
+import org.tallystick.engine.request.Owner;
 
-/** The linked shards, each with its sums and its transfers under way. */
+/** The linked shards, each with its sums and its transfers under way; then what a restore has left to reconcile. */
 final class ShardLinkRecords implements SnapshotPart {
     private static final int BODY = MessageHeaderEncoder.ENCODED_LENGTH;
 
     private final TradingVenue venue;
     private final ShardLinks links;
+    private final LostTransfers lost;
 
     ShardLinkRecords(TradingVenue venue) {
         this.venue = venue;
         links = venue.exchange().clearing().shardLinks();
+        lost = venue.exchange().clearing().lostTransfers();
     }
 
     @Override
@@ -45,6 +57,13 @@ final class ShardLinkRecords implements SnapshotPart {
                             .transferHash(link.taken().hash())
                             .transferStatus(link.taken().status()),
                     sink);
+            if (link.generation() != 0) {
+                SnapshotParts.emit(
+                        new ShardGenerationRecordEncoder()
+                                .wrapAndApplyHeader(buffer, 0, header)
+                                .otherGeneration(link.generation()),
+                        sink);
+            }
             ShardSumsRecordEncoder sumsRecord = new ShardSumsRecordEncoder().wrapAndApplyHeader(buffer, 0, header);
             link.sums().forEach((assetId, sums) -> {
                 sums.sent().write(buffer, BODY + ShardSumsRecordEncoder.sentEncodingOffset());
@@ -64,6 +83,29 @@ final class ShardLinkRecords implements SnapshotPart {
                 SnapshotParts.emit(record, sink);
             }
         }
+        writeHold(buffer, header, sink);
+    }
+
+    private void writeHold(UnsafeBuffer buffer, MessageHeaderEncoder header, SnapshotSink sink) {
+        boolean isHeld = venue.exchange().blocks().isMoneyHeld();
+        if (isHeld || lost.lastId() > 0) {
+            SnapshotParts.emit(
+                    new MoneyHoldRecordEncoder()
+                            .wrapAndApplyHeader(buffer, 0, header)
+                            .differenceId(lost.lastId())
+                            .held((short) (isHeld ? 1 : 0)),
+                    sink);
+        }
+        ShardDifferenceRecordEncoder record = new ShardDifferenceRecordEncoder().wrapAndApplyHeader(buffer, 0, header);
+        for (ShardDifference each : lost.differences().values()) {
+            record.assetId(each.asset().id())
+                    .accountId(each.accountId())
+                    .differenceId(each.id())
+                    .ownerName(each.ownerName())
+                    .participantId(lost.debtorOf(each));
+            each.excess().write(buffer, BODY + ShardDifferenceRecordEncoder.excessEncodingOffset());
+            SnapshotParts.emit(record, sink);
+        }
     }
 
     @Override
@@ -76,6 +118,15 @@ final class ShardLinkRecords implements SnapshotPart {
                 readSums(new ShardSumsRecordDecoder().wrapAndApplyHeader(from, offset, header));
             case ShardTransferRecordDecoder.TEMPLATE_ID ->
                 readTransfer(new ShardTransferRecordDecoder().wrapAndApplyHeader(from, offset, header));
+            case ShardGenerationRecordDecoder.TEMPLATE_ID ->
+                lastLink()
+                        .generation(new ShardGenerationRecordDecoder()
+                                .wrapAndApplyHeader(from, offset, header)
+                                .otherGeneration());
+            case MoneyHoldRecordDecoder.TEMPLATE_ID ->
+                readHold(new MoneyHoldRecordDecoder().wrapAndApplyHeader(from, offset, header));
+            case ShardDifferenceRecordDecoder.TEMPLATE_ID ->
+                readDifference(new ShardDifferenceRecordDecoder().wrapAndApplyHeader(from, offset, header));
             default -> {
                 return false;
             }
@@ -123,6 +174,24 @@ final class ShardLinkRecords implements SnapshotPart {
                         record.reference(),
                         record.sentTime(),
                         record.sessionId()));
+    }
+
+    private void readHold(MoneyHoldRecordDecoder record) {
+        lost.restoreLastId(record.differenceId());
+        venue.exchange().blocks().holdMoney(record.held() != 0);
+    }
+
+    private void readDifference(ShardDifferenceRecordDecoder record) {
+        int debtorId = record.participantId();
+        if (debtorId != Owner.NO_ID && venue.participants().get(debtorId) == null) {
+            throw new SnapshotException("a debt of the unknown participant " + debtorId);
+        }
+        ExactNumber excess = new ExactNumber()
+                .read(record.buffer(), record.offset() + ShardDifferenceRecordDecoder.excessEncodingOffset());
+        lost.restore(
+                new ShardDifference(
+                        record.differenceId(), asset(record.assetId()), record.accountId(), record.ownerName(), excess),
+                debtorId);
     }
 
     private ShardLink lastLink() {

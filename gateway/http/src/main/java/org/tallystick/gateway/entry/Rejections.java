@@ -46,6 +46,7 @@ final class Rejections {
             case MISSING_ROLE -> "The gateway's own key lacks the role for this.";
             case WORK_PENDING -> "An earlier mass cancel, kill or expiry has not ended; try again.";
             case DISPLAY_ABOVE_QUANTITY, MIN_QTY_ABOVE_QUANTITY -> field + " " + value + " is above qty.";
+            case MONEY_HELD -> "The money is held after a restore, until an operator has reconciled the shards.";
             case FROZEN -> "An operator has frozen the money of the account or its participant.";
             case PRICE_COLLAR -> "The price is beyond the collar.";
             case LIMIT_EXCEEDED -> "A limit does not allow it.";

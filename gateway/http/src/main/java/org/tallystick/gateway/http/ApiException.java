@@ -60,7 +60,7 @@ public final class ApiException extends RuntimeException {
     /** {@return the status of the exchange's refusal} 400 is wrong at any time, and 409 for the market as it is now. */
     public static int statusOf(RejectReason reason) {
         return switch (reason) {
-            case NOT_AUTHORIZED, NOT_OWNER, MISSING_ROLE, BLOCKED, FROZEN -> 403;
+            case NOT_AUTHORIZED, NOT_OWNER, MISSING_ROLE, BLOCKED, FROZEN, MONEY_HELD -> 403;
             case UNKNOWN_ORDER,
                     UNKNOWN_ALERT,
                     UNKNOWN_INSTRUMENT,

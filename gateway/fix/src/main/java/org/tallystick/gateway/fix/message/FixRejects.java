@@ -56,7 +56,7 @@ public final class FixRejects {
     /** OrdRejReason(103). */
     public static int ofOrder(RejectReason reason) {
         return switch (reason) {
-            case BLOCKED, FROZEN, NOT_AUTHORIZED, MISSING_ROLE, STALE_PRICE -> 0;
+            case BLOCKED, FROZEN, MONEY_HELD, NOT_AUTHORIZED, MISSING_ROLE, STALE_PRICE -> 0;
             case UNKNOWN_INSTRUMENT -> 1;
             case NOT_ALLOWED_IN_PHASE, EXPIRED -> 2;
             case LIMIT_EXCEEDED, INSUFFICIENT_FUNDS, PRICE_COLLAR, BOUND_REACHED -> 3;
@@ -76,6 +76,7 @@ public final class FixRejects {
             case UNKNOWN_ORDER -> 1;
             case BLOCKED,
                     FROZEN,
+                    MONEY_HELD,
                     NOT_AUTHORIZED,
                     MISSING_ROLE,
                     NOT_ALLOWED_IN_PHASE,
@@ -96,7 +97,7 @@ public final class FixRejects {
             case LIMIT_EXCEEDED, INSUFFICIENT_FUNDS, BOUND_REACHED -> 3;
             case QUOTE_CROSSED -> 7;
             case PRICE_MISSING, PRICE_NOT_POSITIVE, PRICE_OFF_TICK, PRICE_COLLAR -> 8;
-            case BLOCKED, FROZEN, NOT_AUTHORIZED, MISSING_ROLE -> 9;
+            case BLOCKED, FROZEN, MONEY_HELD, NOT_AUTHORIZED, MISSING_ROLE -> 9;
             default -> OTHER;
         };
     }

@@ -1,0 +1,417 @@
+package org.tallystick.client.relay;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.BiConsumer;
+import java.util.function.BiPredicate;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.agrona.concurrent.NanoClock;
+import org.tallystick.client.access.Shard;
+import org.tallystick.client.clearing.Asset;
+import org.tallystick.codecs.InternalApi;
+import org.tallystick.codecs.entry.ListedParticipantDecoder;
+import org.tallystick.codecs.entry.ShardTransferReportDecoder;
+import org.tallystick.codecs.schema.OperatorCommand;
+
+/**
+ * Books the transfers that restored shards have lost, from the other shards' events, and then releases their money. Each step
+ * follows from what the shards list, and they reject one that was taken before. So it may be killed at any moment, and run beside
+ * relays and other reconciliations. The key must be an operator's, with the role {@code money}. One thread at a time.
+ */
+@InternalApi
+public final class ShardReconciliation implements AutoCloseable {
+    private final ShardSessions sessions;
+    private final Set<Integer> without;
+    private final TransferRecord.Source events;
+    private final Duration timeout;
+    private final NanoClock clock;
+
+    // Of the current run.
+    private final Set<Lost> lost = new LinkedHashSet<>();
+    private final Set<String> problems = new LinkedHashSet<>();
+    private final List<String> notes = new ArrayList<>();
+    private final List<Integer> released = new ArrayList<>();
+
+    private enum Mode {
+        PLAN,
+        LIST,
+        BOOK
+    }
+
+    /**
+     * A transfer, or its outcome, that a shard has lost.
+     *
+     * @param shard that has lost it
+     * @param transfer as the other shard has recorded it
+     * @param asset its asset
+     * @param owner of both accounts
+     * @param wasInFlight whether the sender has lost only the outcome
+     */
+    public record Lost(int shard, RecordedTransfer transfer, Asset asset, String owner, boolean wasInFlight) {}
+
+    /**
+     * What a run has found and done.
+     *
+     * @param lost by direction and number
+     * @param released the shards whose hold it has ended
+     * @param held the shards that still hold their money
+     * @param differences what is still to be booked
+     * @param notes sentences on what else it has changed
+     * @param problems sentences on why it could not finish
+     */
+    public record Result(
+            List<Lost> lost,
+            List<Integer> released,
+            List<Integer> held,
+            List<TransferDifference> differences,
+            List<String> notes,
+            List<String> problems) {}
+
+    /**
+     * Begins to connect.
+     *
+     * @param shards all of the exchange
+     * @param without those that are not compared, at the operator's risk
+     * @param events of each shard
+     * @param sessionName that no other client uses meanwhile
+     * @param timeout how long a shard may take to connect
+     * @param clock for that
+     */
+    public ShardReconciliation(
+            List<Shard> shards,
+            Set<Integer> without,
+            TransferRecord.Source events,
+            String sessionName,
+            Duration timeout,
+            NanoClock clock) {
+        sessions = new ShardSessions(
+                shards.stream().filter(each -> !without.contains(each.number())).toList(), () -> sessionName, clock);
+        this.without = Set.copyOf(without);
+        this.events = events;
+        this.timeout = timeout;
+        this.clock = clock;
+    }
+
+    /** {@return what {@link #book} would find} It changes nothing. */
+    public Result plan() {
+        return run(views -> forEachPair(views, (from, to) -> align(from, to, Mode.PLAN)));
+    }
+
+    /** {@return what it has booked, and what remains} */
+    public Result book() {
+        return run(views -> {
+            register(views);
+            // Lost receipts come first, so that the accounts can pay for their lost transfers one by one.
+            BiPredicate<Integer, Integer> lacksReceipts =
+                    (from, to) -> views.get(from).endedTo(to) > views.get(to).takenFrom(from);
+            for (BiPredicate<Integer, Integer> isDue : List.of(lacksReceipts, lacksReceipts.negate())) {
+                forEachPair(views, (from, to) -> {
+                    if (isDue.test(from, to)) {
+                        align(from, to, Mode.BOOK);
+                    }
+                });
+            }
+            if (problems.isEmpty()) {
+                forEachPair(views, (from, to) -> deliverInFlight(views.get(from), views.get(to)));
+                views.values().forEach(this::collect);
+                release(views);
+            }
+        });
+    }
+
+    /**
+     * Lists the lost transfers of one direction as differences, and books none. The hold ends once all directions agree, except for participants that owe money.
+     *
+     * @param fromShard that sends
+     * @param toShard that receives
+     * @return what it has found
+     */
+    public Result list(int fromShard, int toShard) {
+        return run(views -> {
+            register(views);
+            align(fromShard, toShard, Mode.LIST);
+            int listed = lost.size();
+            forEachPair(views, (from, to) -> align(from, to, Mode.PLAN));
+            if (problems.isEmpty() && lost.size() == listed) {
+                release(views);
+            }
+        });
+    }
+
+    /**
+     * Removes a difference from the list, and moves no money.
+     *
+     * @param shard that lists it
+     * @param id on that shard
+     * @return what was written off, or null if it is not listed
+     * @throws IllegalStateException if the shard does not answer, or rejects it
+     */
+    public TransferDifference writeOff(int shard, long id) {
+        sessions.connect(timeout, clock);
+        ShardView view = read(shard);
+        Optional<TransferDifference> difference =
+                view.differences().stream().filter(each -> each.id() == id).findFirst();
+        sessions.apply(shard, difference.stream().map(each -> resolution(view, each, true)));
+        return difference.orElse(null);
+    }
+
+    private Result run(Consumer<Map<Integer, ShardView>> work) {
+        Stream.of(lost, problems, notes, released).forEach(Collection::clear);
+        sessions.connect(timeout, clock);
+        Map<Integer, ShardView> views = sessions.readAll();
+        checkShards(views);
+        if (problems.isEmpty()) {
+            try {
+                work.accept(views);
+            } catch (IllegalStateException e) {
+                problems.add(e.getMessage());
+            }
+            views.putAll(sessions.readAll());
+        }
+        return new Result(
+                List.copyOf(lost),
+                List.copyOf(released),
+                views.values().stream()
+                        .filter(ShardView::isHeld)
+                        .map(ShardView::shard)
+                        .toList(),
+                views.values().stream()
+                        .flatMap(each -> each.differences().stream())
+                        .toList(),
+                List.copyOf(notes),
+                List.copyOf(problems));
+    }
+
+    private void checkShards(Map<Integer, ShardView> views) {
+        sessions.all().stream()
+                .filter(each -> !views.containsKey(each.number()))
+                .forEach(each -> problems.add(Objects.toString(each.obstacle(), "A shard does not answer.")
+                        + (each.isRefused() ? "" : ifGone(each.number()))));
+        for (ShardView view : views.values()) {
+            view.links().keySet().stream()
+                    .filter(other -> sessions.get(other) == null && !without.contains(other))
+                    .forEach(other -> problems.add("Shard " + view.shard() + " is linked to shard " + other
+                            + ", which the shard file lacks." + ifGone(other)));
+            views.values().stream()
+                    .filter(other -> view.strangerIn(other) != null)
+                    .forEach(other -> problems.add(view.strangerIn(other) + ifGone(other.shard())));
+            if (view.shard() > 0 && sessions.all().size() == 1 && without.isEmpty()) {
+                problems.add("The shard file has no other shard to compare shard " + view.shard() + " with.");
+            }
+        }
+    }
+
+    private static String ifGone(int shard) {
+        return " If shard " + shard + " is gone forever, run 'tally shards reconcile --without " + shard + "'.";
+    }
+
+    private static void forEachPair(Map<Integer, ShardView> views, BiConsumer<Integer, Integer> work) {
+        views.keySet()
+                .forEach(from ->
+                        views.keySet().stream().filter(to -> !to.equals(from)).forEach(to -> work.accept(from, to)));
+    }
+
+    /** It comes before the comparison: from then on, a slow relay's commands about a lost history are rejected. */
+    private void register(Map<Integer, ShardView> views) {
+        if (views.values().stream().anyMatch(ShardView::isHeld)) {
+            views.values().forEach(ShardReconciliation::requireRules);
+        }
+        forEachPair(views, (shard, otherShard) -> {
+            ShardView own = read(shard);
+            ShardView other = read(otherShard);
+            if (!own.links().containsKey(otherShard)) {
+                sessions.apply(shard, Stream.of(TransferRoute.link(other)));
+            }
+            if (!TransferRoute.isRegistered(own, other)) {
+                try {
+                    sessions.apply(shard, Stream.of(TransferRoute.registration(own, other)));
+                } catch (IllegalStateException e) {
+                    // Somebody else may have been first.
+                    if (!TransferRoute.isRegistered(read(shard), other)) {
+                        throw e;
+                    }
+                }
+            }
+        });
+    }
+
+    private static void requireRules(ShardView view) {
+        if (!view.canReconcile()) {
+            throw new IllegalStateException("The rules of shard " + view.shard()
+                    + " are too old for a reconciliation. Run 'tally cluster upgrade', then repeat the command.");
+        }
+    }
+
+    /** Totals and numbers are read at different moments, so a mismatch counts only if nothing has moved meanwhile. */
+    private void align(int from, int to, Mode mode) {
+        List<Long> numbers = List.of();
+        TransferPair pair = sessions.readPair(from, to);
+        while (pair.conflict() != null || !pair.wrongSums().isEmpty()) {
+            if (pair.numbers().equals(numbers)) {
+                problems.add("The recorded transfers from shard " + from + " to shard " + to
+                        + " do not explain the totals. Is a backup older than a reset, or from an abandoned history?"
+                        + " See 'tally shards transfers', and 'After a restore' in docs/shards.md.");
+                return;
+            }
+            numbers = pair.numbers();
+            if (pair.conflict() != null && !recover(pair, mode)) {
+                return;
+            }
+            pair = sessions.readPair(from, to);
+        }
+    }
+
+    /** Returns whether to compare again. */
+    private boolean recover(TransferPair pair, Mode mode) {
+        TransferRecord record = new TransferRecord(pair.after(), pair.receiver());
+        events.read(record);
+        if (!record.isComplete()) {
+            problems.add(record.gap());
+            return false;
+        }
+        if (!pair.sums().stream().allMatch(record::explains)) {
+            return true;
+        }
+        int shard = record.losingShard();
+        boolean isReceiver = shard == pair.to();
+        LostNames names = new LostNames(sessions, shard, record.shard(), notes::add);
+        List<Lost> found = record.transfers().stream()
+                .map(each -> new Lost(
+                        shard,
+                        each,
+                        names.asset(each.assetId()),
+                        names.ownerOf(each.toAccountId(), record.closedAccounts()),
+                        !isReceiver && each.number() <= pair.after().sentTo(pair.to())))
+                .toList();
+        lost.addAll(found);
+        if (mode == Mode.PLAN) {
+            return false;
+        }
+        requireRules(isReceiver ? pair.receiver() : pair.after());
+        List<RecordedTransfer> arrived =
+                record.transfers().stream().filter(RecordedTransfer::hasArrived).toList();
+        arrived.forEach(each -> names.add(each.assetId(), isReceiver ? each.toAccountId() : each.accountId()));
+        names.requireAssets(arrived.stream().mapToInt(RecordedTransfer::assetId));
+        sessions.apply(
+                shard, found.stream().map(each -> booking(pair, each).set("listOnly", mode == Mode.LIST ? 1 : 0)));
+        return true;
+    }
+
+    private static OperatorCommand booking(TransferPair pair, Lost one) {
+        OperatorCommand command = one.shard == pair.to()
+                ? one.transfer.receipt(pair.after(), pair.receiver())
+                : one.transfer.outcome(pair.after(), pair.receiver());
+        return command.set("ownerName", one.owner);
+    }
+
+    /** This money may have paid for a lost transfer. What is sent meanwhile is left to the relay, so no trader can delay the release. */
+    private void deliverInFlight(ShardView from, ShardView to) {
+        if (!from.isHeld() && !to.isHeld() || from.oldestTo(to.shard()) == null) {
+            return;
+        }
+        LostNames names = to.isHeld() ? new LostNames(sessions, to.shard(), from.shard(), notes::add) : null;
+        for (long left = from.sentTo(to.shard()) - from.endedTo(to.shard()); left > 0; left--) {
+            ShardView sender = sessions.await(sessions.get(from.shard()).refresh());
+            ShardTransferReportDecoder oldest = sender.oldestTo(to.shard());
+            if (oldest == null) {
+                return;
+            }
+            if (names != null) {
+                names.add(oldest.assetId(), oldest.toAccountId());
+            }
+            sessions.apply(to.shard(), Stream.of(TransferRoute.delivery(oldest, sender, to)));
+            ShardView receiver = sessions.await(sessions.get(to.shard()).refresh());
+            if (receiver.takenFrom(from.shard()) == oldest.transferNumber()
+                    && ShardView.conflict(sender, receiver, sender) == null) {
+                sessions.apply(from.shard(), Stream.of(TransferRoute.confirmation(oldest, sender, receiver)));
+            }
+        }
+    }
+
+    /** Credits come first, since they may pay for debts. */
+    private void collect(ShardView view) {
+        List<TransferDifference> open = read(view.shard()).differences();
+        sessions.apply(
+                view.shard(),
+                open.stream()
+                        .filter(each -> each.accountId() > 0)
+                        .sorted(Comparator.comparingInt(each -> each.excess().signum()))
+                        .map(each -> resolution(view, each, false)));
+        Set<Long> left = read(view.shard()).differences().stream()
+                .map(TransferDifference::id)
+                .collect(Collectors.toSet());
+        view.differences().stream()
+                .filter(each -> !left.contains(each.id()))
+                .forEach(each -> notes.add(
+                        "Booked the difference " + each.shard() + ":" + each.id() + " of " + each.owner() + "."));
+    }
+
+    private static OperatorCommand resolution(ShardView view, TransferDifference difference, boolean isWrittenOff) {
+        return view.command("ShardDifferenceRequest")
+                .set("assetId", difference.asset().id())
+                .set("differenceId", difference.id())
+                .set("writeOff", isWrittenOff ? 1 : 0);
+    }
+
+    /** The views are from before the comparison, so a shard that was restored again meanwhile stays held. */
+    private void release(Map<Integer, ShardView> views) {
+        List<ShardView> held = views.values().stream().filter(ShardView::isHeld).toList();
+        if (views.size() > 2) {
+            held.forEach(view -> held.stream()
+                    .filter(other -> !other.equals(view))
+                    .forEach(other -> freezeDebtors(view.shard(), other.shard())));
+        }
+        for (ShardView view : held) {
+            sessions.apply(
+                    view.shard(), Stream.of(view.command("ShardReleaseRequest").set("ofShard", view.shard())));
+            released.add(view.shard());
+        }
+    }
+
+    /** Two restored shards may both have lost a transfer whose money went on to a third. The debt is then on one, and the money on the other. */
+    private void freezeDebtors(int shard, int otherShard) {
+        Set<String> debtors = debtorsOf(otherShard);
+        debtors.removeAll(debtorsOf(shard));
+        if (debtors.isEmpty()) {
+            return;
+        }
+        for (ListedParticipantDecoder each :
+                sessions.await(sessions.get(shard).readNames()).participants().values()) {
+            if (debtors.contains(each.name())) {
+                sessions.apply(
+                        shard,
+                        Stream.of(OperatorCommand.of("FreezeRequest").set("participantId", each.participantId())));
+                notes.add("Froze the money of " + each.name() + " on shard " + shard
+                        + ", which may have what is owed on shard " + otherShard
+                        + ". 'tally money unfreeze' releases it.");
+            }
+        }
+    }
+
+    private Set<String> debtorsOf(int shard) {
+        return read(shard).differences().stream()
+                .filter(each -> each.accountId() > 0 && each.excess().signum() > 0)
+                .map(TransferDifference::owner)
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    private ShardView read(int shard) {
+        return sessions.await(sessions.get(shard).readAll());
+    }
+
+    @Override
+    public void close() {
+        sessions.close();
+    }
+}
