@@ -9,12 +9,13 @@
 {{ include "tallystick.deployment" $part }}
       containers:
         {{- if $backup.enabled }}
-        {{- $args := list "backup" "create" "--follow" $members "--to=/data/backup" "--metrics=0.0.0.0:9100" "--open-network" }}
+        {{- $args := list "backup" "create" "--follow" "--follow-restores" $members "--to=/data/backup" "--metrics=0.0.0.0:9100" "--open-network" }}
+        {{- if $seal.enabled }}{{ $args = append $args "--seal=/seal/seal" }}{{ end }}
+        {{- if gt (int $.Values.shards) 1 }}{{ $args = append $args (printf "--shard=%d" $shard) }}{{ end }}
         {{- if $backup.retention }}
         {{- $keys = append $keys "purge.key" }}
         {{- $args = concat $args (list "--key=/keys/purge.key" (printf "--retention=%s" $backup.retention)) }}
         {{- $args = append $args (printf "--feed=%s" (include "tallystick.feeds" $part)) }}
-        {{- if $seal.enabled }}{{ $args = append $args "--seal=/seal/seal" }}{{ end }}
         {{- else }}
         {{- $args = append $args "--key=/keys/reader.key" }}
         {{- end }}

@@ -20,6 +20,8 @@ import java.util.zip.ZipOutputStream;
 import org.agrona.CloseHelper;
 import org.tallystick.archive.proof.GrowingTree;
 import org.tallystick.archive.proof.SealFolder;
+import org.tallystick.archive.proof.SealGenerations;
+import org.tallystick.archive.proof.SealOrigin;
 import org.tallystick.archive.proof.SealState;
 import org.tallystick.archive.source.Text;
 import org.tallystick.client.seal.SealException;
@@ -33,7 +35,6 @@ import org.tallystick.node.storage.StorageException;
  * counts, and the sealer never changes that part.
  */
 final class SealCopy implements AutoCloseable {
-    private static final String GENERATION = "generation-";
 
     final SealState state;
     final Map<String, byte[]> files = new TreeMap<>();
@@ -48,7 +49,7 @@ final class SealCopy implements AutoCloseable {
 
     /** The directories of a seal that have a checkpoint, the current one first. */
     static List<Path> generations(Path seal) {
-        List<Path> all = new ArrayList<>(BackupFolder.list(seal, GENERATION + "[0-9]+(-[0-9]+)?"));
+        List<Path> all = new ArrayList<>(Files.isDirectory(seal) ? SealGenerations.foldersIn(seal) : List.of());
         all.add(0, seal);
         all.removeIf(each -> !SealFolder.exists(each));
         return all;
@@ -56,7 +57,7 @@ final class SealCopy implements AutoCloseable {
 
     /** Where the sealer keeps a generation that has ended. */
     static String retiredName(String origin) {
-        return GENERATION + origin.substring(origin.lastIndexOf('/') + 1);
+        return SealGenerations.PREFIX + SealOrigin.parse(origin).generation();
     }
 
     static void checkCluster(Path seal, long clusterId) {
@@ -76,7 +77,7 @@ final class SealCopy implements AutoCloseable {
     }
 
     static boolean isOf(String origin, long clusterId) {
-        return origin.contains("/" + Manifest.hex(clusterId) + "/");
+        return SealOrigin.parse(origin).clusterId() == clusterId;
     }
 
     /** Earlier releases could sign two trees under one origin, but never with one salt. */

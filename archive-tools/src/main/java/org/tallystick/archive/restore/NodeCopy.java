@@ -21,6 +21,8 @@ import java.util.function.LongFunction;
 import org.agrona.DirectBuffer;
 import org.agrona.IoUtil;
 import org.tallystick.archive.source.JobProgress;
+import org.tallystick.archive.source.LogEntry;
+import org.tallystick.archive.source.LogReader;
 import org.tallystick.archive.source.NodeFolder;
 import org.tallystick.archive.source.NodeSource;
 import org.tallystick.codecs.HighWaterMark;
@@ -80,6 +82,15 @@ final class NodeCopy implements AutoCloseable {
         }
         Recording log = NodeFolder.open(folder).log();
         return log != null && log.startPosition() == span.logFrom() && log.stopPosition() == markedEnd(span);
+    }
+
+    /** Whether the restore that a folder {@link #holds} was that of a shard. */
+    static boolean isOfShard(Path folder, RecordSpan span) {
+        NodeFolder node = NodeFolder.open(folder);
+        try (LogReader reader = new LogReader(node.frames(node.log(), span.logTo(), Long.MAX_VALUE))) {
+            LogEntry marker = new LogEntry();
+            return reader.next(marker) && marker.isShard();
+        }
     }
 
     private static long markedEnd(RecordSpan span) {

@@ -57,12 +57,16 @@ public final class Restore {
         List<NodeCopy> copies = new ArrayList<>();
         try {
             for (NodeConfig member : members) {
-                if (!NodeCopy.holds(member.folder(), span)) {
+                if (!NodeCopy.holds(member.folder(), span) || NodeCopy.isOfShard(member.folder(), span) != isShard) {
                     copies.add(new NodeCopy(member));
                 }
             }
             for (NodeCopy copy : copies) {
-                copy.begin();
+                if (NodeCopy.holds(copy.path(), span)) {
+                    copy.beginAnew();
+                } else {
+                    copy.begin();
+                }
                 // The note of an earlier reseed would keep every member from being elected.
                 ReseedNote.read(copy.path()).settle(Long.MAX_VALUE);
                 MemberCount.remove(copy.path());

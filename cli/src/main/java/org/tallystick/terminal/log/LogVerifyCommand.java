@@ -1,10 +1,15 @@
 package org.tallystick.terminal.log;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.agrona.IoUtil;
+import org.tallystick.archive.backup.Backup;
+import org.tallystick.archive.proof.SealFolder;
 import org.tallystick.archive.seal.Checkpoints;
+import org.tallystick.archive.source.JobProgress;
 import org.tallystick.archive.verify.RecordVerification;
 import org.tallystick.archive.verify.ReportJson;
 import org.tallystick.archive.verify.ReportText;
@@ -62,7 +67,8 @@ final class LogVerifyCommand extends TallyCommand {
     @Option(
             names = "--seal",
             paramLabel = "DIR",
-            description = "Folder of their seal. Without --checkpoint, its newest one is checked.")
+            description =
+                    "Folder of their seal; default: the one in a backup. Without --checkpoint, its newest one is checked.")
     private Path seal;
 
     @Option(names = "--public-key", paramLabel = "FILE", description = "Instead of --seal: the seal's public key.")
@@ -71,7 +77,10 @@ final class LogVerifyCommand extends TallyCommand {
     @Option(names = "--salt", paramLabel = "FILE", description = "Instead of --seal: the seal's file 'salt'.")
     private Path salt;
 
-    private Checkpoints checkpoints() {
+    /** Holds the seal of a backup while it is checked. */
+    private Path scratch;
+
+    private Checkpoints checkpoints() throws IOException {
         if (seal != null) {
             check(
                     publicKey == null && salt == null,
@@ -79,9 +88,20 @@ final class LogVerifyCommand extends TallyCommand {
             return Checkpoints.read(seal, checkpointFiles);
         }
         boolean isAsked = !checkpointFiles.isEmpty();
+        if (isAsked && publicKey == null && salt == null) {
+            for (Path dir : dirs.stream().filter(Backup::isOne).toList()) {
+                scratch = scratch == null ? Files.createTempDirectory("tally-seal") : scratch;
+                Path copy = scratch.resolve(SealFolder.NAME);
+                if (Backup.open(dir, takesLastComplete, JobProgress.NONE)
+                        .attachments()
+                        .restoreSeal(copy)) {
+                    return Checkpoints.read(copy, checkpointFiles);
+                }
+            }
+        }
         check(
                 isAsked == (publicKey != null) && isAsked == (salt != null),
-                "--checkpoint needs --seal DIR, or --public-key and --salt; these two need --checkpoint");
+                "--checkpoint needs --seal DIR, a backup that has the seal, or --public-key and --salt; these two need --checkpoint");
         return isAsked ? Checkpoints.read(publicKey, salt, checkpointFiles) : null;
     }
 
@@ -93,6 +113,10 @@ final class LogVerifyCommand extends TallyCommand {
                     .lastComplete(takesLastComplete)
                     .against(checkpoints())
                     .run();
+        } finally {
+            if (scratch != null) {
+                IoUtil.delete(scratch.toFile(), true);
+            }
         }
         sayAll(ReportText.lines(report));
         if (json != null) {

@@ -1,6 +1,8 @@
 package org.tallystick.terminal.backup;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
@@ -9,6 +11,7 @@ import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -16,8 +19,15 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.tallystick.archive.source.NodeFolder;
+import org.tallystick.client.seal.SignedCheckpoint;
+import org.tallystick.codecs.Xxh64;
+import org.tallystick.codecs.keys.SigningKey;
+import org.tallystick.node.SettingsNote;
+import org.tallystick.node.storage.Frames;
 import org.tallystick.terminal.Tally;
 import org.tallystick.terminal.console.ExitCodes;
+import org.tallystick.terminal.shell.Typed;
 import picocli.CommandLine;
 
 /** The commands that make and read a backup, on the folder of an exchange that ran a small flow. */
@@ -84,6 +94,61 @@ final class BackupCommandsTest {
         done("log diff --dir " + backup + " --dir " + node);
         assertTrue(done("log ls --check --dir " + backup).startsWith(backup + ": a backup"));
         assertTrue(done("log verify --dir " + backup + " --dir " + node).contains("verdict: clean ("));
+    }
+
+    @Test
+    void shouldRequireNoKeysOnlyWhereTheLogOrTheSettingsShowThat(@TempDir Path dir) throws IOException {
+        String cluster = " --cluster " + dir.resolve("c");
+        assertTrue(done("backup restore --nodes 1 --from " + backup + cluster).contains("not authenticated"));
+        Files.move(dir.resolve("c/node-0"), dir.resolve("strict"));
+        Files.writeString(dir.resolve("strict/settings.txt"), "requireKeys=true\nmaxMessageRate=50");
+        done("backup create --dir " + dir.resolve("strict") + " --to " + dir.resolve("b"));
+        String restore = "backup restore --from " + dir.resolve("b");
+        String single = " --node "
+                + Files.writeString(dir.resolve("n.properties"), "durability=memory\nfolder=" + dir.resolve("n"));
+
+        Typed.alone(restore + cluster)
+                .fails(1, "requireKeys is false, and was true", "maxMessageRate is not set, and was 50");
+        Typed.alone(restore + single).fails(1, "requireKeys is false", "durability is memory");
+        Typed.alone(restore + single + " --allow-weaker --shard 1").fails(1, "a backup of shard 0");
+        assertFalse(Files.exists(dir.resolve("n")) || Files.exists(dir.resolve("c/node-0")));
+        Typed.alone(restore + single + " --allow-weaker").fails(0, "weaker than before");
+        long hash = lastLogFrame(dir.resolve("n"));
+        Typed.alone(restore + single + " --allow-weaker --shard 0").says("tally shards reconcile");
+        assertNotEquals(hash, lastLogFrame(dir.resolve("n")));
+    }
+
+    private static long lastLogFrame(Path restored) {
+        NodeFolder source = NodeFolder.open(restored);
+        long hash = 0;
+        try (Frames frames = source.frames(source.log(), 0, Long.MAX_VALUE)) {
+            while (frames.next()) {
+                hash = Xxh64.hash(frames.buffer(), frames.dataOffset(), frames.dataLength(), 0);
+            }
+        }
+        return hash;
+    }
+
+    @Test
+    void shouldRejectTheSealOrDirectoryOfAnotherExchange(@TempDir Path dir) throws IOException {
+        Path seal = Files.createDirectories(dir.resolve("c/seal"));
+        String origin = "tallystick/00000000000000ab/1";
+        Files.writeString(
+                seal.resolve("checkpoint"),
+                SignedCheckpoint.sign(origin, 1, new byte[32], SigningKey.generate())
+                        .text());
+        String restore = "backup restore --from " + backup + " --cluster " + dir.resolve("c");
+        List<Path> before = files();
+
+        Typed.alone("backup create --dir " + node + " --to " + backup + " --seal " + seal)
+                .fails(1, origin);
+        Typed.alone(restore).fails(1, origin);
+        SettingsNote.writeClusterId(dir.resolve("c"), 171);
+        Typed.alone(restore).fails(1, "it last ran cluster 171");
+
+        assertEquals(before, files());
+        assertEquals(
+                Set.of("seal", "cluster.id"), Set.of(dir.resolve("c").toFile().list()));
     }
 
     private static List<Path> files() throws IOException {
