@@ -31,7 +31,11 @@
         {{- $keys = append $keys "seal.key" }}
         {{- $args := list "seal" "run" "--follow" $members "--key=/keys/reader.key" "--seal=/data/seal" "--signing-key=/keys/seal.key" }}
         {{- $args = concat $args (list (printf "--name=%s" $seal.name) "--metrics=0.0.0.0:9101" "--open-network") }}
+        {{- if $backup.enabled }}{{ $args = append $args "--backup=/backup/backup" }}{{ end }}
         - {{ include "tallystick.container" (dict "root" $ "container" "seal" "data" "seal" "values" $seal "args" $args) | indent 10 | trim }}
+            {{- if $backup.enabled }}
+            - {name: backup, mountPath: /backup, readOnly: true}
+            {{- end }}
           ports:
             - {name: seal-metrics, containerPort: 9101}
           {{- include "tallystick.probes" (dict "port" "seal-metrics") | nindent 10 }}

@@ -37,6 +37,9 @@ final class SealFiles implements AutoCloseable {
     /** The draft, once the previous generation has made room for it. */
     private static final String ARRIVING = "current" + UNFINISHED;
 
+    /** Holds the seal from a backup until the record has confirmed it. */
+    private static final String COPY = "copy" + UNFINISHED;
+
     private static final List<String> OF_A_GENERATION = List.of(
             SealFolder.STATE,
             SealFolder.CHECKPOINT,
@@ -108,7 +111,12 @@ final class SealFiles implements AutoCloseable {
             IoUtil.delete(arriving.toFile(), false);
         }
         IoUtil.delete(folder.resolve(DRAFT).toFile(), false);
+        IoUtil.delete(folder.resolve(COPY).toFile(), false);
         isDrafting = false;
+    }
+
+    Path copyFolder() {
+        return folder.resolve(COPY).resolve(SealFolder.NAME);
     }
 
     boolean isDrafting() {
@@ -226,6 +234,7 @@ final class SealFiles implements AutoCloseable {
         if (isDrafting && !SealFolder.exists(target())) {
             IoUtil.delete(target().toFile(), true);
         }
+        IoUtil.delete(folder.resolve(COPY).toFile(), true);
         lock.close();
     }
 }

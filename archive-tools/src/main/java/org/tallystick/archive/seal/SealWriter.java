@@ -68,17 +68,24 @@ public final class SealWriter implements AutoCloseable {
     /** Why nothing may be signed before the next restore is read; else null. */
     private String refusal;
 
+    /** Where a copy of the seal may be kept. */
+    @FunctionalInterface
+    public interface Copy {
+        /** Makes the folder and fills it, if there is a copy. */
+        void writeTo(Path folder) throws IOException;
+    }
+
     private SealWriter(SealFiles files) {
         this.files = files;
     }
 
     /** Locks the folder, and makes what a new seal needs. */
     public static SealWriter open(SealTerms terms) throws IOException {
-        return open(terms, null);
+        return open(terms, target -> {});
     }
 
-    /** The same, but an empty folder continues a copy of the seal, such as that in a backup. The copy may be null. */
-    public static SealWriter open(SealTerms terms, Path copy) throws IOException {
+    /** The same, but an empty folder continues a copy of the seal, such as that in a backup. */
+    public static SealWriter open(SealTerms terms, Copy copy) throws IOException {
         SigningKey named = terms.keyFile() == null ? null : SigningKey.read(terms.keyFile());
         SealWriter writer = new SealWriter(new SealFiles(terms.folder()));
         try {
@@ -102,12 +109,12 @@ public final class SealWriter implements AutoCloseable {
                 : isKeyNew ? SigningKey.generate() : SigningKey.read(files.folder.resolve(SealFiles.SIGNING_KEY));
     }
 
-    private void chooseTree(SealTerms terms, Path copy) {
+    private void chooseTree(SealTerms terms, Copy copy) throws IOException {
         if (SealFiles.lastIn(files.folder) != null) {
             base = files.folder;
         } else {
             SealGenerations.foldersIn(files.folder).forEach(earlier -> learnFrom(earlier, 1));
-            base = known == null && copy != null && SealFolder.exists(copy) ? copy : null;
+            base = known == null ? fetch(copy, terms.name()) : null;
         }
         if (base != null) {
             learnFrom(base, 0);
@@ -124,6 +131,18 @@ public final class SealWriter implements AutoCloseable {
                     base + " signs as " + known + ". Leave out --name; only a new generation can have another");
         }
         name = terms.name() == null ? name : terms.name();
+    }
+
+    /** Null without a copy. One of another name is another seal. */
+    private Path fetch(Copy copy, String wantedName) throws IOException {
+        Path folder = files.copyFolder();
+        copy.writeTo(folder);
+        return SealFolder.exists(folder)
+                        && (wantedName == null
+                                || wantedName.equals(
+                                        SealFolder.open(folder).state().origin().name()))
+                ? folder
+                : null;
     }
 
     private void learnFrom(Path folder, int step) {

@@ -37,6 +37,7 @@ import org.tallystick.client.seal.Leaves.Part;
 import org.tallystick.client.seal.SignedCheckpoint;
 import org.tallystick.codecs.keys.SigningKey;
 import org.tallystick.codecs.types.ClockMode;
+import org.tallystick.testing.StoredNode;
 
 /** An origin never gets a second tree, whatever is restored or lost. */
 final class RestoredSealTest {
@@ -57,7 +58,12 @@ final class RestoredSealTest {
 
     private static SealFolder seal(SealTerms terms, Path copy, List<NodeSource> backups, NodeSource... nodes)
             throws IOException {
-        try (SealWriter writer = SealWriter.open(terms, copy)) {
+        try (SealWriter writer = SealWriter.open(terms, target -> {
+            if (copy != null) {
+                Files.createDirectories(target.getParent());
+                new StoredNode(copy).copyTo(target);
+            }
+        })) {
             new Sealer(writer, Duration.ofMinutes(1), JobProgress.NONE)
                     .run(sources(List.of(nodes)), sources(backups), false);
         }

@@ -18,6 +18,7 @@ import org.tallystick.node.local.LocalCluster;
 import org.tallystick.terminal.console.ConnectionOptions;
 import org.tallystick.terminal.console.ShardOptions;
 import org.tallystick.terminal.console.SharedOptions;
+import org.tallystick.terminal.log.PurgedEventsOption;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
@@ -63,6 +64,9 @@ final class SealOptions extends SharedOptions {
 
     @Mixin
     private ShardOptions choice;
+
+    @Mixin
+    private PurgedEventsOption purged;
 
     /** The shard that was chosen; null where no shards are named. */
     private ShardFile.Entry shard() {
@@ -120,6 +124,16 @@ final class SealOptions extends SharedOptions {
         return dirs;
     }
 
+    /** The backup of --backup, the venue or the environment, if any. It may not exist yet. */
+    List<Path> backup() {
+        return Stream.ofNullable(purged.folder(clusterFolder(), shard() == null ? -1 : shard().number()))
+                .toList();
+    }
+
+    boolean isBackupNamed() {
+        return purged.isGiven();
+    }
+
     /** The local cluster, or null. */
     LocalCluster local() {
         return clusterFolder() == null ? null : LocalCluster.open(clusterFolder());
@@ -156,6 +170,7 @@ final class SealOptions extends SharedOptions {
         } else {
             local.nodes().forEach(node -> records.add(() -> open(node.folder())));
         }
+        backup().forEach(dir -> records.add(() -> open(dir)));
         return records;
     }
 }

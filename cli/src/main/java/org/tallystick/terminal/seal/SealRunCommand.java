@@ -1,12 +1,15 @@
 package org.tallystick.terminal.seal;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
+import org.tallystick.archive.backup.Backup;
 import org.tallystick.archive.proof.SealFolder;
 import org.tallystick.archive.proof.SealState;
 import org.tallystick.archive.seal.SealSource;
@@ -106,14 +109,16 @@ final class SealRunCommand extends TallyCommand {
 
     private int sealFromSources(SealTerms terms) throws Exception {
         List<SealSource> named = folders(options.dirs());
+        List<SealSource> backup = folders(options.backup());
+        List<SealSource> purged = named.isEmpty() ? backup : named;
         LocalCluster local = options.local();
         if (local != null && !isFollowing && !local.isAnyRunning()) {
             return seal(
-                    terms, folders(local.nodes().stream().map(LocalNode::folder).toList()), named);
+                    terms, folders(local.nodes().stream().map(LocalNode::folder).toList()), purged);
         }
         List<ArchiveAddress> archives = options.archives();
         if (archives.isEmpty()) {
-            return seal(terms, named, List.of());
+            return seal(terms, named, backup);
         }
         // Nothing is open yet that Ctrl-C would have to close.
         String replies = isFollowing
@@ -126,7 +131,7 @@ final class SealRunCommand extends TallyCommand {
                             archives.stream().map(ArchiveAddress::channel).toList())
                     .key(archives.get(0).key())
                     .responsesTo(replies);
-            return seal(terms, SealSource.ofNodes(() -> config), named);
+            return seal(terms, SealSource.ofNodes(() -> config), purged);
         }
     }
 
@@ -137,6 +142,27 @@ final class SealRunCommand extends TallyCommand {
             SealOptions.open(dir).close();
             check(seen.add(dir.toRealPath()), "--dir " + dir + " is named twice, and would count twice");
         }
+        if (options.isBackupNamed() && !isFollowing) {
+            SealOptions.open(options.backup().get(0)).close();
+        } else if (options.isBackupNamed()
+                && !Files.isDirectory(options.backup().get(0))) {
+            // A backup that starts at the same time has not made its folder yet.
+            warn("--backup " + options.backup().get(0) + " does not exist yet");
+        }
+    }
+
+    private void copyFromBackup(Path target) throws IOException {
+        for (Path dir : Stream.concat(options.dirs().stream(), options.backup().stream())
+                .toList()) {
+            if (Backup.isOne(dir) && Backup.hasIncrement(dir)) {
+                try (Backup backup = Backup.open(dir)) {
+                    if (backup.attachments().restoreSeal(target)) {
+                        say("The seal's folder is empty; reading the copy in %s.", dir);
+                        return;
+                    }
+                }
+            }
+        }
     }
 
     private static List<SealSource> folders(List<Path> dirs) {
@@ -146,7 +172,7 @@ final class SealRunCommand extends TallyCommand {
     }
 
     private int seal(SealTerms terms, List<SealSource> nodes, List<SealSource> backups) throws Exception {
-        try (SealWriter writer = SealWriter.open(terms)) {
+        try (SealWriter writer = SealWriter.open(terms, this::copyFromBackup)) {
             Progress progress = progress("sealing", "events");
             long before = writer.state() == null ? 0 : writer.state().size();
             Sealer sealer = new Sealer(writer, Duration.ofSeconds(timeout), progress);

@@ -267,7 +267,8 @@ final class Venue {
 
     /** These parts find the backup in the venue file. */
     private static boolean readsBackup(Part part) {
-        return List.of(PartKind.FEED, PartKind.HTTP, PartKind.EXPORT).contains(part.kind());
+        return List.of(PartKind.FEED, PartKind.HTTP, PartKind.SEAL, PartKind.EXPORT)
+                .contains(part.kind());
     }
 
     /** Variables for the parts' environment. */
