@@ -324,6 +324,16 @@ groups:
         for: 1m
         labels: {severity: warning}
         annotations: {summary: "Old payment references were forgotten, so a repeat would be booked again. The events ReferencesForgotten name them."}
+      - alert: TallystickMoneyHeld
+        expr: max by (namespace, exchange, shard) (tallystick_money_held) > 0
+        for: 1m
+        labels: {severity: critical}
+        annotations: {summary: "The shard was restored, and neither pays nor trades cleared instruments. Run 'tally shards reconcile'."}
+      - alert: TallystickTransfersNotBooked
+        expr: max by (namespace, exchange, shard) (tallystick_shard_differences) > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations: {summary: "Lost transfers between shards are not booked. 'tally shards reconcile' names the accounts."}
       - alert: TallystickCalendarRunsOut
         expr: min by (namespace, exchange, shard) (tallystick_calendar_left_seconds) < 21 * 86400
         for: 10m

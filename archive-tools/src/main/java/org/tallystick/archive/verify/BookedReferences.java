@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.agrona.collections.Int2IntHashMap;
 import org.agrona.collections.Int2ObjectHashMap;
+import org.tallystick.codecs.events.FrameHeaderDecoder;
 import org.tallystick.codecs.events.TransferBookedDecoder;
 import org.tallystick.codecs.schema.Names;
 import org.tallystick.codecs.types.TransferKind;
@@ -27,6 +28,8 @@ final class BookedReferences {
     /** For each participant, the last reference of each range by its first. */
     private final Int2ObjectHashMap<NavigableMap<Long, Long>> ranges = new Int2ObjectHashMap<>();
 
+    private long reconciledPosition = -1;
+
     BookedReferences(Names names) {
         this.names = names;
     }
@@ -39,13 +42,20 @@ final class BookedReferences {
         participantsOfSessions.remove((int) event.number("sessionId"));
     }
 
+    /** A transaction that books a lost transfer repeats the reference of another session's command. */
+    void onDifference(long logPosition) {
+        reconciledPosition = logPosition;
+    }
+
     /** A reference belongs to the participant whose session sent the command. */
-    void onTransfer(TransferBookedDecoder event, int sessionId) {
+    void onTransfer(TransferBookedDecoder event, FrameHeaderDecoder frame) {
         long reference = event.causeId();
-        if (reference == TransferBookedDecoder.causeIdNullValue() || !PAYMENTS.contains(event.transferKind())) {
+        if (reference == TransferBookedDecoder.causeIdNullValue()
+                || !PAYMENTS.contains(event.transferKind())
+                || frame.logPosition() == reconciledPosition) {
             return;
         }
-        int participantId = participantsOfSessions.get(sessionId);
+        int participantId = participantsOfSessions.get(frame.causeSessionId());
         Map.Entry<Long, Long> below = of(participantId).floorEntry(reference);
         if (below != null && below.getValue() >= reference) {
             throw Imbalance.ofRule(

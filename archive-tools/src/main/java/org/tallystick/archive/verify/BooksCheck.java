@@ -12,6 +12,7 @@ import org.tallystick.archive.replay.LogReplay;
 import org.tallystick.archive.source.NodeSource;
 import org.tallystick.archive.source.Text;
 import org.tallystick.codecs.events.FrameHeaderDecoder;
+import org.tallystick.codecs.events.MoneyHoldChangedDecoder;
 import org.tallystick.codecs.events.RunSettledDecoder;
 import org.tallystick.codecs.events.TransferBookedDecoder;
 import org.tallystick.codecs.internal.MessageVersions;
@@ -147,7 +148,8 @@ final class BooksCheck {
     }
 
     private static boolean isNeededWithoutAssets(EventFrame event) {
-        return Names.isDefinition(event.templateId())
+        return event.templateId() == MoneyHoldChangedDecoder.TEMPLATE_ID
+                || Names.isDefinition(event.templateId())
                 || Names.isChange(event.templateId())
                 || Solvency.isAlwaysNeeded(event.templateId())
                 || event.topic() == Topic.ACCOUNTS.value()

@@ -34,6 +34,11 @@ final class CustomerRules {
     /** It waits for the end of the transaction, because a fee that was not even booked is the graver finding. */
     private Imbalance wrongFee;
 
+    private boolean isMoneyHeld;
+
+    /** A lost transfer has happened already, so neither a freeze nor the hold stops its booking. */
+    private boolean followsDifference;
+
     private record Rates(int maker, int taker) {}
 
     CustomerRules(Names names) {
@@ -42,7 +47,11 @@ final class CustomerRules {
 
     /** Takes an event, or a record of a snapshot. */
     void learn(EventFields from) {
+        followsDifference = "ShardDifferenceChanged".equals(from.message().name());
         switch (from.message().name()) {
+            case "MoneyHoldChanged", "MoneyHoldRecord" -> {
+                isMoneyHeld = from.number("held") != 0;
+            }
             case "FreezeRecord" -> freeze(from, true);
             case "FreezeChanged" -> freeze(from, from.number("frozen") != 0);
             case "FeeRatesSet", "FeeRatesRecord" ->
@@ -75,7 +84,14 @@ final class CustomerRules {
     }
 
     void onTransfer(TransferBookedDecoder event) {
-        boolean isPayment = PAYMENTS.contains(event.transferKind());
+        TransferKind kind = event.transferKind();
+        boolean isPayment = PAYMENTS.contains(kind) && !(followsDifference && kind == TransferKind.TO_SHARD);
+        if (isMoneyHeld
+                && (isPayment && kind != TransferKind.DEPOSIT
+                        || kind == TransferKind.PAYOUT
+                        || kind == TransferKind.TRADE)) {
+            throw Imbalance.ofTerms("a restored shard books a " + kind + " while it holds its money", "a rejection");
+        }
         if (event.fromLedger() == LedgerAccount.CASH) {
             check(event.fromAccountId(), isPayment, " pays money");
         }

@@ -29,6 +29,7 @@ import org.tallystick.codecs.events.RulesUpgradedDecoder;
 import org.tallystick.codecs.events.RunSettledDecoder;
 import org.tallystick.codecs.events.SessionCreatedDecoder;
 import org.tallystick.codecs.events.SessionRemovedDecoder;
+import org.tallystick.codecs.events.ShardDifferenceChangedDecoder;
 import org.tallystick.codecs.events.TradeDecoder;
 import org.tallystick.codecs.events.TransferBookedDecoder;
 import org.tallystick.codecs.schema.Names;
@@ -133,9 +134,10 @@ final class Solvency {
         int offset = event.offset();
         switch (event.message().templateId()) {
             case TransferBookedDecoder.TEMPLATE_ID -> {
-                references.onTransfer(transfer.wrapAndApplyHeader(buffer, offset, header), frame.causeSessionId());
+                references.onTransfer(transfer.wrapAndApplyHeader(buffer, offset, header), frame);
                 onTransfer();
             }
+            case ShardDifferenceChangedDecoder.TEMPLATE_ID -> references.onDifference(frame.logPosition());
             case ClockResetDecoder.TEMPLATE_ID ->
                 derivatives.values().forEach(each -> {
                     each.prices.onClockReset(event.number("previousTime"), event.number("newTime"));

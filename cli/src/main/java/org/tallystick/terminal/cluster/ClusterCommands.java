@@ -23,6 +23,7 @@ import org.tallystick.node.local.LocalNode;
 import org.tallystick.node.local.LocalShards;
 import org.tallystick.node.local.NodeStatus;
 import org.tallystick.node.local.SnapshotTaken;
+import org.tallystick.node.status.StatusReader;
 import org.tallystick.terminal.console.ConnectionOptions;
 import org.tallystick.terminal.console.ExitCodes;
 import org.tallystick.terminal.console.Figures;
@@ -205,6 +206,9 @@ final class ClusterCommands {
                 say(running, "ran before: a change applies only after 'tally cluster restart'");
             }
             awaitFeed(cluster.feed());
+            if (StatusReader.holdsMoney(cluster.status())) {
+                warn(StatusReader.MONEY_HELD);
+            }
             return ExitCodes.DONE;
         }
 

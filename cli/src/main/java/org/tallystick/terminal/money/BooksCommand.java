@@ -15,8 +15,11 @@ import org.tallystick.client.clearing.Position;
 import org.tallystick.client.trading.NameDirectory;
 import org.tallystick.codecs.clearing.Contract;
 import org.tallystick.codecs.clearing.ExactNumber;
+import org.tallystick.codecs.entry.ListedRestoreDecoder;
 import org.tallystick.codecs.types.LedgerAccount;
+import org.tallystick.codecs.types.ListKind;
 import org.tallystick.codecs.types.RejectReason;
+import org.tallystick.node.status.StatusReader;
 import org.tallystick.terminal.console.ExitCodes;
 import org.tallystick.terminal.desk.Amounts;
 import org.tallystick.terminal.desk.CommandFailure;
@@ -65,8 +68,13 @@ final class BooksCommand extends DeskCommand {
                 .filter(each -> each.isDerivative() && !each.isExpired())
                 .map(each -> addDerivative(derivativeTable, each, ledger.position(Contract.HOUSE, each.id())))
                 .toList();
+        List<JsonFields> unreconciled = desk().list(ListKind.SHARDS, ListedRestoreDecoder::new).stream()
+                .filter(each -> each.held() != 0 || each.differences() > 0)
+                .map(this::warnOf)
+                .toList();
         if (isJson()) {
-            return print(new JsonFields().put("assets", assets).put("derivatives", derivatives));
+            JsonFields json = new JsonFields().put("assets", assets).put("derivatives", derivatives);
+            return print(unreconciled.isEmpty() ? json : json.put("unreconciled", unreconciled));
         }
         print(assetTable, "no assets", "asset");
         if (!derivatives.isEmpty()) {
@@ -76,6 +84,11 @@ final class BooksCommand extends DeskCommand {
             print(derivativeTable, "", "derivative", "asset", SafeguardsView.STATUS);
         }
         return ExitCodes.DONE;
+    }
+
+    private JsonFields warnOf(ListedRestoreDecoder restore) {
+        warn(restore.held() != 0 ? StatusReader.MONEY_HELD : StatusReader.UNBOOKED);
+        return new JsonFields().put("held", restore.held() != 0).put("differences", restore.differences());
     }
 
     private static JsonFields addAsset(TextTable table, Asset asset, List<Balance> balances) {

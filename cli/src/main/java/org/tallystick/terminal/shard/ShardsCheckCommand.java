@@ -69,7 +69,14 @@ final class ShardsCheckCommand extends DeskCommand {
             TransfersCommand.withAudit(connection(), TransferAudit::read)
                     .problems()
                     .forEach(problem -> all.add(new Difference(
-                            "transfers", null, file.numbers(), problem, null, "See 'tally shards transfers'.")));
+                            "transfers",
+                            null,
+                            file.numbers(),
+                            problem,
+                            file.numbers().stream().map(TransferAudit::holdOf).anyMatch(problem::equals)
+                                    ? "tally shards reconcile"
+                                    : null,
+                            "See 'tally shards transfers'.")));
         }
         if (isJson()) {
             print(new JsonFields()

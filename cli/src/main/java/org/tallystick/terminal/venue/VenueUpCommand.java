@@ -17,9 +17,12 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.tallystick.client.relay.TransferAudit;
 import org.tallystick.codecs.internal.AtomicFile;
 import org.tallystick.embedded.ShardFile;
 import org.tallystick.node.local.DetachedJvm;
+import org.tallystick.node.local.LocalCluster;
+import org.tallystick.node.status.StatusReader;
 import org.tallystick.terminal.console.ExitCodes;
 import org.tallystick.terminal.desk.Wording;
 import picocli.CommandLine.Command;
@@ -151,6 +154,14 @@ final class VenueUpCommand extends VenueJob {
                 .forEach(part -> say(
                         "  %-7s %s",
                         part.name(), part.kind() == PartKind.HTTP ? Venue.url(part) : Part.text(part.address())));
+        for (int shard = 0; shard < venue.file.shards; shard++) {
+            if (venue.cluster(shard)
+                    .map(LocalCluster::status)
+                    .filter(StatusReader::holdsMoney)
+                    .isPresent()) {
+                warn(TransferAudit.holdOf(shard));
+            }
+        }
         return ExitCodes.DONE;
     }
 

@@ -54,11 +54,6 @@ public final class TransferRecord implements EventHandler {
         return witness.shard();
     }
 
-    /** {@return that shard's cluster id} */
-    public long clusterId() {
-        return witness.clusterId();
-    }
-
     /** {@return the newest event that it may need} */
     public long lastSeq() {
         return witness.eventSeq();
@@ -142,7 +137,8 @@ public final class TransferRecord implements EventHandler {
 
     String gap() {
         return "The events of shard " + shard() + " have only " + found.size() + " of the transfers " + first + " to "
-                + last + " that shard " + otherShard + " has lost. If they were purged, give a backup of shard "
-                + shard() + " with --backup.";
+                + last + " that shard " + otherShard
+                + " has lost. If they were purged, give 'tally shards reconcile' a backup of shard " + shard()
+                + " with --backup.";
     }
 }

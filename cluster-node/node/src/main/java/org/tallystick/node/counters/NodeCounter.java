@@ -63,6 +63,8 @@ public enum NodeCounter {
             "Unexpired derivatives that never had an index; under version 3 of the rules, all."),
     DERIVATIVES_STALE(62, "derivatives_stale", "Unexpired derivatives with stale prices, held ones included."),
     PRICES_HELD(63, "prices_held", "Prices that a price guard holds for confirmation."),
+    MONEY_HELD(97, "money_held", "1 while a restored shard holds its money, until it is reconciled."),
+    SHARD_DIFFERENCES(98, "shard_differences", "Differences from lost transfers between shards that are not booked."),
     REFERENCE_RANGES_FORGOTTEN(
             64, "reference_ranges_forgotten_total", "Ranges of payment references that were evicted."),
     BOUND_OPERATOR_REFERENCES(

@@ -51,6 +51,10 @@ final class ProtectionCounters {
         counters.accept(NodeCounter.RUNS, exchange.clearing().runs().count());
         counters.accept(NodeCounter.CLOSE_OUTS, exchange.clearing().runs().closeOuts());
         counters.accept(NodeCounter.DELEVERAGINGS, exchange.clearing().runs().deleveragings());
+        counters.accept(NodeCounter.MONEY_HELD, exchange.blocks().isMoneyHeld() ? 1 : 0);
+        counters.accept(
+                NodeCounter.SHARD_DIFFERENCES,
+                exchange.clearing().lostTransfers().differences().size());
         PaymentReferences references = venue.references();
         counters.accept(NodeCounter.REFERENCE_RANGES_FORGOTTEN, references.forgottenRanges());
         use(NodeCounter.BOUND_OPERATOR_REFERENCES, references.operatorRanges(), MessageLimits.MAX_REFERENCE_RANGES);

@@ -242,6 +242,7 @@ public final class ExchangeService implements ClusteredService {
             marks.onNewTerm(leadershipTermId, logSessionId);
             watch.onLeadership(leadershipTermId, leaderMemberId);
             engine.onNewTerm(timestamp, logPosition);
+            watch.afterNewTerm(engine);
             gate.sweepSoon();
             egress.drain();
             timer.schedule(timestamp);

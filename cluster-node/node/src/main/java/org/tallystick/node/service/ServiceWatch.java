@@ -51,6 +51,11 @@ final class ServiceWatch {
         otherInputs++;
     }
 
+    /** A restore takes effect with a term, and whoever has started the node asks before the first timer. */
+    void afterNewTerm(ExchangeEngine engine) {
+        counters.set(NodeCounter.MONEY_HELD, engine.venue().exchange().blocks().isMoneyHeld() ? 1 : 0);
+    }
+
     /** The timer fired, and all that it causes is done; in the callback of the timer. */
     void onTimer(
             long beganNs, long logPosition, int connections, ExchangeEngine engine, Egress egress, long recordingLag) {

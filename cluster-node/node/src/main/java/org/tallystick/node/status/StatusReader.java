@@ -18,6 +18,7 @@ import org.tallystick.codecs.EventStreamFormat;
 import org.tallystick.node.counters.CounterValues;
 import org.tallystick.node.counters.CountersFile;
 import org.tallystick.node.counters.NodeCounter;
+import org.tallystick.node.local.ClusterStatus;
 import org.tallystick.node.local.NodeStatus;
 import org.tallystick.node.memory.MemoryAdvice;
 import org.tallystick.node.room.Room;
@@ -25,6 +26,14 @@ import org.tallystick.node.storage.LogEntries;
 
 /** Reads a node's status from its counters and its folder. Any thread and process of its machine may, also the node's own. */
 public record StatusReader(int id, CounterValues counters) {
+    /** The warning of a shard that is not reconciled. */
+    public static final String MONEY_HELD =
+            "this shard was restored, and holds its money until you run 'tally shards reconcile'";
+
+    /** The warning of one that lists differences. */
+    public static final String UNBOOKED =
+            "lost transfers between shards are not booked yet; run 'tally shards reconcile'";
+
     public static final String WARMING_UP = "warming up";
 
     /** Aeron's stream of the Raft log. */
@@ -68,7 +77,8 @@ public record StatusReader(int id, CounterValues counters) {
     /** Adds the counters to what is known of the process and the disk. Each warning may be null. */
     public NodeStatus status(long pid, NodeStatus.State state, long diskBytes, Duration uptime, String... warnings) {
         String warning = Stream.concat(
-                        Stream.of(warnings), Stream.of(MemoryAdvice.shortage(counters), Room.shortage(counters)))
+                        Stream.of(warnings),
+                        Stream.of(MemoryAdvice.shortage(counters), Room.shortage(counters), unreconciled()))
                 .filter(Objects::nonNull)
                 .collect(Collectors.joining("; "));
         return new NodeStatus(
@@ -93,6 +103,21 @@ public record StatusReader(int id, CounterValues counters) {
                 diskBytes,
                 uptime,
                 warning.isEmpty() ? null : warning);
+    }
+
+    private String unreconciled() {
+        if (counters.get(NodeCounter.MONEY_HELD) > 0) {
+            return MONEY_HELD;
+        }
+        return counters.get(NodeCounter.SHARD_DIFFERENCES) > 0 ? UNBOOKED : null;
+    }
+
+    /** Whether the leader says that its shard holds its money. */
+    public static boolean holdsMoney(ClusterStatus cluster) {
+        return cluster.leader()
+                .map(NodeStatus::warning)
+                .filter(text -> text.contains(MONEY_HELD))
+                .isPresent();
     }
 
     private Map<String, Long> capacityUsed() {
