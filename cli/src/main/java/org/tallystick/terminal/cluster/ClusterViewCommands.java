@@ -30,6 +30,7 @@ import org.tallystick.node.local.LocalNode;
 import org.tallystick.node.local.NodeStatus;
 import org.tallystick.node.storage.LogsComparison;
 import org.tallystick.node.storage.RecordsComparison;
+import org.tallystick.terminal.console.ClockStatus;
 import org.tallystick.terminal.console.ExitCodes;
 import org.tallystick.terminal.console.PlainWriter;
 import picocli.CommandLine.Command;
@@ -151,6 +152,7 @@ final class ClusterViewCommands {
                 out.println(json(status, feed).toPrettyString());
             } else {
                 ClusterTable.lines(status).forEach(out::println);
+                ClockStatus.line(status).ifPresent(out::println);
                 status.nodes().stream()
                         .filter(node -> node.isLeading() && node.market().rulesVersion() > 0)
                         .map(node -> node.market().capacityUsed())
@@ -434,6 +436,7 @@ final class ClusterViewCommands {
                 if (node.uptime() != null) {
                     each.put("uptimeMs", node.uptime().toMillis());
                 }
+                ClockStatus.put(each, node.clocks());
                 putNumber(each, "rulesVersion", node.market().rulesVersion());
                 putNumber(each, "knownRulesVersion", node.market().knownRulesVersion());
                 node.market()

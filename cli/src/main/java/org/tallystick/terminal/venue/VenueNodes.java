@@ -93,7 +93,8 @@ record VenueNodes(Venue venue, Duration timeout, Consumer<String> say) {
                         timeout,
                         () -> cluster.leader().isPresent()
                                 || cluster.glance().nodes().stream()
-                                                .filter(NodeStatus::isRunning)
+                                                .filter(node ->
+                                                        node.isRunning() && node.state() != NodeStatus.State.WAITING)
                                                 .count()
                                         <= venue.file.nodes / 2);
                 if (cluster.leader().isEmpty()) {

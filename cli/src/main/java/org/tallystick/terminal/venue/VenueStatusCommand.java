@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import org.tallystick.archive.internal.TextTable;
+import org.tallystick.terminal.console.ClockStatus;
 import org.tallystick.terminal.console.ExitCodes;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -35,7 +36,8 @@ final class VenueStatusCommand extends VenueJob {
     @Override
     int run() throws IOException {
         Venue venue = readApplied();
-        List<PartStatus> parts = new VenueWatch(venue).all();
+        VenueWatch watch = new VenueWatch(venue);
+        List<PartStatus> parts = watch.all();
         boolean isDown = parts.stream().allMatch(each -> each.pid() == null);
         List<String> troubled = parts.stream()
                 .filter(each -> !each.isUp())
@@ -43,7 +45,7 @@ final class VenueStatusCommand extends VenueJob {
                 .toList();
         String state = isDown ? PartStatus.DOWN : troubled.isEmpty() ? PartStatus.UP : "degraded";
         if (isJson) {
-            report(json(venue, state, parts).toString());
+            report(json(venue, watch, state, parts).toString());
         } else {
             TextTable table = new TextTable("part", "state", "pid", "address", "events behind", "lag", "age", "note");
             parts.forEach(each -> table.row(
@@ -56,6 +58,10 @@ final class VenueStatusCommand extends VenueJob {
                     time(each.ageSeconds()),
                     Objects.toString(each.note(), "")));
             sayAll(table.lines("part", "state", "address", "note"));
+            for (int shard = 0; shard < venue.file.shards; shard++) {
+                String name = venue.isSharded() ? "shard " + shard + " " : "";
+                watch.cluster(shard).flatMap(ClockStatus::line).ifPresent(line -> say("%s%s", name, line));
+            }
             say("The venue is %s%s.", state, isDown || troubled.isEmpty() ? "" : ": " + String.join(", ", troubled));
         }
         try {
@@ -68,13 +74,13 @@ final class VenueStatusCommand extends VenueJob {
         return isDown ? NOTHING_RUNS : troubled.isEmpty() ? ExitCodes.DONE : ExitCodes.FAILED;
     }
 
-    private static ObjectNode json(Venue venue, String state, List<PartStatus> parts) {
+    private static ObjectNode json(Venue venue, VenueWatch watch, String state, List<PartStatus> parts) {
         ObjectNode all =
                 JsonNodeFactory.instance.objectNode().put("state", state).put("directory", venue.folder.toString());
         ArrayNode rows = all.putArray("parts");
         for (PartStatus each : parts) {
             Part part = each.part();
-            rows.addObject()
+            ObjectNode row = rows.addObject()
                     .put("name", part.name())
                     .put("kind", part.kind().toString())
                     .put("shard", part.shard() == Part.ALL_SHARDS ? null : part.shard())
@@ -87,6 +93,11 @@ final class VenueStatusCommand extends VenueJob {
                     .put("note", each.note())
                     .put("metrics", Part.LOOPBACK + ":" + part.metricsPort())
                     .put("log", part.log().toString());
+            if (part.isNode()) {
+                watch.cluster(part.shard())
+                        .ifPresent(cluster -> ClockStatus.put(
+                                row, cluster.nodes().get(part.index()).clocks()));
+            }
         }
         return all;
     }

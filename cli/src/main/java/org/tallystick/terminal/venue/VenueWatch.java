@@ -39,6 +39,10 @@ final class VenueWatch {
         return answers.stream().map(CompletableFuture::join).toList();
     }
 
+    Optional<ClusterStatus> cluster(int shard) {
+        return clusters.get(shard);
+    }
+
     PartStatus of(Part part) {
         if (part.isNode()) {
             return ofNode(part);

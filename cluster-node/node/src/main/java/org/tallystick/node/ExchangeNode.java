@@ -17,6 +17,8 @@ import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.status.CountersReader;
 import org.tallystick.codecs.JvmFlags;
 import org.tallystick.node.access.Gate;
+import org.tallystick.node.consensus.ClockRule;
+import org.tallystick.node.consensus.SteadyClock;
 import org.tallystick.node.driver.DatagramWait;
 import org.tallystick.node.driver.SharedMemory;
 import org.tallystick.node.log.NodeLog;
@@ -58,6 +60,11 @@ public final class ExchangeNode implements Agent {
     private NodeStorage storage;
     private SnapshotSchedule schedule;
     private PurgedLogWatch purgedLog;
+
+    /** Only a node with a process of its own can wait for consent. */
+    private ClockRule clockRule = new ClockRule(ClockRule.DEFAULT.maxOffsetNs(), 0);
+
+    private ClockWatch clock;
     private boolean isCopied;
     private boolean isScratch;
     private long beganNs;
@@ -87,11 +94,13 @@ public final class ExchangeNode implements Agent {
             NodeLog log,
             MetricsServer page,
             InetAddress own,
-            boolean isCopied) {
+            boolean isCopied,
+            ClockRule clockRule) {
         ExchangeNode node = new ExchangeNode(config, config.storage(), service, log, true);
         node.metrics = page;
         node.ownAddress = own;
         node.isCopied = isCopied;
+        node.clockRule = clockRule;
         return node;
     }
 
@@ -172,6 +181,7 @@ public final class ExchangeNode implements Agent {
             if (!isScratch) {
                 membership.note();
             }
+            clock = new ClockWatch(config, clockRule, new SteadyClock(), storage.logTimeAtStart(), log, this::onClock);
             if (!step.getAsBoolean()) {
                 onClose();
                 return false;
@@ -245,7 +255,11 @@ public final class ExchangeNode implements Agent {
     @Override
     public int doWork() {
         try {
-            schedule.poll(System.nanoTime());
+            long nowNs = System.nanoTime();
+            schedule.poll(nowNs);
+            if (clock.isDue(nowNs)) {
+                parts.lookAtClock(nowNs);
+            }
             return parts.run();
         } catch (Throwable e) {
             throw failure(e);
@@ -391,6 +405,10 @@ public final class ExchangeNode implements Agent {
         return dutyCycle.rounds();
     }
 
+    ClockWatch clock() {
+        return clock;
+    }
+
     MemoryWatch memory() {
         return memory;
     }
@@ -417,6 +435,12 @@ public final class ExchangeNode implements Agent {
             metrics.onDriverStarted(Path.of(aeronFolder));
         }
         parts.launchOthers(contexts, storage, new EmptyStart(config, isCopied, failStop, log, this::onWaiting));
+    }
+
+    private void onClock(String warning, boolean isWaiting) {
+        if (metrics != null) {
+            metrics.onClock(warning, isWaiting);
+        }
     }
 
     private void onWaiting(String reason) {

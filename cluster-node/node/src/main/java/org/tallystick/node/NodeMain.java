@@ -10,6 +10,7 @@ import java.util.Objects;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.agrona.CloseHelper;
@@ -18,6 +19,7 @@ import org.agrona.concurrent.status.CountersReader;
 import org.tallystick.codecs.internal.Sleeper;
 import org.tallystick.node.access.AccessConfig;
 import org.tallystick.node.access.Gate;
+import org.tallystick.node.consensus.ClockRule;
 import org.tallystick.node.consensus.NodeDivergedException;
 import org.tallystick.node.counters.CounterValues;
 import org.tallystick.node.counters.NodeCounter;
@@ -36,6 +38,9 @@ import org.tallystick.node.storage.StorageException;
 
 /** A process that is one node, until it is told to stop (SIGTERM, SIGINT) or fails; ends with an {@link ExitCode}. */
 public final class NodeMain {
+    private static final long CONSENT_POLL_NS = TimeUnit.MILLISECONDS.toNanos(100);
+
+    private final ClockRule clockRule;
     private final NodeConfig config;
     private final ServiceFactory service;
 
@@ -59,10 +64,12 @@ public final class NodeMain {
             NodeConfig config,
             SettingsNote note,
             Duration warmUp,
+            ClockRule clockRule,
             ServiceFactory service,
             RecordCopier copier,
             PrintStream out) {
         this.warmUp = warmUp;
+        this.clockRule = clockRule;
         this.config = config;
         this.note = note;
         this.copier = config.whenEmpty() == WhenEmpty.RESEED ? copier : null;
@@ -95,6 +102,7 @@ public final class NodeMain {
         NodeConfig config;
         SettingsNote note;
         Duration warmUp;
+        ClockRule clockRule;
         try {
             if (arguments.length > 1) {
                 throw new IllegalArgumentException("one configuration file was expected, not " + arguments.length);
@@ -104,12 +112,13 @@ public final class NodeMain {
             scrubRate = settings.scrubRate();
             config = settings.config();
             note = new SettingsNote(settings, config);
+            clockRule = settings.clockRule();
             warmUp = service == null ? settings.warmUp() : Duration.ZERO;
         } catch (IllegalArgumentException e) {
             out.println("tallystick node: " + e.getMessage());
             return ExitCode.CONFIGURATION;
         }
-        NodeMain main = new NodeMain(config, note, warmUp, service, copier, out);
+        NodeMain main = new NodeMain(config, note, warmUp, clockRule, service, copier, out);
         main.scrubRate = scrubRate;
         return main.run();
     }
@@ -157,7 +166,8 @@ public final class NodeMain {
                 log.info("shut down gracefully");
                 return ExitCode.STOPPED;
             }
-            node = ExchangeNode.startedAnew(config, service, log, wait.takeMetrics(), name.address(), copier != null);
+            node = ExchangeNode.startedAnew(
+                    config, service, log, wait.takeMetrics(), name.address(), copier != null, clockRule);
         } catch (IllegalStateException e) {
             log.error("refuses to start: " + e.getMessage(), null);
             return ExitCode.REFUSED;
@@ -235,7 +245,7 @@ public final class NodeMain {
         try {
             if (!node.startAfter(() -> {
                 note.write(node.gate());
-                return warmUp(node);
+                return awaitConsent(node) && warmUp(node) && awaitConsent(node);
             })) {
                 log.info("shut down gracefully");
                 return ExitCode.STOPPED;
@@ -278,6 +288,27 @@ public final class NodeMain {
         close(node::handOver);
         log.info("shut down gracefully");
         return ExitCode.STOPPED;
+    }
+
+    /**
+     * Holds a node that is alone, which would lead at once. A member waits in its election instead, where it learns whether the others
+     * have a newer log. False if the process was told to stop meanwhile.
+     */
+    private boolean awaitConsent(ExchangeNode node) {
+        if (!node.clock().needsConsent()) {
+            return true;
+        }
+        if (config.members().size() > 1) {
+            // The operator is to learn at once why nothing happens.
+            warmUp = Duration.ZERO;
+            return true;
+        }
+        node.whileNotReady(null, () -> {
+            while (!isStopping && node.clock().needsConsent()) {
+                LockSupport.parkNanos(CONSENT_POLL_NS);
+            }
+        });
+        return !isStopping;
     }
 
     /** False if the process was told to stop meanwhile. */

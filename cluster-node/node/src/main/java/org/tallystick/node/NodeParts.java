@@ -133,6 +133,16 @@ final class NodeParts {
         return consensusModule.context();
     }
 
+    /** A node's clock never jumps, so only a new start takes over a corrected one. */
+    void lookAtClock(long nowNs) {
+        long termId = isInElection()
+                ? Aeron.NULL_VALUE
+                : consensus().leadershipTermIdCounter().get();
+        if (node.clock().look(nowNs, termId) && isStartedAnew && !node.isLeader()) {
+            throw failStop.fail("the check of its clock", new StartAnewException("the system clock was corrected"));
+        }
+    }
+
     boolean isInElection() {
         return ElectionState.get(consensus().electionStateCounter()) != ElectionState.CLOSED;
     }
@@ -237,6 +247,10 @@ final class NodeParts {
                 contexts.aeron("consensus", driver.sharedAgentInvoker(), consensusErrors),
                 consensusErrors,
                 storage::correctTerms);
+        consensus.clusterClock(node.clock().clocks.clock);
+        if (otherService == null && consensus.dutyCycleTracker() instanceof TermGuard guard) {
+            guard.compare(node.clock().clocks);
+        }
         if (storage.isCatchingUp()) {
             holdBack(consensus, storage);
         }
@@ -322,6 +336,7 @@ final class NodeParts {
                 !config.threading().isOneThread(),
                 node.memory());
         exchangeService = exchange;
+        exchange.reportTimesTo(node.clock());
         StallWatch stalls = new StallWatch(
                 node::isReady,
                 exchange::firings,

@@ -17,6 +17,7 @@ import java.util.stream.Stream;
 import org.tallystick.codecs.keys.SigningKey;
 import org.tallystick.codecs.keys.VerifyingKey;
 import org.tallystick.node.access.AccessConfig;
+import org.tallystick.node.consensus.ClockRule;
 import org.tallystick.node.driver.PinnedThreads;
 import org.tallystick.node.storage.StorageConfig;
 import org.tallystick.node.throttle.MessageRates;
@@ -171,6 +172,18 @@ public final class NodeSettings {
                 "12s",
                 "off, or up to 30s",
                 "longest time for which a node's process warms up before it joins its cluster"),
+        MAX_CLOCK_OFFSET(
+                "maxClockOffset",
+                "duration",
+                "5s",
+                "off, or 1s to 1d",
+                "distance from the majority's clock beyond which a member does not lead"),
+        MAX_CLOCK_GAP(
+                "maxClockGap",
+                "duration",
+                "30d",
+                "off, or 1m to 36500d",
+                "time since the log's last entry beyond which a start needs the operator's consent"),
         METRICS("metrics", "host:port", "none", "a loopback address unless openNetwork", "where the metrics page is"),
         LOG(
                 "log",
@@ -221,6 +234,7 @@ public final class NodeSettings {
         settings.readSystem(system);
         settings.scrubRate();
         settings.warmUp();
+        settings.clockRule();
         return settings;
     }
 
@@ -230,9 +244,17 @@ public final class NodeSettings {
 
     /** Zero for none. It belongs to the process, so it is no part of {@link NodeConfig}. */
     Duration warmUp() {
-        return "off".equals(values.get(Key.WARM_UP))
-                ? Duration.ZERO
-                : durationOf(Key.WARM_UP, Key.WARM_UP.defaultValue, "0", "30s");
+        return durationOrOff(Key.WARM_UP, "0", "30s");
+    }
+
+    ClockRule clockRule() {
+        return new ClockRule(
+                durationOrOff(Key.MAX_CLOCK_OFFSET, "1s", "1d").toNanos(),
+                durationOrOff(Key.MAX_CLOCK_GAP, "1m", "36500d").toNanos());
+    }
+
+    private Duration durationOrOff(Key key, String least, String greatest) {
+        return "off".equals(values.get(key)) ? Duration.ZERO : durationOf(key, key.defaultValue, least, greatest);
     }
 
     long scrubRate() {

@@ -19,6 +19,7 @@ import org.tallystick.node.storage.DataFolder;
 import org.tallystick.node.storage.EventForcer;
 import org.tallystick.node.storage.HighWaterMarkFile;
 import org.tallystick.node.storage.LogEntries;
+import org.tallystick.node.storage.LogTime;
 import org.tallystick.node.storage.Recording;
 import org.tallystick.node.storage.ReseedNote;
 import org.tallystick.node.storage.StorageConfig;
@@ -54,6 +55,7 @@ public final class NodeStorage implements AutoCloseable {
 
     private long snapshotOrders;
     private long logEndAtStart;
+    private LogTime logTimeAtStart;
     private long reliedEventPosition;
     private List<LogEntries.Snapshot> unfinished;
 
@@ -89,6 +91,7 @@ public final class NodeStorage implements AutoCloseable {
         check.run().forEach(say);
         NodeStorage storage = new NodeStorage(folder, node, config, file, failStop, say);
         storage.logEndAtStart = check.logEnd();
+        storage.logTimeAtStart = check.logTime();
         storage.reliedEventPosition = check.reliedEventPosition();
         storage.snapshotOrders = check.snapshotOrders();
         storage.unfinished = check.unfinishedSnapshots();
@@ -103,6 +106,10 @@ public final class NodeStorage implements AutoCloseable {
     /** Snapshots over which the last run ended. */
     public List<LogEntries.Snapshot> unfinishedSnapshots() {
         return unfinished;
+    }
+
+    LogTime logTimeAtStart() {
+        return logTimeAtStart;
     }
 
     long logEndAtStart() {

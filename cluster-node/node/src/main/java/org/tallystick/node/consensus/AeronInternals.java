@@ -45,6 +45,7 @@ final class AeronInternals {
     private final Field leader = AeronFields.of(ELECTION, "leaderMember");
     private final Field stoppedLeader = AeronFields.of(ELECTION, "gracefulClosedLeaderId");
     private final Method setModuleTerm = AeronFields.method(MODULE, "leadershipTermId", long.class);
+    private final Method enterElection = AeronFields.method(MODULE, "enterElection", boolean.class, String.class);
     private final Method handleError = AeronFields.method(ELECTION, "handleError", long.class, Throwable.class);
     private final Method listTerm = AeronFields.method(
             ELECTION, "updateRecordingLogForReplication", long.class, long.class, long.class, long.class);
@@ -106,6 +107,11 @@ final class AeronInternals {
     /** Reports the reason, and lets the election begin again. */
     void restartElection(String reason) {
         AeronFields.call(handleError, election(), nowNs(), new ClusterEvent(reason));
+    }
+
+    /** Reports the reason, and begins an election. None may be under way. */
+    void enterElection(String reason) {
+        AeronFields.call(enterElection, agent, false, reason);
     }
 
     private Object election() {

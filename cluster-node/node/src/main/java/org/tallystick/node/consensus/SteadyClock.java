@@ -26,7 +26,7 @@ public final class SteadyClock implements ClusterClock {
 
     private final LongSupplier wallClock;
     private final LongSupplier ticks;
-    private long offsetNs;
+    private volatile long offsetNs;
     private long checkedAt;
     private long toldTicks;
 
@@ -53,10 +53,30 @@ public final class SteadyClock implements ClusterClock {
         if (now - checkedAt >= CHECK_INTERVAL_NS) {
             checkedAt = now;
             long difference = wallClock.getAsLong() - now - offsetNs;
-            offsetNs += Math.max(-GREATEST_STEP_NS, Math.min(GREATEST_STEP_NS, difference));
+            offsetNs = offsetNs + Math.max(-GREATEST_STEP_NS, Math.min(GREATEST_STEP_NS, difference));
         }
         long behindNs = now - toldTicks;
         toldTicks += Math.min(behindNs, Math.max(LONGEST_STRIDE_NS, behindNs / STRIDES));
         return toldTicks + offsetNs;
+    }
+
+    /** The time that it has once it has made up for any delay. For any thread. */
+    public long exactNs() {
+        return ticks.getAsLong() + offsetNs;
+    }
+
+    /** The system's clock, which may have been set since the start. For any thread. */
+    public long wallNs() {
+        return wallClock.getAsLong();
+    }
+
+    long ticksNs() {
+        return ticks.getAsLong();
+    }
+
+    /** Jumps to the system's clock. Only before a consensus module uses it. */
+    public void reset() {
+        toldTicks = ticks.getAsLong();
+        offsetNs = wallClock.getAsLong() - toldTicks;
     }
 }

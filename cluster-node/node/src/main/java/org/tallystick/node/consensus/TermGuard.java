@@ -37,6 +37,7 @@ import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
 import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.tallystick.codecs.InternalApi;
 import org.tallystick.node.driver.AeronFields;
 
 /**
@@ -64,6 +65,11 @@ public final class TermGuard extends DutyCycleTracker implements FragmentHandler
 
     /** Null unless the member has started empty, and lacks the cluster's log. */
     private EmptyMember empty;
+
+    /** Both null unless the member compares clocks. */
+    private MemberClocks clocks;
+
+    private ClockGuard clockGuard;
 
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final NewLeadershipTermDecoder newLeadershipTerm = new NewLeadershipTermDecoder();
@@ -113,11 +119,18 @@ public final class TermGuard extends DutyCycleTracker implements FragmentHandler
         empty = member;
     }
 
+    /** Lets the member compare its clock with the others', before the guard is installed. */
+    @InternalApi
+    public void compare(MemberClocks known) {
+        clocks = known;
+    }
+
     /** Guards a consensus module that its caller drives, before its first round. Throws for another Aeron. */
     public void install(Agent agent) {
         aeron = new AeronInternals(agent, context, this);
         adoption = new TermAdoption(context, aeron, correctTerms, rules);
         toldNs = new long[aeron.members.length];
+        clockGuard = clocks == null ? null : new ClockGuard(context, aeron, adoption, clocks);
     }
 
     /** Puts the guard before a consensus module that has a thread of its own. */
@@ -141,6 +154,14 @@ public final class TermGuard extends DutyCycleTracker implements FragmentHandler
         adoption.update(state(), nowNs);
         if (empty != null && !empty.update(state(), aeron, adoption, nowNs)) {
             empty = null;
+        }
+        if (clockGuard != null) {
+            ElectionState before = state();
+            clockGuard.update(before, nowNs);
+            if (state() != before) {
+                // The module may take the new election's first step in this round.
+                update();
+            }
         }
         ElectionPhase phase = phase();
         if (lastPhase.isFollowing() && phase == ElectionPhase.BEGINNING && rules.contains(TIME_FOR_ANOTHER_CANDIDATE)) {
@@ -178,6 +199,11 @@ public final class TermGuard extends DutyCycleTracker implements FragmentHandler
             case CanvassPositionDecoder.TEMPLATE_ID -> onCanvass(canvassPosition.wrap(buffer, body, block, version));
             case AppendPositionDecoder.TEMPLATE_ID ->
                 onAcknowledgement(appendPosition.wrap(buffer, body, block, version));
+            case ClockMessages.QUESTION, ClockMessages.ANSWER -> {
+                if (clockGuard != null) {
+                    clockGuard.onMessage(header.templateId(), buffer, offset, length);
+                }
+            }
             default -> deliver();
         }
         update();
@@ -266,6 +292,9 @@ public final class TermGuard extends DutyCycleTracker implements FragmentHandler
         if (empty != null) {
             empty.onCanvass(canvass.followerMemberId(), canvass.logLeadershipTermId(), canvass.logPosition());
         }
+        if (clockGuard != null) {
+            clockGuard.onStated(canvass.followerMemberId(), canvass.logLeadershipTermId(), canvass.logPosition());
+        }
         if (isLeader() && !counts(canvass.leadershipTermId())) {
             removePosition(CanvassPositionDecoder.logPositionEncodingOffset());
         }
@@ -273,6 +302,12 @@ public final class TermGuard extends DutyCycleTracker implements FragmentHandler
     }
 
     private void onAcknowledgement(AppendPositionDecoder acknowledgement) {
+        if (isCaretaker()) {
+            clockGuard.onStated(
+                    acknowledgement.followerMemberId(),
+                    acknowledgement.leadershipTermId(),
+                    acknowledgement.logPosition());
+        }
         if (!counts(acknowledgement.leadershipTermId())) {
             return;
         }
@@ -285,7 +320,12 @@ public final class TermGuard extends DutyCycleTracker implements FragmentHandler
     }
 
     private boolean counts(long namedTerm) {
-        return !rules.contains(COMMIT_IN_OWN_TERM) || isLeader() && namedTerm == adoption.leaderTerm();
+        return !rules.contains(COMMIT_IN_OWN_TERM)
+                || isLeader() && namedTerm == adoption.leaderTerm() && !isCaretaker();
+    }
+
+    private boolean isCaretaker() {
+        return clockGuard != null && clockGuard.isCaretaker();
     }
 
     /** Hands on the message, which names a term. A later one ends an election that has a leader: this member, or another. */

@@ -116,6 +116,15 @@ public enum NodeCounter {
             77, "shared_memory_connections_ratio", "Use of the shared memory for connections; 0 on a follower.", 4),
     NO_ROOM(53, "no_room_total", "Connections and replays that this node rejected for lack of room."),
     HANDSHAKES_DROPPED(54, "handshakes_dropped_total", "Attempts to connect that this node dropped without an answer."),
+    ENGINE_TIME(36, "engine_timestamp_seconds", "Engine time since the epoch, in clock mode LOG.", 3),
+    ENGINE_TIME_AHEAD(
+            37,
+            "engine_time_ahead_seconds",
+            "How far engine time is ahead of the leader's clock, in clock mode LOG.",
+            3),
+    CLOCK_OFFSET(
+            38, "clock_offset_seconds", "How far the node's clock is ahead of the majority's; negative if behind.", 6),
+    CLOCK_PLAUSIBLE(39, "clock_plausible", "1 while the node's clock lets it lead, and agrees with its system clock."),
     LEADER(27, "leader", "Member that leads."),
     RULES_VERSION(40, "rules_version", "Version of the rules in force, 0 before the genesis."),
     RULES_VERSION_KNOWN(41, "rules_version_known", "Newest version of the rules that the node knows."),

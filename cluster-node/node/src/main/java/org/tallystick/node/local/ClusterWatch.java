@@ -17,6 +17,7 @@ import java.util.function.Predicate;
 import org.tallystick.node.NodeSettings;
 import org.tallystick.node.RunningFile;
 import org.tallystick.node.status.StatusReader;
+import org.tallystick.node.storage.ClockNotes;
 import org.tallystick.node.storage.Reseed;
 import org.tallystick.node.storage.ScrubNote;
 
@@ -90,6 +91,7 @@ record ClusterWatch(List<LocalNode> nodes, List<NodeProcess> processes) {
         ClusterStatus[] seen = {glance()};
         Waiting.until(timeout, () -> {
             seen[0] = glance();
+            checkConsent(seen[0]);
             return condition.test(seen[0]);
         });
         return seen[0];
@@ -122,20 +124,47 @@ record ClusterWatch(List<LocalNode> nodes, List<NodeProcess> processes) {
                 .map(RunningFile::aeronFolder)
                 .orElse(null);
         StatusReader reader = StatusReader.of(id, aeronFolder);
+        Optional<ClockNotes.Warning> clock = handle.flatMap(alive -> clockWarning(id, alive.pid()));
+        boolean isEmpty = Reseed.hasStartedEmpty(nodes.get(id).folder());
         NodeStatus.State state = handle.isEmpty()
                 ? stateOfDead(process)
                 : process.isPaused()
                         ? NodeStatus.State.PAUSED
-                        : reader.state(Reseed.hasStartedEmpty(nodes.get(id).folder()));
+                        : reader.state(isEmpty
+                                || clock.filter(ClockNotes.Warning::needsConsent)
+                                        .isPresent());
         return reader.status(
                 handle.map(ProcessHandle::pid).orElse(NodeStatus.NONE),
                 state,
                 diskBytes,
                 process.uptime(),
-                state == NodeStatus.State.WAITING ? "started empty; its log says what it waits for" : null,
+                state == NodeStatus.State.WAITING && isEmpty ? "started empty; its log says what it waits for" : null,
                 StatusReader.warmingUp(aeronFolder),
                 ScrubNote.read(nodes.get(id).folder()).warning(),
-                diskShortage);
+                diskShortage,
+                clock.map(ClockNotes.Warning::text).orElse(null));
+    }
+
+    private Optional<ClockNotes.Warning> clockWarning(int id, long pid) {
+        return new ClockNotes(nodes.get(id).folder()).warningOf(pid);
+    }
+
+    /** Throws if no running node may lead before the operator consents. Waiting would not help. */
+    private void checkConsent(ClusterStatus status) {
+        String reason = null;
+        for (NodeStatus node :
+                status.nodes().stream().filter(NodeStatus::isRunning).toList()) {
+            ClockNotes.Warning warning = clockWarning(node.id(), node.pid()).orElse(null);
+            if (warning == null || node.state() == NodeStatus.State.UP) {
+                return;
+            }
+            if (reason == null && warning.needsConsent()) {
+                reason = "node " + node.id() + " waits: " + warning.text();
+            }
+        }
+        if (reason != null) {
+            throw new LocalClusterException(reason);
+        }
     }
 
     SnapshotTaken snapshot(Duration timeout) {

@@ -1,6 +1,7 @@
 package org.tallystick.node.local;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Map;
 import org.tallystick.node.storage.ScrubNote;
 
@@ -22,6 +23,7 @@ import org.tallystick.node.storage.ScrubNote;
  * @param diskBytes       that its data takes on the disk
  * @param uptime          of its process
  * @param warning         what an operator should know though the node runs, in one line; null for nothing
+ * @param clocks          its clock and its engine time
  */
 public record NodeStatus(
         int id,
@@ -37,10 +39,45 @@ public record NodeStatus(
         Market market,
         long diskBytes,
         Duration uptime,
-        String warning) {
+        String warning,
+        Clocks clocks) {
 
     /** Where there is no number. */
     public static final long NONE = -1;
+
+    /** Of a node that does not tell its clocks. */
+    public NodeStatus(
+            int id,
+            long pid,
+            State state,
+            Role role,
+            long term,
+            long commitPosition,
+            long logPosition,
+            long eventPosition,
+            long connections,
+            long snapshots,
+            Market market,
+            long diskBytes,
+            Duration uptime,
+            String warning) {
+        this(
+                id,
+                pid,
+                state,
+                role,
+                term,
+                commitPosition,
+                logPosition,
+                eventPosition,
+                connections,
+                snapshots,
+                market,
+                diskBytes,
+                uptime,
+                warning,
+                Clocks.NONE);
+    }
 
     /** Of a node of which there is nothing to warn. */
     public NodeStatus(
@@ -108,6 +145,18 @@ public record NodeStatus(
         }
     }
 
+    /**
+     * The times of a node. Each is null where it does not tell.
+     *
+     * @param offset      how far its clock is ahead of the majority's; negative if behind
+     * @param engineTime  in clock mode {@code LOG}
+     * @param engineAhead how far that is ahead of the leader's clock
+     */
+    public record Clocks(Duration offset, Instant engineTime, Duration engineAhead) {
+        /** Of a node that does not tell. */
+        public static final Clocks NONE = new Clocks(null, null, null);
+    }
+
     /** Whether a node runs, and takes part. */
     public enum State {
         /** It does not run, as it was told. */
@@ -124,7 +173,7 @@ public record NodeStatus(
         ELECTION,
         /** It takes part. */
         UP,
-        /** It has started empty, and neither votes nor leads unchecked. */
+        /** It has started empty, and neither votes nor leads unchecked; or its clock needs consent. */
         WAITING,
         /** It was asked over the network, and does not answer. */
         UNREACHABLE

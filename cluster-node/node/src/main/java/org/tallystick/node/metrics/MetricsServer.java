@@ -26,6 +26,9 @@ public final class MetricsServer implements AutoCloseable {
     /** Why the node has not started yet; null once it starts. */
     private volatile String waiting;
 
+    private volatile String clockWarning;
+    private volatile boolean needsConsent;
+
     /** Null until the media driver runs. */
     private volatile CountersReader counters;
 
@@ -77,6 +80,12 @@ public final class MetricsServer implements AutoCloseable {
         waiting = null;
     }
 
+    /** The warning may be null. A node that waits for consent stays alive, since a restart would not help. */
+    public void onClock(String warning, boolean isWaiting) {
+        clockWarning = warning;
+        needsConsent = isWaiting;
+    }
+
     public void onDriverStarted(Path aeronFolder) {
         counters = CountersFile.open(aeronFolder);
     }
@@ -102,7 +111,12 @@ public final class MetricsServer implements AutoCloseable {
     }
 
     private void live(HttpExchange exchange) throws IOException {
-        answer(exchange, health.problem());
+        String problem = health.problem();
+        if (problem == null) {
+            PageServer.answer(exchange, OK, "ok\n" + warning(clockWarning));
+        } else {
+            answer(exchange, problem);
+        }
     }
 
     /** A node that is short of disk or memory is ready as long as it runs; a further line warns of each shortage. */
@@ -110,7 +124,10 @@ public final class MetricsServer implements AutoCloseable {
         CounterValues values = values();
         String obstacle = obstacle(health.problem(), values);
         if (obstacle == null) {
-            PageServer.answer(exchange, OK, "ok\n" + warning(room.shortage()) + warning(MemoryAdvice.shortage(values)));
+            PageServer.answer(
+                    exchange,
+                    OK,
+                    "ok\n" + warning(room.shortage()) + warning(MemoryAdvice.shortage(values)) + warning(clockWarning));
         } else {
             answer(exchange, obstacle);
         }
@@ -121,12 +138,12 @@ public final class MetricsServer implements AutoCloseable {
     }
 
     private String obstacle(String problem, CounterValues values) {
-        String known = problem == null ? waiting : problem;
+        String known = problem != null ? problem : needsConsent ? clockWarning : waiting;
         return known != null ? known : Health.obstacle(values, System.nanoTime());
     }
 
     private static void answer(HttpExchange exchange, String problem) throws IOException {
-        PageServer.answer(exchange, problem == null ? OK : 503, problem == null ? "ok\n" : problem + "\n");
+        PageServer.answer(exchange, 503, problem + "\n");
     }
 
     /** Reads {@code host:port}, of loopback unless the network is open; throws what was expected. */

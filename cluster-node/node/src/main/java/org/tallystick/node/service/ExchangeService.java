@@ -58,6 +58,7 @@ public final class ExchangeService implements ClusteredService {
     private SlicedSnapshots snapshots;
     private ServiceWatch watch;
     private ServiceTimer timer;
+    private TimeListener times = (termId, logPosition, logTimeNs, applied, counters) -> {};
     private boolean isInFrame;
     private boolean hasRestoredConnections;
     /** Commands of bundles since the other parts of the node last had a turn, beyond one for each entry. */
@@ -216,6 +217,7 @@ public final class ExchangeService implements ClusteredService {
             watch.onThrottle(gate.throttle());
             gate.room().connections().onTimer(cluster, engine);
             watch.onRoom(gate.room());
+            watch.onTime(times, logPosition, timestamp, engine);
             DriverNotices.readAll(cluster.aeron());
             watch.onTimer(beganNs, logPosition, connections, engine, egress, recordingLag);
             timer.schedule(timestamp);
@@ -316,6 +318,11 @@ public final class ExchangeService implements ClusteredService {
     /** Whether it is in the middle of a message, and drives the other parts from there. For those parts. */
     public boolean isInFrame() {
         return isInFrame;
+    }
+
+    /** Call it before the service starts. */
+    public void reportTimesTo(TimeListener listener) {
+        times = listener;
     }
 
     public void onStall() {

@@ -26,6 +26,7 @@ final class ServiceWatch {
     private long otherInputs;
     private long timerGreatestNs;
     private long stalls;
+    private long leadershipTermId = Aeron.NULL_VALUE;
 
     ServiceWatch(Aeron aeron, int memberId, ToLongFunction<RejectReason> refusals) {
         aeronCounters = aeron.countersReader();
@@ -76,6 +77,10 @@ final class ServiceWatch {
         counters.set(NodeCounter.TIMER_FIRED, nowNs);
     }
 
+    void onTime(TimeListener listener, long logPosition, long logTimeNs, ExchangeEngine engine) {
+        listener.onTimer(leadershipTermId, logPosition, logTimeNs, engine, counters);
+    }
+
     void onForeignMessages(long total) {
         counters.set(NodeCounter.FOREIGN_MESSAGES, total);
     }
@@ -100,6 +105,7 @@ final class ServiceWatch {
     }
 
     void onLeadership(long termId, int leaderMemberId) {
+        leadershipTermId = termId;
         counters.set(NodeCounter.LEADER, leaderMemberId);
         counters.set(NodeCounter.LEADERSHIP_TERM, termId);
     }

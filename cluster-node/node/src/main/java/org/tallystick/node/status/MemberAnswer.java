@@ -1,8 +1,10 @@
 package org.tallystick.node.status;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.function.LongFunction;
 import java.util.stream.Collectors;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.node.local.NodeStatus;
@@ -61,6 +63,14 @@ final class MemberAnswer {
     MemberAnswer add(NodeStatus node) {
         NodeStatus.Market market = node.market();
         market.capacityUsed().forEach((limit, used) -> put(USED + limit, used));
+        NodeStatus.Clocks clocks = node.clocks();
+        put("clockOffsetMs", clocks.offset() == null ? null : clocks.offset().toMillis());
+        put(
+                "engineTimeMs",
+                clocks.engineTime() == null ? null : clocks.engineTime().toEpochMilli());
+        put(
+                "engineAheadMs",
+                clocks.engineAhead() == null ? null : clocks.engineAhead().toMillis());
         return put("pid", node.pid())
                 .put("role", node.role())
                 .put("term", node.term())
@@ -107,7 +117,15 @@ final class MemberAnswer {
                         used),
                 number("diskBytes"),
                 number("uptimeMs") == NodeStatus.NONE ? null : Duration.ofMillis(number("uptimeMs")),
-                text("warning"));
+                text("warning"),
+                new NodeStatus.Clocks(
+                        told("clockOffsetMs", Duration::ofMillis),
+                        told("engineTimeMs", Instant::ofEpochMilli),
+                        told("engineAheadMs", Duration::ofMillis)));
+    }
+
+    private <T> T told(String name, LongFunction<T> type) {
+        return values.containsKey(name) ? type.apply(number(name)) : null;
     }
 
     MemberAnswer warn(String warning) {

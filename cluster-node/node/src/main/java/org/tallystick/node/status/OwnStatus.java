@@ -3,6 +3,7 @@ package org.tallystick.node.status;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -13,6 +14,7 @@ import org.tallystick.node.access.Gate;
 import org.tallystick.node.local.DiskUse;
 import org.tallystick.node.local.NodeStatus;
 import org.tallystick.node.memory.MemoryLimits;
+import org.tallystick.node.storage.ClockNotes;
 import org.tallystick.node.storage.ScrubNote;
 
 /** Answers requests about this node as another process would, from its counters and files. So the node never waits for it. */
@@ -45,7 +47,10 @@ public final class OwnStatus {
     MemberAnswer answer(StatusRequest request, String greeting) {
         StatusReader reader = StatusReader.of(config.memberId(), aeronFolder);
         String reason = waiting.get();
-        NodeStatus.State state = reader.state(reason != null);
+        ProcessHandle process = ProcessHandle.current();
+        Optional<ClockNotes.Warning> clock = new ClockNotes(config.folder()).warningOf(process.pid());
+        NodeStatus.State state = reader.state(
+                reason != null || clock.filter(ClockNotes.Warning::needsConsent).isPresent());
         MemberAnswer answer =
                 MemberAnswer.of(config.memberId(), config.members().size(), state);
         boolean isSnapshot = StatusRequest.SNAPSHOT.equals(request.verb());
@@ -58,7 +63,6 @@ public final class OwnStatus {
             SettingsNote.read(config.folder()).forEach((name, value) -> answer.put(MemberAnswer.SETTING + name, value));
             return answer;
         }
-        ProcessHandle process = ProcessHandle.current();
         Duration uptime = process.info()
                 .startInstant()
                 .map(began -> Duration.between(began, Instant.now()))
@@ -71,7 +75,8 @@ public final class OwnStatus {
                 reason,
                 StatusReader.warmingUp(aeronFolder),
                 ScrubNote.read(config.folder()).warning(),
-                config.diskRoom().shortage());
+                config.diskRoom().shortage(),
+                clock.map(ClockNotes.Warning::text).orElse(null));
         if (isSnapshot) {
             answer.put(MemberAnswer.SNAPSHOT_BEGUN, status.isLeading() && StatusReader.requestSnapshot(aeronFolder));
         }

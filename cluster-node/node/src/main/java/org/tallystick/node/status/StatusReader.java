@@ -6,11 +6,14 @@ import io.aeron.cluster.ElectionState;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.LongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.agrona.concurrent.status.AtomicCounter;
@@ -62,13 +65,13 @@ public record StatusReader(int id, CounterValues counters) {
         return aeronFolder != null && Files.exists(warmUpFolder(aeronFolder)) ? WARMING_UP : null;
     }
 
-    /** The state of a node whose process runs; {@code isEmpty} says that it has started empty, and lacks the log. */
-    public NodeStatus.State state(boolean isEmpty) {
+    /** The state of a node whose process runs; {@code isWaiting} if it lacks the log, or consent to its clock. */
+    public NodeStatus.State state(boolean isWaiting) {
         long election = counters.ofAeron(AeronCounters.CLUSTER_ELECTION_STATE_TYPE_ID);
         if (election == ElectionState.CLOSED.code()) {
             return NodeStatus.State.UP;
         }
-        if (isEmpty) {
+        if (isWaiting) {
             return NodeStatus.State.WAITING;
         }
         return election == NodeCounter.UNKNOWN ? NodeStatus.State.STARTING : NodeStatus.State.ELECTION;
@@ -102,7 +105,15 @@ public record StatusReader(int id, CounterValues counters) {
                         capacityUsed()),
                 diskBytes,
                 uptime,
-                warning.isEmpty() ? null : warning);
+                warning.isEmpty() ? null : warning,
+                new NodeStatus.Clocks(
+                        known(NodeCounter.CLOCK_OFFSET, micros -> Duration.of(micros, ChronoUnit.MICROS)),
+                        known(NodeCounter.ENGINE_TIME, Instant::ofEpochMilli),
+                        known(NodeCounter.ENGINE_TIME_AHEAD, Duration::ofMillis)));
+    }
+
+    private <T> T known(NodeCounter counter, LongFunction<T> type) {
+        return counters.get(counter) == NodeCounter.UNKNOWN ? null : type.apply(counters.get(counter));
     }
 
     private String unreconciled() {

@@ -10,6 +10,7 @@ import java.util.Collection;
 import java.util.List;
 import org.agrona.IoUtil;
 import org.tallystick.codecs.HighWaterMark;
+import org.tallystick.codecs.types.ClockMode;
 
 /**
  * Looks at a node's folder before anything of Aeron starts on it: whose it is, whether snapshot, log and event stream
@@ -18,6 +19,9 @@ import org.tallystick.codecs.HighWaterMark;
  */
 public final class DataCheck {
     private static final String RESEED = "reseed this node from its peers: tally cluster reseed";
+
+    /** The builds of earlier versions started after any gap, so the folders and backups that they left still do. */
+    private static final int FIRST_GUARDED_RULES = 4;
 
     private final DataFolder folder;
     private final int memberId;
@@ -31,6 +35,7 @@ public final class DataCheck {
     private StoredSnapshot snapshot;
     private long snapshotLogPosition;
     private long logEndPosition;
+    private LogTime logTime;
     private MarkVerdict verdict;
     private List<LogEntries.Snapshot> unfinished = List.of();
 
@@ -89,6 +94,10 @@ public final class DataCheck {
     public long reliedEventPosition() {
         return Math.max(
                 snapshot == null ? 0 : snapshot.eventStream().position(), mark() == null ? 0 : mark().eventPosition());
+    }
+
+    public LogTime logTime() {
+        return logTime;
     }
 
     public MarkVerdict verdict() {
@@ -179,11 +188,13 @@ public final class DataCheck {
 
     private void checkLogAndEvents() {
         long snapshotEvents = snapshot == null ? 0 : snapshot.eventStream().position();
-        RecordingEnd logEnd = log == null ? null : RecordingEnd.find(log, snapshotLogPosition, frames -> {});
+        LogTime.Finder times = new LogTime.Finder(entries, snapshotLogPosition);
+        RecordingEnd logEnd = log == null ? null : RecordingEnd.find(log, snapshotLogPosition, times);
         StoredEvents events = markFile.isForced()
                 ? StoredEvents.readWithUnforcedTail(eventRecording, snapshotEvents, reliedEventPosition())
                 : StoredEvents.read(eventRecording, snapshotEvents);
         checkClusters(events);
+        logTime = times.last().guarded(isGuarded(events));
         long noted = Math.max(snapshotLogPosition, Math.max(events.logPosition(), notedLogPosition()));
         long end = logEnd == null ? 0 : logEnd.position();
         logEndPosition = end;
@@ -209,6 +220,12 @@ public final class DataCheck {
         if (verdict.log() != MarkVerdict.Log.LOSS_ACCEPTED) {
             judgeEvents(events, snapshotEvents);
         }
+    }
+
+    private boolean isGuarded(StoredEvents events) {
+        ClockMode mode = snapshot == null || snapshot.clockMode() == null ? events.clockMode() : snapshot.clockMode();
+        int rules = Math.max(events.rulesVersion(), snapshot == null ? 0 : snapshot.rulesVersion());
+        return mode == ClockMode.LOG && (rules >= FIRST_GUARDED_RULES || new ClockNotes(folder.path()).isGuarded());
     }
 
     private String adviceForShortLog(long end) {

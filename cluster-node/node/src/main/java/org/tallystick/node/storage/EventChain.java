@@ -23,6 +23,7 @@ public final class EventChain {
     private long eventSeq;
     private long runningHash;
     private long logPosition;
+    private int rulesVersion;
 
     /** Begins where nothing is known of what comes before: the first frame is believed. */
     public EventChain() {}
@@ -73,6 +74,7 @@ public final class EventChain {
         eventSeq = frame.firstSeq() + frame.count() - 1;
         runningHash = frame.runningHash();
         logPosition = parts.lastLogPosition();
+        rulesVersion = frame.rulesVersion();
         return null;
     }
 
@@ -124,5 +126,10 @@ public final class EventChain {
     /** Log position of the last frame's last command, 0 before the first. */
     public long logPosition() {
         return logPosition;
+    }
+
+    /** Of the last frame, 0 before the first. */
+    int rulesVersion() {
+        return rulesVersion;
     }
 }

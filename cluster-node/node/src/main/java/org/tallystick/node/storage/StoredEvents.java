@@ -1,7 +1,11 @@
 package org.tallystick.node.storage;
 
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
 import org.tallystick.codecs.events.GenesisAppliedDecoder;
 import org.tallystick.codecs.events.MessageHeaderDecoder;
+import org.tallystick.codecs.types.ClockMode;
 
 /** The recorded event stream as it stands in the archive's files, read to its end. */
 public final class StoredEvents {
@@ -90,22 +94,34 @@ public final class StoredEvents {
 
     /** Id that the genesis gave the cluster, 0 where the stream has none yet, or its genesis was purged. */
     public long clusterId() {
+        return ofGenesis(GenesisAppliedDecoder::clusterId, 0L);
+    }
+
+    /** Null under the same conditions. */
+    ClockMode clockMode() {
+        return ofGenesis(GenesisAppliedDecoder::clockMode, null);
+    }
+
+    int rulesVersion() {
+        return chain.rulesVersion();
+    }
+
+    private <T> T ofGenesis(Function<GenesisAppliedDecoder, T> field, T none) {
         if (recording == null || recording.startPosition() > 0) {
-            return 0;
+            return none;
         }
-        long[] clusterId = new long[1];
+        List<T> found = new ArrayList<>();
         try (RecordingFrames frames = new RecordingFrames(recording, 0, recording.termLength())) {
-            for (int i = 0; i < FRAMES_SEARCHED && clusterId[0] == 0 && frames.next(); i++) {
+            for (int i = 0; i < FRAMES_SEARCHED && found.isEmpty() && frames.next(); i++) {
                 EventChain.forEachEvent(frames, (templateId, buffer, offset) -> {
                     if (templateId == GenesisAppliedDecoder.TEMPLATE_ID) {
-                        clusterId[0] = new GenesisAppliedDecoder()
-                                .wrapAndApplyHeader(buffer, offset, new MessageHeaderDecoder())
-                                .clusterId();
+                        found.add(field.apply(new GenesisAppliedDecoder()
+                                .wrapAndApplyHeader(buffer, offset, new MessageHeaderDecoder())));
                     }
                 });
             }
         }
-        return clusterId[0];
+        return found.isEmpty() ? none : found.get(0);
     }
 
     private void onFrame(RecordingFrames frames) {

@@ -11,6 +11,7 @@ import org.tallystick.codecs.snapshot.EventStreamStateDecoder;
 import org.tallystick.codecs.snapshot.MessageHeaderDecoder;
 import org.tallystick.codecs.snapshot.SnapshotFooterDecoder;
 import org.tallystick.codecs.snapshot.SnapshotHeaderDecoder;
+import org.tallystick.codecs.types.ClockMode;
 
 /**
  * A snapshot as it stands in the archive's files. All of it is read: checksums of the frames, hash over the messages, and
@@ -30,6 +31,8 @@ public final class StoredSnapshot {
     private long clusterId;
     private int shard;
     private long orders;
+    private ClockMode clockMode;
+    private int rulesVersion;
 
     private StoredSnapshot() {}
 
@@ -78,6 +81,15 @@ public final class StoredSnapshot {
 
     public int shard() {
         return shard;
+    }
+
+    /** Null before the genesis. */
+    ClockMode clockMode() {
+        return clockMode;
+    }
+
+    int rulesVersion() {
+        return rulesVersion;
     }
 
     private void read(
@@ -147,6 +159,8 @@ public final class StoredSnapshot {
                 runningHash = snapshotHeader.runningHash();
                 clusterId = snapshotHeader.clusterId();
                 shard = snapshotHeader.shard();
+                clockMode = snapshotHeader.hasGenesis() == 0 ? null : snapshotHeader.clockMode();
+                rulesVersion = snapshotHeader.rulesVersion();
             }
             case SnapshotFooterDecoder.TEMPLATE_ID -> {
                 onFooter();
