@@ -92,7 +92,7 @@ final class ClockWatch implements TimeListener {
         clocks.clock.reset();
         View view = viewWithConsent();
         if (members == 1) {
-            report(view, false, 0, System.nanoTime());
+            report(view, false, 0);
         }
         return view.own().needsConsent();
     }
@@ -121,7 +121,7 @@ final class ClockWatch implements TimeListener {
      * Looks at the clocks of a launched node, on its thread.
      *
      * @param termId in which it takes part; -1 during an election
-     * @return whether the system's clock was corrected, so that the node may lead after a restart
+     * @return whether the node's clock is implausible, and it should restart to take over the system's
      */
     boolean look(long nowNs, long termId) {
         launchedNs = isLaunched ? launchedNs : nowNs;
@@ -140,11 +140,11 @@ final class ClockWatch implements TimeListener {
                 view.own().timeNs() - view.verdict().referenceNs());
         isPlausible = view.verdict().mayLead() && !isSet;
         if (view.peers() == members - 1 || nowNs - launchedNs > PATIENCE_NS) {
-            report(view, takesPart, stepNs, nowNs);
+            report(view, takesPart, stepNs);
         }
         return isSet
                 && !view.verdict().mayLead()
-                && clocks.viewIfSetBy(stepNs).verdict().mayLead();
+                && (!takesPart || clocks.viewIfSetBy(stepNs).verdict().mayLead());
     }
 
     /** Reads a consent while one is needed, and removes one that is used up or does not fit. */
@@ -170,7 +170,7 @@ final class ClockWatch implements TimeListener {
         return rule.needsConsent(view.own().timeNs(), view.logTime().timeNs(), ClockRule.NO_TIME);
     }
 
-    private void report(View view, boolean takesPart, long stepNs, long nowNs) {
+    private void report(View view, boolean takesPart, long stepNs) {
         Finding finding = view.verdict().finding();
         boolean needsConsent = finding == Finding.NEEDS_CONSENT;
         long aheadNs = engineAheadNs;
@@ -180,11 +180,11 @@ final class ClockWatch implements TimeListener {
                 aheadNs > Math.max(rule.maxOffsetNs(), ClockRule.DEFAULT.maxOffsetNs()),
                 needsConsent && !takesPart);
         boolean isFine = trouble.equals(Trouble.NONE);
-        if (trouble.equals(said) && (isFine || nowNs - saidNs < REMINDER_NS)) {
+        if (trouble.equals(said) && (isFine || Math.abs(view.own().timeNs() - saidNs) < REMINDER_NS)) {
             return;
         }
         said = trouble;
-        saidNs = nowNs;
+        saidNs = view.own().timeNs();
         String text = isFine ? null : describe(trouble, view, stepNs, aheadNs);
         if (isFine) {
             log.info("the warning about its clock no longer applies");

@@ -139,7 +139,7 @@ final class NodeParts {
                 ? Aeron.NULL_VALUE
                 : consensus().leadershipTermIdCounter().get();
         if (node.clock().look(nowNs, termId) && isStartedAnew && !node.isLeader()) {
-            throw failStop.fail("the check of its clock", new StartAnewException("the system clock was corrected"));
+            throw failStop.fail("the check of its clock", new StartAnewException("the system clock was set"));
         }
     }
 
@@ -249,7 +249,7 @@ final class NodeParts {
                 storage::correctTerms);
         consensus.clusterClock(node.clock().clocks.clock);
         if (otherService == null && consensus.dutyCycleTracker() instanceof TermGuard guard) {
-            guard.compare(node.clock().clocks);
+            node.clock().clocks.attachTo(guard);
         }
         if (storage.isCatchingUp()) {
             holdBack(consensus, storage);

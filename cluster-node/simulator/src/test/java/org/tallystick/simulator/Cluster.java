@@ -31,6 +31,7 @@ final class Cluster {
     final List<Member> members = new ArrayList<>();
     final RaftProperties properties = new RaftProperties(members);
     final Map<Integer, LogPublication> publications = new HashMap<>();
+    final Scenario scenario;
     final Network network;
     final Coverage coverage;
     final String endpoints;
@@ -67,6 +68,7 @@ final class Cluster {
             IntFunction<Set<GuardRule>> rulesOfMember,
             Coverage coverage,
             List<String> trace) {
+        this.scenario = scenario;
         this.coverage = coverage;
         this.trace = trace;
         random = new SplittableRandom(~scenario.seed());
@@ -150,6 +152,9 @@ final class Cluster {
             trace(member, member::toString);
         }
         properties.afterRound(member);
+        if (member.isLeader() && member.state() == ElectionState.CLOSED && scenario.clockErrorNs(member.id) != 0) {
+            throw new Violation(Violation.Kind.WRONG_CLOCK_LEADS, "member " + member.id);
+        }
         if (hasNewState && hasAllRules) {
             properties.checkPossibleWinners();
         }

@@ -120,6 +120,20 @@ class ElectionsTest {
     }
 
     @Test
+    @Tag("slow")
+    void shouldRecoverAndLetNoWrongClockLead() {
+        try (Simulator simulator = new Simulator(member -> ALL_RULES)) {
+            Optional<Finding> finding = simulator.search(
+                    FIRST_SEED,
+                    SEEDS / 2,
+                    seed -> (seed % 7 == 0 ? Scenario.of(seed).with(Scenario.Disks.LOST) : Scenario.of(seed))
+                            .withWrongClocks(),
+                    kind -> true);
+            assertTrue(finding.isEmpty(), () -> finding.get().withTrace());
+        }
+    }
+
+    @Test
     void shouldFindTheLossThatAnUnguardedEmptyMemberCauses() {
         try (Simulator simulator = new Simulator(member -> ALL_RULES)) {
             assertTrue(LongStream.range(1, LONGEST_SEARCH)

@@ -19,11 +19,14 @@ import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 import org.agrona.concurrent.CountedErrorHandler;
 import org.agrona.concurrent.IdleStrategy;
+import org.tallystick.node.consensus.ClockRule;
 import org.tallystick.node.consensus.EmptyMember;
 import org.tallystick.node.consensus.GuardRule;
+import org.tallystick.node.consensus.MemberClocks;
 import org.tallystick.node.consensus.PartialGuard;
 import org.tallystick.node.consensus.SteadyClock;
 import org.tallystick.node.consensus.TermGuard;
+import org.tallystick.node.storage.LogTime;
 import org.tallystick.node.storage.TermBases;
 
 /** A member of the simulated cluster: its disk, which lasts, and its process, which can be paused and killed. */
@@ -211,6 +214,14 @@ final class Member implements EmptyMember.Listener {
         if (cluster.disks == Scenario.Disks.LOST && (hasStartedEmpty || files.listedTerm() == Aeron.NULL_VALUE)) {
             guard.add(new EmptyMember(context, cluster.members.size(), true, hasStartedEmpty, this));
         }
+        if (cluster.scenario.hasWrongClocks()) {
+            new MemberClocks(
+                            ClockRule.DEFAULT,
+                            (SteadyClock) context.clusterClock(),
+                            cluster.members.size(),
+                            new LogTime(0, 0, nowNs(), true))
+                    .attachTo(guard);
+        }
         module = new RealConsensusModule(context, files.votes);
         module.agent().onStart();
         guard.install(module.agent());
@@ -230,7 +241,7 @@ final class Member implements EmptyMember.Listener {
                 .fileSyncLevel(0)
                 .recordingLog(files.openRecordingLog())
                 .clusterMarkFile(new ClusterMarkFile())
-                .clusterClock(new SteadyClock(this::nowNs, this::nowNs))
+                .clusterClock(new SteadyClock(() -> nowNs() + cluster.scenario.clockErrorNs(id), this::nowNs))
                 .epochClock(this::nowMs)
                 .random(new Random(random.nextLong()))
                 .idleStrategySupplier(Waiting::new)

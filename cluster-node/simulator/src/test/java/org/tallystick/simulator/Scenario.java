@@ -6,6 +6,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import java.util.SplittableRandom;
+import java.util.concurrent.TimeUnit;
 
 /**
  * All that a seed decides before a run. Each seed uses only a few states and kinds of fault, so that it repeats them often enough
@@ -14,8 +15,16 @@ import java.util.SplittableRandom;
  * @param load entries that a leader is offered in a hundred ticks
  * @param hasBusyReaders whether a reader replays each member's log all the time
  * @param disks what becomes of the disk of a member that is killed
+ * @param hasWrongClocks whether the members compare clocks, and a minority of those is days ahead or behind
  */
-record Scenario(long seed, int members, int load, boolean hasBusyReaders, List<Fault> faults, Disks disks) {
+record Scenario(
+        long seed,
+        int members,
+        int load,
+        boolean hasBusyReaders,
+        List<Fault> faults,
+        Disks disks,
+        boolean hasWrongClocks) {
     /** A disk is lost only while all other members have caught up since they lost theirs. */
     enum Disks {
         KEPT,
@@ -76,7 +85,8 @@ record Scenario(long seed, int members, int load, boolean hasBusyReaders, List<F
                 LOADS[random.nextInt(LOADS.length)],
                 random.nextInt(4) == 0,
                 faults,
-                Disks.KEPT);
+                Disks.KEPT,
+                false);
     }
 
     /** The same, with every third fault turned into a kill. */
@@ -95,7 +105,16 @@ record Scenario(long seed, int members, int load, boolean hasBusyReaders, List<F
                             was.ticks(),
                             was.healsFirst()));
         }
-        return new Scenario(seed, members, load, hasBusyReaders, more, fate);
+        return new Scenario(seed, members, load, hasBusyReaders, more, fate, hasWrongClocks);
+    }
+
+    Scenario withWrongClocks() {
+        return new Scenario(seed, members, load, hasBusyReaders, faults, disks, true);
+    }
+
+    long clockErrorNs(int member) {
+        boolean isWrong = hasWrongClocks && Math.floorMod(seed + member, members) < members / 2;
+        return isWrong ? TimeUnit.DAYS.toNanos(seed % 2 == 0 ? 5 : -5) : 0;
     }
 
     private static <T> List<T> some(List<T> all, int count, Random random) {
@@ -112,7 +131,7 @@ record Scenario(long seed, int members, int load, boolean hasBusyReaders, List<F
     Scenario without(int from, int to) {
         List<Fault> rest = new ArrayList<>(faults);
         rest.subList(from, to).clear();
-        return new Scenario(seed, members, load, hasBusyReaders, rest, disks);
+        return new Scenario(seed, members, load, hasBusyReaders, rest, disks, hasWrongClocks);
     }
 
     @Override

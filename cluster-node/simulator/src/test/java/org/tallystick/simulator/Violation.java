@@ -25,6 +25,7 @@ final class Violation extends Error {
         /** A real node would end, or hang. */
         MEMBER_STOPS,
         /** After the faults, the members do not all follow one leader and commit. */
+        WRONG_CLOCK_LEADS,
         NO_RECOVERY
     }
 

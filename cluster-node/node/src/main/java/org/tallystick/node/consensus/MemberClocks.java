@@ -36,6 +36,11 @@ public final class MemberClocks {
         this.logTime = atStart;
     }
 
+    /** Lets a guard, before it is installed, ask the peers and act on the verdict. */
+    public void attachTo(TermGuard guard) {
+        guard.compare(this);
+    }
+
     /** The member has applied an entry. After a snapshot, its term may be unknown. For one thread. */
     public void onApplied(long termId, long position, long timeNs, boolean isGuarded) {
         LogTime known = logTime;

@@ -37,7 +37,6 @@ import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
 import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.UnsafeBuffer;
-import org.tallystick.codecs.InternalApi;
 import org.tallystick.node.driver.AeronFields;
 
 /**
@@ -120,8 +119,7 @@ public final class TermGuard extends DutyCycleTracker implements FragmentHandler
     }
 
     /** Lets the member compare its clock with the others', before the guard is installed. */
-    @InternalApi
-    public void compare(MemberClocks known) {
+    void compare(MemberClocks known) {
         clocks = known;
     }
 
