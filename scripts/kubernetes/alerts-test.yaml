@@ -62,6 +62,27 @@ tests:
         exp_samples: [{labels: '{alertname="TallystickBoundReached",shard="0"}', value: 1}]
       - {expr: *firing, eval_time: 15m, exp_samples: []}
 
+  - name: one clock is behind, engine time stalls, and all clocks are ahead
+    interval: 30s
+    input_series:
+      - {series: 'tallystick_clock_offset_seconds{shard="0",member="0"}', values: -9x10}
+      - {series: 'tallystick_ready{shard="0",member="0"}', values: 1x10}
+      - {series: 'tallystick_engine_time_ahead_seconds{shard="0",member="0"}', values: 0x10}
+      - {series: 'tallystick_engine_timestamp_seconds{shard="0",member="0"}', values: 0+30x10}
+      - {series: 'tallystick_ready{shard="1",member="0"}', values: 1x10}
+      - {series: 'tallystick_engine_time_ahead_seconds{shard="1",member="0"}', values: 9000-30x10}
+      - {series: 'tallystick_engine_timestamp_seconds{shard="1",member="0"}', values: 9000x10}
+      - {series: 'tallystick_ready{shard="2",member="0"}', values: 1x10}
+      - {series: 'tallystick_engine_time_ahead_seconds{shard="2",member="0"}', values: 0x10}
+      - {series: 'tallystick_engine_timestamp_seconds{shard="2",member="0"}', values: 9000+30x10}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 4m
+        exp_samples:
+          - {labels: '{alertname="TallystickClockWrong",shard="0"}', value: 1}
+          - {labels: '{alertname="TallystickEngineTimeAhead",shard="1"}', value: 1}
+          - {labels: '{alertname="TallystickEngineTimeOff",shard="2"}', value: 1}
+
   - name: disk, bounds and calendar run short
     interval: 30s
     input_series:

@@ -30,6 +30,23 @@ groups:
         for: 1m
         labels: {severity: critical}
         annotations: {summary: "Two members believe that they lead. Check the network between them."}
+      - alert: TallystickClockWrong
+        expr: abs(tallystick_clock_offset_seconds) > 1 or tallystick_clock_plausible == 0
+        for: 1m
+        labels: {severity: warning}
+        annotations: {summary: "The node's clock disagrees with the majority or with its system clock. See 'tally cluster status'."}
+      - alert: TallystickEngineTimeAhead
+        expr: min by (namespace, exchange, shard) (tallystick_engine_time_ahead_seconds and tallystick_ready == 1) > 5
+        for: 1m
+        labels: {severity: critical}
+        annotations: {summary: "Engine time is {{ $value | humanizeDuration }} ahead, so auctions and rate limits stall. Check the clocks, and run 'tally clock reset'."}
+      - alert: TallystickEngineTimeOff
+        expr: |-
+          min by (namespace, exchange, shard) (abs(tallystick_engine_timestamp_seconds - timestamp(tallystick_engine_timestamp_seconds))
+          and tallystick_ready == 1 and tallystick_engine_time_ahead_seconds <= 5) > 60
+        for: 2m
+        labels: {severity: critical}
+        annotations: {summary: "Engine time differs from the clock of Prometheus by {{ $value | humanizeDuration }}. All nodes may have a wrong clock."}
       - alert: TallystickMemberMissing
         expr: |-
           count by (namespace, exchange, shard) (max by (namespace, exchange, shard, member) (max_over_time(tallystick_healthy[1d])))

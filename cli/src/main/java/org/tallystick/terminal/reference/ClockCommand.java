@@ -8,6 +8,7 @@ import org.tallystick.archive.internal.TextTable;
 import org.tallystick.codecs.EngineTime;
 import org.tallystick.codecs.internal.ClockResetRules;
 import org.tallystick.codecs.types.RejectReason;
+import org.tallystick.terminal.cluster.ClockAcceptCommand;
 import org.tallystick.terminal.console.CommandGroup;
 import org.tallystick.terminal.console.EngineTimeConverter;
 import org.tallystick.terminal.desk.CommandFailure;
@@ -21,8 +22,8 @@ import picocli.CommandLine.Option;
 /** {@code tally clock}. */
 @Command(
         name = "clock",
-        description = "Shows engine time, and sets it back after a wrong clock.",
-        subcommands = {ClockCommand.Show.class, ClockCommand.Reset.class})
+        description = "Shows engine time, sets it back after a wrong clock, and accepts a long gap.",
+        subcommands = {ClockCommand.Show.class, ClockCommand.Reset.class, ClockAcceptCommand.class})
 public final class ClockCommand extends CommandGroup {
 
     private static long engineTimeNs(TerminalSession desk) {

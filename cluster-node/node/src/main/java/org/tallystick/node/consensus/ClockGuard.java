@@ -44,7 +44,7 @@ final class ClockGuard {
 
     private long nowNs;
     private long nextQuestionNs;
-    private ElectionState lastState;
+    private ElectionState lastState = ElectionState.INIT;
     private ClockRule.Verdict verdict;
 
     ClockGuard(ConsensusModule.Context context, AeronInternals aeron, TermAdoption adoption, MemberClocks clocks) {
@@ -73,7 +73,7 @@ final class ClockGuard {
 
     /** A caretaker must count no acknowledgement. That keeps it in the state in which followers copy its log. */
     boolean isCaretaker() {
-        return lastState == ElectionState.LEADER_LOG_REPLICATION && !verdict.mayLead();
+        return !verdict.mayLead() && ElectionPhase.of(lastState) == ElectionPhase.LEADING;
     }
 
     /** Runs before each round and after each message, after {@link TermAdoption#update}. */
@@ -110,7 +110,12 @@ final class ClockGuard {
                     resign();
                 }
             }
-            case LEADER_REPLAY, LEADER_INIT, LEADER_READY -> resign();
+            case LEADER_REPLAY, LEADER_INIT, LEADER_READY -> {
+                // With no log to copy, followers get its term only by joining.
+                if (aeron.logEnd.get() > 0 || !isLogNeeded()) {
+                    resign();
+                }
+            }
             case CLOSED -> {
                 if (verdict.finding() == ClockRule.Finding.OUTVOTED && isActiveLeader() && hasSuccessor()) {
                     aeron.enterElection("this leader's clock disagrees with the majority, so it steps down");
