@@ -206,7 +206,7 @@ final class ClusterCommands {
                 say(running, "ran before: a change applies only after 'tally cluster restart'");
             }
             awaitFeed(cluster.feed());
-            if (StatusReader.holdsMoney(cluster.status())) {
+            if (cluster.holdsMoney()) {
                 warn(StatusReader.MONEY_HELD);
             }
             return ExitCodes.DONE;

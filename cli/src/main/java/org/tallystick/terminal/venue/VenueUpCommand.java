@@ -22,7 +22,6 @@ import org.tallystick.codecs.internal.AtomicFile;
 import org.tallystick.embedded.ShardFile;
 import org.tallystick.node.local.DetachedJvm;
 import org.tallystick.node.local.LocalCluster;
-import org.tallystick.node.status.StatusReader;
 import org.tallystick.terminal.console.ExitCodes;
 import org.tallystick.terminal.desk.Wording;
 import picocli.CommandLine.Command;
@@ -155,10 +154,7 @@ final class VenueUpCommand extends VenueJob {
                         "  %-7s %s",
                         part.name(), part.kind() == PartKind.HTTP ? Venue.url(part) : Part.text(part.address())));
         for (int shard = 0; shard < venue.file.shards; shard++) {
-            if (venue.cluster(shard)
-                    .map(LocalCluster::status)
-                    .filter(StatusReader::holdsMoney)
-                    .isPresent()) {
+            if (venue.cluster(shard).filter(LocalCluster::holdsMoney).isPresent()) {
                 warn(TransferAudit.holdOf(shard));
             }
         }

@@ -64,14 +64,14 @@ final class RestoredShardTest {
                 List.of(cluster("start --no-feed"), cluster("status"), tally("money books"), tally("shards check"))) {
             assertTrue((each.out() + each.err()).replaceAll("\\s+", " ").contains(RECONCILE), each::toString);
         }
-        tally("money withdraw USD ALICE 900 --shard 0").fails(1, "MONEY_HELD");
+        tally("money withdraw USD ALICE 900 --shard 0 --json").fails(1, "MONEY_HELD");
 
         tally("shards reconcile").says("900.00 USD", "shard 0 has released its money");
 
-        tally("money withdraw USD ALICE 0.01 --shard 0").fails(1, "INSUFFICIENT_FUNDS");
+        tally("money withdraw USD ALICE 0.01 --shard 0 --json").fails(1, "INSUFFICIENT_FUNDS");
         tally("money send USD ALICE 1000 --shard 1 --to-shard 0").done();
         tally("money withdraw USD ALICE 1000 --shard 0 --reference 7").done();
-        tally("money withdraw USD ALICE 0.01 --shard 1").fails(1, "INSUFFICIENT_FUNDS");
+        tally("money withdraw USD ALICE 0.01 --shard 1 --json").fails(1, "INSUFFICIENT_FUNDS");
         tally("shards transfers").done();
         Typed.alone("log verify --dir " + first.resolve("node-0")).done();
     }

@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.tallystick.node.NodeSettings;
 import org.tallystick.node.RunningFile;
 import org.tallystick.node.status.StatusReader;
@@ -70,6 +71,18 @@ record ClusterWatch(List<LocalNode> nodes, List<NodeProcess> processes) {
             throw new LocalClusterException((allRun ? "after " + timeout.toSeconds() + " s " : "") + name(missing)
                     + (missing.size() == 1 ? " does" : " do") + " not take part" + describe(status));
         }
+    }
+
+    boolean holdsMoney() {
+        Supplier<Optional<StatusReader>> leader = () -> glance().leader()
+                .flatMap(node -> processes
+                        .get(node.id())
+                        .runningFile()
+                        .map(file -> StatusReader.of(node.id(), file.aeronFolder())));
+        Waiting.until(
+                Duration.ofSeconds(10),
+                () -> leader.get().map(StatusReader::hasAppliedTerm).orElse(true));
+        return leader.get().filter(StatusReader::holdsMoney).isPresent();
     }
 
     /** Waits until the processes of nodes are gone. */

@@ -283,6 +283,11 @@ public final class LocalCluster implements AutoCloseable {
         watch.awaitReady(timeout, ids);
     }
 
+    /** Whether its leader says that it is a restored shard, which holds its money until it is reconciled. */
+    public boolean holdsMoney() {
+        return watch.holdsMoney();
+    }
+
     /** Number of the node that leads, empty where there is none now. */
     public Optional<Integer> leader() {
         return watch.glance().leader().map(NodeStatus::id);

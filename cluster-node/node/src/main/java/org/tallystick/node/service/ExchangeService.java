@@ -242,9 +242,9 @@ public final class ExchangeService implements ClusteredService {
                 throw new IllegalStateException("the log's clock counts " + timeUnit + ", not nanoseconds");
             }
             marks.onNewTerm(leadershipTermId, logSessionId);
-            watch.onLeadership(leadershipTermId, leaderMemberId);
             engine.onNewTerm(timestamp, logPosition);
             watch.afterNewTerm(engine);
+            watch.onLeadership(leadershipTermId, leaderMemberId);
             gate.sweepSoon();
             egress.drain();
             timer.schedule(timestamp);

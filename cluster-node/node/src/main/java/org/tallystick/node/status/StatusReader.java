@@ -21,7 +21,6 @@ import org.tallystick.codecs.EventStreamFormat;
 import org.tallystick.node.counters.CounterValues;
 import org.tallystick.node.counters.CountersFile;
 import org.tallystick.node.counters.NodeCounter;
-import org.tallystick.node.local.ClusterStatus;
 import org.tallystick.node.local.NodeStatus;
 import org.tallystick.node.memory.MemoryAdvice;
 import org.tallystick.node.room.Room;
@@ -117,18 +116,20 @@ public record StatusReader(int id, CounterValues counters) {
     }
 
     private String unreconciled() {
-        if (counters.get(NodeCounter.MONEY_HELD) > 0) {
+        if (holdsMoney()) {
             return MONEY_HELD;
         }
         return counters.get(NodeCounter.SHARD_DIFFERENCES) > 0 ? UNBOOKED : null;
     }
 
-    /** Whether the leader says that its shard holds its money. */
-    public static boolean holdsMoney(ClusterStatus cluster) {
-        return cluster.leader()
-                .map(NodeStatus::warning)
-                .filter(text -> text.contains(MONEY_HELD))
-                .isPresent();
+    /** An election closes before the service has applied its term, and a restore with it. */
+    public boolean hasAppliedTerm() {
+        return counters.get(NodeCounter.LEADERSHIP_TERM)
+                == counters.ofAeron(AeronCounters.CLUSTER_LEADERSHIP_TERM_ID_TYPE_ID);
+    }
+
+    public boolean holdsMoney() {
+        return counters.get(NodeCounter.MONEY_HELD) > 0;
     }
 
     private Map<String, Long> capacityUsed() {
