@@ -2,6 +2,7 @@ package org.tallystick.client;
 
 import java.time.Duration;
 import java.util.function.LongSupplier;
+import org.agrona.concurrent.EpochNanoClock;
 import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.NanoClock;
 import org.tallystick.client.transport.ClusterLink;
@@ -14,8 +15,9 @@ public final class SimulatedConnections {
             ClusterLink.Factory link,
             IdleStrategy idle,
             NanoClock clock,
+            EpochNanoClock wallClock,
             LongSupplier tokens,
             ConnectionListener listener) {
-        return new ExchangeConnection(link, Duration.ofSeconds(10), idle, clock, clock::nanoTime, tokens, listener);
+        return new ExchangeConnection(link, Duration.ofSeconds(10), idle, clock, wallClock, tokens, listener);
     }
 }

@@ -2,7 +2,25 @@ package org.tallystick.simulation;
 
 import java.util.ArrayList;
 import java.util.List;
+import org.tallystick.simulation.actors.Bank;
+import org.tallystick.simulation.actors.Clients;
+import org.tallystick.simulation.actors.Colluders;
+import org.tallystick.simulation.actors.CustomerOperator;
+import org.tallystick.simulation.actors.MarketOperator;
+import org.tallystick.simulation.actors.Members;
+import org.tallystick.simulation.actors.PriceFeeds;
+import org.tallystick.simulation.actors.Reconciler;
+import org.tallystick.simulation.actors.Relays;
+import org.tallystick.simulation.actors.Routine;
+import org.tallystick.simulation.actors.SessionLayer;
 import org.tallystick.simulation.actors.Traders;
+import org.tallystick.simulation.checks.Age;
+import org.tallystick.simulation.checks.CommandCounts;
+import org.tallystick.simulation.checks.Cover;
+import org.tallystick.simulation.checks.Ids;
+import org.tallystick.simulation.checks.Money;
+import org.tallystick.simulation.checks.ReportPrivacy;
+import org.tallystick.simulation.faults.Clocks;
 import org.tallystick.simulation.faults.Outages;
 import org.tallystick.simulation.venue.Part;
 import org.tallystick.simulation.venue.Venue;
@@ -19,7 +37,29 @@ final class Parts {
 
     /** Actors, faults, and the checks of the engines. */
     static List<Part> core(Venue venue) {
-        return List.of(new Traders(venue), new Outages(venue));
+        Clients clients = new Clients(venue);
+        Members members = new Members(venue);
+        Money money = new Money(venue);
+        Clocks clocks = new Clocks(venue, clients, members);
+        return List.of(
+                new CommandCounts(venue),
+                new Ids(venue),
+                money,
+                new Cover(venue),
+                new ReportPrivacy(venue),
+                new Age(venue),
+                clocks,
+                new Outages(venue, clients, clocks),
+                new Reconciler(venue, clients, members, money),
+                new Routine(venue, clients, members),
+                new Relays(venue),
+                new Traders(venue, clients),
+                new SessionLayer(venue, clients),
+                new Colluders(venue, clients),
+                new PriceFeeds(venue, clients),
+                new Bank(venue, clients),
+                new MarketOperator(venue, clients),
+                new CustomerOperator(venue, clients));
     }
 
     /** What reads the shards' events, and what keeps their record. */

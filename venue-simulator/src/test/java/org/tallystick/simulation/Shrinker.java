@@ -42,7 +42,7 @@ final class Shrinker {
                 + simulation.switchedOff().stream()
                         .map(fix -> " --without " + fix)
                         .collect(Collectors.joining())
-                + " --story --steps '"
+                + (simulation.hasReaders() ? "" : " --engines-only") + " --story --steps '"
                 + result.steps().stream().map(Step::toString).collect(Collectors.joining(" ")) + "'";
     }
 }

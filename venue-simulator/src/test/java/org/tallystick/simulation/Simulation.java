@@ -19,8 +19,13 @@ import org.tallystick.simulation.venue.Violation;
  * One venue from one seed.
  *
  * @param days 0 for a short run
+ * @param hasReaders false leaves out readers and record, which take most of the time
  */
-public record Simulation(long seed, int days, Set<Fix> switchedOff) {
+public record Simulation(long seed, int days, Set<Fix> switchedOff, boolean hasReaders) {
+    public Simulation(long seed, int days, Set<Fix> switchedOff) {
+        this(seed, days, switchedOff, true);
+    }
+
     /**
      * How a run ended.
      *
@@ -49,7 +54,7 @@ public record Simulation(long seed, int days, Set<Fix> switchedOff) {
     Result run(List<Step> given, Consumer<String> story) {
         Venue venue = new Venue(seed, switchedOff);
         Story teller = story == null ? null : new Story(venue, story);
-        List<Part> parts = Parts.of(venue);
+        List<Part> parts = parts(venue);
         List<Step> played = new ArrayList<>();
         Throwable failure = null;
         try {
@@ -60,8 +65,8 @@ public record Simulation(long seed, int days, Set<Fix> switchedOff) {
                 if (teller != null) {
                     teller.begin(step.toString());
                 }
-                if (actions.containsKey(step.action()))
-                    actions.get(step.action()).body().accept(venue.shards().get(step.shard()), new Dice(step.dice()));
+
+                actions.get(step.action()).body().accept(venue.shards().get(step.shard()), new Dice(step.dice()));
                 parts.forEach(Part::check);
             }
             if (teller != null) {
@@ -82,9 +87,24 @@ public record Simulation(long seed, int days, Set<Fix> switchedOff) {
         return new Result(played, failure, venue.counts(), hash);
     }
 
-    static Map<String, Action> actions(List<Part> parts) {
+    Set<String> actionNames() {
+        List<Part> parts = parts(new Venue(seed, switchedOff));
+        try {
+            return actions(parts).keySet();
+        } finally {
+            parts.forEach(Part::close);
+        }
+    }
+
+    private List<Part> parts(Venue venue) {
+        return hasReaders ? Parts.of(venue) : Parts.core(venue);
+    }
+
+    private static Map<String, Action> actions(List<Part> parts) {
         Action audit = new Action(Plan.AUDIT, Action.Rate.PLANNED, (shard, dice) -> parts.forEach(Part::audit));
-        return Stream.concat(Stream.of(audit), parts.stream().flatMap(part -> part.actions().stream()))
+        Action nextDay = new Action(
+                Plan.NEXT_DAY, Action.Rate.PLANNED, (shard, dice) -> parts.forEach(part -> part.beginDay(dice)));
+        return Stream.concat(Stream.of(audit, nextDay), parts.stream().flatMap(part -> part.actions().stream()))
                 .collect(Collectors.toMap(Action::name, action -> action));
     }
 }

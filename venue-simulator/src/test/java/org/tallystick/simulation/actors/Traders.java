@@ -1,86 +1,266 @@
 package org.tallystick.simulation.actors;
 
-import java.time.Duration;
+import static org.tallystick.simulation.venue.Action.Rate.CONSTANTLY;
+import static org.tallystick.simulation.venue.Action.Rate.DAILY;
+import static org.tallystick.simulation.venue.Action.Rate.WEEKLY;
+
 import java.util.List;
-import org.tallystick.client.BlockingClient;
-import org.tallystick.client.ConnectionListener;
+import org.tallystick.client.ExchangeCommands;
 import org.tallystick.client.ExchangeSession;
-import org.tallystick.client.GenesisParameters;
-import org.tallystick.client.SessionConfig;
-import org.tallystick.client.SessionListener;
-import org.tallystick.client.access.ExchangeEndpoint;
+import org.tallystick.client.order.ChangeBuilder;
+import org.tallystick.client.order.Listing;
 import org.tallystick.client.order.OrderBuilder;
-import org.tallystick.codecs.clearing.ClearingTerms;
-import org.tallystick.codecs.schema.OperatorCommand;
-import org.tallystick.codecs.types.ClockMode;
-import org.tallystick.codecs.types.TradingPhase;
-import org.tallystick.engine.session.Participant;
-import org.tallystick.simulation.venue.Action;
-import org.tallystick.simulation.venue.Part;
-import org.tallystick.simulation.venue.Shard;
+import org.tallystick.codecs.types.ContingencyType;
+import org.tallystick.codecs.types.ListKind;
+import org.tallystick.codecs.types.OrdType;
+import org.tallystick.codecs.types.OrderField;
+import org.tallystick.codecs.types.PegType;
+import org.tallystick.codecs.types.PriceCondition;
+import org.tallystick.codecs.types.QuantityMeaning;
+import org.tallystick.codecs.types.SelfTradePrevention;
+import org.tallystick.codecs.types.Side;
+import org.tallystick.codecs.types.TimeInForce;
+import org.tallystick.codecs.types.TrailUnit;
+import org.tallystick.engine.alert.Alert;
+import org.tallystick.engine.book.Orders;
+import org.tallystick.simulation.venue.Dice;
+import org.tallystick.simulation.venue.Live;
 import org.tallystick.simulation.venue.Venue;
 
-/** Opens a market, and trades in it. */
-public final class Traders implements Part {
-    private final Venue venue;
+/** Sends orders of every type, changes them, and at times asks about those of others. */
+public final class Traders extends Generators {
+    private static final long ABSENT = ExchangeCommands.ABSENT;
+    private static final int SPREAD = 6;
 
-    public Traders(Venue venue) {
-        this.venue = venue;
+    public Traders(Venue venue, Clients clients) {
+        super(venue, clients);
+        add("NewOrderSingle", CONSTANTLY, turn -> turn.trade(session -> plain(turn, session)));
+        add("NewOrderExtended", CONSTANTLY, turn -> turn.trade(session -> any(turn, session)));
+        add("NewOrderPair", DAILY, turn -> turn.trade(session -> pair(turn, session)));
+        add("NewOrderBracket", DAILY, turn -> turn.trade(session -> bracket(turn, session)));
+        add(
+                "MassQuote",
+                DAILY,
+                turn -> turn.trade(session -> session.quote(turn.id())
+                        .bid(turn.quantity(), turn.priceAt(-turn.dice.below(SPREAD)))
+                        .ask(turn.quantity(), turn.priceAt(turn.dice.between(1, SPREAD)))
+                        .send()));
+        add("leverage", DAILY, this::leverage);
+        add("burst", DAILY, this::burst);
+        add("keyed-order", WEEKLY, this::keyedOrder);
+        addChanges();
+        add(
+                "NewAlert",
+                WEEKLY,
+                turn -> turn.trade(session -> session.alert()
+                        .on(turn.id())
+                        .when(turn.dice.value(PriceCondition.values()), turn.price(SPREAD))
+                        .note("=1,\"")
+                        .send()));
+        add("AlertCancelRequest", WEEKLY, turn -> {
+            turn.among(each -> !turn.state().alerts().of(each.id()).isEmpty());
+            Alert alert = turn.dice.pick(turn.state().alerts().of(turn.trader.id()), each -> each.id);
+            turn.trade(session -> session.alert().cancel(alert == null ? 1 : alert.id));
+        });
+        add("AuctionIndicativeRequest", WEEKLY, turn -> turn.trade(session -> session.indicative(turn.id())));
+        add(
+                "ListRequest",
+                DAILY,
+                turn -> turn.trade(session -> {
+                    Listing listing = session.listing().begin(turn.dice.value(ListKind.values()));
+                    (turn.dice.oneIn(3) ? listing.account(turn.dice.between(Cast.FIRST_REGULAR, Cast.EVE)) : listing)
+                            .requestPage();
+                }));
     }
 
-    private BlockingClient<IllegalStateException> connect(Shard shard, String name) {
-        ExchangeEndpoint endpoint = venue.endpoint(shard);
-        return new BlockingClient<>(
-                endpoint.connect(name, new ConnectionListener() {}),
-                endpoint.idleStrategy()::idle,
-                Duration.ofSeconds(30),
-                IllegalStateException::new);
+    private interface Change {
+        void send(Turn turn, ExchangeSession session, long orderId);
     }
 
-    @Override
-    public void begin() {
-        for (Shard shard : venue.shards()) {
-            shard.elect(0);
-            try (var client = connect(shard, Venue.OPERATOR)) {
-                client.sendGenesis(GenesisParameters.of(100 + shard.number(), ClockMode.LOG, Venue.OPERATOR)
-                        .withShard(shard.number()));
-                ExchangeSession session =
-                        client.attach(SessionConfig.of(Venue.OPERATOR, "main"), new SessionListener() {});
-                session.defineAsset(1, "USD", 2);
-                session.defineAsset(2, "GOLD", 0);
-                session.defineClearedInstrument(3, "SPOT", "", 2, 1, 0, 1, 1, 1000, ClearingTerms.spot(2, 1, 100, 200));
-                session.tradingPhase(3, TradingPhase.CONTINUOUS);
-                for (int id = 2; id <= 4; id++) {
-                    session.defineParticipant(id, Venue.REGULARS.get(id - 2), Participant.TRADER);
-                    session.defineAccount(id, id, "main");
-                    for (int asset = 1; asset <= 2; asset++) {
-                        session.command(OperatorCommand.of("DepositRequest")
-                                .set("assetId", asset)
-                                .set("accountId", id)
-                                .set("amount", 10_000_000));
-                    }
-                }
-                client.awaitAnswers();
+    private void addChanges() {
+        addChange("OrderCancelRequest", (turn, session, id) -> session.cancel(turn.accountId, ABSENT, id, turn.id()));
+        addChange("OrderStatusRequest", (turn, session, id) -> session.status(turn.accountId, ABSENT, id, turn.id()));
+        addChange(
+                "OrderReduceRequest",
+                (turn, session, id) -> session.reduce(turn.accountId, ABSENT, id, turn.id(), turn.lots(2)));
+        addChange(
+                "OrderCancelReplaceRequest",
+                (turn, session, id) -> session.replace(
+                        turn.accountId,
+                        ABSENT,
+                        id,
+                        clients.newClOrdId(),
+                        turn.id(),
+                        turn.price(SPREAD),
+                        turn.quantity(),
+                        turn.dice.value(QuantityMeaning.values()),
+                        ABSENT));
+        addChange("OrderChangeRequest", (turn, session, id) -> {
+            ChangeBuilder change = session.change(turn.id()).orderId(id).newText("r" + clients.newClOrdId());
+            (turn.dice.oneIn(3) ? change.stop(turn.price(SPREAD)) : change.open(turn.quantity())).replace();
+        });
+        add(
+                "OrderMassCancelRequest",
+                WEEKLY,
+                turn -> turn.trade(session -> session.massCancel(
+                        turn.accountId,
+                        ABSENT,
+                        turn.dice.of(turn.id(), ExchangeCommands.NO_ID),
+                        turn.maybe(turn.dice.value(Side.values())))));
+        add(
+                "MassCancelRequest",
+                WEEKLY,
+                turn -> turn.trade(session -> (turn.dice.oneIn(2)
+                                ? session.cancelWhere()
+                                : session.cancelWhere().instrument(turn.id()))
+                        .send()));
+    }
+
+    private void addChange(String name, Change change) {
+        add(name, DAILY, turn -> {
+            Orders orders = turn.shard.engine().orders();
+            Integer order = turn.instrument()
+                    .map(each -> turn.dice.pick(Live.orders(turn.shard, each), orders::orderId))
+                    .orElse(null);
+            long orderId = order == null ? 1 : orders.orderId(order);
+            if (order != null && !turn.dice.oneIn(5)) {
+                turn.as(orders.accountId(order));
+            } else if (order != null && turn.dice.oneIn(2)) {
+                turn.accountId = orders.accountId(order);
             }
+            turn.trade(session -> change.send(turn, session, orderId));
+        });
+    }
+
+    private long plain(Turn turn, ExchangeSession session) {
+        long clOrdId = clients.newClOrdId();
+        session.newOrder(
+                turn.accountId,
+                clOrdId,
+                turn.id(),
+                turn.dice.value(Side.values()),
+                OrdType.LIMIT,
+                turn.dice.of(TimeInForce.DAY, TimeInForce.GTC, TimeInForce.GTC, TimeInForce.IOC),
+                turn.price(SPREAD),
+                turn.quantity(),
+                0);
+        return clOrdId;
+    }
+
+    private OrderBuilder sided(OrderBuilder order, boolean isBuy, long quantity) {
+        return (isBuy ? order.buy(quantity) : order.sell(quantity)).id(clients.newClOrdId());
+    }
+
+    private void any(Turn turn, ExchangeSession session) {
+        Dice dice = turn.dice;
+        OrderBuilder order = sided(session.order(turn.id()), dice.oneIn(2), turn.quantity());
+        long price = turn.price(SPREAD);
+        OrderBuilder typed = switch (dice.of(OrdType.values())) {
+            case MARKET -> order.market();
+            case LIMIT -> order.limit(price);
+            case STOP -> order.stop(price);
+            case STOP_LIMIT -> order.stop(price).limit(turn.price(SPREAD));
+            case MARKET_TO_LIMIT -> order.marketToLimit();
+            case PEGGED ->
+                order.pegged(dice.value(PegType.values()), dice.between(-1, 1)).limit(price);
+            case TRAILING_STOP -> order.trailingStop(dice.between(1, 20), dice.value(TrailUnit.values()));
+            case DARK_ABOVE -> order.whenAtOrAbove(price).limit(turn.price(SPREAD));
+            case DARK_BELOW -> order.whenAtOrBelow(price).limit(turn.price(SPREAD));
+            case DARK -> order.when(price).limit(turn.price(SPREAD));
+            case NULL_VAL -> order.limit(price).display(turn.lots(1));
+        };
+        vary(turn, vary(turn, typed)).send();
+    }
+
+    private OrderBuilder vary(Turn turn, OrderBuilder order) {
+        return switch (turn.dice.below(24)) {
+            case 0, 1 -> order.goodTill(turn.later());
+            case 2, 3, 4 -> order.timeInForce(turn.dice.value(TimeInForce.values()));
+            case 5 -> order.postOnly();
+            case 6 -> order.reduceOnly();
+            case 7 -> order.onMark();
+            case 8 -> order.immediateOrCancel().atLeast(turn.lots(2));
+            case 9 -> order.selfTrade(turn.dice.value(SelfTradePrevention.values()));
+            case 10 -> order.selfTradeGroup(1);
+            case 11 -> order.term(OrderField.ALGO_ID, turn.dice.between(1, 9));
+            case 12 -> order.sellShort(turn.quantity());
+            case 13, 14, 15 -> order.text("t" + clients.newClOrdId());
+            default -> order;
+        };
+    }
+
+    private void pair(Turn turn, ExchangeSession session) {
+        boolean isBuy = turn.dice.oneIn(2);
+        int away = turn.dice.between(1, SPREAD) * (isBuy ? 1 : -1);
+        long quantity = turn.quantity();
+        OrderBuilder first =
+                vary(turn, sided(session.order(turn.id()), isBuy, quantity).limit(turn.priceAt(-away)));
+        OrderBuilder both = sided(first.or(), isBuy, quantity).stop(turn.priceAt(away));
+        (turn.dice.oneIn(2) ? both : both.link(turn.dice.value(ContingencyType.values()))).send();
+    }
+
+    private void bracket(Turn turn, ExchangeSession session) {
+        boolean isBuy = turn.dice.oneIn(2);
+        int away = turn.dice.between(3, SPREAD) * (isBuy ? 1 : -1);
+        OrderBuilder entry = vary(
+                        turn,
+                        sided(session.order(turn.id()), isBuy, turn.quantity()).limit(turn.price(2)))
+                .takeProfit(turn.priceAt(away))
+                .id(clients.newClOrdId());
+        (turn.dice.oneIn(3) ? entry.trailingStopLoss(3, TrailUnit.TICKS) : entry.stopLoss(turn.priceAt(-away)))
+                .id(clients.newClOrdId())
+                .send();
+    }
+
+    /** Two traders take opposite positions, as large as the poorer one can afford. */
+    private void leverage(Turn turn) {
+        int id = turn.derivative();
+        int[] accounts = {turn.accountId, turn.dice.between(Cast.FIRST_REGULAR, Cast.LAST_REGULAR)};
+        long funds = Math.min(
+                Live.available(turn.shard, Cast.USD, accounts[0]), Live.available(turn.shard, Cast.USD, accounts[1]));
+        long quantity = Math.max(1, funds / turn.priceAt(0) * 9 / turn.lots(1)) * turn.lots(1);
+        for (int account : accounts) {
+            turn.as(account);
+            turn.trade(session -> sided(session.order(id), account == accounts[0], quantity)
+                    .limit(turn.priceAt(0))
+                    .send());
         }
     }
 
-    @Override
-    public List<Action> actions() {
-        return List.of(new Action("order", Action.Rate.CONSTANTLY, (shard, dice) -> {
-            int id = dice.between(2, 4);
-            String name = Venue.REGULARS.get(id - 2);
-            try (var client = connect(shard, name)) {
-                OrderBuilder order = client.attach(SessionConfig.of(name, "main"), new SessionListener() {})
-                        .order(3)
-                        .account(id);
-                (dice.oneIn(2) ? order.buy(10) : order.sell(10))
-                        .limit(dice.between(995, 1005))
-                        .display(dice.between(2, 9))
-                        .send();
-                client.awaitAnswers();
+    /** Plain commands travel as rows, and a mix as a bundle. */
+    private void burst(Turn turn) {
+        Client client = turn.client();
+        client.session.defaultAccount(turn.accountId);
+        client.connection.beginBundle();
+        for (int left = turn.dice.between(2, 6); left > 0; left--) {
+            long clOrdId = plain(turn, client.session);
+            if (turn.dice.oneIn(3)) {
+                client.session.cancel(turn.accountId, clOrdId, ABSENT, turn.id());
+            } else if (turn.dice.oneIn(6)) {
+                any(turn, client.session);
             }
-            venue.pass(Duration.ofSeconds(1));
-        }));
+        }
+        client.connection.endBundle();
+        client.poll();
+    }
+
+    /** Sends one request on two sessions, as a user does who retries at another gateway. */
+    private void keyedOrder(Turn turn) {
+        long id = clients.newClOrdId();
+        long price = turn.price(SPREAD);
+        for (String name : List.of(Clients.MAIN, Clients.QUOTING)) {
+            clients.of(turn.shard, turn.trader.name(), name)
+                    .ask(session -> session.once(
+                            0,
+                            id,
+                            price,
+                            () -> session.order(turn.id())
+                                    .account(turn.accountId)
+                                    .id(id)
+                                    .buy(turn.lots(1))
+                                    .limit(price)
+                                    .immediateOrCancel()
+                                    .send()));
+        }
     }
 }

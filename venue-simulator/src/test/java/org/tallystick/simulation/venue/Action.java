@@ -12,6 +12,7 @@ public record Action(String name, Rate rate, BiConsumer<Shard, Dice> body) {
     /** How often it is drawn, on both shards together. */
     public enum Rate {
         CONSTANTLY(30, 2_000),
+        OFTEN(10, 365),
         DAILY(4, 365),
         WEEKLY(1.5, 52),
         MONTHLY(1, 12),

@@ -17,6 +17,7 @@ public record Entry(LogEntry.Kind kind, long position, long timeNs, long connect
             case MESSAGE -> engine.onCommand(connectionId, timeNs, position, buffer, 0, bytes.length);
             case CONNECTION_OPENED -> engine.onConnectionOpen(connectionId, timeNs, position, buffer, 0, bytes.length);
             case CONNECTION_CLOSED -> engine.onConnectionClose(connectionId, timeNs, position);
+            case RESTORE -> engine.onRestore(timeNs, position, true);
             case TIMER -> engine.onTimer(timeNs, position);
             case NEW_TERM -> engine.onNewTerm(timeNs, position);
             default -> {

@@ -16,6 +16,6 @@ public enum Fix {
     SHARD_HOLD,
     /** A derived folder is rebuilt from the backup after a purge. */
     HISTORY_FROM_BACKUP,
-    /** Ended futures free their place, as they do from version 4 of the rules. */
+    /** Ended futures free their place, as they do from version 4 of the rules. Older rules cannot undo a restore or a wrong time, so those stay away. */
     FREED_PLACES
 }

@@ -14,6 +14,12 @@ public final class Network {
     private final Counts counts;
     private Dice noise;
     private int noisyMessages;
+    private boolean losesNext;
+    private int pollsToKill;
+
+    private static final class Killed extends RuntimeException {
+        private static final long serialVersionUID = 1;
+    }
 
     Network(Counts counts) {
         this.counts = counts;
@@ -25,14 +31,33 @@ public final class Network {
         noisyMessages = messages;
     }
 
+    public void loseNext() {
+        losesNext = true;
+    }
+
+    /** Runs a program, and kills it at its so-manyth poll. False if it ended before. */
+    public boolean killAfter(int polls, Runnable program) {
+        pollsToKill = polls;
+        try {
+            program.run();
+            return false;
+        } catch (Killed e) {
+            return true;
+        } finally {
+            pollsToKill = 0;
+        }
+    }
+
     public void calm() {
+        losesNext = false;
         noisyMessages = 0;
     }
 
     private void carry(byte[] message, Deque<byte[]> queue) {
         int fate = noisyMessages > 0 ? noise.below(8) : -1;
         noisyMessages = Math.max(0, noisyMessages - 1);
-        if (fate == 0) {
+        if (fate == 0 || losesNext) {
+            losesNext = false;
             counts.fault("message lost");
             return;
         }
@@ -65,6 +90,10 @@ public final class Network {
 
         @Override
         public int poll(long nowNs) {
+            if (pollsToKill == 1) {
+                throw new Killed();
+            }
+            pollsToKill = Math.max(0, pollsToKill - 1);
             if (isLost) {
                 isLost = false;
                 id = 0;
@@ -125,6 +154,7 @@ public final class Network {
         @Override
         public void onCut(RejectReason reason) {
             close();
+            listener.onEnded(reason.name());
         }
 
         @Override

@@ -12,6 +12,9 @@ public interface Part extends AutoCloseable {
     /** After the genesis, before the first step. */
     default void begin() {}
 
+    /** The operator repairs what the last day has left, and the next one begins. */
+    default void beginDay(Dice dice) {}
+
     /** After every step, so it must be cheap. It throws a {@link Violation}. */
     default void check() {}
 

@@ -11,10 +11,12 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.agrona.sbe.MessageDecoderFlyweight;
 import org.tallystick.archive.source.LogEntry;
 import org.tallystick.client.EventHandler;
 import org.tallystick.client.FrameReader;
 import org.tallystick.codecs.Rules;
+import org.tallystick.codecs.entry.MessageHeaderDecoder;
 import org.tallystick.codecs.events.FrameHeaderDecoder;
 import org.tallystick.engine.EgressSink;
 import org.tallystick.engine.ExchangeEngine;
@@ -128,6 +130,8 @@ public final class Shard {
 
     public void fireTimer() {
         append(LogEntry.Kind.TIMER, 0, NOTHING);
+        // As the leader does: the news that a connection was cut may have been lost.
+        connections().stream().filter(id -> !engine.connections().isKnown(id)).forEach(this::disconnect);
     }
 
     /** A node leads whose clock is so far ahead. */
@@ -139,7 +143,7 @@ public final class Shard {
 
     private void append(LogEntry.Kind kind, long connectionId, byte[] bytes) {
         clock.advance(ENTRY_NS);
-        logTimeNs = clock.nanoTime() + clockErrorNs;
+        logTimeNs = kind == LogEntry.Kind.RESTORE ? logTimeNs : clock.nanoTime() + clockErrorNs;
         position = LogPositions.behind(position, kind, bytes.length);
         Entry entry = new Entry(kind, position, logTimeNs, connectionId, bytes);
         entries.add(entry);
@@ -185,13 +189,16 @@ public final class Shard {
     }
 
     /** Loses all that the backup lacks, and starts again. */
-    public void restore(boolean isMarked, boolean isHeld) {
+    public void restore(boolean isMarked, Runnable election) {
         peers.values().forEach(Peer::onLost);
         peers.clear();
         load(backup);
         events = new FrameReader(output).continueAt(backup.eventSeq() + 1, backup.runningHash());
         tell(listener -> listener.onRestore(backup));
-        elect(0);
+        if (isMarked) {
+            append(LogEntry.Kind.RESTORE, 0, NOTHING);
+        }
+        election.run();
         backup.connections().forEach(id -> append(LogEntry.Kind.CONNECTION_CLOSED, id, NOTHING));
     }
 
@@ -225,6 +232,13 @@ public final class Shard {
         Violation.require(engine.stateHash() == saved.stateHash(), "a replay gives the same state", this::toString);
         output.cursors.clear();
         engine.resumeEgress();
+    }
+
+    /** Wraps a message of any schema, from its SBE header on. */
+    public static <D extends MessageDecoderFlyweight> D decode(D decoder, DirectBuffer buffer, int offset) {
+        MessageHeaderDecoder header = new MessageHeaderDecoder().wrap(buffer, offset);
+        decoder.wrap(buffer, offset + header.encodedLength(), header.blockLength(), header.version());
+        return decoder;
     }
 
     public static byte[] copy(DirectBuffer buffer, int offset, int length) {

@@ -1,16 +1,21 @@
 package org.tallystick.simulation.venue;
 
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+import org.agrona.concurrent.EpochNanoClock;
 import org.agrona.concurrent.IdleStrategy;
+import org.agrona.concurrent.UnsafeBuffer;
 import org.tallystick.client.ConnectionConfig;
 import org.tallystick.client.ConnectionListener;
 import org.tallystick.client.EventStreamConfig;
 import org.tallystick.client.ExchangeConnection;
 import org.tallystick.client.SimulatedConnections;
 import org.tallystick.client.access.ExchangeEndpoint;
+import org.tallystick.codecs.keys.KeyPrincipal;
 
 /** What the parts of one run share: shards, clock, network and counts. */
 public final class Venue {
@@ -72,20 +77,44 @@ public final class Venue {
 
     /** For real clients. Their messages move while they poll, and time passes while they idle. */
     public ExchangeEndpoint endpoint(Shard shard) {
-        return new Endpoint(shard);
+        return endpoint(shard, 0);
+    }
+
+    /** The same for a client whose clock is so far ahead. */
+    public ExchangeEndpoint endpoint(Shard shard, long clockErrorNs) {
+        return new Endpoint(shard, clockErrorNs);
+    }
+
+    /** Both shards, as a client's shard file names them. */
+    public List<org.tallystick.client.access.Shard> shardFile() {
+        return shards.stream()
+                .map(each -> new org.tallystick.client.access.Shard(each.number(), endpoint(each)))
+                .toList();
     }
 
     private final class Endpoint implements ExchangeEndpoint, IdleStrategy {
         private final Shard shard;
+        private final long clockErrorNs;
 
-        Endpoint(Shard shard) {
+        Endpoint(Shard shard, long clockErrorNs) {
+            this.clockErrorNs = clockErrorNs;
             this.shard = shard;
         }
 
         @Override
         public ExchangeConnection open(String principal, ConnectionListener listener) {
+            KeyPrincipal key = KeyPrincipal.decode(
+                    new UnsafeBuffer(principal.getBytes(StandardCharsets.US_ASCII)), 0, principal.length());
+            // Each reading differs, so it becomes the id of the attachment, from which a key's token follows.
+            EpochNanoClock wallClock = () -> {
+                clock.advance(1);
+                return clock.nanoTime() + clockErrorNs;
+            };
+            LongSupplier token = () -> key == null
+                    ? tokens.nextLong()
+                    : KeyPrincipal.attachmentToken(key.token(), clock.nanoTime() + clockErrorNs);
             return SimulatedConnections.open(
-                    events -> network.link(shard, principal, events), this, clock, tokens::nextLong, listener);
+                    events -> network.link(shard, principal, events), this, clock, wallClock, token, listener);
         }
 
         @Override

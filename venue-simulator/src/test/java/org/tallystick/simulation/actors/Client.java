@@ -1,0 +1,117 @@
+package org.tallystick.simulation.actors;
+
+import java.util.function.BooleanSupplier;
+import java.util.function.ToLongFunction;
+import org.tallystick.client.ConnectionListener;
+import org.tallystick.client.ExchangeConnection;
+import org.tallystick.client.ExchangeSession;
+import org.tallystick.client.RequestClient;
+import org.tallystick.client.RequestOutcome;
+import org.tallystick.client.SessionConfig;
+import org.tallystick.client.SessionListener;
+import org.tallystick.codecs.entry.MessageRejectDecoder;
+import org.tallystick.codecs.entry.ReportHeaderDecoder;
+import org.tallystick.codecs.types.RejectReason;
+import org.tallystick.simulation.venue.Shard;
+import org.tallystick.simulation.venue.Venue;
+import org.tallystick.simulation.venue.Violation;
+
+/** A program with one real session on one shard. */
+final class Client implements SessionListener, AutoCloseable {
+    private static final String ONCE = "a session applies each command once, and delivers each report once";
+    private static final String ANSWERS = "the exchange answers";
+    private static final int MOST_POLLS = 10_000;
+
+    final ExchangeConnection connection;
+    final ExchangeSession session;
+
+    private final Venue venue;
+    private final Shard shard;
+    private final RequestClient requests;
+    private long nextReportSeq;
+    private boolean isShutOut;
+
+    Client(Venue venue, Shard shard, String principal, SessionConfig config, long clockErrorNs) {
+        this.venue = venue;
+        this.shard = shard;
+        connection = venue.endpoint(shard, clockErrorNs).open(principal, new ConnectionListener() {
+            @Override
+            public void onConnectionMessageReject(MessageRejectDecoder reject) {
+                isShutOut |= reject.reason() == RejectReason.UNKNOWN_CONNECTION;
+            }
+        });
+        session = connection.openSession(config, this);
+        requests = new RequestClient(session, SessionConfig.UNLIMITED, venue.clock());
+    }
+
+    boolean isOver() {
+        return isShutOut || session.isEnded();
+    }
+
+    /** False if the session was refused or has ended. */
+    boolean attach() {
+        await(session::isEstablished);
+        return !isOver();
+    }
+
+    /** Moves what can move without waiting. */
+    void poll() {
+        int polls = 0;
+        while (requests.work() + connection.poll() > 0 && !isShutOut) {
+            polls++;
+            Violation.require(polls < MOST_POLLS, "a session comes to rest", this::toString);
+        }
+    }
+
+    private void await(BooleanSupplier condition) {
+        poll();
+        for (int polls = 0; !condition.getAsBoolean() && !isOver(); polls++) {
+            Violation.require(polls < MOST_POLLS, ANSWERS, this::toString);
+            venue.pass(session.config().retryAfter());
+            poll();
+        }
+    }
+
+    RequestOutcome ask(ToLongFunction<ExchangeSession> writer) {
+        var outcome = requests.submit(() -> writer.applyAsLong(session));
+        await(outcome::isDone);
+        requests.abandon();
+        return RequestClient.outcomeOf(outcome);
+    }
+
+    /** Waits until nothing is under way, and compares its numbers with the engine's. */
+    void settle() {
+        await(() -> session.isEstablished()
+                && session.unacknowledged() == 0
+                && shard.engine().venue().sessions().get(session.sessionId()) != null
+                && session.nextReportSeq() == shard.engine().nextReportSeq(session.sessionId()));
+        if (!isOver()) {
+            long expected =
+                    shard.engine().venue().sessions().get(session.sessionId()).nextClientSeq();
+            Violation.require(expected == session.nextClientSeq(), ONCE, () -> this + " is not at command " + expected);
+        }
+    }
+
+    @Override
+    public void onReport(ReportHeaderDecoder header) {
+        long seq = header.reportSeq();
+        Violation.require(nextReportSeq == 0 || seq == nextReportSeq, ONCE, () -> this + " got report " + seq);
+        nextReportSeq = seq + 1;
+    }
+
+    @Override
+    public void onReportsLost(long fromReportSeq, long next) {
+        venue.counts().outcome("session told of lost reports");
+        nextReportSeq = next;
+    }
+
+    @Override
+    public void close() {
+        connection.close();
+    }
+
+    @Override
+    public String toString() {
+        return session.config().participant() + "/" + session.config().session() + " on " + shard;
+    }
+}

@@ -1,0 +1,2 @@
+/** What must hold in the engines, whatever happens. */
+package org.tallystick.simulation.checks;
