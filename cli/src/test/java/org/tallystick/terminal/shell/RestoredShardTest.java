@@ -34,6 +34,11 @@ final class RestoredShardTest {
         return Typed.alone("cluster " + line + " --dir " + shards());
     }
 
+    private void assertRejected(String code, String line) {
+        String answer = tally(line + " --json").fails(1).out();
+        assertTrue(answer.contains(code), answer);
+    }
+
     @AfterEach
     void stop() {
         cluster("stop");
@@ -64,14 +69,14 @@ final class RestoredShardTest {
                 List.of(cluster("start --no-feed"), cluster("status"), tally("money books"), tally("shards check"))) {
             assertTrue((each.out() + each.err()).replaceAll("\\s+", " ").contains(RECONCILE), each::toString);
         }
-        tally("money withdraw USD ALICE 900 --shard 0 --json").fails(1, "MONEY_HELD");
+        assertRejected("MONEY_HELD", "money withdraw USD ALICE 900 --shard 0");
 
         tally("shards reconcile").says("900.00 USD", "shard 0 has released its money");
 
-        tally("money withdraw USD ALICE 0.01 --shard 0 --json").fails(1, "INSUFFICIENT_FUNDS");
+        assertRejected("INSUFFICIENT_FUNDS", "money withdraw USD ALICE 0.01 --shard 0");
         tally("money send USD ALICE 1000 --shard 1 --to-shard 0").done();
         tally("money withdraw USD ALICE 1000 --shard 0 --reference 7").done();
-        tally("money withdraw USD ALICE 0.01 --shard 1 --json").fails(1, "INSUFFICIENT_FUNDS");
+        assertRejected("INSUFFICIENT_FUNDS", "money withdraw USD ALICE 0.01 --shard 1");
         tally("shards transfers").done();
         Typed.alone("log verify --dir " + first.resolve("node-0")).done();
     }
