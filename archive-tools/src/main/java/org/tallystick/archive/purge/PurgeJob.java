@@ -14,6 +14,7 @@ import org.tallystick.archive.source.EventReader;
 import org.tallystick.archive.source.JobProgress;
 import org.tallystick.archive.source.NodeArchive;
 import org.tallystick.archive.source.NodeLostException;
+import org.tallystick.archive.source.NodeSource;
 import org.tallystick.client.market.ReaderState;
 import org.tallystick.embedded.RemoteExchange;
 import org.tallystick.node.Member;
@@ -83,8 +84,8 @@ public record PurgeJob(RemoteExchange exchange, Path seal, KeptPart keep) {
         return readers;
     }
 
-    /** A seal that has not followed a restore yet counts lost events, and still needs those around the restore. */
-    private static long sealedEvents(SealState state, Backup backup) {
+    /** The events that a seal no longer needs. Until it has followed a restore, it counts lost ones, so none may go. */
+    public static long sealedEvents(SealState state, NodeSource backup) {
         state.origin().requireCluster(EventReader.clusterId(backup));
         try (EventReader reader = new EventReader(backup)) {
             reader.seekSeq(state.size() + 1);

@@ -28,6 +28,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.tallystick.archive.proof.SealFolder;
 import org.tallystick.archive.proof.SealGenerations;
+import org.tallystick.archive.proof.SealState;
+import org.tallystick.archive.purge.PurgeJob;
 import org.tallystick.archive.scenario.Scenario;
 import org.tallystick.archive.source.JobProgress;
 import org.tallystick.archive.source.NodeSource;
@@ -134,6 +136,15 @@ final class RestoredSealTest {
         SealFolder seal = seal(
                 new SealTerms(folder.resolve("seal"), key, null, 0), null, List.of(day(300, 100)), purged(day, 880));
         assertEquals(seal("lost", day).checkpoint().text(), seal.checkpoint().text());
+    }
+
+    @Test
+    void shouldAllowNoPurgeUntilItHasFollowedARestore() throws IOException {
+        SealState state = seal("seal", day(20, 100)).state();
+        assertEquals(state.size(), PurgeJob.sealedEvents(state, day(10, 100)));
+        assertEquals(state.size(), PurgeJob.sealedEvents(state, restored(day(20, 100), 1, 5)));
+        assertEquals(0, PurgeJob.sealedEvents(state, restored(day(10, 100), 1, 5)));
+        assertEquals(0, PurgeJob.sealedEvents(state, restored(day(10, 100), 1, 50)));
     }
 
     @Test

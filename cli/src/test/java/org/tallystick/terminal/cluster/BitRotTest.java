@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.tallystick.terminal.console.ExitCodes.DONE;
 import static org.tallystick.terminal.console.ExitCodes.FAILED;
 
-import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -33,7 +32,7 @@ final class BitRotTest {
     }
 
     @Test
-    void shouldReportAFlippedBitUntilTheNodeIsReseeded() throws IOException {
+    void shouldReportAFlippedBitUntilTheNodeIsReseeded() {
         nodes = new FolderOfNodes(
                 dir,
                 LocalClusterConfig.builder(TestPorts.clusterFolder(dir))

@@ -119,7 +119,7 @@ public final class Scrubber implements AutoCloseable {
         }
     }
 
-    void checkSuspect() throws IOException {
+    private void checkSuspect() throws IOException {
         FilePlace place = suspects.pollFirst();
         SettledFile file = place == null || note.damages.containsKey(place)
                 ? null

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.node.NodeConfig;
 import org.tallystick.node.NodeSettings;
+import org.tallystick.testing.Polling;
 import org.tallystick.testing.StoredNode;
 import org.tallystick.testing.StoredRecording;
 import org.tallystick.testing.StoredRecording.Frame;
@@ -145,6 +146,17 @@ final class ScrubberTest {
 
         assertNull(new FileCheck(node.path, length -> {}).damageIn(file));
         assertEquals(List.of(), FileCheck.all(node.path));
+    }
+
+    @Test
+    void shouldCheckTheFileOfAFailedReplayAtOnce() {
+        StoredRecording.flip(log, FILE + 40, 0);
+        try (Scrubber scrubber = new Scrubber(node.path, 0, text -> {})) {
+            scrubber.start();
+            scrubber.onError(new IllegalStateException(
+                    "CRC checksum mismatch, segmentFile=" + log.segment(FILE).getFileName()));
+            Polling.await(() -> ScrubNote.read(node.path).damagedFiles() == 1);
+        }
     }
 
     @Test
