@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
@@ -109,36 +110,37 @@ public final class Attachments {
     }
 
     /**
-     * Writes the seal's directory, whole or not at all. A directory that has signed anything is left alone, because it may
+     * Writes the seal's directory; repeat it after an interruption. A directory that has signed anything is left alone, because it may
      * know later checkpoints. Keys in the directory stay.
      *
      * @return whether it was written
      */
-    public boolean restoreSeal(Path target) throws IOException {
-        Path seal = Files.exists(target) ? target.toRealPath() : target;
-        Path former = seal.resolveSibling(seal.getFileName() + ".former");
-        boolean isDue = !seals().isEmpty()
-                && SealCopy.generations(seal).isEmpty()
-                && Files.notExists(seal.resolve(SealFolder.CHECKPOINT));
-        if (isDue) {
-            Path draft = emptyDraft(seal);
+    public boolean restoreSeal(Path seal) throws IOException {
+        // Within the directory, which may be a mount point.
+        Path whole = seal.resolve("restored.part");
+        if (Files.notExists(whole)) {
+            if (seals().isEmpty()
+                    || !SealCopy.generations(seal).isEmpty()
+                    || Files.exists(seal.resolve(SealFolder.CHECKPOINT))) {
+                return false;
+            }
+            Path draft = emptyDraft(whole);
             for (Attachment each : of(Attachment.SEAL).toList()) {
                 restoreGeneration(
                         each, Files.createDirectories(draft.resolve(each.seal().folder())));
             }
-            if (Files.exists(seal) && Files.notExists(former)) {
-                Files.move(seal, former);
-            }
-            for (Path key : BackupFolder.list(former, ".*\\.(key|pem)")) {
-                addMissing(draft, Map.of(key.getFileName().toString(), Files.readAllBytes(key)));
-            }
-            commit(draft, seal);
-            // It has only what was carried over, unless the operator kept something else there.
-            if (BackupFolder.list(former, "(?!(lock|.*\\.(key|pem))$).*").isEmpty()) {
-                IoUtil.delete(former.toFile(), false);
-            }
+            commit(draft, whole);
         }
-        return isDue;
+        // A sealer refuses a checkpoint without a state, so it cannot start between these two.
+        List<Path> files = new ArrayList<>(BackupFolder.list(whole, ".*"));
+        files.sort(Comparator.comparingInt(
+                file -> file.endsWith(SealFolder.CHECKPOINT) ? 0 : file.endsWith(SealFolder.STATE) ? 2 : 1));
+        boolean isInUse = SealFolder.exists(seal);
+        for (Path file : isInUse ? List.<Path>of() : files) {
+            commit(file, seal.resolve(file.getFileName()));
+        }
+        IoUtil.delete(whole.toFile(), false);
+        return !isInUse;
     }
 
     private void restoreGeneration(Attachment newest, Path target) throws IOException {

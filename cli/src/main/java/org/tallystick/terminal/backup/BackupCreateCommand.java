@@ -19,10 +19,12 @@ import org.tallystick.archive.source.ArchiveAddress;
 import org.tallystick.archive.source.NodeFolder;
 import org.tallystick.client.access.ClientKey;
 import org.tallystick.client.access.ExchangeEndpoint;
+import org.tallystick.codecs.HighWaterMark;
 import org.tallystick.embedded.ShardFile;
 import org.tallystick.node.Member;
 import org.tallystick.node.local.LocalCluster;
 import org.tallystick.node.local.LocalNode;
+import org.tallystick.node.storage.HighWaterMarkFile;
 import org.tallystick.terminal.console.ConnectionOptions;
 import org.tallystick.terminal.console.ExitCodes;
 import org.tallystick.terminal.console.Interval;
@@ -136,7 +138,7 @@ final class BackupCreateCommand extends TallyCommand {
         check(follows || interval == null && !pages.isGiven(), "--interval and --metrics need --follow");
         AttachmentSources attached = attached();
         try (MetricsPages open = pages.open();
-                BackupSources sources = sources();
+                BackupSources sources = sources(attached.seal());
                 RetentionOptions purges = retention;
                 BackupWriter writer = BackupWriter.open(to);
                 Progress progress = progress("copying", "bytes")) {
@@ -267,7 +269,7 @@ final class BackupCreateCommand extends TallyCommand {
                 gateway == null && local != null ? SettingFiles.rootOf(local).resolve(SettingFiles.GATEWAY) : gateway);
     }
 
-    private BackupSources sources() {
+    private BackupSources sources(Path seal) {
         ShardFile.Entry named = named();
         Path local = named == null ? null : named.cluster();
         // A folder that was named by mistake is refused before the backup's is made.
@@ -278,6 +280,12 @@ final class BackupCreateCommand extends TallyCommand {
                         .map(LocalNode::folder)
                         .toList();
         for (Path folder : folders) {
+            HighWaterMark mark = seal == null || !Files.isDirectory(folder)
+                    ? null
+                    : HighWaterMarkFile.read(folder, false).mark();
+            if (mark != null && mark.clusterId() != 0) {
+                AttachmentSources.checkSeal(seal, mark.clusterId());
+            }
             check(
                     !to.toAbsolutePath()
                             .normalize()

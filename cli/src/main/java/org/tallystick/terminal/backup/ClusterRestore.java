@@ -5,6 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
@@ -31,6 +32,7 @@ import org.tallystick.node.SettingsNote;
 import org.tallystick.node.access.AccessConfig;
 import org.tallystick.node.local.LocalCluster;
 import org.tallystick.node.local.LocalClusterConfig;
+import org.tallystick.node.local.LocalClusterException;
 import org.tallystick.node.local.LocalNode;
 import org.tallystick.node.local.LocalShards;
 import org.tallystick.terminal.desk.Wording;
@@ -173,6 +175,13 @@ public final class ClusterRestore {
     private void findKeys(Path kept) throws IOException {
         if (kept != null) {
             keys.putAll(KeptKeys.of(kept, plan));
+            for (Map.Entry<String, byte[]> key : keys.entrySet()) {
+                Path file = folder.resolve(key.getKey());
+                if (Files.exists(file) && !Arrays.equals(Files.readAllBytes(file), key.getValue())) {
+                    plan.progress.onNotice(file + " differs from the key in " + kept
+                            + ", and stays. To replace it, delete it and repeat this command");
+                }
+            }
         }
         takeKeysInPlace();
         if (!keys.containsKey(LocalCluster.DEVELOPMENT_KEY)) {
@@ -268,11 +277,16 @@ public final class ClusterRestore {
         boolean isSame = saved.directory != null
                 && saved.directory.endsWith(folder.getFileName())
                 && !saved.existsBeside(folder);
-        if (!isSame) {
-            taken.add(basePort(settings));
-        }
+
         int nodes = Integer.parseInt(settings.get(SavedSettings.NODES));
-        return LocalShards.portsFor(folder, nodes, basePort(settings), taken);
+        Set<Integer> avoided = new HashSet<>(taken);
+        avoided.add(isSame ? 0 : basePort(settings));
+        try {
+            return LocalShards.portsFor(folder, nodes, basePort(settings), avoided);
+        } catch (LocalClusterException e) {
+            // The range may have room for only one cluster.
+            return LocalShards.portsFor(folder, nodes, 0, taken);
+        }
     }
 
     private static int basePort(Map<String, String> cluster) {

@@ -58,13 +58,14 @@ public final class SavedSettings {
         bootstrapKeys.addAll(keysIn(cluster.get(BOOTSTRAP_KEY)));
         Stream.of(node, place)
                 .forEach(each -> bootstrapKeys.addAll(keysIn(each.remove(NodeSettings.Key.BOOTSTRAP_KEY.text))));
+        boolean isNodeNewer = cluster.isEmpty() || backup.attachments().isNodeFileNewer();
         // A changed setting takes effect at a restart, so the directory and the node may differ.
         String running = node.remove(NodeSettings.Key.REQUIRE_KEYS.text);
-        requiresKeys = running == null && cluster.isEmpty()
+        requiresKeys = running == null && isNodeNewer && !requiresKeys(cluster)
                 ? null
                 : Boolean.valueOf(Boolean.parseBoolean(running) || requiresKeys(cluster));
         members = Objects.toString(node.remove(NodeSettings.Key.MEMBERS.text), "");
-        if (cluster.isEmpty() || backup.attachments().isNodeFileNewer()) {
+        if (isNodeNewer) {
             node.remove(NodeSettings.Key.OPEN_NETWORK.text);
             node.remove(NodeSettings.Key.WARM_UP.text);
             node.forEach((key, value) ->

@@ -11,8 +11,6 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.tallystick.archive.backup.Attachments;
-import org.tallystick.archive.backup.Backup;
-import org.tallystick.archive.proof.SealFolder;
 import org.tallystick.codecs.internal.AtomicFile;
 import org.tallystick.node.local.LocalCluster;
 
@@ -66,6 +64,10 @@ record VenueKeys(Venue venue) {
             Path copy = folder().resolve(nameOf(file));
             if (Files.isReadable(file) && (Files.notExists(copy) || Files.mismatch(file, copy) >= 0)) {
                 Files.createDirectories(copy.getParent());
+                if (copy.endsWith(SIGNING_KEY) && Files.exists(copy)) {
+                    // Participants know its public half, so it must not be lost by accident.
+                    Files.move(copy, copy.resolveSibling(System.currentTimeMillis() + "-" + SIGNING_KEY));
+                }
                 AtomicFile.ownerOnly(copy).forced().write(Files.readAllBytes(file));
                 hasChanged = true;
             }
@@ -82,15 +84,16 @@ record VenueKeys(Venue venue) {
         }
     }
 
-    /** Gives a sealer that has lost its directory the tree from the backup, and its key. Returns whether it had. */
-    boolean recoverSeal(int shard) throws IOException {
-        Path seal = venue.seal(shard);
-        if (SealFolder.exists(seal)) {
-            return false;
-        }
-        putBack(folder(), seal.resolve(SIGNING_KEY));
-        return venue.hasBackup(shard)
-                && Backup.open(venue.backup(shard)).attachments().restoreSeal(seal);
+    /** A sealer that has lost its directory takes the rest from the backup. */
+    void putBackSealKey(int shard) throws IOException {
+        putBack(folder(), venue.seal(shard).resolve(SIGNING_KEY));
+    }
+
+    /** A sealer writes a new key with its first checkpoint. */
+    boolean hasSealKeys() {
+        return venue.parts(PartKind.SEAL).stream()
+                .allMatch(seal -> Files.exists(venue.seal(seal.shard()).resolve(SIGNING_KEY))
+                        || seal.arguments().stream().anyMatch(word -> word.startsWith("--signing-key")));
     }
 
     private void putBack(Path kept, Path file) throws IOException {

@@ -22,6 +22,7 @@ import org.tallystick.codecs.internal.AtomicFile;
 import org.tallystick.embedded.ShardFile;
 import org.tallystick.node.local.DetachedJvm;
 import org.tallystick.node.local.LocalCluster;
+import org.tallystick.node.local.Waiting;
 import org.tallystick.terminal.console.ExitCodes;
 import org.tallystick.terminal.desk.Wording;
 import picocli.CommandLine.Command;
@@ -73,6 +74,9 @@ final class VenueUpCommand extends VenueJob {
             return locked(() -> {
                 int exitCode = apply(desk);
                 VenueKeys keys = new VenueKeys(venue);
+                if (exitCode == ExitCodes.DONE && !Waiting.until(Duration.ofSeconds(timeout), keys::hasSealKeys)) {
+                    warn(keys.folder() + " lacks the key of a seal that has not signed yet: repeat " + command("up"));
+                }
                 if (keys.collect()) {
                     report("Copy " + keys.folder()
                             + " to a safe place: with it and the backup, the venue can be restored.");
@@ -261,8 +265,8 @@ final class VenueUpCommand extends VenueJob {
         if (!Files.isDirectory(part.log().getParent())) {
             Files.createDirectories(part.log().getParent());
         }
-        if (part.kind() == PartKind.SEAL && new VenueKeys(venue).recoverSeal(part.shard())) {
-            report(part.name() + " had lost its directory, and continues from the backup");
+        if (part.kind() == PartKind.SEAL) {
+            new VenueKeys(venue).putBackSealKey(part.shard());
         }
         List<String> flags = new ArrayList<>(part.jvmFlags());
         flags.add(PartProcess.flag(venue, part));

@@ -1,5 +1,6 @@
 package org.tallystick.terminal.venue;
 
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -8,14 +9,18 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+import org.agrona.IoUtil;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.tallystick.archive.backup.Backup;
 import org.tallystick.client.access.ClientKey;
 import org.tallystick.node.local.LocalCluster;
 import org.tallystick.node.local.LocalShards;
@@ -159,5 +164,65 @@ final class VenueLifeTest {
         tally("money send USD ALICE 37 --shard 0 --to-shard 2 --no-wait").done();
         Polling.await(
                 () -> tally("account balances --as ALICE --shard 2").done().contains("37.00"));
+    }
+
+    @Test
+    @Tag("campaign")
+    void shouldRestoreInPlaceToAnEarlierPointWithoutKeysAndPastDamage() throws IOException {
+        write("nodes = 1", "feeds = 0", "backup = backup", "seal = on", "instruments = ABC");
+        tally("venue up").done();
+        tally("venue customer ALICE").done();
+        tally("order buy 7 ABC at 10.05 gtc --as ALICE").done();
+        Instant early = Instant.now();
+        tally("order buy 8 ABC at 10.06 gtc --as ALICE").done();
+        String restore = "venue restore --from " + dir.resolve("backup");
+        tally(restore).fails(1, "holds data");
+
+        loseAllBut("backup", "keys");
+        byte[] sealKey = Files.readAllBytes(dir.resolve("keys/seal/signing.key"));
+        tally(restore + " --set durability=memory").fails(1, "durability is memory, and was disk");
+        tally(restore + " --to-time " + early).says("new orders: 1", "superseded");
+        tally(restore + " --to-time " + early).done();
+        tally("venue up").done();
+        assertArrayEquals(sealKey, Files.readAllBytes(dir.resolve("seal/signing.key")));
+
+        loseAllBut("backup");
+        tally(restore).says("development.key is new");
+        tally("venue up").says("registered keys/seal.key");
+
+        loseAllBut("backup");
+        Backup backup = Backup.open(dir.resolve("backup"));
+        Files.delete(backup.log().segment(backup.committed() - 1));
+        tally(restore).fails(1, "--last-complete");
+        tally(restore + " --last-complete").says("before the damaged increment");
+        tally("venue up").done();
+        tally("order status 1 --as ALICE").says("10.05");
+        tally("venue status").done();
+        assertEquals(2, dir.resolve("backup/superseded").toFile().list().length);
+    }
+
+    @Test
+    @Tag("campaign")
+    void shouldRestoreOneShardWhileTheOtherRuns() throws IOException {
+        write("nodes = 1", "shards = 2", "feeds = 0", "backup = backup");
+        tally("venue up").done();
+        JsonNode other = status("shard-1-node-0").path("pid");
+        kill("shard-0-node-0");
+        IoUtil.delete(dir.resolve("shard-0").toFile(), false);
+        tally("venue up").fails(1, "tally venue restore");
+
+        tally("venue restore --from " + dir.resolve("backup")).says("shard 1 has its data", "tally shards reconcile");
+        tally("venue up").done();
+        tally("shards reconcile").done();
+
+        tally("venue customer ALICE").says("tally_");
+        assertEquals(other, status("shard-1-node-0").path("pid"));
+    }
+
+    private void loseAllBut(String... kept) {
+        tally("venue down").done();
+        Stream.of(dir.toFile().listFiles())
+                .filter(file -> !List.of(kept).contains(file.getName()))
+                .forEach(file -> IoUtil.delete(file, false));
     }
 }
