@@ -10,7 +10,7 @@ public interface EventRecord {
     EventHandler NO_HANDLER = (seq, topic, templateId, buffer, offset, length) -> {};
 
     /**
-     * {@return a cursor, which the caller closes} This call and the cursor fail as {@link EventStreamReader#poll} does.
+     * {@return a cursor, which the caller closes} This call and the cursor fail as {@code EventStreamReader.poll} does.
      *
      * @param from    where it begins
      * @param handler takes the events, and each checkpoint
