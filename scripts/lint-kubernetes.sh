@@ -55,6 +55,9 @@ has 0 externalTrafficPolicy default
 has 1 'externalTrafficPolicy: Local' all
 has 1 '"--restored-at=2026-03-01T09:30:00Z"' all
 has 2 'ephemeral-storage: ' default
+has 0 'TALLY_BACKUP\|ReadWriteMany' default
+has 2 ReadWriteMany all
+has 4 'mountPath: /backups/1, readOnly' all
 has 1 'minReadySeconds: 45' default
 has 1 '- register-gateway$' default
 has 0 'roles=.*\(admin\|money\)' default

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.tallystick.archive.source.JobProgress;
 import org.tallystick.archive.source.NodeFolder;
+import org.tallystick.archive.store.OldStores;
 import org.tallystick.archive.store.RowStore;
 import org.tallystick.archive.table.ExportException;
 import org.tallystick.archive.table.ExportOptions;
@@ -65,6 +66,16 @@ final class PostgresExportTest extends StoreExportContract {
         ExportException failure = assertThrows(ExportException.class, () -> export(address(), ExportOptions.ALL));
 
         assertTrue(failure.getMessage().contains("has a table trades that no export made"), failure::getMessage);
+    }
+
+    @Test
+    void shouldKeepAStoreUnderAnotherName() {
+        export(address(), ExportOptions.ALL);
+        OldStores.setAside(address(), false, "_before_7");
+        export(address(), ExportOptions.ALL);
+
+        assertClean(address() + "_before_7");
+        assertThrows(ExportException.class, () -> OldStores.setAside(address(), false, "_before_7"));
     }
 
     @Test

@@ -368,7 +368,8 @@ public final class StatementCommand extends AboutAccounts {
         @Override
         public void onBegin(FrameHeaderDecoder frame) {
             timeNs = frame.engineTime();
-            keptNs = Math.min(keptNs, timeNs);
+            // The names in a view's past have no time.
+            keptNs = timeNs == 0 ? keptNs : Math.min(keptNs, timeNs);
         }
 
         @Override

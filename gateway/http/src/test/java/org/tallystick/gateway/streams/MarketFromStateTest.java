@@ -397,10 +397,7 @@ final class MarketFromStateTest {
     }
 
     private HistoryStore store(EngineDay day, MarketState market, Duration keep, long oldestSeq) {
-        return store(day, market, keep, oldestSeq, false);
-    }
 
-    private HistoryStore store(EngineDay day, MarketState market, Duration keep, long oldestSeq, boolean hasBackup) {
         HistoryStore.Origin origin = new HistoryStore.Origin(
                 (place, handler) -> {
                     if (place.nextSeq() < oldestSeq) {
@@ -409,7 +406,7 @@ final class MarketFromStateTest {
                     return day.source(place, handler);
                 },
                 true,
-                hasBackup,
+                false,
                 market::savedFeed,
                 market.listings()::definitionRows,
                 CompletableFuture.completedFuture(null),
