@@ -58,7 +58,9 @@ public record FolderEvents(Path folder) implements EventRecord {
     }
 
     private static EventStreamException unreadable(RuntimeException cause) {
-        EventStreamException failure = new EventStreamException(cause.getMessage());
+        // Readers of purged events have no option to read a part of a backup.
+        EventStreamException failure =
+                new EventStreamException(cause.getMessage().replaceFirst("\\.[^.]*--last-complete$", ""));
         failure.initCause(cause);
         return failure;
     }

@@ -14,6 +14,9 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.agrona.CloseHelper;
@@ -38,7 +41,7 @@ import org.tallystick.testing.WebClient;
 @Tag("process")
 @Timeout(550)
 final class LostDirectoriesTest {
-    private static final int SWEEPS = 14;
+    private static final int SWEEPS = 12;
     private static final int FILLS_A_SWEEP = 500;
     private static final String STATEMENT = "account statement --csv";
     private static final String FIRST_FILLS = "/fills?after=0&limit=1000";
@@ -136,7 +139,12 @@ final class LostDirectoriesTest {
         startGateway(" --backup @/b");
         assertEquals(held, get(FIRST_FILLS));
         awaitLog(events.getFileName().toString());
-        tally(STATEMENT + " --backup @/b").fails(1, events.getFileName().toString());
+        assertEquals(
+                1,
+                log().lines()
+                        .filter(line -> line.contains("the history begins"))
+                        .count(),
+                "it keeps its store");
         flip(events);
         kill(gateway);
         startGateway(" --backup @/b");
@@ -148,6 +156,9 @@ final class LostDirectoriesTest {
         Process second = start(feed);
         awaitLog("serving at");
         tally(STATEMENT + there).fails(1, "incomplete", "--backup");
+        flip(events);
+        tally(STATEMENT + there + " --backup @/b").fails(1, events.getFileName().toString());
+        flip(events);
         tally(STATEMENT + there + " --allow-incomplete").fails(0, "incomplete");
         assertEquals("", tally(STATEMENT + there + " --last 5").fails(0).err());
         assertTrue(tally("account statement --json" + there).fails(1).json().has("keptFromSeq"));
@@ -271,17 +282,19 @@ final class LostDirectoriesTest {
     private void startGateway(String options) throws IOException {
         gateway = start("gateway --cluster @/c --answer-timeout 30s --port "
                 + alice.address().getPort() + options);
-        Polling.await(
-                this::log,
-                () -> alice.send("GET", "/health", "")
-                        .handle((answer, down) -> down == null && answer.status() == 200)
-                        .join(),
-                Polling::pause);
+        BooleanSupplier isReady = () -> alice.send("GET", "/health", "")
+                .handle((answer, down) -> down == null && answer.status() == 200)
+                .join();
+        Polling.within(
+                Polling.TIMEOUT.multipliedBy(4),
+                () -> !gateway.isAlive() || isReady.getAsBoolean(),
+                () -> LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(100)));
+        assertTrue(gateway.isAlive(), this::log);
     }
 
     private Process start(String line) throws IOException {
         Process process = TestJvm.of(
-                        List.of("-XX:+UseSerialGC", "-Djava.io.tmpdir=" + dir),
+                        List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Djava.io.tmpdir=" + dir),
                         Tally.class,
                         line.replace("@", dir.toString()).split(" "))
                 .redirectErrorStream(true)

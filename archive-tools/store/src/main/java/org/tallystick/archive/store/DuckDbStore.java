@@ -406,9 +406,9 @@ final class DuckDbStore extends RowStore {
         noteRowCount(checkpoint);
     }
 
-    /** Keeps the count of rows right, within the transaction that deletes some. */
-    void onDeleted(long rows) throws SQLException {
-        rowCount -= rows;
+    /** Keeps the count of rows right, within the transaction that inserts or deletes some. */
+    void count(long change) throws SQLException {
+        rowCount += change;
         run("UPDATE " + ROW_COUNT + " SET row_count = " + rowCount);
     }
 

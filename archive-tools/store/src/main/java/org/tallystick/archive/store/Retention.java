@@ -129,7 +129,7 @@ public final class Retention {
             for (String deletion : deletions) {
                 deleted += statement.executeUpdate(String.format(Locale.ROOT, deletion, next.afterSeq()));
             }
-            store.onDeleted(deleted);
+            store.count(-deleted);
             update(TABLE, next);
             store.commit();
             start = next;
@@ -154,12 +154,13 @@ public final class Retention {
                     stored.add(rows.getLong(1));
                 }
             }
+            List<EventRow> missing =
+                    old.stream().filter(row -> !stored.contains(row.seq())).toList();
             store.begin();
-            for (EventRow row : old) {
-                if (!stored.contains(row.seq())) {
-                    insert(row);
-                }
+            for (EventRow row : missing) {
+                insert(row);
             }
+            store.count(missing.size());
             store.commit();
         } catch (SQLException e) {
             throw failure(e);

@@ -202,8 +202,14 @@ public final class StoreQueries {
     }
 
     public boolean isBusted(long tradeId) {
-        return !select("SELECT seq FROM trade_busts WHERE trade_id = " + tradeId, row -> row.getLong(1))
-                .isEmpty();
+        return !busted(tradeId, tradeId).isEmpty();
+    }
+
+    /** The ids of the busted trades among those from one id to another, inclusive. */
+    public List<Long> busted(long firstId, long lastId) {
+        return select(
+                "SELECT trade_id FROM trade_busts WHERE trade_id BETWEEN " + firstId + " AND " + lastId,
+                row -> row.getLong(1));
     }
 
     /** The events of an order. */

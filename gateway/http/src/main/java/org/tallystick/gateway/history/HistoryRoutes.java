@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -19,6 +20,7 @@ import org.tallystick.archive.table.EventRow;
 import org.tallystick.archive.table.ExportColumn.Numeric;
 import org.tallystick.archive.table.ExportColumn.Text;
 import org.tallystick.archive.table.ExportTable;
+import org.tallystick.codecs.MessageLimits;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.gateway.http.ApiException;
 import org.tallystick.gateway.http.ApiText;
@@ -38,9 +40,15 @@ import org.tallystick.gateway.market.Sparse;
 
 /** The routes that the store answers, up to the last event of the market. */
 public final class HistoryRoutes {
+    private static final int TRADES_A_BLOCK = 1 << 16;
+
     private final MarketState market;
     private final HistoryStore store;
     private final History history;
+    private volatile Busts busts;
+
+    /** The busted trades of a block of ids, as of an event. */
+    private record Busts(long firstId, long seq, Set<Long> ids) {}
 
     private HistoryRoutes(MarketState market, HistoryStore store) {
         this.market = market;
@@ -76,7 +84,7 @@ public final class HistoryRoutes {
         market.askForDelisted(delisted::find);
         routes.get("/assets/delisted", RouteRole.PUBLIC, Scope.HISTORY, past.list(delisted::list, false))
                 .csv("assets");
-        market.askForOldBusts(tradeId -> store.ask(market.seq(), queries -> queries.isBusted(tradeId)));
+        market.askForOldBusts(past::isBusted);
         routes.get("/fills", RouteRole.VIEW, Scope.HISTORY, past.list(past::fills, false))
                 .csv("fills")
                 .lenient();
@@ -105,6 +113,21 @@ public final class HistoryRoutes {
             }
             return answer;
         };
+    }
+
+    /** A list asks for each of its trades. The market knows the newest busts itself, so a recent block still holds. */
+    private boolean isBusted(long tradeId) {
+        long firstId = tradeId - tradeId % TRADES_A_BLOCK;
+        long seq = market.seq();
+        Busts block = busts;
+        if (block == null || block.firstId != firstId || seq - block.seq >= MessageLimits.MAX_RECENT_TRADES) {
+            block = new Busts(
+                    firstId,
+                    seq,
+                    Set.copyOf(store.ask(seq, queries -> queries.busted(firstId, firstId + TRADES_A_BLOCK - 1))));
+            busts = block;
+        }
+        return block.ids.contains(tradeId);
     }
 
     private ObjectNode candles(Call call) {

@@ -504,5 +504,10 @@ final class MarketFromStateTest {
                     Watcher.fields(
                             snapshot(late.market, ChannelKind.FILLS, ELM, null).get("busts"), "qty liquidity"));
         }
+        log.clear();
+        try (StreamServer again = new StreamServer(day, fromFeed(day), SocketLimits.DEFAULT)) {
+            again.withHistory(store(day, again.market, null, day.seq() + 1));
+            assertEquals("5", Watcher.fields(again.get(TRADES).get("trades"), "qty"), log::toString);
+        }
     }
 }
