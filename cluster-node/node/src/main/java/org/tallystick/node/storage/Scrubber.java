@@ -139,7 +139,10 @@ public final class Scrubber implements AutoCloseable {
             readingNs += durationNs(file.to() - file.from());
         }
         note.next = file == null ? FilePlace.FIRST : file.next();
-        note.write();
+        // The last file of a recording is not worth a write: a small record has no others.
+        if (file == null || file.to() < file.limit()) {
+            note.write();
+        }
         return file != null;
     }
 

@@ -121,8 +121,9 @@ final class ScrubberTest {
 
     @Test
     void shouldContinueAfterARestartAndForgetWhatIsRepairedOrPurged() throws IOException {
+        Scrubber first = scrubber();
         while (!ScrubNote.read(node.path).next.equals(new FilePlace(log.id(), FILE))) {
-            assertTrue(scrubber().checkNext());
+            assertTrue(first.checkNext());
         }
         StoredRecording.flip(log, 40, 0);
         StoredRecording.flip(log, FILE + 40, 0);
