@@ -8,12 +8,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.nio.charset.StandardCharsets;
 import java.util.Collections;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.tallystick.codecs.MessageLimits;
 import org.tallystick.codecs.clearing.ClearingTerms;
 import org.tallystick.codecs.keys.KeyPrincipal;
 import org.tallystick.codecs.keys.KeyRole;
+import org.tallystick.codecs.schema.OperatorCommand;
 import org.tallystick.codecs.types.ClearingKind;
 import org.tallystick.codecs.types.ClockMode;
 import org.tallystick.codecs.types.ListKind;
@@ -178,6 +180,30 @@ class CustomerChangesTest {
         log.tokenCreatedNs = Long.MAX_VALUE;
         log.registerToken(ALICE, hash(2), TRADE);
         expect("TokenRegistered");
+        scenario.assertSameFromAnySnapshot();
+    }
+
+    @Test
+    void shouldTakeNewTokensButNoForgottenOneAfterAClockReset() {
+        long yearNs = TimeUnit.DAYS.toNanos(365);
+        log.timeNs += yearNs;
+        long wrongNs = log.timeNs;
+        close(3);
+        log.timeNs -= yearNs;
+        log.command(OperatorCommand.of("ClockResetRequest").set("operatorTime", log.timeNs));
+        log.participant(4, ALICE, Participant.TRADER);
+        scenario.skip();
+
+        for (long createdNs : List.of(EngineFixture.START_NS, wrongNs, log.timeNs)) {
+            log.tokenCreatedNs = createdNs;
+            log.registerToken(ALICE, hash(1), TRADE);
+        }
+        log.timeNs += 2 * yearNs;
+        log.tokenCreatedNs = wrongNs;
+        log.registerToken(ALICE, hash(2), TRADE);
+
+        String revoked = "CommandRejected TOKEN_REVOKED";
+        expect(revoked, revoked, "TokenRegistered", revoked);
         scenario.assertSameFromAnySnapshot();
     }
 
