@@ -91,7 +91,7 @@ final class EveryEventTest {
         addSessions();
         addBlocks(day.client(Scenario.OPERATOR, "hashes"));
         addProtection(operator);
-        new SolventDay(new ClearedDay(day).withReset()).withoutJoining();
+        new SolventDay(new ClearedDay(day).withReset()).withClockReset().withoutJoining();
         new ChangingDay(day);
         VerifyingKey key = new VerifyingKey("b".repeat(64));
         ScenarioClient admin = day.client(Scenario.OPERATOR, "keys", new VerifyingKey("a".repeat(64)), true);

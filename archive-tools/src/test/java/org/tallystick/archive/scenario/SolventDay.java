@@ -7,6 +7,7 @@ import java.util.stream.IntStream;
 import org.tallystick.client.order.OrderBuilder;
 import org.tallystick.codecs.clearing.ClearingTerms;
 import org.tallystick.codecs.clearing.MarginTerms;
+import org.tallystick.codecs.schema.OperatorCommand;
 import org.tallystick.codecs.types.ClearingKind;
 import org.tallystick.codecs.types.ClockMode;
 import org.tallystick.codecs.types.TradingPhase;
@@ -194,5 +195,20 @@ public final class SolventDay {
     public OrderBuilder order(int account, int instrument) {
         fund.defaultAccount(account);
         return fund.order(instrument).id(++id);
+    }
+
+    /** A leader's clock is a year ahead, and a price is given meanwhile. After the reset that price grows old. */
+    public SolventDay withClockReset() {
+        long yearNs = TimeUnit.DAYS.toNanos(365);
+        node.pass(yearNs).newTerm(1).timer(1).pass(-yearNs).newTerm(0);
+        ops.command("IndexRequest instrumentId=22 price=60");
+        node.snapshot();
+        for (int i = 0; i < 2; i++) {
+            ops.command(OperatorCommand.of("ClockResetRequest").set("operatorTime", node.timeNs()));
+        }
+        order(GUS, SWAP).buy(1).limit(40).send();
+        node.pass(TimeUnit.MINUTES.toNanos(1));
+        order(GUS, SWAP).buy(1).limit(40).send();
+        return this;
     }
 }

@@ -129,7 +129,7 @@ class ClockResetTest {
                                 ClearingTest.PERPETUAL.tiers(),
                                 60_000,
                                 20_000,
-                                60_000))
+                                100))
                 .mark(PERP, 1_000);
         order(1, PERP, Side.BUY, 1_000, 10);
         log.attach(20, "BOB", "desk");

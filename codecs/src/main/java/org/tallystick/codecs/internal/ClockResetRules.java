@@ -24,11 +24,6 @@ public final class ClockResetRules {
         return (frame.flags().getRaw() & 0xFF) >>> COUNT_SHIFT;
     }
 
-    /** The new time of an outside price. It keeps its age, so that a stale one stays stale. */
-    public static long anchorTime(long anchorNs, long fromNs, long toNs) {
-        return anchorNs <= toNs ? anchorNs : Math.max(0, toNs - (fromNs - anchorNs));
-    }
-
     /** Whether a log time shows that its event came after another. One in the future is from a wrong clock, and shows nothing. */
     public static boolean isLater(long logTimeNs, long thanNs, long nowMs) {
         return logTimeNs > thanNs && logTimeNs - MAX_DISAGREEMENT_NS <= TimeUnit.MILLISECONDS.toNanos(nowMs);

@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -64,6 +65,7 @@ class OpenApiTest {
             sessionRemoval {'participant':'OPERATOR','session':'cancel-after'}
             shares {'reservePercent':10,'guaranteedPercent':1}
             frameJoining {'joining':'on'}
+            clockReset {'time':'NOW'}
             previewOrder BID
             assetDefinition {'symbol':'EUR','decimals':2}
             defineAsset {'ticker':'NEW','tickSize':1,'lotSize':1,'clearing':{'kind':'spot','currency':'USD','baseCurrency':'GOLD'}}
@@ -317,6 +319,7 @@ class OpenApiTest {
                     "a held price");
         }
         String body = BODIES.getOrDefault(name.replaceFirst("By(Client)?Id.*", ""), "")
+                .replace("NOW", Instant.now().toString())
                 .replace("TOKEN", "revokeToken".equals(name) ? ApiTokens.idOf(fixture.token("BOB")) : "")
                 .replace("TRADE", user.get("/orders/by-client-id/mine").text("fills/0/tradeID"));
         if (!route.isPublic()) {
@@ -354,6 +357,10 @@ class OpenApiTest {
                 described.add("account");
             }
             assertEquals(new TreeSet<>(List.of(taken.split(", "))), described, name);
+        }
+        if ("clockReset".equals(name)) {
+            assertEquals("CLOCK_NOT_AHEAD", user.post(path, body).error().split(" ")[1]);
+            return;
         }
         assertFits(
                 operation.at("/responses/200/content/application~1json/schema"),

@@ -5,7 +5,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
 import org.tallystick.codecs.clearing.ClearingTerms;
 import org.tallystick.codecs.clearing.Contract;
-import org.tallystick.codecs.internal.ClockResetRules;
 import org.tallystick.codecs.types.OutsidePrice;
 
 /** The {@link Safeguards} of a derivative, as messages have them. */
@@ -54,7 +53,9 @@ final class ReplicaSafeguards {
     }
 
     void onClockReset(long fromNs, long toNs) {
-        anchorTimeNs = ClockResetRules.anchorTime(anchorTimeNs, fromNs, toNs);
+        if (anchorTimeNs > toNs) {
+            anchorTimeNs = Math.max(0, anchorTimeNs - (fromNs - toNs));
+        }
         spentDay = Math.min(spentDay, TimeUnit.NANOSECONDS.toDays(toNs));
     }
 

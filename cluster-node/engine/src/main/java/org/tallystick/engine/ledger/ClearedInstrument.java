@@ -19,7 +19,6 @@ import org.tallystick.codecs.clearing.ClearingTerms;
 import org.tallystick.codecs.clearing.Contract;
 import org.tallystick.codecs.clearing.ExactNumber;
 import org.tallystick.codecs.clearing.MarginTerms;
-import org.tallystick.codecs.internal.ClockResetRules;
 import org.tallystick.codecs.types.ClearingKind;
 import org.tallystick.codecs.types.LedgerAccount;
 import org.tallystick.codecs.types.Scope;
@@ -492,7 +491,7 @@ public final class ClearedInstrument {
         }
         prices.fundingSinceNs = Math.min(prices.fundingSinceNs, nowNs);
         prices.lastRunNs = Math.min(prices.lastRunNs, nowNs);
-        guard.anchorNs = ClockResetRules.anchorTime(guard.anchorNs, fromNs, nowNs);
+        guard.setTimeBack(fromNs);
         budget.setTimeBack(nowNs);
         scheduleMark();
     }

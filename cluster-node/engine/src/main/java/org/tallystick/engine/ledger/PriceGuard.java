@@ -63,4 +63,11 @@ public final class PriceGuard {
         anchorNs = clock.nowNs;
         hold(OutsidePrice.NULL_VAL, ClearedInstrument.NO_TICKS);
     }
+
+    /** An anchor from the future keeps its age, so that a stale one stays stale. */
+    void setTimeBack(long fromNs) {
+        if (anchorNs > clock.nowNs) {
+            anchorNs = Math.max(0, anchorNs - (fromNs - clock.nowNs));
+        }
+    }
 }

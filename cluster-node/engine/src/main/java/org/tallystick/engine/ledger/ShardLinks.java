@@ -38,6 +38,15 @@ public final class ShardLinks {
         return links;
     }
 
+    /** A transfer from the future ages from now, so that it is noticed if it gets stuck. */
+    public void setTimeBack() {
+        for (ShardLink link : links.values()) {
+            for (int left = link.underWay().size(); left > 0; left--) {
+                link.underWay().add(link.underWay().remove().sentBy(clock.nowNs));
+            }
+        }
+    }
+
     /** The accounts that transfers in flight will credit. */
     public BitSet receivers() {
         BitSet accounts = new BitSet();

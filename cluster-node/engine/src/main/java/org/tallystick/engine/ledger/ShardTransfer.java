@@ -33,4 +33,17 @@ public record ShardTransfer(
                 .array();
         return Xxh64.hash(bytes, 0, bytes.length, clusterId) >>> 1 | 1;
     }
+
+    ShardTransfer sentBy(long timeNs) {
+        return new ShardTransfer(
+                toShard,
+                number,
+                asset,
+                accountId,
+                toAccountId,
+                amount,
+                reference,
+                Math.min(sentTimeNs, timeNs),
+                sessionId);
+    }
 }

@@ -175,6 +175,7 @@ public final class Exchange {
     public void setTimeBack(long fromNs, long toNs) {
         clock.nowNs = toNs;
         limits().setTimeBack();
+        clearing.shardLinks().setTimeBack();
         instruments.forEach(instrument -> {
             if (instrument.isDerivative()) {
                 instrument.cleared().setTimeBack(fromNs);

@@ -10,8 +10,6 @@ import org.agrona.collections.Int2IntCounterMap;
 import org.agrona.collections.Long2LongHashMap;
 import org.tallystick.codecs.MessageLimits;
 import org.tallystick.codecs.entry.TokenRegistrationDecoder;
-import org.tallystick.codecs.internal.ClockResetRules;
-import org.tallystick.engine.request.Step;
 
 /**
  * The hashes of the API tokens that were registered or revoked. Each change has the next number, so that a reader can ask for
@@ -29,8 +27,10 @@ public final class Tokens {
     /** Its horizon is that of every participant that is defined later. */
     private static final int FUTURE_OWNERS = 0;
 
+    private static final long MINUTE_NS = 60_000_000_000L;
+
     /** Under a lowered horizon, a token must be registered this soon after its creation. */
-    private static final long FRESH_NS = 600 * Step.SECOND_NS;
+    private static final long FRESH_NS = 10 * MINUTE_NS;
 
     private final NavigableMap<Integer, Token> byChange = new TreeMap<>();
     private final NavigableSet<Integer> revoked = new TreeSet<>();
@@ -162,8 +162,7 @@ public final class Tokens {
     /** A token without an owner is judged as if that were defined now. */
     boolean mayBeForgotten(Token token, long nowNs) {
         Long horizon = horizons.get(token.owner == null ? FUTURE_OWNERS : token.owner.id());
-        boolean isFresh =
-                token.createdNs >= nowNs - FRESH_NS && token.createdNs <= nowNs + ClockResetRules.MAX_DISAGREEMENT_NS;
+        boolean isFresh = token.createdNs >= nowNs - FRESH_NS && token.createdNs <= nowNs + MINUTE_NS;
         return !token.isRevoked
                 && horizon != null
                 && (token.createdNs <= horizon

@@ -12,11 +12,13 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.tallystick.client.EventHandler;
 import org.tallystick.client.EventStreamConfig.Checkpoint;
 import org.tallystick.client.FrameReader;
+import org.tallystick.client.GenesisParameters;
 import org.tallystick.client.order.OrderBuilder;
 import org.tallystick.codecs.EngineTime;
 import org.tallystick.codecs.clearing.ClearingTerms;
 import org.tallystick.codecs.schema.OperatorCommand;
 import org.tallystick.codecs.types.ClearingKind;
+import org.tallystick.codecs.types.ClockMode;
 import org.tallystick.codecs.types.InstrumentKind;
 import org.tallystick.codecs.types.Standing;
 import org.tallystick.codecs.types.TradingPhase;
@@ -52,8 +54,15 @@ final class EngineDay {
     private long lastId = 1L << 40;
 
     EngineDay(int rows, long seed) {
+        this(rows, seed, ClockMode.FLOW);
+    }
+
+    EngineDay(int rows, long seed, ClockMode clock) {
         generator = new FlowGenerator(FlowProfile.ALL_TYPES, rows, seed);
-        session.open(FlowGenesis.parameters(0));
+        session.open(
+                clock == ClockMode.FLOW
+                        ? FlowGenesis.parameters(0)
+                        : GenesisParameters.of(1, clock, FlowGenesis.OPERATOR).rulesVersion(4));
         session.transactTimeNs(0);
         session.defineParticipant(2, "OTHER", Participant.TRADER);
         for (int i = 0; i < TICKERS.size(); i++) {
