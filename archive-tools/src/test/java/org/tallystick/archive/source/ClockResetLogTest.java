@@ -103,7 +103,7 @@ final class ClockResetLogTest {
                                 .run(output, JobProgress.NONE)
                                 .rows());
             }
-            assertEquals(moments.get(toNs) - seq, exportedRows(afterNs + 1, toNs + 1));
+            assertEquals(exportedRows(0, toNs + 1) - exportedRows(0, afterNs + 1), exportedRows(afterNs + 1, toNs + 1));
         });
     }
 
@@ -116,7 +116,7 @@ final class ClockResetLogTest {
                 new ExportOptions(ExportTable.OF_EVENTS, 0, 1), new Names(), ExportCheckpoint.START, sink)) {
             feed.from(fromNs).until(untilNs).acrossClockResets(timeNs -> EventReader.lastClockReset(log, timeNs));
             read(feed);
-            feed.finish();
+            assertEquals(moments.get(untilNs - 1), feed.finish().lastSeq());
         }
         return rows.get();
     }

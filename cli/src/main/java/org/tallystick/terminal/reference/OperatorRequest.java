@@ -4,6 +4,7 @@ import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.tallystick.client.RequestOutcome;
 import org.tallystick.client.clearing.Asset;
 import org.tallystick.client.clearing.ClearedInstrument;
@@ -179,7 +180,8 @@ public final class OperatorRequest {
         String message = definition.message().name();
         String cause = facts.with("field", field)
                 .sentence(Reasons.has(message, reason.name()) ? message : "CommandRejected", reason);
-        String hint = blamed.filter(each -> reason == RejectReason.BAD_VALUE && !"AmendRequest".equals(message))
+        String hint = blamed.filter(each -> reason == RejectReason.BAD_VALUE
+                        && !Set.of("AmendRequest", "ClockResetRequest").contains(message))
                 .map(each -> " " + each.description() + ".")
                 .orElse(field == null || cause.contains(field) ? "" : " Field: " + field + ".");
         throw new CommandFailure(reason, lead + " " + cause + hint);

@@ -8,6 +8,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.tallystick.client.EventHandler;
 import org.tallystick.client.EventStreamConfig.Checkpoint;
@@ -16,6 +17,8 @@ import org.tallystick.client.GenesisParameters;
 import org.tallystick.client.order.OrderBuilder;
 import org.tallystick.codecs.EngineTime;
 import org.tallystick.codecs.clearing.ClearingTerms;
+import org.tallystick.codecs.entry.AlreadyAppliedDecoder;
+import org.tallystick.codecs.entry.MessageHeaderDecoder;
 import org.tallystick.codecs.schema.OperatorCommand;
 import org.tallystick.codecs.types.ClearingKind;
 import org.tallystick.codecs.types.ClockMode;
@@ -43,11 +46,20 @@ final class EngineDay {
     private static final int USD = 4;
 
     final List<byte[]> frames = Collections.synchronizedList(new ArrayList<>());
-    final EngineSession session = new EngineSession((buffer, offset, length) -> {
-        byte[] frame = new byte[length];
-        buffer.getBytes(offset, frame);
-        frames.add(frame);
-    });
+    final EngineSession session =
+            new EngineSession((buffer, offset, length) -> {
+                byte[] frame = new byte[length];
+                buffer.getBytes(offset, frame);
+                frames.add(frame);
+            }) {
+                @Override
+                public void onReply(long connectionId, DirectBuffer buffer, int offset, int length) {
+                    if (new MessageHeaderDecoder().wrap(buffer, offset).templateId()
+                            != AlreadyAppliedDecoder.TEMPLATE_ID) {
+                        super.onReply(connectionId, buffer, offset, length);
+                    }
+                }
+            };
     private final FlowGenerator generator;
     private final RowSender sender = new RowSender(session);
     private final FlowRow row = new FlowRow();
