@@ -91,6 +91,7 @@
     <sbe:message name="NegotiationReject" id="3" description="Exchange: the Negotiate was rejected (FIXP NegotiationReject)">
         <field name="attachId" id="5001" type="Sequence"/>
         <field name="reason" id="5006" type="RejectReason"/>
+        <field name="lastAttachId" id="6460" type="OptionalSequence" sinceVersion="3" description="With STALE_ATTACH_ID: the highest attach id of the session"/>
     </sbe:message>
     <sbe:message name="Establish" id="4" description="Client: attach the session to this connection; supersedes an older attachment (FIXP Establish)">
         <field name="attachId" id="5001" type="Sequence"/>

@@ -18,6 +18,7 @@ import org.tallystick.client.transport.AeronClusterLink;
 import org.tallystick.client.transport.BundlingSender;
 import org.tallystick.client.transport.ClusterLink;
 import org.tallystick.codecs.JvmFlags;
+import org.tallystick.codecs.MessageLimits;
 import org.tallystick.codecs.bundle.BundleReader;
 import org.tallystick.codecs.entry.MessageHeaderEncoder;
 import org.tallystick.codecs.entry.RulesUpgradeEncoder;
@@ -49,6 +50,7 @@ public final class ExchangeConnection implements AutoCloseable {
     private int shard = ConnectionConfig.ANY_SHARD;
     private long nowNs;
     private long lastAttachId;
+    private long givenAttachId;
     private boolean hasBeenConnected;
     private boolean hasEnded;
 
@@ -339,8 +341,18 @@ public final class ExchangeConnection implements AutoCloseable {
         public long newAttachId(SessionDialog dialog) {
             // Rises with the clock, so that a later attachment has a higher one, from whichever process it comes.
             lastAttachId = Math.max(lastAttachId + 1, wallClock.nanoTime());
-            sessions.attachId(lastAttachId, dialog);
-            return lastAttachId;
+            // An id from a wrong clock stays with its session, and does not spread to the others.
+            givenAttachId = Math.max(lastAttachId, dialog.usedAttachId() + 1);
+            while (sessions.byAttachId(givenAttachId) != null) {
+                givenAttachId++;
+            }
+            sessions.attachId(givenAttachId, dialog);
+            return givenAttachId;
+        }
+
+        @Override
+        public boolean isAhead(long attachId) {
+            return attachId > wallClock.nanoTime() && attachId < MessageLimits.MAX_SEQUENCE - Integer.MAX_VALUE;
         }
 
         @Override
@@ -351,7 +363,7 @@ public final class ExchangeConnection implements AutoCloseable {
         @Override
         public long newToken() {
             if (hasKey()) {
-                return link.proof().attachmentToken(lastAttachId);
+                return link.proof().attachmentToken(givenAttachId);
             }
             long token;
             do {

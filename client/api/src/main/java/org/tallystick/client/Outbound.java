@@ -31,6 +31,11 @@ interface Outbound {
     /** An attach id that is higher than any before it; what is answered to it goes to this dialog from now on. */
     long newAttachId(SessionDialog dialog);
 
+    /** Whether an attach id is beyond this machine's clock, and leaves room above it. */
+    default boolean isAhead(long attachId) {
+        return false;
+    }
+
     long newToken();
 
     /** The dialog is established under this number: what is said to that session goes to it from now on. */

@@ -55,6 +55,7 @@ final class SessionDialog {
     private Enum<?> endReason;
 
     private long attachId;
+    private long overtakenAttachId;
     private long token;
     private int attachments;
     private int sessionId;
@@ -136,6 +137,11 @@ final class SessionDialog {
 
     long attachId() {
         return attachId;
+    }
+
+    /** The highest that it knows of its session. */
+    long usedAttachId() {
+        return Math.max(attachId, overtakenAttachId);
     }
 
     long token() {
@@ -339,7 +345,12 @@ final class SessionDialog {
     }
 
     void onNegotiationReject(NegotiationRejectDecoder reject) {
-        if (state == State.NEGOTIATING) {
+        boolean isFirstTry = state == State.NEGOTIATING && !hasBeenEstablished && overtakenAttachId == 0;
+        if (isFirstTry && connection.isAhead(reject.lastAttachId())) {
+            // No later attachment can have it, so one of the two clocks is or was wrong.
+            overtakenAttachId = reject.lastAttachId();
+            attach();
+        } else if (state == State.NEGOTIATING) {
             refuseOrSuperseded(reject.reason());
         }
     }

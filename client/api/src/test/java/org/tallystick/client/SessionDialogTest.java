@@ -25,6 +25,8 @@ import org.tallystick.codecs.entry.MessageHeaderEncoder;
 import org.tallystick.codecs.entry.MessageRejectDecoder;
 import org.tallystick.codecs.entry.MessageRejectEncoder;
 import org.tallystick.codecs.entry.NegotiateDecoder;
+import org.tallystick.codecs.entry.NegotiationRejectDecoder;
+import org.tallystick.codecs.entry.NegotiationRejectEncoder;
 import org.tallystick.codecs.entry.NegotiationResponseDecoder;
 import org.tallystick.codecs.entry.NegotiationResponseEncoder;
 import org.tallystick.codecs.entry.NotAppliedDecoder;
@@ -46,6 +48,7 @@ import org.tallystick.codecs.types.TimeInForce;
 
 class SessionDialogTest implements Outbound, SessionListener {
     private static final int SESSION_ID = 3;
+    private static final long FUTURE_ID = 1_000;
     private static final SessionConfig CONFIG = new SessionConfig(
             "firm",
             "orders",
@@ -93,6 +96,33 @@ class SessionDialogTest implements Outbound, SessionListener {
         assertEquals(18, session.hash());
         assertEquals(19, session.hash());
         assertEquals(2, session.unacknowledged());
+    }
+
+    @Test
+    void shouldGoAboveAnAttachIdFromAWrongClockOnce() {
+        rejectAsStale(FUTURE_ID);
+        assertEquals(List.of("Negotiate", "Negotiate"), sent);
+        assertEquals(FUTURE_ID, dialog.usedAttachId());
+
+        rejectAsStale(FUTURE_ID + 1);
+        assertEquals(RejectReason.STALE_ATTACH_ID, session.endReason());
+    }
+
+    @Test
+    void shouldYieldToALaterAttachment() {
+        rejectAsStale(attachId + 1);
+        assertEquals(RejectReason.STALE_ATTACH_ID, session.endReason());
+    }
+
+    private void rejectAsStale(long lastAttachId) {
+        new NegotiationRejectEncoder()
+                .wrapAndApplyHeader(in, 0, headerOut)
+                .attachId(attachId)
+                .reason(RejectReason.STALE_ATTACH_ID)
+                .lastAttachId(lastAttachId);
+        headerOut.version(NegotiationRejectEncoder.lastAttachIdSinceVersion());
+        dialog.onNegotiationReject(new NegotiationRejectDecoder().wrapAndApplyHeader(in, 0, headerIn));
+        run();
     }
 
     @Test
@@ -615,6 +645,11 @@ class SessionDialogTest implements Outbound, SessionListener {
     @Override
     public long newAttachId(SessionDialog attaching) {
         return ++attachId;
+    }
+
+    @Override
+    public boolean isAhead(long id) {
+        return id >= FUTURE_ID;
     }
 
     @Override

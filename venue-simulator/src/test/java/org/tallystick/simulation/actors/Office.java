@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.tallystick.codecs.MessageLimits;
 import org.tallystick.codecs.Rules;
 import org.tallystick.codecs.clearing.ClearingTerms;
 import org.tallystick.codecs.types.ClearingKind;
@@ -116,7 +117,10 @@ public final class Office {
 
     /** Gives a new customer an account with money on both shards. Names come back, and ids do not. */
     Account welcome() {
-        int id = freeId(state -> state.participants().ids(), 1);
+        // Some venues have already seen more customers than they can hold at once.
+        boolean isOld = venue.seed() % 8 == 5
+                && venue.shards().stream().allMatch(shard -> shard.rules().has(Rules.Feature.CHANGES));
+        int id = freeId(state -> state.participants().ids(), isOld ? MessageLimits.MAX_PARTICIPANTS + 1 : 1);
         int accountId = freeId(state -> state.accounts().ids(), 1);
         String name = IntStream.iterate(1, i -> i + 1)
                 .mapToObj(i -> Cast.GUEST + i)

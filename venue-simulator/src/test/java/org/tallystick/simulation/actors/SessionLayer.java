@@ -4,8 +4,10 @@ import static org.tallystick.simulation.venue.Action.Rate.DAILY;
 import static org.tallystick.simulation.venue.Action.Rate.MONTHLY;
 import static org.tallystick.simulation.venue.Action.Rate.WEEKLY;
 
+import java.util.concurrent.TimeUnit;
 import org.tallystick.client.ExchangeSession;
 import org.tallystick.codecs.types.RejectReason;
+import org.tallystick.simulation.venue.Action;
 import org.tallystick.simulation.venue.Venue;
 import org.tallystick.simulation.venue.Violation;
 
@@ -14,6 +16,10 @@ public final class SessionLayer extends Generators {
     public SessionLayer(Venue venue, Clients clients) {
         super(venue, clients);
         add("Negotiate", WEEKLY, turn -> restart(turn, 0));
+        add("wrong-client-clock", Action.Rate.YEARLY, turn -> {
+            turn.among(each -> Venue.REGULARS.contains(each.name()));
+            restart(turn, TimeUnit.DAYS.toNanos(turn.dice.of(365, 365, -1)));
+        });
         add("Establish", WEEKLY, turn -> {
             turn.shard.disconnect(turn.client().connection.connectionId());
             venue.counts().fault("connection lost");

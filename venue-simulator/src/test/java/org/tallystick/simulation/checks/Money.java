@@ -31,8 +31,8 @@ import org.tallystick.simulation.venue.Violation;
  */
 public final class Money implements Part {
     private static final String CONSERVED = "money is conserved across shards";
-    private static final Set<TransferKind> SPENDING =
-            EnumSet.of(TransferKind.WITHDRAWAL, TransferKind.PAYOUT, TransferKind.TRADE, TransferKind.TRANSFER);
+    private static final Set<TransferKind> SPENDING = EnumSet.of(
+            TransferKind.WITHDRAWAL, TransferKind.PAYOUT, TransferKind.TRADE, TransferKind.TRANSFER, TransferKind.HOLD);
 
     private final Venue venue;
     private final List<Inflows> inflows = List.of(new Inflows(), new Inflows());

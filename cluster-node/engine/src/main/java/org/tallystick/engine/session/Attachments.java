@@ -51,7 +51,7 @@ record Attachments(
         if (reason != RejectReason.NONE) {
             int sessionId = session == null ? Transaction.NO_SESSION : session.id();
             events.attachRefused(connectionId, attachId, sessionId, reason);
-            replies.negotiationReject(connectionId, attachId, reason);
+            replies.negotiationReject(connectionId, attachId, reason, session);
             return;
         }
         if (attachId > session.negotiatedAttachId) {

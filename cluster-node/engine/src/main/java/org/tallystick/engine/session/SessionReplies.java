@@ -103,12 +103,19 @@ public final class SessionReplies {
         reply(connectionId, negotiationResponse.encodedLength());
     }
 
-    void negotiationReject(long connectionId, long attachId, RejectReason reason) {
+    void negotiationReject(long connectionId, long attachId, RejectReason reason, Session session) {
         negotiationReject
                 .wrapAndApplyHeader(buffer, 0, header)
                 .attachId(attachId)
                 .reason(reason);
-        reply(connectionId, NegotiationRejectEncoder.BLOCK_LENGTH);
+        boolean isStale = reason == RejectReason.STALE_ATTACH_ID;
+        if (isStale) {
+            negotiationReject.lastAttachId(session.negotiatedAttachId);
+        }
+        int length =
+                isStale ? NegotiationRejectEncoder.BLOCK_LENGTH : NegotiationRejectEncoder.lastAttachIdEncodingOffset();
+        header.blockLength(length).version(isStale ? NegotiationRejectEncoder.lastAttachIdSinceVersion() : 0);
+        reply(connectionId, length);
     }
 
     void establishmentAck(Session session) {

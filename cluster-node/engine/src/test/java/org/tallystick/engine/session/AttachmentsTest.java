@@ -27,8 +27,9 @@ class AttachmentsTest {
         assertEquals(2, said.size(), said::toString);
         assertTrue(said.get(0).startsWith("event attachRefused " + connection + " attach " + attachId), said::toString);
         assertTrue(said.get(0).endsWith(reason), said::toString);
-        assertEquals(
-                "reply " + connection + " NegotiationReject attachId=" + attachId + " reason=" + reason, said.get(1));
+        String[] reply = said.get(1).split(" lastAttachId=");
+        assertEquals("reply " + connection + " NegotiationReject attachId=" + attachId + " reason=" + reason, reply[0]);
+        assertEquals("STALE_ATTACH_ID".equals(reason), Long.parseLong(reply[1]) >= attachId, said::toString);
     }
 
     private void assertEstablishmentRefused(long connection, long attachId, int session, String reason) {
