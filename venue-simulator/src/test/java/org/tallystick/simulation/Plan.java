@@ -37,7 +37,7 @@ final class Plan {
             }
         }
         SplittableRandom random = new SplittableRandom(seed);
-        for (int day = 1; day < length; day++) {
+        for (int day = 0; day < length; day++) {
             steps.put(Math.nextDown((double) day), new Step(AUDIT, 0, 0));
             steps.put((double) day, new Step(NEXT_DAY, 0, random.nextInt(DICE)));
         }

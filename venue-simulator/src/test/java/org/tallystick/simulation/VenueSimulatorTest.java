@@ -1,19 +1,128 @@
 package org.tallystick.simulation;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.tallystick.codecs.schema.DataDictionary;
+import org.tallystick.codecs.types.OrdType;
+import org.tallystick.simulation.checks.CommandCounts;
+import org.tallystick.simulation.venue.Counts;
 import org.tallystick.testing.Seeded;
 
 class VenueSimulatorTest {
+    private static final int SHORT_RUNS = 100;
+
+    private static Counts run(String options) throws InterruptedException {
+        Campaign campaign = new Campaign(System.out, ("--seed " + Seeded.seed(1) + " " + options).split(" "));
+        assertEquals(List.of(), campaign.run());
+        return campaign.counts();
+    }
+
+    private static List<String> commandsBesides(Set<String> names) {
+        return DataDictionary.commands().stream()
+                .map(each -> each.message().name())
+                .filter(name -> !names.contains(name))
+                .toList();
+    }
+
     @Test
-    void shouldFindNothingInShortRuns() {
-        for (long seed : Seeded.seeds(20)) {
+    void shouldHaveAGeneratorForEveryCommand() {
+        assertEquals(
+                List.of(),
+                commandsBesides(new Simulation(1, 0, Set.of()).actionNames()),
+                "commands without a generator; see 'Add a command' in docs/architecture.md");
+    }
+
+    @Test
+    @Tag("slow")
+    void shouldFindNothingInShortRunsThatReachEveryCommandAndFault() throws InterruptedException {
+        Counts counts = run("--seeds " + SHORT_RUNS);
+
+        assertEquals(
+                List.of(), commandsBesides(counts.of(Counts.ACCEPTED).keySet()), "commands that were never accepted");
+        assertOccurred(
+                counts,
+                Counts.FAULTS,
+                "restart from a snapshot",
+                "message lost",
+                "message repeated",
+                "clock of one node wrong",
+                "clocks of all nodes wrong",
+                "purge",
+                "restore of a shard",
+                "restore of a shard, again from the same backup",
+                "restore of both shards",
+                "reconciliation killed",
+                "upgrade of the rules",
+                "price feed silent",
+                "price feed wrong");
+        assertOccurred(
+                counts, Counts.OUTCOMES, "rows sent", "bundle sent", "lost transfer booked", "consent to a time");
+        assertOccurred(counts, CommandCounts.EVENTS, "ClosedOut", "Deleveraged", "HaircutApplied", "OrderExpired");
+        // The engine gives a DARK order its direction.
+        assertOccurred(
+                counts,
+                CommandCounts.ORDER_TYPES,
+                EnumSet.complementOf(EnumSet.of(OrdType.DARK, OrdType.NULL_VAL)).stream()
+                        .map(OrdType::name)
+                        .toArray(String[]::new));
+    }
+
+    private static void assertOccurred(Counts counts, String group, String... names) {
+        assertEquals(
+                List.of(),
+                Stream.of(names)
+                        .filter(name -> counts.of(group).getOrDefault(name, 0L) == 0)
+                        .toList(),
+                group + " that never occurred");
+    }
+
+    @Test
+    @Tag("slow")
+    void shouldTradeOnEveryDayOfALongRun() throws InterruptedException {
+        assertEquals(120, run("--days 120").of(Counts.OUTCOMES).get("day with trading"));
+    }
+
+    @Test
+    void shouldGiveTheSameEventsForOneSeedAndForItsPrintedSteps() {
+        for (long seed : Seeded.seeds(2)) {
             Simulation simulation = new Simulation(seed, 0, Set.of());
-            Simulation.Result result = simulation.run();
-            if (result.failure() != null) {
-                throw new AssertionError(
-                        Shrinker.report(simulation, Shrinker.shrink(simulation, result)), result.failure());
-            }
+            Simulation.Result first = simulation.run();
+            List<Step> printed =
+                    first.steps().stream().map(Step::toString).map(Step::parse).toList();
+            List<String> story = new ArrayList<>();
+
+            assertEquals(first.hash(), simulation.run().hash());
+            assertEquals(first.hash(), simulation.run(printed, story::add).hash());
+            assertTrue(story.size() > printed.size());
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "--seeds 0|--seeds needs a number",
+                "--years|--years needs a number",
+                "--without luck|one of [CLOCK_GUARD",
+                "--steps restart:2:1|is not a step",
+                "--steps dance:0:1|there is no action",
+                "--fast|unknown option"
+            })
+    void shouldNameABadOption(String options, String cause) {
+        String message =
+                assertThrows(IllegalArgumentException.class, () -> run(options)).getMessage();
+
+        assertTrue(message.contains(cause), message);
     }
 }
