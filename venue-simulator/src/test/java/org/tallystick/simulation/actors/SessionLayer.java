@@ -63,6 +63,11 @@ public final class SessionLayer extends Generators {
 
     private void restart(Turn turn, long clockErrorNs) {
         Client client = clients.restart(turn.shard, turn.trader.name(), Clients.MAIN, clockErrorNs);
+        if (client.session.endReason() == RejectReason.STALE_ATTACH_ID) {
+            // Its clock may have passed the last id while it waited. That looks like a later attachment, to which it
+            // yields.
+            client = clients.restart(turn.shard, turn.trader.name(), Clients.MAIN, clockErrorNs);
+        }
         Violation.require(
                 client.session.endReason() != RejectReason.STALE_ATTACH_ID,
                 "a restarted program gets its session back",

@@ -1,7 +1,11 @@
 package org.tallystick.simulation.checks;
 
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.tallystick.codecs.entry.MessageHeaderDecoder;
@@ -21,6 +25,7 @@ import org.tallystick.simulation.venue.Violation;
 /** No report tells a customer anything about another's account, limits or keys. */
 public final class ReportPrivacy implements Part {
     private static final String PRIVATE = "no report shows another's hidden data";
+    private static final Set<String> OWNERS = Set.of("participantId", "accountId", "toAccountId");
     private static final int BODY = MessageHeaderDecoder.ENCODED_LENGTH;
 
     public ReportPrivacy(Venue venue) {
@@ -29,6 +34,7 @@ public final class ReportPrivacy implements Part {
 
     private static final class Watcher implements ShardListener {
         private final Shard shard;
+        private final Map<String, List<WireField>> owners = new HashMap<>();
 
         /** A report may be resent after its reader has lost the role that allowed it. */
         private final Set<Integer> oncePrivileged = new HashSet<>();
@@ -49,7 +55,8 @@ public final class ReportPrivacy implements Part {
             WireMessage message = WireSchema.orderEntry()
                     .message(new MessageHeaderDecoder().wrap(buffer, 0).templateId());
             if (!oncePrivileged.contains(reader.id()) && !isEcho(message, buffer)) {
-                message.fields().forEach(field -> check(reader, message, field, buffer));
+                owners.computeIfAbsent(message.name(), any -> ownerFields(message))
+                        .forEach(field -> check(reader, message, field, buffer));
             }
         }
 
@@ -63,14 +70,19 @@ public final class ReportPrivacy implements Part {
                     && reject.origClOrdText().isEmpty();
         }
 
+        private static List<WireField> ownerFields(WireMessage message) {
+            return message.fields().stream()
+                    .filter(field -> !field.equals(message.group()))
+                    .flatMap(field -> Stream.concat(Stream.of(field), field.parts().stream()))
+                    .filter(field -> OWNERS.contains(field.name()))
+                    .toList();
+        }
+
         private void check(Participant reader, WireMessage message, WireField field, DirectBuffer buffer) {
-            field.parts().forEach(part -> check(reader, message, part, buffer));
-            long ownerId = switch (field.name()) {
-                case "accountId", "toAccountId" ->
-                    shard.engine().venue().accounts().ownerOf((int) field.number(buffer, BODY));
-                case "participantId" -> message.fields().contains(field) ? field.number(buffer, BODY) : 0;
-                default -> 0;
-            };
+            int id = (int) field.number(buffer, BODY);
+            int ownerId = "participantId".equals(field.name())
+                    ? id
+                    : shard.engine().venue().accounts().ownerOf(id);
             Violation.require(
                     ownerId <= 0 || ownerId == reader.id(),
                     PRIVATE,

@@ -98,7 +98,7 @@ public final class TraderBlocks implements OrderCheck {
     /** Holds or releases everybody's money. It marks all participants, so that ordinary orders need no further test. */
     public void holdMoney(boolean isHeld) {
         isMoneyHeld = isHeld;
-        participants.set(0, MessageLimits.MAX_PARTICIPANTS + 1, isHeld);
+        participants.set(0, MessageLimits.MAX_PARTICIPANT_ID + 1, isHeld);
         participants.or(debtors);
         inOrder.values().forEach(block -> participants.set(block.owner.participantId()));
         freezes.values().forEach(owner -> participants.set(owner.participantId()));

@@ -40,7 +40,8 @@ final class Journal implements EgressSink, SessionEvents, SessionOrders {
         String fields = text.substring(text.indexOf("):") + 2);
         // The decoder prints a field that the message lacks as its null value.
         String present = fields.replace("|maxBundleCount=" + EstablishmentAckDecoder.maxBundleCountNullValue(), "")
-                .replace("|maxRowCount=" + EstablishmentAckDecoder.maxRowCountNullValue(), "");
+                .replace("|maxRowCount=" + EstablishmentAckDecoder.maxRowCountNullValue(), "")
+                .replace("|restores=[]", "");
         lines.add("reply " + connectionId + " " + message + " " + present.replace('|', ' '));
     }
 
