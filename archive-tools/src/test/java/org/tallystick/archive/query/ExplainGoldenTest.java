@@ -73,6 +73,10 @@ class ExplainGoldenTest {
                 differing(
                         new SolventDay(ClockMode.LOG).withoutJoining().withForgottenReferences().node,
                         "(PRICE_HELD|POSITION_REDUCED|TRIGGERED #\\d+ SWAP S).*"));
+        TEXTS.put(
+                "restored shard",
+                differing(ClearedDay.reconciled(new SolventDay(ClockMode.LOG).node), "")
+                        .replaceFirst("(?s)^.*?\\n(?=[^\\n]*RESTORED)", ""));
         TEXTS.put("venue changes", differing(new ChangingDay(ClockMode.LOG).node, "DELISTED.*|.*HAS_FUNDS.*"));
         Scenario day = new OrderTypesDay(ClockMode.LOG).node;
         List<Explanation> types = LongStream.rangeClosed(1, day.lastEvent())

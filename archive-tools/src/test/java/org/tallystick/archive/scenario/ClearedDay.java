@@ -218,6 +218,21 @@ public final class ClearedDay {
         return node;
     }
 
+    /** Restores such a day as a shard, and books a lost transfer of a frozen account, whose reference is known. */
+    public static Scenario reconciled(Scenario day) {
+        ScenarioClient operator = day.restoreAsShard().client(Scenario.OPERATOR, "reconcile");
+        String generation = " generation=" + day.engine().venue().generation();
+        operator.command("WithdrawalRequest assetId=99 accountId=14 amount=1")
+                .command("ShardReleaseRequest ofShard=0 generation=0")
+                .command("FreezeRequest participantId=9 accountId=14")
+                .command(
+                        "ShardOutcome assetId=99 accountId=14 toAccountId=14 amount=1 toShard=1 otherClusterId=7 reference=2"
+                                + " transferNumber=2 ownerName=FIRM transferStatus=arrived listOnly=0 otherGeneration=0"
+                                + generation)
+                .command("ShardReleaseRequest ofShard=0" + generation);
+        return day;
+    }
+
     private void define(int instrumentId, String symbol, int priceDecimals, ClearingTerms terms) {
         ops.defineClearedInstrument(instrumentId, symbol, "", priceDecimals, 1, 0, 1, 1, 1_000_000, terms);
         ops.tradingPhase(instrumentId, TradingPhase.CONTINUOUS);

@@ -41,6 +41,7 @@ import org.tallystick.node.storage.ArchiveCatalog;
 import org.tallystick.node.storage.Frames;
 import org.tallystick.node.storage.LogEntries;
 import org.tallystick.node.storage.Recording;
+import org.tallystick.node.storage.RestoreMarker;
 
 /**
  * A log written down entry by entry, run through an engine at once, and both kept in memory as a node's record. Log time goes
@@ -227,6 +228,16 @@ public final class Scenario implements NodeSource {
         });
         engine.onNewTerm(timeNs, begin);
         return this;
+    }
+
+    /** The log continues as that of a restored shard. All sessions must attach again. */
+    public Scenario restoreAsShard() {
+        long at = append(() -> {
+            entry.putBytes(0, RestoreMarker.encode(0, timeNs, true), 0, RestoreMarker.LENGTH);
+            return RestoreMarker.LENGTH;
+        });
+        engine.onRestore(timeNs, at, true);
+        return newTerm(0);
     }
 
     /** A message of a client. */

@@ -112,7 +112,18 @@ final class ReconcileCommand extends DeskCommand {
                 without,
                 backup,
                 this::warn,
-                each -> writeOff == null ? show(isDry ? each.plan() : each.book()) : writeOff(each, file));
+                each -> writeOff == null ? show(reconcile(each)) : writeOff(each, file));
+    }
+
+    /** A wrong backup must be rejected before anything is booked. */
+    private ShardReconciliation.Result reconcile(ShardReconciliation reconciliation) {
+        if (isDry || backup.isGiven()) {
+            ShardReconciliation.Result plan = reconciliation.plan();
+            if (isDry || !plan.problems().isEmpty()) {
+                return plan;
+            }
+        }
+        return reconciliation.book();
     }
 
     private int writeOff(ShardReconciliation reconciliation, ShardFile file) {

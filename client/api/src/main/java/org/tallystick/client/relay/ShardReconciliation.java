@@ -197,7 +197,7 @@ public final class ShardReconciliation implements AutoCloseable {
         sessions.all().stream()
                 .filter(each -> !views.containsKey(each.number()))
                 .forEach(each -> problems.add(Objects.toString(each.obstacle(), "A shard does not answer.")
-                        + (each.isRefused() ? "" : ifGone(each.number()))));
+                        + (each.isRefused() ? "" : " Start or restore it." + ifGone(each.number()))));
         for (ShardView view : views.values()) {
             view.links().keySet().stream()
                     .filter(other -> sessions.get(other) == null && !without.contains(other))
@@ -213,7 +213,7 @@ public final class ShardReconciliation implements AutoCloseable {
     }
 
     private static String ifGone(int shard) {
-        return " If shard " + shard + " is gone forever, run 'tally shards reconcile --without " + shard + "'.";
+        return " Only if shard " + shard + " is gone forever, run 'tally shards reconcile --without " + shard + "'.";
     }
 
     private static void forEachPair(Map<Integer, ShardView> views, BiConsumer<Integer, Integer> work) {
