@@ -75,7 +75,7 @@ class ExplainGoldenTest {
                         "(PRICE_HELD|POSITION_REDUCED|TRIGGERED #\\d+ SWAP S).*"));
         TEXTS.put(
                 "restored shard",
-                differing(ClearedDay.reconciled(new SolventDay(ClockMode.LOG).node), "")
+                differing(ClearedDay.reconciled(new SolventDay(new ClearedDay(ClockMode.LOG).node).node), "")
                         .replaceFirst("(?s)^.*?\\n(?=[^\\n]*RESTORED)", ""));
         TEXTS.put("venue changes", differing(new ChangingDay(ClockMode.LOG).node, "DELISTED.*|.*HAS_FUNDS.*"));
         Scenario day = new OrderTypesDay(ClockMode.LOG).node;
