@@ -77,6 +77,10 @@ class ExplainGoldenTest {
                 "restored shard",
                 differing(ClearedDay.reconciled(new SolventDay(new ClearedDay(ClockMode.LOG).node).node), "")
                         .replaceFirst("(?s)^.*?\\n(?=[^\\n]*RESTORED)", ""));
+        TEXTS.put(
+                "clock reset",
+                differing(new SolventDay(ClockMode.LOG).withClockReset().node, "")
+                        .replaceFirst("(?s)^.*?\\n(?=CLOCK_RESET)", ""));
         TEXTS.put("venue changes", differing(new ChangingDay(ClockMode.LOG).node, "DELISTED.*|.*HAS_FUNDS.*"));
         Scenario day = new OrderTypesDay(ClockMode.LOG).node;
         List<Explanation> types = LongStream.rangeClosed(1, day.lastEvent())
