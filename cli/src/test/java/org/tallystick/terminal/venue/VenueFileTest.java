@@ -19,6 +19,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.tallystick.node.local.LocalShards;
 import org.tallystick.node.local.TestPorts;
 import org.tallystick.terminal.Tally;
+import org.tallystick.terminal.log.PurgedEventsOption;
 import org.tallystick.terminal.shell.Typed;
 
 /** What {@code init}, {@code units} and the checks of {@code up} make of a venue file. No process starts. */
@@ -118,5 +119,16 @@ final class VenueFileTest {
                         "time-sync.target x-node-0.service x-feed-0.service x-backup.service\n",
                         "Wants=x-node-0.service x-feed-0.service x-http-0.service x-backup.service\n",
                         "RestartPreventExitStatus=2 3 5");
+    }
+
+    @Test
+    void shouldGiveItsBackupToThoseWhoReadPurgedEvents(@TempDir Path home) throws IOException {
+        PurgedEventsOption unnamed = new PurgedEventsOption();
+        Files.writeString(home.resolve("venue.conf"), "nodes = 1\nbackup = copy");
+        assertEquals(home.resolve("copy"), unnamed.folder(home, -1));
+
+        Files.writeString(home.resolve("venue.conf"), "nodes = 1\nshards = 2\nbackup = copy");
+        assertEquals(home.resolve("copy/shard-1"), unnamed.folder(home, 1));
+        assertEquals(home.resolve("copy/shard-1"), unnamed.folder(home.resolve("shard-1"), -1));
     }
 }
