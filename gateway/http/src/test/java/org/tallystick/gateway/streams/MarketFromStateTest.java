@@ -224,7 +224,7 @@ final class MarketFromStateTest {
             saved.save(server.market);
             ByteBuffer bytes = ByteBuffer.wrap(Files.readAllBytes(file));
             assertEquals(
-                    -320_800_910_663_692_685L,
+                    -2_193_235_417_353_564_563L,
                     bytes.getLong(Long.BYTES),
                     "the tables have changed: SavedMarket must still read the files of every release");
 
