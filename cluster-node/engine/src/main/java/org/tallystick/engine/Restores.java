@@ -1,10 +1,10 @@
 package org.tallystick.engine;
 
 import org.tallystick.engine.event.FrameEncoder;
-import org.tallystick.engine.index.Generations;
 import org.tallystick.engine.index.IdCounter;
 import org.tallystick.engine.market.Exchange;
 import org.tallystick.engine.market.ExchangeState;
+import org.tallystick.engine.session.Generations;
 
 /** Begins a generation: the first transaction after a restore, under any version of the rules. */
 final class Restores {
@@ -34,7 +34,7 @@ final class Restores {
                 IdCounter.counterOf(Math.max(exchange.nextOrderId(), exchange.nextTradeId())),
                 venue.alerts().lastId());
         long generation = Generations.after(counter, backupNs, nowNs);
-        long firstId = Generations.firstId(venue.genesis().shard(), generation);
+        long firstId = IdCounter.idOf(venue.genesis().shard(), Generations.firstId(generation));
         events.exchangeRestored(generation, venue.generation(), firstId);
         venue.addRestore(new Generations.Restore(generation, events.eventSeq(), exchange.nextTradeId()));
         new ExchangeState(exchange).restoreCounters(firstId, firstId);

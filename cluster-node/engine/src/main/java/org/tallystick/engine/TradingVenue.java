@@ -19,7 +19,7 @@ import org.tallystick.engine.alert.Alerts;
 import org.tallystick.engine.book.Orders;
 import org.tallystick.engine.event.EventSink;
 import org.tallystick.engine.event.TermsCodec;
-import org.tallystick.engine.index.Generations;
+import org.tallystick.engine.index.IdCounter;
 import org.tallystick.engine.index.RequestWindow;
 import org.tallystick.engine.ledger.PaymentReferences;
 import org.tallystick.engine.market.Exchange;
@@ -30,6 +30,7 @@ import org.tallystick.engine.risk.AccountOwners;
 import org.tallystick.engine.session.Account;
 import org.tallystick.engine.session.Accounts;
 import org.tallystick.engine.session.Connections;
+import org.tallystick.engine.session.Generations;
 import org.tallystick.engine.session.Participant;
 import org.tallystick.engine.session.Participants;
 import org.tallystick.engine.session.PatienceClock;
@@ -202,7 +203,9 @@ public record TradingVenue(
         sessions.generations().add(restore);
         exchange.effects()
                 .recent()
-                .addGap(restore.skippedTradeId(), Generations.firstId(genesis.shard(), restore.generation()));
+                .addGap(
+                        restore.skippedTradeId(),
+                        IdCounter.idOf(genesis.shard(), Generations.firstId(restore.generation())));
     }
 
     /** Rises when a participant or an account changes or ends, or an API token is forgotten. */

@@ -12,8 +12,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.tallystick.codecs.types.Side;
 import org.tallystick.codecs.types.TimeInForce;
-import org.tallystick.engine.index.Generations;
 import org.tallystick.engine.index.IdCounter;
+import org.tallystick.engine.session.Generations;
 
 /** A restore begins a generation, whose ids no lost history can have issued. */
 class RestoresTest {
@@ -48,7 +48,7 @@ class RestoresTest {
         assertEquals(0, story.scenario.engine.connections().count());
         long generation = story.scenario.engine.venue().generation();
         assertEquals(TimeUnit.NANOSECONDS.toMillis(story.log.timeNs), generation);
-        assertEquals(Generations.firstId(story.scenario.engine.venue().genesis().shard(), generation), trade(story));
+        assertEquals(Generations.firstId(generation), IdCounter.counterOf(trade(story)));
         story.log.newTerm();
         assertEquals(List.of(), story.scenario.events());
         story.scenario.assertSameFromAnySnapshot();
@@ -76,11 +76,11 @@ class RestoresTest {
     @ParameterizedTest
     @CsvSource({"0, 0, 0", "0, 1, 0", "1, 1, 0", "1, 0, 0", "0, 0, 200", "0, 0, -50"})
     void shouldLeaveAMillionIdsASecondBetweenTwoRestoresOfOneBackup(int earlier, int backup, int restore) {
-        long counter = Generations.firstId(0, TimeUnit.NANOSECONDS.toMillis(NOW_NS + earlier * YEAR_NS)) + 5;
+        long counter = Generations.firstId(TimeUnit.NANOSECONDS.toMillis(NOW_NS + earlier * YEAR_NS)) + 5;
         long backupNs = NOW_NS + backup * YEAR_NS;
         long nowNs = NOW_NS + restore * YEAR_NS + MINUTE_NS;
-        long first = Generations.firstId(0, Generations.after(counter, backupNs, nowNs));
-        long second = Generations.firstId(0, Generations.after(counter, backupNs, nowNs + MINUTE_NS));
+        long first = Generations.firstId(Generations.after(counter, backupNs, nowNs));
+        long second = Generations.firstId(Generations.after(counter, backupNs, nowNs + MINUTE_NS));
         assertTrue(first > counter && IdCounter.isNext(0, 2 * second));
         assertEquals(60_000_000, second - first);
     }

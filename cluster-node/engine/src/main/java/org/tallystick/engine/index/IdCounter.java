@@ -8,7 +8,11 @@ public final class IdCounter {
 
     /** Begins with the first id of a shard. */
     public void begin(int shard) {
-        next = ((long) shard << COUNTER_BITS) + 1;
+        next = idOf(shard, 1);
+    }
+
+    public static long idOf(int shard, long counter) {
+        return ((long) shard << COUNTER_BITS) + counter;
     }
 
     public static boolean isNext(int shard, long id) {

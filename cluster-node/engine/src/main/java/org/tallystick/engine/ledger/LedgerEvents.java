@@ -112,12 +112,11 @@ public interface LedgerEvents {
 
     default void shardTransferSent(ShardTransfer transfer) {}
 
-    /** The link has its number and its status. The reference may be absent. */
     default void moneyHoldChanged(boolean isHeld) {}
 
     default void shardDifferenceChanged(ShardDifference difference) {}
 
-    /** The account that paid may be absent. */
+    /** The link has its number and its status. The payer and the reference may be absent. */
     default void shardTransferTaken(
             ShardLink link, int assetId, int payerId, int accountId, long amount, long reference) {}
 

@@ -8,7 +8,6 @@ import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.codecs.types.TerminationReason;
 import org.tallystick.engine.EgressSink;
 import org.tallystick.engine.Transaction;
-import org.tallystick.engine.index.Generations;
 
 /** How sessions come to connections and leave them: negotiate, establish, supersede, terminate, close. */
 record Attachments(

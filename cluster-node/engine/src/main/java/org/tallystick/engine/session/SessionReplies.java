@@ -25,7 +25,6 @@ import org.tallystick.codecs.entry.TerminateEncoder;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.codecs.types.TerminationReason;
 import org.tallystick.engine.EgressSink;
-import org.tallystick.engine.index.Generations;
 
 /** Encodes the unsequenced answers of the session layer and hands each to the egress; any of them may be lost. */
 public final class SessionReplies {

@@ -11,7 +11,6 @@ import org.tallystick.codecs.types.CancelOnDisconnect;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.engine.EgressSink;
 import org.tallystick.engine.Transaction;
-import org.tallystick.engine.index.Generations;
 import org.tallystick.engine.risk.Shares;
 
 /**

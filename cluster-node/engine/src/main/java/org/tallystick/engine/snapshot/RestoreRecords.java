@@ -11,7 +11,7 @@ import org.tallystick.codecs.snapshot.RestoreRecordDecoder;
 import org.tallystick.codecs.snapshot.RestoreRecordEncoder;
 import org.tallystick.engine.SnapshotSink;
 import org.tallystick.engine.TradingVenue;
-import org.tallystick.engine.index.Generations;
+import org.tallystick.engine.session.Generations;
 
 /** The restores of this history. */
 record RestoreRecords(TradingVenue venue) implements SnapshotPart {

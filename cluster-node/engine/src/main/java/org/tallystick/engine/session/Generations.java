@@ -1,8 +1,7 @@
-package org.tallystick.engine.index;
+package org.tallystick.engine.session;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 
 /**
  * The restores in this history. A restored exchange cannot know which ids its lost histories issued, so the clock decides:
@@ -12,8 +11,9 @@ public final class Generations {
     /** 2026-01-01. Ids of 51 bits last for 71 years from there. */
     private static final long EPOCH_MS = 1_767_225_600_000L;
 
-    private static final long YEAR_MS = TimeUnit.DAYS.toMillis(365);
+    private static final long YEAR_MS = 365 * 86_400_000L;
     private static final long LATEST_MS = EPOCH_MS + 64 * YEAR_MS;
+    private static final long NS_PER_MS = 1_000_000;
     private static final long IDS_PER_MS = 1_000;
 
     private final List<Restore> restores = new ArrayList<>();
@@ -27,8 +27,8 @@ public final class Generations {
 
     /** The generation of a restore at {@code nowNs}, when the highest counter of ids had this value at {@code backupNs}. */
     public static long after(long counter, long backupNs, long nowNs) {
-        long nowMs = TimeUnit.NANOSECONDS.toMillis(nowNs);
-        long elapsedMs = nowMs - TimeUnit.NANOSECONDS.toMillis(backupNs);
+        long nowMs = nowNs / NS_PER_MS;
+        long elapsedMs = nowMs - backupNs / NS_PER_MS;
         long leastMs = EPOCH_MS + counter / IDS_PER_MS + 1;
         long generation = Math.max(nowMs, leastMs + elapsedMs);
         // After a wrong clock, two restores of one backup must still differ, and leave room for more.
@@ -37,9 +37,9 @@ public final class Generations {
                 : leastMs + Math.floorMod(elapsedMs, YEAR_MS / 12);
     }
 
-    /** The first id of a generation. */
-    public static long firstId(int shard, long generation) {
-        return ((long) shard << IdCounter.COUNTER_BITS) + (generation - EPOCH_MS) * IDS_PER_MS;
+    /** The first id of a generation, without its shard. */
+    public static long firstId(long generation) {
+        return (generation - EPOCH_MS) * IDS_PER_MS;
     }
 
     /** 0 before the first restore. */
