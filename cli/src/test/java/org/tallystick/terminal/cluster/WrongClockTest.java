@@ -24,7 +24,14 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.tallystick.archive.source.NodeFolder;
+import org.tallystick.client.ConnectionListener;
+import org.tallystick.client.ExchangeConnection;
+import org.tallystick.client.GenesisParameters;
+import org.tallystick.codecs.types.ClockMode;
+import org.tallystick.embedded.RemoteExchange;
 import org.tallystick.node.Durability;
 import org.tallystick.node.Threading;
 import org.tallystick.node.local.LocalCluster;
@@ -34,6 +41,7 @@ import org.tallystick.node.local.LocalNode;
 import org.tallystick.node.local.NodeHost;
 import org.tallystick.node.local.NodeStatus;
 import org.tallystick.node.local.TestPorts;
+import org.tallystick.node.storage.ClockNotes;
 import org.tallystick.node.storage.WholeFile;
 import org.tallystick.testing.Page;
 import org.tallystick.testing.Polling;
@@ -186,6 +194,35 @@ final class WrongClockTest {
         cluster.awaitReady(Polling.TIMEOUT);
         awaitFine(2);
         awaitFine(1);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"FLOW, 4", "LOG, 3"})
+    @Tag("campaign")
+    void shouldOnlyWarnOnAFlowClockOrTheFolderOfARelease(ClockMode mode, int rules) throws IOException {
+        prepare(1);
+        start(RIGHT, 0);
+        cluster.awaitReady(Polling.TIMEOUT);
+        try (RemoteExchange exchange = nodes.exchange();
+                ExchangeConnection operator = exchange.connect("OPERATOR", new ConnectionListener() {})) {
+            GenesisParameters genesis =
+                    GenesisParameters.of(1, mode, "OPERATOR").rulesVersion(rules);
+            Polling.await(() -> operator.sendGenesis(genesis) > 0, operator::poll);
+            Polling.await(() -> cluster.glance().nodes().get(0).market().rulesVersion() == rules);
+        }
+        cluster.stop(0);
+        LocalNode node = cluster.nodes().get(0);
+        Files.deleteIfExists(node.folder().resolve("clock-guarded.txt"));
+
+        start(YEAR_AHEAD, 0);
+        cluster.awaitReady(Polling.TIMEOUT);
+        assertTrue(Files.readString(node.log()).contains("needs no consent"));
+        if (mode == ClockMode.LOG) {
+            Polling.await(new ClockNotes(node.folder())::isGuarded);
+            cluster.stop(0);
+            start("+730d", 0);
+            awaitCommand();
+        }
     }
 
     private void prepare(int count, String... flags) throws IOException {

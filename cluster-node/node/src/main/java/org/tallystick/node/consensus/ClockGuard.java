@@ -5,6 +5,8 @@ import io.aeron.cluster.ClusterMember;
 import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.ElectionState;
 import io.aeron.cluster.service.Cluster;
+import java.util.EnumSet;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.agrona.DirectBuffer;
@@ -16,7 +18,7 @@ import org.tallystick.node.consensus.EmptyMember.Log;
  * <p>If it has the longest log, nobody else can win an election. It then stands as a <em>caretaker</em>: it wins, lets the others copy
  * its log, and resigns before it appends or commits anything.
  *
- * <p>No election waits for a comparison. A member asks at each step of an election, and messages keep their order, so it has the
+ * <p>No election waits for a comparison. A member asks when it stands and when it wins, and messages keep their order, so it has the
  * clocks of a majority before their acknowledgements let it append.
  */
 final class ClockGuard {
@@ -27,6 +29,10 @@ final class ClockGuard {
 
     /** In heartbeat timeouts. The follower of a caretaker is silent for one. */
     private static final int SILENCE = 3;
+
+    /** The module reads only ten messages a round, so more questions would delay the election of a busy member. */
+    private static final Set<ElectionState> ASKING =
+            EnumSet.of(ElectionState.CANVASS, ElectionState.CANDIDATE_BALLOT, ElectionState.LEADER_LOG_REPLICATION);
 
     private final ConsensusModule.Context context;
     private final AeronInternals aeron;
@@ -80,11 +86,12 @@ final class ClockGuard {
     void update(ElectionState state, long timeNs) {
         nowNs = timeNs;
         boolean isElection = state != ElectionState.CLOSED;
-        boolean isDue = state != lastState || nowNs - nextQuestionNs >= 0;
+        boolean isDue = state != lastState && ASKING.contains(state) || nowNs - nextQuestionNs >= 0;
+        lastState = state;
         if (isDue) {
-            lastState = state;
+            boolean isUrgent = ElectionPhase.of(state) == ElectionPhase.LEADING || isElection && !verdict.mayLead();
             nextQuestionNs =
-                    nowNs + (isElection ? Math.min(INTERVAL_NS, context.leaderHeartbeatIntervalNs()) : INTERVAL_NS);
+                    nowNs + (isUrgent ? Math.min(INTERVAL_NS, context.leaderHeartbeatIntervalNs()) : INTERVAL_NS);
             unasked = ~(1 << context.clusterMemberId());
             verdict = clocks.view().verdict();
         }
