@@ -236,8 +236,11 @@ final class AttachmentCopy {
     private void attempt(String what, Step step) {
         try {
             step.run();
+        } catch (FileSystemException e) {
+            // Its message is only a path.
+            problems.add("cannot back up " + what + ": " + e);
         } catch (IOException | RuntimeException e) {
-            problems.add("cannot back up " + what + ": " + (e instanceof FileSystemException ? e : e.getMessage()));
+            problems.add("cannot back up " + what + ": " + e.getMessage());
         }
     }
 }

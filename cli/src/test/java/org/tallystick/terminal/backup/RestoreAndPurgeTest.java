@@ -172,7 +172,7 @@ final class RestoreAndPurgeTest implements SessionListener {
                 "trades: ",
                 "a new folder");
         says("log verify --dir @/early/node-0", "verdict: clean");
-        fails("backup create --cluster @/early --to @/b", "has less than the backup");
+        fails("backup create --cluster @/early --to @/b", "--follow-restores");
     }
 
     @Test
