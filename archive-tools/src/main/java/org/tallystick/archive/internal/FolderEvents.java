@@ -3,6 +3,7 @@ package org.tallystick.archive.internal;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.function.Supplier;
 import org.agrona.CloseHelper;
 import org.tallystick.archive.backup.Backup;
 import org.tallystick.archive.source.EventReader;
@@ -22,10 +23,16 @@ public record FolderEvents(Path folder) implements EventRecord {
 
     @Override
     public Cursor read(Checkpoint from, EventHandler handler) {
+        return read(this::open, from, handler);
+    }
+
+    /** The same for any record. */
+    public static Cursor read(Supplier<NodeSource> opener, Checkpoint from, EventHandler handler) {
         EventReader reader = null;
         try {
-            reader = new EventReader(open(), handler);
-            Cursor cursor = new FolderCursor(reader, seek(reader, from), handler);
+            NodeSource source = opener.get();
+            reader = new EventReader(source, handler);
+            Cursor cursor = new FolderCursor(reader, seek(source.name(), reader, from), handler);
             reader = null;
             return cursor;
         } catch (StorageException | UncheckedIOException e) {
@@ -40,7 +47,7 @@ public record FolderEvents(Path folder) implements EventRecord {
         return Files.isDirectory(NodeFolder.archive(folder)) ? Backup.orNode(folder) : Backup.open(folder);
     }
 
-    private Checkpoint seek(EventReader reader, Checkpoint from) {
+    private static Checkpoint seek(String name, EventReader reader, Checkpoint from) {
         long firstSeq = reader.firstSeq();
         if (from.nextSeq() < firstSeq) {
             throw new EventsPurgedException(from.nextSeq(), firstSeq);
@@ -52,7 +59,7 @@ public record FolderEvents(Path folder) implements EventRecord {
                 ? found.position() == from.position()
                 : found.nextSeq() == from.nextSeq() && found.runningHash() == from.runningHash();
         if (from.isHashKnown() && !isSame) {
-            throw new ContradictingNodesException(folder + " has other events before event " + from.nextSeq());
+            throw new ContradictingNodesException(name + " has other events before event " + from.nextSeq());
         }
         return reader.logPositionBehind() == EventReader.UNKNOWN ? found : from;
     }

@@ -44,7 +44,11 @@ public record PurgePlan(List<Removal> removals, Bound log, Bound events) {
      * @throws StorageException where the backup does not hold that, or something is damaged
      */
     public static PurgePlan of(
-            List<NodeArchive> members, Backup backup, KeptPart keep, List<Reader> readers, JobProgress progress) {
+            List<? extends NodeSource> members,
+            Backup backup,
+            KeptPart keep,
+            List<Reader> readers,
+            JobProgress progress) {
         List<Bound> bounds = new ArrayList<>();
         for (int id = 0; id < members.size(); id++) {
             bounds.add(ofSnapshots(id, members.get(id)));
@@ -80,7 +84,7 @@ public record PurgePlan(List<Removal> removals, Bound log, Bound events) {
         removals.forEach(removal -> members.get(removal.member).purge(removal.recording, removal.to));
     }
 
-    private static Bound ofSnapshots(int id, NodeArchive member) {
+    private static Bound ofSnapshots(int id, NodeSource member) {
         member.refresh();
         if (member.log() == null || member.events() == null) {
             throw new StorageException("nothing is purged: member " + id + " has recorded nothing yet");
@@ -112,7 +116,7 @@ public record PurgePlan(List<Removal> removals, Bound log, Bound events) {
         }
     }
 
-    private static void checkMember(int id, NodeArchive member, Backup backup) {
+    private static void checkMember(int id, NodeSource member, Backup backup) {
         // Newer snapshots may have replaced those that gave the bound. They need less.
         member.refresh();
         List<LogEntries.Snapshot> snapshots = member.snapshots();

@@ -128,6 +128,7 @@ public final class NodeArchive implements NodeSource {
     }
 
     /** Looks again which recordings and snapshots there are; a {@link NodeLostException} if the archive does not answer. */
+    @Override
     public void refresh() {
         try {
             recordings = Recording.list(archive, null);

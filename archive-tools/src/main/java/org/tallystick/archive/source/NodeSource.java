@@ -27,6 +27,9 @@ public interface NodeSource extends AutoCloseable {
         return "--dir " + (isPlain ? name() : "'" + name().replace("'", "'\\''") + "'");
     }
 
+    /** Lists the recordings again, if they can change while it is open. */
+    default void refresh() {}
+
     /** Whether the node is running, so that recordings may grow. */
     boolean isLive();
 

@@ -39,7 +39,7 @@ public final class ExportFeed implements EventHandler, AutoCloseable {
     private final ExportCheckpoint from;
     private final int batchEvents;
     private final boolean hasBooks;
-    private final ExecutorService thread = Executors.newSingleThreadExecutor(Daemons.named("export-writer"));
+    private final ExecutorService thread;
     private Future<?> written = CompletableFuture.completedFuture(null);
     private RowBatch batch;
     private RowBatch other;
@@ -60,6 +60,23 @@ public final class ExportFeed implements EventHandler, AutoCloseable {
 
     /** The same with batches of about so many events. */
     public ExportFeed(ExportOptions options, Names names, ExportCheckpoint from, RowSink sink, int batchEvents) {
+        this(
+                options,
+                names,
+                from,
+                sink,
+                batchEvents,
+                Executors.newSingleThreadExecutor(Daemons.named("export-writer")));
+    }
+
+    ExportFeed(
+            ExportOptions options,
+            Names names,
+            ExportCheckpoint from,
+            RowSink sink,
+            int batchEvents,
+            ExecutorService thread) {
+        this.thread = thread;
         this.sink = sink;
         this.from = from;
         this.batchEvents = batchEvents;

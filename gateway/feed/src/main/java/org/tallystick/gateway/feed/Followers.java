@@ -31,7 +31,7 @@ final class Followers implements EventHandler {
 
     /** The frames that a session gets at the end of this round. */
     private static final class Follower {
-        private final ReaderSession session;
+        private final Recipient session;
         private final int participantId;
         private final ExpandableArrayBuffer frames = new ExpandableArrayBuffer();
         private int end;
@@ -46,7 +46,7 @@ final class Followers implements EventHandler {
 
         private boolean isMisled;
 
-        Follower(ReaderSession session, ReaderState state) {
+        Follower(Recipient session, ReaderState state) {
             this.session = session;
             participantId = session.participantId();
             toldSeq = state.feed().seq();
@@ -64,7 +64,7 @@ final class Followers implements EventHandler {
 
         /** A session that is too far behind, or misled, is closed, and its reader resumes from a state. */
         boolean mustClose() {
-            return isMisled || end > ReaderSession.MOST_QUEUED_BYTES;
+            return isMisled || end > Recipient.MOST_QUEUED_BYTES;
         }
     }
 
@@ -75,7 +75,7 @@ final class Followers implements EventHandler {
         event = new OwnEvent(feed.names());
     }
 
-    void add(ReaderSession session) {
+    void add(Recipient session) {
         all.add(new Follower(session, state));
     }
 
@@ -133,7 +133,7 @@ final class Followers implements EventHandler {
                 .causeSessionId(OwnTransactionEncoder.causeSessionIdNullValue())
                 .causeClientSeq(OwnTransactionEncoder.causeClientSeqNullValue());
         if (entries != null) {
-            if (entries.capacity() <= ReaderSession.MOST_QUEUED_BYTES) {
+            if (entries.capacity() <= Recipient.MOST_QUEUED_BYTES) {
                 each.frames.putBytes(each.end, entries, 0, entries.capacity());
             }
             each.end += entries.capacity();

@@ -26,9 +26,7 @@ import org.tallystick.codecs.keys.VerifyingKey;
 import org.tallystick.gateway.common.KeyLookup;
 
 /** One admitted connection, on a thread of its own. It answers the one request. */
-final class ReaderSession implements Runnable {
-    /** A reader that is so far behind is closed. It resumes from a state. */
-    static final int MOST_QUEUED_BYTES = 8 << 20;
+final class ReaderSession implements Runnable, Recipient {
 
     static final long SIGN_OF_LIFE_NS = TimeUnit.MILLISECONDS.toNanos(500);
 
@@ -86,7 +84,8 @@ final class ReaderSession implements Runnable {
     }
 
     /** Only a request for a participant's view states it. */
-    int schemaVersion() {
+    @Override
+    public int schemaVersion() {
         long stated = isForWholeState(request) ? Rules.NEWEST.schemaVersion() : request.greatestSeq();
         return stated > MessageVersions.LAST_UNSTATED && stated <= Character.MAX_VALUE
                 ? (int) stated
@@ -309,8 +308,8 @@ final class ReaderSession implements Runnable {
         deadlineNs = 0;
     }
 
-    /** Takes frames of transactions from the feed's thread. */
-    void queue(byte[] frames) {
+    @Override
+    public void queue(byte[] frames) {
         if (queuedBytes.addAndGet(frames.length) > MOST_QUEUED_BYTES) {
             close();
         } else {
@@ -335,7 +334,8 @@ final class ReaderSession implements Runnable {
         return reader.holderId;
     }
 
-    int participantId() {
+    @Override
+    public int participantId() {
         return reader.participantId;
     }
 
@@ -353,11 +353,13 @@ final class ReaderSession implements Runnable {
         return deadline != 0 && nowNs - deadline > 0;
     }
 
-    boolean isClosed() {
+    @Override
+    public boolean isClosed() {
         return !socket.isOpen();
     }
 
-    void close() {
+    @Override
+    public void close() {
         CloseHelper.quietClose(socket);
         queued.clear();
     }

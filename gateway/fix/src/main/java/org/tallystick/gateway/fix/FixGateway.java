@@ -135,6 +135,7 @@ public final class FixGateway implements AutoCloseable {
                 new KeyLookup(lists.keys, List.of(), ""),
                 own(new MessageLog(config.messageLog(), FixConfig.MESSAGE_LOG_BYTES, config.log())),
                 new FixMetrics(),
+                System::currentTimeMillis,
                 new GuardedLog(config.log()));
         acceptor = own(new FixAcceptor(config.address(), config.tls(), () -> LockSupport.unpark(thread)));
         address = acceptor.address();

@@ -6,9 +6,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.agrona.concurrent.IdleStrategy;
 import org.tallystick.client.ContradictingNodesException;
 import org.tallystick.client.EventHandler;
+import org.tallystick.client.EventStreamConfig;
 import org.tallystick.client.EventStreamConfig.Checkpoint;
 import org.tallystick.client.EventStreamException;
 import org.tallystick.client.EventsPurgedException;
@@ -69,13 +71,19 @@ public final class MarketKeeper implements AutoCloseable {
      * @param newest asks the exchange for the number of its newest event
      */
     public void restore(LongSupplier newest) {
+        EventStreamConfig events = probe.exchange().eventStreamConfig();
+        restore(newest, events.feeds().isEmpty() ? null : () -> ReaderState.fetch(events, log));
+    }
+
+    /** {@code feeds} asks for the snapshot of a feed process, and is null if there is none to ask. */
+    void restore(LongSupplier newest, Supplier<byte[]> feeds) {
         MarketState saved = confirmed(file.load(market.window()), newest, file::refuse);
         savedSeq = saved == null ? 0 : saved.seq();
         long nearEvents = (saved == null ? 1L : 2L * WINDOWS_A_SAVE) * market.window();
-        boolean isFar = !probe.exchange().eventStreamConfig().feeds().isEmpty()
+        boolean isFar = feeds != null
                 && (newest.getAsLong() - savedSeq > nearEvents
                         || !probe.isHeld(saved == null ? Checkpoint.START : saved.checkpoint()));
-        MarketState present = isFar ? confirmed(fetch(), newest, this::refuseFetched) : null;
+        MarketState present = isFar ? confirmed(parse(feeds.get()), newest, this::refuseFetched) : null;
         if (present != null && present.seq() > savedSeq) {
             log.accept("starting from a feed process's snapshot at event " + present.seq());
             market.adopt(present);
@@ -90,8 +98,7 @@ public final class MarketKeeper implements AutoCloseable {
         }
     }
 
-    private MarketState fetch() {
-        byte[] state = ReaderState.fetch(probe.exchange().eventStreamConfig(), log);
+    private MarketState parse(byte[] state) {
         try {
             return state == null ? null : new MarketState(market.window(), ReaderState.restore(state));
         } catch (IllegalArgumentException e) {
@@ -140,10 +147,14 @@ public final class MarketKeeper implements AutoCloseable {
         return (behind == null ? market : behind).seq();
     }
 
-    private void run() {
+    void readPast() {
         while (aside != null && !worker.isClosed()) {
             fill();
         }
+    }
+
+    private void run() {
+        readPast();
         while (!worker.isClosed()) {
             saveIfDue();
             LockSupport.parkNanos(PAUSE_NS);

@@ -19,6 +19,7 @@ import org.tallystick.client.access.ExchangeEndpoint;
 import org.tallystick.client.market.AccountPosition;
 import org.tallystick.client.market.MarketFeed;
 import org.tallystick.client.market.OrderHistory;
+import org.tallystick.codecs.internal.Daemons;
 import org.tallystick.gateway.fix.message.ExchangeReport;
 import org.tallystick.gateway.fix.message.ReportLabels;
 
@@ -38,15 +39,17 @@ public final class ParticipantViews implements AutoCloseable {
     private static final int THREADS = 4;
 
     private final ExchangeEndpoint exchange;
-    private final ExecutorService threads = Executors.newFixedThreadPool(THREADS, task -> {
-        Thread thread = new Thread(task, "fix-history");
-        thread.setDaemon(true);
-        return thread;
-    });
+    private final ExecutorService threads;
     private final Map<Integer, CompletableFuture<Void>> lastJobs = new HashMap<>();
     private final MarketFeed wholeMarket = new MarketFeed();
 
     public ParticipantViews(ExchangeEndpoint exchange) {
+        this(exchange, Executors.newFixedThreadPool(THREADS, Daemons.named("fix-history")));
+    }
+
+    /** It shuts the threads down when it is closed. */
+    public ParticipantViews(ExchangeEndpoint exchange, ExecutorService threads) {
+        this.threads = threads;
         this.exchange = exchange;
     }
 

@@ -140,7 +140,8 @@ final class FixRequests {
 
     RequestStep refuse(Message request, RefusedRequestException refusal) {
         services.metrics().count(FixMetrics.Counted.REQUESTS_REFUSED);
-        return new Reply(FixRejects.of(request, refusal, recent, "R" + newId(), System.currentTimeMillis()));
+        return new Reply(FixRejects.of(
+                request, refusal, recent, "R" + newId(), services.clock().time()));
     }
 
     /** For an answer that the session's next command carries. */

@@ -1,6 +1,7 @@
 package org.tallystick.gateway.fix.session;
 
 import java.util.function.Consumer;
+import org.agrona.concurrent.EpochClock;
 import org.tallystick.client.ExchangeConnection;
 import org.tallystick.gateway.common.KeyLookup;
 import org.tallystick.gateway.common.TokenStore;
@@ -28,4 +29,5 @@ public record FixServices(
 
         MessageLog log,
         FixMetrics metrics,
+        EpochClock clock,
         Consumer<String> warnings) {}

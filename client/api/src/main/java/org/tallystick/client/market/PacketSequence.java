@@ -1,0 +1,181 @@
+package org.tallystick.client.market;
+
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import org.agrona.DirectBuffer;
+import org.agrona.ExpandableArrayBuffer;
+import org.agrona.concurrent.NanoClock;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.tallystick.client.ContradictingNodesException;
+import org.tallystick.codecs.feed.FeedPacketDecoder;
+import org.tallystick.codecs.feed.MessageHeaderDecoder;
+
+/**
+ * Puts the packets of the public feed in order. It takes each from whichever publisher brings it first. Where none brings the next
+ * one, or a checksum is wrong, it is out of step until a snapshot has come.
+ */
+final class PacketSequence {
+    /** Time that another publisher has to bring a missing packet. */
+    private static final long GAP_NS = TimeUnit.MILLISECONDS.toNanos(250);
+
+    private static final long SILENCE_NS = TimeUnit.SECONDS.toNanos(3);
+
+    /** Updates that wait for an earlier one or for a snapshot. Beyond these, the oldest are dropped. */
+    private static final int MOST_WAITING = 1 << 18;
+
+    private final FeedState state;
+    private final ViewUpdates updates;
+    private final NanoClock clock;
+    private final MessageHeaderDecoder header = new MessageHeaderDecoder();
+    private final FeedPacketDecoder packet = new FeedPacketDecoder();
+    private final NavigableMap<Long, byte[]> waiting = new TreeMap<>();
+    private final Parts transaction = new Parts();
+    private boolean isInStep;
+    private long nextSeq;
+    private long newestSeq;
+    private long clusterId;
+
+    /** When it last had all that a publisher had sent, or got the next packet. */
+    private long advancedNs;
+
+    private long gapNs;
+
+    /** The items of the packets of one transaction or snapshot. */
+    private static final class Parts {
+        private final ExpandableArrayBuffer items = new ExpandableArrayBuffer();
+        private int end;
+        private int next;
+
+        /** Returns whether all parts are there. */
+        boolean add(FeedPacketDecoder packet, int limit) {
+            if (packet.part() == 0) {
+                end = 0;
+            } else if (packet.part() != next) {
+                next = 0;
+                return false;
+            }
+            items.putBytes(end, packet.buffer(), packet.limit(), limit - packet.limit());
+            end += limit - packet.limit();
+            next = packet.last() == 0 ? packet.part() + 1 : 0;
+            return packet.last() != 0;
+        }
+    }
+
+    /** Collects the snapshots of one publisher. */
+    final class Snapshots {
+        private final Parts snapshot = new Parts();
+        private long snapshotSeq;
+
+        void onPacket(DirectBuffer buffer, int offset, int length) {
+            if (isInStep || !read(buffer, offset, length) || packet.part() > 0 && packet.packetSeq() != snapshotSeq) {
+                return;
+            }
+            snapshotSeq = packet.packetSeq();
+            if (snapshot.add(packet, offset + length) && accepts(snapshotSeq, snapshot)) {
+                isInStep = updates.applySnapshot(snapshotSeq, packet.engineTime(), snapshot.items, snapshot.end);
+                nextSeq = snapshotSeq + 1;
+                advancedNs = clock.nanoTime();
+                gapNs = advancedNs;
+            }
+        }
+    }
+
+    PacketSequence(FeedState state, NanoClock clock) {
+        this.state = state;
+        this.clock = clock;
+        updates = new ViewUpdates(state);
+    }
+
+    Snapshots snapshots() {
+        return new Snapshots();
+    }
+
+    /** Falls out of step if a gap lasts, or if nothing has come for long. */
+    void watch(long nowNs, boolean isIdle) {
+        if (newestSeq < nextSeq || waiting.containsKey(nextSeq)) {
+            gapNs = nowNs;
+        }
+        boolean isGapLasting = nowNs - gapNs > GAP_NS && nowNs - advancedNs > GAP_NS;
+        if (isGapLasting || isIdle && nowNs - advancedNs > SILENCE_NS) {
+            isInStep = false;
+        }
+    }
+
+    /** An older snapshot comes from a publisher that lags, unless a restore has set the numbers back. */
+    private boolean accepts(long snapshotSeq, Parts snapshot) {
+        long generation = updates.generationOf(snapshot.items, snapshot.end);
+        if (generation > state.generation && state.seq > 0) {
+            if (snapshotSeq <= state.seq) {
+                throw new ContradictingNodesException("the exchange was restored from a backup (generation "
+                        + generation + "), and has lost packets that this feed has read");
+            }
+            waiting.clear();
+            newestSeq = snapshotSeq;
+        }
+        return snapshotSeq >= state.seq;
+    }
+
+    int takeWaiting(long untilSeq) {
+        int work = 0;
+        while (isInStep && state.seq < untilSeq && !waiting.isEmpty() && waiting.firstKey() <= nextSeq) {
+            byte[] bytes = waiting.pollFirstEntry().getValue();
+            if (read(new UnsafeBuffer(bytes), 0, bytes.length) && packet.packetSeq() == nextSeq) {
+                take(bytes.length);
+            }
+            work++;
+        }
+        return work;
+    }
+
+    private boolean read(DirectBuffer buffer, int offset, int length) {
+        if (length < PublicItems.FIRST_ITEM
+                || header.wrap(buffer, offset).schemaId() != FeedPacketDecoder.SCHEMA_ID
+                || header.templateId() != FeedPacketDecoder.TEMPLATE_ID) {
+            return false;
+        }
+        long named = packet.wrapAndApplyHeader(buffer, offset, header).clusterId();
+        if (clusterId != 0 && named != 0 && named != clusterId) {
+            throw new ContradictingNodesException(String.format(
+                    "a publisher is of cluster %016x, and the feed was of cluster %016x", named, clusterId));
+        }
+        clusterId = named == 0 ? clusterId : named;
+        return true;
+    }
+
+    void onUpdate(DirectBuffer buffer, int offset, int length) {
+        if (read(buffer, offset, length)) {
+            long seq = packet.packetSeq();
+            newestSeq = Math.max(newestSeq, seq);
+            if (packet.limit() == offset + length) {
+                advancedNs = seq == nextSeq - 1 ? clock.nanoTime() : advancedNs;
+            } else if (isInStep && seq == nextSeq) {
+                take(offset + length);
+            } else if (seq >= nextSeq) {
+                byte[] bytes = new byte[length];
+                buffer.getBytes(offset, bytes);
+                waiting.put(seq, bytes);
+                if (waiting.size() > MOST_WAITING) {
+                    waiting.pollFirstEntry();
+                }
+            }
+        }
+    }
+
+    private void take(int limit) {
+        nextSeq++;
+        advancedNs = clock.nanoTime();
+        if (transaction.add(packet, limit)) {
+            isInStep =
+                    updates.applyPublic(packet.packetSeq(), packet.engineTime(), transaction.items, 0, transaction.end);
+        }
+    }
+
+    boolean isInStep() {
+        return isInStep;
+    }
+
+    void fallOutOfStep() {
+        isInStep = false;
+    }
+}

@@ -1,0 +1,18 @@
+package org.tallystick.gateway.feed;
+
+/** Takes the transactions of one participant's view. */
+interface Recipient {
+    /** A reader that is so far behind is closed. It resumes from a state. */
+    int MOST_QUEUED_BYTES = 8 << 20;
+
+    int participantId();
+
+    int schemaVersion();
+
+    /** Takes frames of transactions from the feed's thread. */
+    void queue(byte[] frames);
+
+    boolean isClosed();
+
+    void close();
+}
