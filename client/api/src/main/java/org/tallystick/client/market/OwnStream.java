@@ -23,6 +23,7 @@ import org.tallystick.codecs.feed.ReaderRequestKind;
  */
 final class OwnStream implements FeedSource {
     private static final int FRAMES_A_POLL = 64;
+    private static final String LAGS = "it is behind this reader";
     private static final long RETRY_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
     private final FeedState state;
@@ -82,9 +83,11 @@ final class OwnStream implements FeedSource {
     }
 
     private ReaderRequestEncoder request() {
+        // After a restore a feed process may not reach this number for hours, and only its snapshot shows why.
+        boolean waits = losses.getOrDefault(config.feeds().get(feed), LAGS).endsWith(LAGS);
         ReaderRequestEncoder request = ReaderLink.request(ReaderRequestKind.FOLLOW)
                 .participantId(state.viewer)
-                .leastSeq(state.seq);
+                .leastSeq(waits ? state.seq : 0);
         long fromSeq = state.seq == 0 ? state.startSeq : state.seq + 1;
         if (!state.taps.isEmpty()) {
             return request.fromSeq(fromSeq);
@@ -98,7 +101,9 @@ final class OwnStream implements FeedSource {
     private void take(ReaderFrame kind) throws IOException {
         switch (kind) {
             case STATE -> {
-                updates.load(link.copy());
+                if (!updates.load(link.copy())) {
+                    throw new IOException(LAGS);
+                }
                 hasState = true;
                 losses.clear();
                 oldestSeq = Long.MAX_VALUE;

@@ -72,7 +72,7 @@ final class PacketSequence {
                 return;
             }
             snapshotSeq = packet.packetSeq();
-            if (snapshot.add(packet, offset + length) && accepts(snapshotSeq, snapshot)) {
+            if (snapshot.add(packet, offset + length) && updates.continues(snapshotSeq, snapshot.items, snapshot.end)) {
                 isInStep = updates.applySnapshot(snapshotSeq, packet.engineTime(), snapshot.items, snapshot.end);
                 nextSeq = snapshotSeq + 1;
                 advancedNs = clock.nanoTime();
@@ -100,20 +100,6 @@ final class PacketSequence {
         if (isGapLasting || isIdle && nowNs - advancedNs > SILENCE_NS) {
             isInStep = false;
         }
-    }
-
-    /** An older snapshot comes from a publisher that lags, unless a restore has set the numbers back. */
-    private boolean accepts(long snapshotSeq, Parts snapshot) {
-        long generation = updates.generationOf(snapshot.items, snapshot.end);
-        if (generation > state.generation && state.seq > 0) {
-            if (snapshotSeq <= state.seq) {
-                throw new ContradictingNodesException("the exchange was restored from a backup (generation "
-                        + generation + "), and has lost packets that this feed has read");
-            }
-            waiting.clear();
-            newestSeq = snapshotSeq;
-        }
-        return snapshotSeq >= state.seq;
     }
 
     int takeWaiting(long untilSeq) {

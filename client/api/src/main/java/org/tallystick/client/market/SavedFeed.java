@@ -145,15 +145,37 @@ final class SavedFeed {
         return new Checkpoint(place.get(4), place.get(0) + 1, place.get(1));
     }
 
-    /** Reads into a state that is new, or is an earlier one of the same exchange. */
-    static void read(byte[] bytes, FeedState state) {
+    private static ByteBuffer checked(byte[] bytes) {
         if (!hasMark(bytes)) {
             throw new IllegalArgumentException("this is not a saved feed, or one of another release");
         }
         if (!matchesChecksum(bytes)) {
             throw new IllegalArgumentException("the saved feed does not match its checksum");
         }
-        ByteBuffer in = ByteBuffer.wrap(bytes);
+        return ByteBuffer.wrap(bytes);
+    }
+
+    /** The head of a participant's view. */
+    record ViewHead(long seq, List<DirectBuffer> definitions) {
+        private static final int DEFINITIONS_OFFSET = 7 * Long.BYTES;
+
+        static ViewHead of(byte[] bytes) {
+            ByteBuffer in = checked(bytes);
+            return new ViewHead(in.getLong(Long.BYTES), readDefinitions(in.position(DEFINITIONS_OFFSET)));
+        }
+    }
+
+    private static List<DirectBuffer> readDefinitions(ByteBuffer in) {
+        List<DirectBuffer> definitions = new ArrayList<>();
+        for (int left = in.getInt(); left > 0; left--) {
+            definitions.add(take(in, in.getInt()));
+        }
+        return definitions;
+    }
+
+    /** Reads into a state that is new, or is an earlier one of the same exchange. */
+    static void read(byte[] bytes, FeedState state) {
+        ByteBuffer in = checked(bytes);
         boolean isFirstFormat = in.getLong() == FIRST_MARK;
         state.seq = in.getLong();
         state.runningHash = in.getLong();
@@ -162,10 +184,7 @@ final class SavedFeed {
         state.position = in.getLong();
         int viewer = isFirstFormat ? FeedState.WHOLE_MARKET : (int) in.getLong();
         long clusterId = state.names.clusterId();
-        List<DirectBuffer> definitions = new ArrayList<>();
-        for (int left = in.getInt(); left > 0; left--) {
-            definitions.add(take(in, in.getInt()));
-        }
+        List<DirectBuffer> definitions = readDefinitions(in);
         boolean hasOtherInstruments = state.beginLoad(viewer, definitions);
         definitions.forEach(event -> state.apply(event, 0, event.capacity()));
         if (!isFirstFormat && in.getInt() != state.market.books().size()

@@ -56,8 +56,12 @@ final class ViewUpdates {
         frame.wrap(state.firstFrame, 0);
     }
 
-    /** Takes the state of a participant's view. The feed's number stays behind until {@link #endPast}. */
-    void load(byte[] saved) {
+    /** Takes the state of a participant's view, unless it is older. The feed's number stays behind until {@link #endPast}. */
+    boolean load(byte[] saved) {
+        SavedFeed.ViewHead head = SavedFeed.ViewHead.of(saved);
+        if (!continues(head.seq(), head.definitions())) {
+            return false;
+        }
         long seq = state.seq;
         long timeNs = state.timeNs;
         long logPosition = state.logPosition;
@@ -77,6 +81,7 @@ final class ViewUpdates {
         state.timeNs = timeNs;
         state.logPosition = logPosition;
         state.dropCopy.count(state.viewer, counts.get(state.viewer));
+        return true;
     }
 
     /** Tells reports and events from before the state. They change nothing in it. */
@@ -187,9 +192,27 @@ final class ViewUpdates {
         }
     }
 
-    /** The generation of a public snapshot. */
-    long generationOf(DirectBuffer items, int end) {
-        for (DirectBuffer event : eventsIn(items, end)) {
+    /** Whether a public snapshot can be applied; see {@link #continues(long, List)}. */
+    boolean continues(long packetSeq, DirectBuffer items, int end) {
+        return continues(packetSeq, eventsIn(items, end));
+    }
+
+    /**
+     * False for the snapshot of a feed process that lags. A view has no running hash, and numbers repeat after a restore. So it
+     * cannot tell whether it has read lost events, and never continues into another generation. That may be a lower one, if
+     * a backup was first restored with a clock ahead.
+     */
+    private boolean continues(long seq, List<DirectBuffer> definitions) {
+        long generation = generationOf(definitions);
+        if (generation != state.generation && generation != 0 && state.seq > 0) {
+            throw new ContradictingNodesException("the exchange was restored from a backup (generation " + generation
+                    + "), and may have lost what this feed has read");
+        }
+        return state.seq == 0 || generation == state.generation && seq >= state.seq;
+    }
+
+    private long generationOf(List<DirectBuffer> definitions) {
+        for (DirectBuffer event : definitions) {
             if (event.capacity() >= HEADER
                     && header.wrap(event, 0).templateId() == ExchangeRestoredDecoder.TEMPLATE_ID) {
                 return new ExchangeRestoredDecoder()
