@@ -60,8 +60,7 @@ public record RecordedEvents(NodeSource node) {
                     + " backup, its history has diverged: keep this store, and export into another"
                     + " one");
         }
-        reader.seekSeq(to.place().nextSeq());
-        to.checkHistory(reader.place());
+        to.checkHistory(reader.seekAfter(to.place()));
     }
 
     private long lastSeq() {

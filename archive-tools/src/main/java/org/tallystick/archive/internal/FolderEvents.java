@@ -52,12 +52,8 @@ public record FolderEvents(Path folder) implements EventRecord {
         if (from.nextSeq() < firstSeq) {
             throw new EventsPurgedException(from.nextSeq(), firstSeq);
         }
-        reader.seekSeq(from.nextSeq());
-        Checkpoint found = reader.place();
-        // The hash before the oldest frame is not recorded.
-        boolean isSame = from.nextSeq() == firstSeq
-                ? found.position() == from.position()
-                : found.nextSeq() == from.nextSeq() && found.runningHash() == from.runningHash();
+        Checkpoint found = reader.seekAfter(from);
+        boolean isSame = found.nextSeq() == from.nextSeq() && found.runningHash() == from.runningHash();
         if (from.isHashKnown() && !isSame) {
             throw new ContradictingNodesException(name + " has other events before event " + from.nextSeq());
         }

@@ -8,6 +8,7 @@ import org.tallystick.client.EventHandler;
 import org.tallystick.client.EventStreamConfig.Checkpoint;
 import org.tallystick.client.EventStreamException;
 import org.tallystick.client.FrameReader;
+import org.tallystick.client.internal.EventRecord;
 import org.tallystick.codecs.FrameSplitter;
 import org.tallystick.codecs.Rules;
 import org.tallystick.codecs.events.FrameHeaderDecoder;
@@ -104,6 +105,28 @@ public final class EventReader implements RecordedStream.Reader {
     public void seekSeq(long seq) {
         seek(frame -> frame.firstSeq() + frame.count() - 1 < seq);
         reader.from(seq);
+    }
+
+    /** Seeks the event after a checkpoint, and returns the place before it in this record. */
+    public Checkpoint seekAfter(Checkpoint from) {
+        seekSeq(from.nextSeq());
+        long begin = recording.startPosition();
+        if (begin == 0 || position() != begin || reader.hasPart()) {
+            return place();
+        }
+        // The frame before it is purged, and may have ended before padding. But its hash seeds that of the oldest
+        // frame.
+        try (Frames first = node.frames(recording, begin, begin + recording.mtuLength())) {
+            if (!first.next()) {
+                return place();
+            }
+            new FrameReader(EventRecord.NO_HANDLER)
+                    .continueAt(from.nextSeq(), from.runningHash())
+                    .open(first.buffer(), first.dataOffset(), first.dataLength());
+            return from;
+        } catch (EventStreamException e) {
+            return place();
+        }
     }
 
     public void seekLogPosition(long logPosition) {

@@ -177,6 +177,11 @@ final class LogCheck {
 
     private void onTerm(NewLeadershipTermEventDecoder term) {
         long id = term.leadershipTermId();
+        long padding = begin - term.termBaseLogPosition();
+        if (recording.termOffset(begin) == 0 && padding > 0 && padding < end - begin) {
+            // The entry did not fit into the rest of its buffer, so the leader wrote padding first.
+            begin -= padding;
+        }
         if (term.termBaseLogPosition() != begin || term.logPosition() != end || id <= lastTerm) {
             unreadable(
                     "it begins term " + id + " after term " + lastTerm + ", from " + term.termBaseLogPosition() + " to "

@@ -13,8 +13,15 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.archive.backup.Backup;
 import org.tallystick.archive.backup.BackupWriter;
+import org.tallystick.archive.export.RecordedEvents;
+import org.tallystick.archive.internal.FolderEvents;
+import org.tallystick.archive.source.EventReader;
 import org.tallystick.archive.source.JobProgress;
 import org.tallystick.archive.source.NodeFolder;
+import org.tallystick.archive.table.ExportCheckpoint;
+import org.tallystick.client.ContradictingNodesException;
+import org.tallystick.client.EventStreamConfig.Checkpoint;
+import org.tallystick.client.internal.EventRecord;
 import org.tallystick.node.storage.Recording;
 import org.tallystick.node.storage.StorageException;
 import org.tallystick.testing.StoredNode;
@@ -82,6 +89,25 @@ final class BackupAndNodesTest {
 
         assertEquals(List.of(Problem.BACKUP_FILE_WRONG), bad(report), () -> text(report));
         assertEquals(file, report.findings().get(0).place().file());
+    }
+
+    @Test
+    void shouldContinueAReaderThatStoppedJustBeforeTheOldestFrame() {
+        NodeFolder node = NodeFolder.open(purged(0, 0));
+        try (EventReader whole =
+                        new EventReader(NodeFolder.open(RecordedCluster.get().node(0)));
+                EventReader rest = new EventReader(node)) {
+            whole.seekSeq(rest.firstSeq());
+            Checkpoint place = whole.place();
+            Checkpoint diverged = new Checkpoint(node.events().startPosition(), place.nextSeq(), ~place.runningHash());
+            FolderEvents events = new FolderEvents(node.path());
+
+            new RecordedEvents(node).check(new ExportCheckpoint(0, place, 0, 0));
+            try (EventRecord.Cursor cursor = events.read(place, EventRecord.NO_HANDLER)) {
+                assertTrue(cursor.poll() > 0);
+            }
+            assertThrows(ContradictingNodesException.class, () -> events.read(diverged, EventRecord.NO_HANDLER));
+        }
     }
 
     /** A copy of a node whose log begins before its older or newer snapshot, and whose events begin with their second term. */
