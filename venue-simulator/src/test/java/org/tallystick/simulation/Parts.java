@@ -22,6 +22,10 @@ import org.tallystick.simulation.checks.Money;
 import org.tallystick.simulation.checks.ReportPrivacy;
 import org.tallystick.simulation.faults.Clocks;
 import org.tallystick.simulation.faults.Outages;
+import org.tallystick.simulation.readers.FixTrading;
+import org.tallystick.simulation.readers.Readers;
+import org.tallystick.simulation.record.Records;
+import org.tallystick.simulation.record.Seals;
 import org.tallystick.simulation.venue.Part;
 import org.tallystick.simulation.venue.Venue;
 
@@ -64,6 +68,7 @@ final class Parts {
 
     /** What reads the shards' events, and what keeps their record. */
     private static List<Part> readers(Venue venue) {
-        return List.of();
+        Records records = new Records(venue);
+        return List.of(new FixTrading(venue), new Seals(venue, records), new Readers(venue, records), records);
     }
 }

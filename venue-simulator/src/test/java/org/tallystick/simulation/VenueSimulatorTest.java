@@ -67,6 +67,25 @@ class VenueSimulatorTest {
                 "price feed silent",
                 "price feed wrong");
         assertOccurred(
+                counts,
+                Counts.FAULTS,
+                "event files purged",
+                "packet lost",
+                "node folder lost",
+                "feed folder lost",
+                "gateway folder lost",
+                "export folder lost",
+                "seal folder lost",
+                "FIX gateway lost");
+        assertOccurred(
+                counts,
+                Counts.OUTCOMES,
+                "purged events read from the backup",
+                "FIX fill",
+                "FIX report resent",
+                "FIX client told of a restore",
+                "kept proof verified");
+        assertOccurred(
                 counts, Counts.OUTCOMES, "rows sent", "bundle sent", "lost transfer booked", "consent to a time");
         assertOccurred(counts, CommandCounts.EVENTS, "ClosedOut", "Deleveraged", "HaircutApplied", "OrderExpired");
         // The engine gives a DARK order its direction.

@@ -40,8 +40,7 @@ public final class Ids implements Part {
         public void onEvent(FrameHeaderDecoder header, int templateId, DirectBuffer buffer, int offset) {
             switch (templateId) {
                 case OrderAcceptedDecoder.TEMPLATE_ID ->
-                    onOrder(Shard.decode(new OrderAcceptedDecoder(), buffer, offset)
-                            .order());
+                    onOrder(Shard.decode(new OrderAcceptedDecoder(), buffer, offset));
                 case TradeDecoder.TEMPLATE_ID ->
                     issue(
                             trades,
@@ -66,12 +65,15 @@ public final class Ids implements Part {
             }
         }
 
-        private void onOrder(OrderStateDecoder order) {
+        private void onOrder(OrderAcceptedDecoder event) {
+            OrderStateDecoder order = event.order();
             issue(orders, "order", order.orderId());
             long clOrdId = order.clOrdId();
+            // A FIX client's id is the text. Its gateway adds a number from the session's, which a restore sets back.
+            String text = event.terms() == null ? "" : event.terms().clOrdText();
             if (order.accountId() != Contract.HOUSE && !order.flags().quote()) {
                 Violation.require(
-                        requests.add(clOrdId),
+                        requests.add(clOrdId ^ text.hashCode() * 0x9E37_79B9_7F4A_7C15L),
                         "an order is entered once",
                         () -> "client order id " + clOrdId + " on " + shard);
             }

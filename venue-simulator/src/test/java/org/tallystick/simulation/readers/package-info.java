@@ -1,0 +1,2 @@
+/** The real readers of the event stream, with their faults and checks. */
+package org.tallystick.simulation.readers;
