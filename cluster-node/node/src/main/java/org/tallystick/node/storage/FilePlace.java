@@ -1,6 +1,7 @@
 package org.tallystick.node.storage;
 
 /** Names a file of an archive, as {@code RECORDING-POSITION}. */
+@SuppressWarnings("PMD.OverrideBothEqualsAndHashCodeOnComparable")
 record FilePlace(long recordingId, long begin) implements Comparable<FilePlace> {
     static final FilePlace FIRST = new FilePlace(0, 0);
     static final String FORM = "[0-9]{1,18}-[0-9]{1,18}";
