@@ -21,7 +21,7 @@ public record AttachmentSources(Settings settings, Path seal, Path gateway) {
         Map<String, byte[]> read() throws IOException;
     }
 
-    /** Throws a {@link StorageException} if a directory has the seal of another cluster. */
+    /** Throws if a directory has the seal of another cluster. */
     public static void checkSeal(Path seal, long clusterId) {
         SealCopy.checkCluster(seal, clusterId);
     }

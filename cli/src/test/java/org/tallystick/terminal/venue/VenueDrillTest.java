@@ -94,10 +94,17 @@ final class VenueDrillTest {
         String bob = tally("venue customer BOB --dir @/v").done().strip();
         tally("keys new @/alice.key --participant ALICE").done();
         ask("keys register @/alice.key --roles trade");
+        if (shards > 1) {
+            sendAfterABackupOfTheReceiver();
+        }
         tradeAndPurge("@/b" + shard);
         Files.copy(home.resolve("seal/checkpoint"), dir.resolve("kept"));
         byte[] sealKey = Files.readAllBytes(home.resolve("seal/signing.key"));
         loseUnderLoad(dir.resolve("b" + shard));
+        if (shards > 1) {
+            IoUtil.delete(dir.resolve("b/shard-1").toFile(), false);
+            Files.move(dir.resolve("older"), dir.resolve("b/shard-1"));
+        }
         long lastKept = lastOrderIn(dir.resolve("b" + shard));
 
         long beganNs = System.nanoTime();
@@ -119,6 +126,10 @@ final class VenueDrillTest {
                 acknowledged.size());
 
         assertFalse(up.contains("registered"), up);
+        if (shards > 1) {
+            ask("money withdraw USD ALICE 900 --shard 1");
+            tally("money withdraw USD ALICE 100.01 --shard 0 --cluster @/v").fails(1);
+        }
         assertArrayEquals(sealKey, Files.readAllBytes(home.resolve("seal/signing.key")));
         assertTrue(NodeFolder.open(home.resolve("node-0")).events().startPosition() > 0);
         assertTrue(
@@ -139,6 +150,14 @@ final class VenueDrillTest {
                 .done();
         tally("venue up --dir @/v --timeout 400").says("to a safe place");
         ask("instrument add ABC" + (shards > 1 ? " --shard 0" : ""));
+    }
+
+    /** The reconciliation will find this transfer only among the sender's purged events. */
+    private void sendAfterABackupOfTheReceiver() {
+        ask("money asset USD 2");
+        ask("money deposit USD ALICE 1000 --shard 0");
+        tally("backup create --cluster @/v/shard-1 --to @/older").done();
+        ask("money send USD ALICE 900 --shard 0 --to-shard 1");
     }
 
     private void tradeAndPurge(String backup) {

@@ -129,8 +129,9 @@ class RandomRestoresTest {
                 open.stream().map(TransferDifference::text).toList(),
                 shards.audit().problems());
         long[] totals = new long[2];
-        open.forEach(
-                each -> totals[each.accountId() == 3 ? 1 : 0] -= each.asset().units(each.excess()));
+        open.forEach(each -> {
+            totals[each.accountId() == 3 ? 1 : 0] -= each.asset().units(each.excess());
+        });
         for (int shard = 0; shard < backups.size(); shard++) {
             List<Long> balances = shards.balances(shard);
             totals[0] += balances.get(0) + balances.get(1) + balances.get(3);
