@@ -290,6 +290,23 @@ class ShardReconciliationTest {
     }
 
     @Test
+    void shouldRejectALateDeliveryWithoutAGenerationAfterAReset() {
+        shards.restore(0, linkAndBackUp(0));
+        try (TransferAudit audit = shards.auditor()) {
+            audit.reset(0, 1);
+        }
+        String transfer = " otherClusterId=100 transferNumber=1 transferHash=5";
+        assertEquals(
+                RejectReason.OTHER_GENERATION,
+                ask(
+                        1,
+                        "ShardDelivery assetId=9 toAccountId=1 amount=10 fromShard=0 toShard=1 toClusterId=101"
+                                + " symbol=USD decimals=2 ownerName=ANN accountName=main" + transfer));
+        assertEquals(
+                RejectReason.OTHER_GENERATION, ask(1, "ShardConfirmation toShard=0 transferStatus=arrived" + transfer));
+    }
+
+    @Test
     void shouldListInsteadOfResetting() {
         SteppedShard.Backup backup = linkAndBackUp(0);
         move(0, 1, 1, 1, 900);

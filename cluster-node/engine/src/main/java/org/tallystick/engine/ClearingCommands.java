@@ -137,8 +137,8 @@ final class ClearingCommands {
             case FeeRatesRequestDecoder.TEMPLATE_ID -> setFeeRates(wrap(new FeeRatesRequestDecoder()));
             case ShardTransferRequestDecoder.TEMPLATE_ID -> once(templateId, ShardTransferRequestDecoder.BLOCK_LENGTH);
             case ShardLinkRequestDecoder.TEMPLATE_ID -> shards.link(wrap(new ShardLinkRequestDecoder()));
-            case ShardDeliveryDecoder.TEMPLATE_ID -> shards.deliver(wrap(new ShardDeliveryDecoder()), NO_ID);
-            case ShardConfirmationDecoder.TEMPLATE_ID -> shards.confirm(wrap(new ShardConfirmationDecoder()));
+            case ShardDeliveryDecoder.TEMPLATE_ID -> reconciliation.deliver(wrap(new ShardDeliveryDecoder()));
+            case ShardConfirmationDecoder.TEMPLATE_ID -> reconciliation.confirm(wrap(new ShardConfirmationDecoder()));
             case ShardResetRequestDecoder.TEMPLATE_ID -> shards.reset(wrap(new ShardResetRequestDecoder()));
             case ShardReceiptDecoder.TEMPLATE_ID ->
                 reconciliation.receive(wrap(new ShardReceiptDecoder()), wrap(new ShardDeliveryDecoder()));

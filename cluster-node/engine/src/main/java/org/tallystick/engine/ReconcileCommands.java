@@ -1,5 +1,6 @@
 package org.tallystick.engine;
 
+import org.tallystick.codecs.entry.ShardConfirmationDecoder;
 import org.tallystick.codecs.entry.ShardDeliveryDecoder;
 import org.tallystick.codecs.entry.ShardDifferenceRequestDecoder;
 import org.tallystick.codecs.entry.ShardExcessRequestDecoder;
@@ -51,6 +52,22 @@ final class ReconcileCommands {
             link(message.otherShard()).generation(message.otherGeneration());
         }
         return problem;
+    }
+
+    /** It names no generation, so after the sender's restore it could be from the lost history. */
+    Problem deliver(ShardDeliveryDecoder message) {
+        return isRestored(message.fromShard())
+                ? Problem.of(RejectReason.OTHER_GENERATION)
+                : shards.deliver(message, Owner.NO_ID);
+    }
+
+    /** The same after the receiver's restore. */
+    Problem confirm(ShardConfirmationDecoder message) {
+        return isRestored(message.toShard()) ? Problem.of(RejectReason.OTHER_GENERATION) : shards.confirm(message);
+    }
+
+    private boolean isRestored(int otherShard) {
+        return link(otherShard) != null && link(otherShard).generation() != 0;
     }
 
     /** A receipt begins with the fields of a delivery. */

@@ -227,23 +227,26 @@ public final class ShardReconciliation implements AutoCloseable {
         if (views.values().stream().anyMatch(ShardView::isHeld)) {
             views.values().forEach(ShardReconciliation::requireRules);
         }
-        forEachPair(views, (shard, otherShard) -> {
-            ShardView own = read(shard);
-            ShardView other = read(otherShard);
-            if (!own.links().containsKey(otherShard)) {
-                sessions.apply(shard, Stream.of(TransferRoute.link(other)));
-            }
-            if (!TransferRoute.isRegistered(own, other)) {
-                try {
-                    sessions.apply(shard, Stream.of(TransferRoute.registration(own, other)));
-                } catch (IllegalStateException e) {
-                    // Somebody else may have been first.
-                    if (!TransferRoute.isRegistered(read(shard), other)) {
-                        throw e;
-                    }
+        forEachPair(views, (shard, otherShard) -> register(sessions, shard, otherShard));
+    }
+
+    static void register(ShardSessions sessions, int shard, int otherShard) {
+        ShardView own = sessions.await(sessions.get(shard).readAll());
+        ShardView other = sessions.await(sessions.get(otherShard).readAll());
+        if (!own.links().containsKey(otherShard)) {
+            sessions.apply(shard, Stream.of(TransferRoute.link(other)));
+        }
+        if (!TransferRoute.isRegistered(own, other)) {
+            try {
+                sessions.apply(shard, Stream.of(TransferRoute.registration(own, other)));
+            } catch (IllegalStateException e) {
+                // Somebody else may have been first.
+                if (!TransferRoute.isRegistered(
+                        sessions.await(sessions.get(shard).readAll()), other)) {
+                    throw e;
                 }
             }
-        });
+        }
     }
 
     private static void requireRules(ShardView view) {

@@ -133,6 +133,12 @@ public final class TransferAudit implements AutoCloseable {
         }
         sessions.connect(timeout, clock);
         TransferPair pair = sessions.readPair(fromShard, toShard);
+        if (lacksGeneration(pair.after(), pair.receiver()) || lacksGeneration(pair.receiver(), pair.after())) {
+            // Otherwise a slow relay could book a transfer of the lost history after the comparison.
+            ShardReconciliation.register(sessions, fromShard, toShard);
+            ShardReconciliation.register(sessions, toShard, fromShard);
+            pair = sessions.readPair(fromShard, toShard);
+        }
         boolean isAtRest = pair.numbers().stream().distinct().count() == 1;
         if (pair.conflict() == null && (!isAtRest || pair.wrongSums().isEmpty())) {
             return false;
@@ -140,7 +146,9 @@ public final class TransferAudit implements AutoCloseable {
         if (pair.after().isHeld() || pair.receiver().isHeld()) {
             throw new IllegalStateException(holdOf(pair.after().isHeld() ? fromShard : toShard));
         }
-        pair.wrongSums().forEach(sums -> keepListed(pair, sums));
+        for (TransferSums sums : pair.wrongSums()) {
+            keepListed(pair, sums);
+        }
         OperatorCommand reset = OperatorCommand.of("ShardResetRequest")
                 .set("fromShard", fromShard)
                 .set("toShard", toShard)
@@ -149,6 +157,12 @@ public final class TransferAudit implements AutoCloseable {
         resetSide(from, pair.after(), pair.receiver(), reset);
         resetSide(to, pair.receiver(), pair.after(), reset);
         return true;
+    }
+
+    private static boolean lacksGeneration(ShardView own, ShardView other) {
+        return own.strangerIn(other) == null
+                && other.strangerIn(own) == null
+                && !TransferRoute.isRegistered(own, other);
     }
 
     /** The label stays the same until both sides are reset, so a repeat lists nothing twice. */
