@@ -76,7 +76,7 @@ public final class FeedParts {
         private final BiConsumer<ReaderFrame, byte[]> reader;
         private boolean isClosed;
 
-        private Link(int participantId, BiConsumer<ReaderFrame, byte[]> reader) {
+        Link(int participantId, BiConsumer<ReaderFrame, byte[]> reader) {
             this.participantId = participantId;
             this.reader = reader;
         }
