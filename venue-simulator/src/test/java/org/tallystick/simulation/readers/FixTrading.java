@@ -11,6 +11,7 @@ import org.tallystick.codecs.events.FrameHeaderDecoder;
 import org.tallystick.codecs.events.SessionCreatedDecoder;
 import org.tallystick.codecs.events.SessionRemovedDecoder;
 import org.tallystick.codecs.events.TradeDecoder;
+import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.engine.market.Instrument;
 import org.tallystick.engine.request.InstrumentDefinition;
 import org.tallystick.gateway.fix.message.FixBody;
@@ -84,8 +85,17 @@ public final class FixTrading implements Part {
     private Action action(String name, Action.Rate rate, BiConsumer<Line, Dice> body) {
         return new Action(name, rate, (shard, dice) -> {
             for (Line line : lines) {
-                if (line.logOn(dice)) {
-                    body.accept(line, dice);
+                try {
+                    if (line.logOn(dice)) {
+                        body.accept(line, dice);
+                    }
+                } catch (IllegalStateException e) {
+                    // A gateway exits with this reason if the operator's limits leave no room for its own session.
+                    if (!String.valueOf(e.getMessage()).endsWith(RejectReason.BOUND_REACHED.name())) {
+                        throw e;
+                    }
+                    line.firm.disconnect();
+                    line.killGateway();
                 }
             }
         });

@@ -23,6 +23,9 @@ public final class Readers implements Part {
     /** After so many audits, only one in as many is made. A restart is always checked. */
     private static final int AUDITS = 16;
 
+    /** From then on a reader also takes only one in so many of its frequent steps, since each saves or loads its state. */
+    private static final int STEPS = 6;
+
     private final Venue venue;
     private final List<Running> all = new ArrayList<>();
     private long audits;
@@ -73,6 +76,7 @@ public final class Readers implements Part {
                 rate,
                 (shard, dice) -> all.stream()
                         .filter(each -> each.kind.equals(kind))
+                        .filter(each -> audits < AUDITS || rate == Action.Rate.YEARLY || dice.oneIn(STEPS))
                         .forEach(each -> body.accept(each.reader, dice)));
     }
 
