@@ -152,8 +152,12 @@ public final class Sealer {
         while (!isDone) {
             try {
                 isDone = sealUntilFork(sources, isFollowing);
-            } catch (ContradictingNodesException | EventsPurgedException e) {
-                if (!rewindToFork(sources) && (e instanceof EventsPurgedException || !rewindToFork(backups))) {
+            } catch (EventsPurgedException e) {
+                if (!rewindToFork(sources)) {
+                    throw e;
+                }
+            } catch (ContradictingNodesException e) {
+                if (!rewindToFork(sources) && !rewindToFork(backups)) {
                     throw e;
                 }
             }

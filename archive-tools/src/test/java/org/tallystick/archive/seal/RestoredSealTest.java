@@ -194,7 +194,9 @@ final class RestoredSealTest {
     void shouldNameAnotherExchangeAndChangeNothing() throws IOException {
         SealFolder seal = seal("seal", day(100, 100));
         Set<String> files = Set.of(seal.path().toFile().list());
-        Scenario other = new Scenario(ClockMode.LOG).open(genesis -> genesis.clusterId = 0xabc);
+        Scenario other = new Scenario(ClockMode.LOG).open(genesis -> {
+            genesis.clusterId = 0xabc;
+        });
         String named = "the record is of cluster 0000000000000abc";
 
         assertFails(named, () -> seal("seal", other));

@@ -131,7 +131,9 @@ final class ClockResetLogTest {
 
     @Test
     void shouldUpgradeAndResetWhileTimeStalls() {
-        Scenario old = new Scenario(ClockMode.LOG).open(genesis -> genesis.rulesVersion = 3);
+        Scenario old = new Scenario(ClockMode.LOG).open(genesis -> {
+            genesis.rulesVersion = 3;
+        });
         ScenarioClient operator = old.client(Scenario.OPERATOR, "night");
         old.pass(YEAR_NS).timer(1).pass(-YEAR_NS);
         IntStream.range(0, 3).forEach(member -> old.connect("tallystick-node-" + member + "/3r4"));

@@ -14,7 +14,7 @@ class AttachmentsTest {
 
     private static String response(long connection, long attachId, int session) {
         return "reply " + connection + " NegotiationResponse attachId=" + attachId
-                + " nextClientSeq=1 nextReportSeq=1 oldestReportSeq=1 sessionId=" + session + " restores=[]";
+                + " nextClientSeq=1 nextReportSeq=1 oldestReportSeq=1 sessionId=" + session;
     }
 
     private static String ack(long connection, long attachId) {
