@@ -48,6 +48,7 @@ public final class Campaign {
     private long failedSeeds;
 
     /** Throws an {@link IllegalArgumentException} for a bad option. */
+    @SuppressWarnings("PMD.AssignmentInOperand")
     Campaign(PrintStream out, String... options) {
         this.out = out;
         Deque<String> words = new ArrayDeque<>(List.of(options));

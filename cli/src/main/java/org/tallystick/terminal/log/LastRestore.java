@@ -47,8 +47,9 @@ record LastRestore(long seq, long generation) {
             reader.seekEnd();
             for (long end = reader.nextSeq(); end > firstSeq && found.isEmpty(); end -= EVENTS_A_STEP) {
                 reader.seekSeq(Math.max(firstSeq, end - EVENTS_A_STEP));
-                while (reader.nextSeq() < end && reader.next()) {
-                    // The handler takes notes.
+                boolean hasMore = true;
+                while (hasMore && reader.nextSeq() < end) {
+                    hasMore = reader.next();
                 }
             }
         }

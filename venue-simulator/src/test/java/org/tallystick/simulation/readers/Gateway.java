@@ -95,7 +95,7 @@ final class Gateway implements Reader {
                 file(),
                 source.record.events(readsBackup()),
                 source.engine().eventSeq(),
-                () -> source.witness().state.save());
+                this::feedSnapshot);
         served = new Following(market);
         source.record.read(market.checkpoint(), served.input, readsBackup());
         start.readPast();
@@ -176,5 +176,9 @@ final class Gateway implements Reader {
                                 .sum());
             }
         }
+    }
+
+    private byte[] feedSnapshot() {
+        return source.witness().state.save();
     }
 }

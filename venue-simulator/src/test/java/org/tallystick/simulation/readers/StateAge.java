@@ -54,7 +54,9 @@ final class StateAge {
                     + (long) BOOK_BYTES * feed.market().books().size()
                     + ORDER_BYTES * feed.market().openOrders()
         };
-        engine.writeSnapshot((buffer, offset, length) -> most[0] += length);
+        engine.writeSnapshot((buffer, offset, length) -> {
+            most[0] += length;
+        });
         int bytes = state.save().length;
         LIVE.require(bytes <= most[0], () -> "it has " + bytes + " bytes, and what is live explains " + most[0]);
     }

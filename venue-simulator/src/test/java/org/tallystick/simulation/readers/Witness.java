@@ -26,13 +26,13 @@ final class Witness {
     private final Map<Integer, Digest> transfers = new HashMap<>();
 
     Witness() {
-        feed.tap(this::onEvent);
+        feed.tap((seq, topic, templateId, buffer, offset, length) -> onEvent(seq, templateId, buffer, offset));
         Reports all =
                 (id, message, buffer, offset) -> reports.put(id, reportsOf(id).with(message, buffer, offset));
         feed.dropCopy().subscribeAll(all);
     }
 
-    private void onEvent(long seq, int topic, int templateId, DirectBuffer buffer, int offset, int length) {
+    private void onEvent(long seq, int templateId, DirectBuffer buffer, int offset) {
         secrecy.learn(templateId, buffer, offset);
         removedSessions += templateId == SessionRemovedDecoder.TEMPLATE_ID ? 1 : 0;
         if (templateId == TransferBookedDecoder.TEMPLATE_ID) {

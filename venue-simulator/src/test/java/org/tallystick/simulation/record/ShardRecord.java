@@ -146,7 +146,7 @@ public final class ShardRecord implements ShardListener {
 
     @Override
     public void onPurge(Snapshot oldest) {
-        for (PurgePlan.Removal removal : PurgePlan.of(
+        for (PurgePlan.Removal removal : PurgePlan.ofSources(
                         List.of(node), backup(), KeptPart.NOTHING, List.of(), JobProgress.NONE)
                 .removals()) {
             node.purge(removal);

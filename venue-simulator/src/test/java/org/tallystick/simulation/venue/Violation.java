@@ -3,6 +3,7 @@ package org.tallystick.simulation.venue;
 import java.util.function.Supplier;
 
 /** A property of the venue does not hold. */
+@SuppressWarnings("PMD.DoNotExtendJavaLangError")
 public final class Violation extends AssertionError {
     private static final long serialVersionUID = 1;
 
