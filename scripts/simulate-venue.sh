@@ -32,6 +32,6 @@ if [[ ! -f $libraries || -n $(find "$root" \( -name target -o -name .git \) -pru
     touch "$libraries"
 fi
 
-exec "${JAVA_HOME:+$JAVA_HOME/bin/}java" -ea -XX:+UseParallelGC -XX:-OmitStackTraceInFastThrow \
+exec "${JAVA_HOME:+$JAVA_HOME/bin/}java" -ea -XX:+UseParallelGC -XX:FreqInlineSize=80 -XX:-OmitStackTraceInFastThrow \
     --add-opens=java.base/{jdk.internal.misc,java.util.zip,sun.nio.ch}=ALL-UNNAMED -Dslf4j.internal.verbosity=ERROR \
     -cp "$target/test-classes:$(<"$libraries")" org.tallystick.simulation.Campaign "$@"

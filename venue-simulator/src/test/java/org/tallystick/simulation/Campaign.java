@@ -44,6 +44,7 @@ public final class Campaign {
     private boolean hasReaders = true;
     private boolean tellsStory;
     private List<Step> steps;
+    private long playedSeeds;
     private long playedSteps;
     private long failedSeeds;
 
@@ -166,6 +167,7 @@ public final class Campaign {
 
     private synchronized void add(long seed, Simulation.Result result) {
         counts.add(result.counts());
+        playedSeeds++;
         playedSteps += result.steps().size();
         if (result.failure() != null) {
             failedSeeds++;
@@ -173,6 +175,8 @@ public final class Campaign {
             out.println("seed " + seed + " failed at step " + result.steps().size() + ": " + result.failure());
         } else if (days > 0) {
             out.println("seed " + seed + " passed");
+        } else if (playedSeeds % 500 == 0) {
+            out.println(playedSeeds + " of " + seeds + " seeds played");
         }
     }
 
