@@ -158,10 +158,12 @@ final class FrameChain {
         if (hasRead && (hasAsMany || found.position() >= position)) {
             throw new ContradictingNodesException(of + " has " + text(found) + ", and " + node + " had " + text(own));
         }
-        if (!ClockResetRules.isLater(logTimeNs, latestTimeNs, System.currentTimeMillis())) {
+        if (logTimeNs <= latestTimeNs) {
             return Comparison.SHORTER;
         }
-        if (hasRead && (found.position() >= firstPosition || start.nextSeq() == 1)) {
+        // A time in the future may be from before a clock reset, so it is only a suspicion.
+        boolean isProof = ClockResetRules.isLater(logTimeNs, latestTimeNs, System.currentTimeMillis());
+        if (isProof && hasRead && (found.position() >= firstPosition || start.nextSeq() == 1)) {
             // The chain has read this part of the stream, and no frame of it had such a time.
             throw shorterAndLater(of, found);
         }
