@@ -21,6 +21,9 @@ public record ClockRule(long maxOffsetNs, long maxGapNs) {
     /** An operator may take this long between reading a time and accepting it. */
     private static final long CONSENT_NS = TimeUnit.DAYS.toNanos(1);
 
+    /** A log confirms a clock only this soon after its last entry. After a long shutdown, it would confirm any slow clock. */
+    private static final long RECENT_NS = TimeUnit.HOURS.toNanos(1);
+
     /** A member's clock, and what {@link ClockRule#needsConsent} says of it. */
     public record Reading(long timeNs, boolean needsConsent) {}
 
@@ -72,7 +75,7 @@ public record ClockRule(long maxOffsetNs, long maxGapNs) {
      */
     public Verdict judge(int members, Reading own, List<Reading> peers, long logTimeNs) {
         // Even a majority cannot outvote a clock that fits the log with a time that nobody has accepted.
-        boolean fitsLog = !own.needsConsent && !isBehind(own.timeNs, logTimeNs);
+        boolean fitsLog = !own.needsConsent && !isBehind(own.timeNs, logTimeNs) && own.timeNs - logTimeNs <= RECENT_NS;
         long[] clocks = Stream.concat(Stream.of(own), peers.stream().filter(peer -> !fitsLog || !peer.needsConsent))
                 .mapToLong(Reading::timeNs)
                 .sorted()
