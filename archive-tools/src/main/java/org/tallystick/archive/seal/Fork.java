@@ -22,6 +22,8 @@ import org.tallystick.archive.source.NodeSource;
 import org.tallystick.client.EventStreamConfig.Checkpoint;
 import org.tallystick.client.EventsPurgedException;
 import org.tallystick.client.seal.TreeHasher;
+import org.tallystick.codecs.events.ExchangeRestoredDecoder;
+import org.tallystick.codecs.events.MessageHeaderDecoder;
 import org.tallystick.node.storage.StorageException;
 
 /**
@@ -127,6 +129,15 @@ record Fork(Checkpoint place, long logTimeNs, ByteBuffer openHashes) {
         events.read(from, to, (seq, topic, templateId, frame, offset, length) -> {
             SealedRestore restore = SealedRestore.of(seq, templateId, frame, offset);
             if (restore != null && seq <= to) {
+                long previous = new ExchangeRestoredDecoder()
+                        .wrapAndApplyHeader(frame, offset, new MessageHeaderDecoder())
+                        .previousGeneration();
+                if (previous
+                        != (recorded.isEmpty()
+                                ? 0
+                                : recorded.get(recorded.size() - 1).generation())) {
+                    throw new StorageException("the histories diverged before event " + from);
+                }
                 recorded.add(restore);
             }
         });

@@ -280,8 +280,8 @@ public final class ExchangeEngine {
     public void onNewTerm(long logTimeNs, long logPosition) {
         begin(CauseKind.LEADERSHIP, logTimeNs, logPosition);
         if (hasGenesis()) {
-            venue.sessions().onNewTerm();
             Restores.onNewTerm(venue, events, transaction);
+            venue.sessions().onNewTerm();
         }
         events.end();
     }

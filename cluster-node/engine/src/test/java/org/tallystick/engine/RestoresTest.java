@@ -10,6 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.tallystick.codecs.types.CancelOnDisconnect;
 import org.tallystick.codecs.types.Side;
 import org.tallystick.codecs.types.TimeInForce;
 import org.tallystick.engine.index.IdCounter;
@@ -43,6 +44,10 @@ class RestoresTest {
     void shouldBeginAGenerationUnderEveryVersionOfTheRules(int rules) {
         SessionStory story = story(rules);
         assertEquals(1, IdCounter.counterOf(trade(story)));
+        story.log.cancelOnDisconnect = CancelOnDisconnect.BOTH;
+        story.log.cancelWindowNs = MINUTE_NS;
+        story.left("ALICE", "s");
+        story.log.cancelOnDisconnect = CancelOnDisconnect.NEVER;
         story.log.restore(MINUTE_NS);
         assertEquals("ExchangeRestored", story.scenario.events().get(0));
         assertEquals(0, story.scenario.engine.connections().count());
