@@ -108,6 +108,7 @@ final class LiveExportTest {
     }
 
     @Test
+    @Tag("campaign")
     void shouldFollowANodeThatIsKilledAndStartedAgain() throws Exception {
         String address = "duckdb:" + folder.resolve("store.duckdb");
         CompletableFuture<RunSummary> traded = trade(ROWS);

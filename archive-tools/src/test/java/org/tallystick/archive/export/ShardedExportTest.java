@@ -45,6 +45,7 @@ final class ShardedExportTest {
     }
 
     @Test
+    @Tag("campaign")
     void shouldUniteShardsInDuckDb() throws Exception {
         String address = "duckdb:" + folder.resolve("shards.duckdb");
         assertUnites(address, () -> DriverManager.getConnection("jdbc:" + address));

@@ -203,6 +203,7 @@ abstract class StoreExportContract {
 
     @Test
     @Tag("process")
+    @Tag("campaign")
     void shouldSampleTheSameBooksWhenKilled() throws Exception {
         shouldSurviveKills(WITH_BOOKS);
 

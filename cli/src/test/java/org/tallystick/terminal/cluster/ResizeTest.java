@@ -46,6 +46,7 @@ import org.tallystick.testing.Polling;
 /** {@code tally cluster resize} on a cluster of processes that trades. */
 @Timeout(900)
 @Tag("process")
+@Tag("campaign")
 final class ResizeTest {
     @TempDir
     private Path dir;

@@ -47,6 +47,7 @@ class WebDemoTest {
     }
 
     @Test
+    @Tag("campaign")
     void shouldLetANewcomerTradeAndStartAfreshAtItsBound() throws Exception {
         WebDemo demo = new WebDemo(port, TestPorts.free(), 1, 51_000, said::add, System.err::println);
         FutureTask<Integer> run = new FutureTask<>(demo);

@@ -53,6 +53,7 @@ import org.tallystick.testing.Polling;
  */
 @Timeout(1800)
 @Tag("process")
+@Tag("campaign")
 class CrashTest {
     private static final int ACCOUNTS = Integer.getInteger("tallystick.crash.accounts", 200);
     private static final int ROWS = 3_000 + 6 * ACCOUNTS;

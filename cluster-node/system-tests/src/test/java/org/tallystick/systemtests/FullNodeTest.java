@@ -161,6 +161,7 @@ class FullNodeTest {
 
     @Test
     @Tag("campaign")
+    @Tag("campaign")
     void shouldFreeTheBuffersOfUnfinishedHandshakes() throws IOException {
         start(1, "10s");
         File images = memory().resolve("images").toFile();

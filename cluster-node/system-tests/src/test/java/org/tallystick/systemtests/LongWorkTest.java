@@ -58,6 +58,7 @@ import org.tallystick.testing.Polling;
  */
 @Timeout(900)
 @Tag("process")
+@Tag("campaign")
 class LongWorkTest implements ConnectionListener, SessionListener {
     private static final int STOPS = Integer.getInteger("tallystick.system.stops", 100_000);
     private static final int ORDERS = Integer.getInteger("tallystick.system.orders", 1_000_000);

@@ -20,6 +20,7 @@ import org.tallystick.node.ExitCode;
 /** One node is a test build with a fault in its engine: it stops, and the market goes on. */
 @Timeout(300)
 @Tag("process")
+@Tag("campaign")
 class PlantedBuildsTest {
     private static final int FIRST = 200;
     private static final long ABOVE = TestClient.PRICE + 10;

@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.openqa.selenium.Keys;
 
 /** The ladder, the depth chart, the averages, and the room that they get. */
+@Tag("campaign")
 class MarketViewsTest extends InBrowser {
     private static final String FAR_ROW = "#bids [value='9.55']";
 

@@ -1,5 +1,6 @@
 package org.tallystick.gateway.page;
 
+import org.junit.jupiter.api.Tag;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -9,6 +10,7 @@ import org.openqa.selenium.interactions.PointerInput;
 
 class TicketTest extends InBrowser {
     @Test
+    @Tag("campaign")
     void shouldSendEveryOrderThatWaits() {
         alice.click("#more-title");
         rests(
