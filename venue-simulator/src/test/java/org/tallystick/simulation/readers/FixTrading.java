@@ -11,7 +11,6 @@ import org.tallystick.codecs.events.FrameHeaderDecoder;
 import org.tallystick.codecs.events.SessionCreatedDecoder;
 import org.tallystick.codecs.events.SessionRemovedDecoder;
 import org.tallystick.codecs.events.TradeDecoder;
-import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.engine.market.Instrument;
 import org.tallystick.engine.request.InstrumentDefinition;
 import org.tallystick.gateway.fix.message.FixBody;
@@ -90,8 +89,9 @@ public final class FixTrading implements Part {
                         body.accept(line, dice);
                     }
                 } catch (IllegalStateException e) {
-                    // A gateway exits with this reason if the operator's limits leave no room for its own session.
-                    if (!String.valueOf(e.getMessage()).endsWith(RejectReason.BOUND_REACHED.name())) {
+                    // A gateway exits with these reasons if the operator's limits leave no room for its connection or
+                    // session.
+                    if (!String.valueOf(e.getMessage()).matches(".*own session.*(BOUND_REACHED|UNKNOWN_CONNECTION)")) {
                         throw e;
                     }
                     line.firm.disconnect();
