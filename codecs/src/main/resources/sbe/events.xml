@@ -677,10 +677,10 @@
         <field name="otherClusterId" id="5953" type="Hash64"/>
         <field name="endedNumber" id="5961" type="Count" description="The transfers continue after this one"/>
     </sbe:message>
-    <sbe:message name="MoneyHoldChanged" id="373" sinceVersion="3" description="A restored shard holds its money, or has released it. The hold occurs under all versions of the rules">
+    <sbe:message name="MoneyHoldChanged" id="390" sinceVersion="3" description="A restored shard holds its money, or has released it. The hold occurs under all versions of the rules">
         <field name="held" id="6442" type="uint8"/>
     </sbe:message>
-    <sbe:message name="ShardDifferenceChanged" id="374" sinceVersion="3" description="What remains to be booked of lost transfers. It precedes the TransferBooked, if any">
+    <sbe:message name="ShardDifferenceChanged" id="391" sinceVersion="3" description="What remains to be booked of lost transfers. It precedes the TransferBooked, if any">
         <field name="assetId" id="5806" type="Id"/>
         <field name="accountId" id="1" type="OptionalId" description="Absent if it is unknown"/>
         <field name="differenceId" id="6443" type="Sequence"/>
