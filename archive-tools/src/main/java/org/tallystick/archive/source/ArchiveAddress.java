@@ -1,5 +1,7 @@
 package org.tallystick.archive.source;
 
+import io.aeron.ChannelUri;
+import io.aeron.CommonContext;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.DatagramSocket;
@@ -72,5 +74,11 @@ public record ArchiveAddress(String host, int port, ClientKey key) {
     @Override
     public String toString() {
         return host + ':' + port;
+    }
+
+    /** The archive of a UDP channel. The key may be null. */
+    public static ArchiveAddress ofChannel(String channel, ClientKey key) {
+        ArchiveAddress address = parse(ChannelUri.parse(channel).get(CommonContext.ENDPOINT_PARAM_NAME));
+        return new ArchiveAddress(address.host(), address.port(), key);
     }
 }

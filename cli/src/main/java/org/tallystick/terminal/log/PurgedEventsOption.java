@@ -1,7 +1,5 @@
 package org.tallystick.terminal.log;
 
-import io.aeron.ChannelUri;
-import io.aeron.CommonContext;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -73,9 +71,7 @@ public final class PurgedEventsOption extends SharedOptions {
             EventStreamConfig config = exchange.eventStreamConfig();
             verify(
                     config.archives().stream()
-                            .map(channel -> ArchiveAddress.parse(
-                                    ChannelUri.parse(channel).get(CommonContext.ENDPOINT_PARAM_NAME)))
-                            .map(address -> new ArchiveAddress(address.host(), address.port(), config.key()))
+                            .map(channel -> ArchiveAddress.ofChannel(channel, config.key()))
                             .toList(),
                     exchange.shard(),
                     warn);
