@@ -35,7 +35,9 @@ final class OpenSessions {
     /** The dialog has the session now; one that had it before has lost it. */
     void established(SessionDialog dialog) {
         SessionDialog before = bySessionId.put(dialog.sessionId(), dialog);
-        if (before != null && before != dialog) {
+        // After a restore, the id can be that of another session. The older dialog learns of the restore when it
+        // attaches.
+        if (before != null && before != dialog && before.generation() == dialog.generation()) {
             before.onReplaced();
         }
     }

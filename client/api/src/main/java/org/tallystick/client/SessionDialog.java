@@ -130,6 +130,10 @@ final class SessionDialog {
         return sessionId;
     }
 
+    long generation() {
+        return generationAt(Long.MAX_VALUE);
+    }
+
     long generationAt(long eventSeq) {
         Map.Entry<Long, Long> restore = generations.isEmpty() ? null : generations.floorEntry(eventSeq);
         return restore == null ? 0 : restore.getValue();
@@ -314,12 +318,12 @@ final class SessionDialog {
         if (state != State.NEGOTIATING) {
             return;
         }
-        long known = generationAt(Long.MAX_VALUE);
+        long known = generation();
         generations.clear();
         response.restores().forEach(each -> generations.put(each.restoreSeq(), each.generation()));
-        if (hasBeenEstablished && generationAt(Long.MAX_VALUE) != known) {
+        if (hasBeenEstablished && generation() != known) {
             // Its numbers may fit by chance, and name other reports.
-            listener.onRestored(generationAt(Long.MAX_VALUE));
+            listener.onRestored(generation());
             refuse(RejectReason.BAD_SEQUENCE);
             return;
         }

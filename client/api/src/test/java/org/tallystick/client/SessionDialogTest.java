@@ -434,6 +434,29 @@ class SessionDialogTest implements Outbound, SessionListener {
     }
 
     @Test
+    void shouldLearnOfARestoreThatGaveItsIdToAnotherSession() {
+        establish(5, 5);
+        OpenSessions open = new OpenSessions();
+        open.established(dialog);
+        loseConnection();
+        dialog.onConnected();
+        SessionDialog other = new ExchangeSession(this, SessionConfig.of("firm", "quotes"), this).dialog();
+        other.onConnected();
+        NegotiationResponseEncoder response = new NegotiationResponseEncoder().wrapAndApplyHeader(in, 0, headerOut);
+        headerOut.version(NegotiationResponseDecoder.restoresDecoderSinceVersion());
+        response.restoresCount(1).next().restoreSeq(40).generation(7);
+        response.nextClientSeq(1).nextReportSeq(1).sessionId(SESSION_ID);
+
+        other.onNegotiationResponse(new NegotiationResponseDecoder().wrapAndApplyHeader(in, 0, headerIn));
+        open.established(other);
+        response.sessionId(SESSION_ID + 1);
+        dialog.onNegotiationResponse(new NegotiationResponseDecoder().wrapAndApplyHeader(in, 0, headerIn));
+
+        assertEquals(List.of("established", "detached", "refused BAD_SEQUENCE"), told);
+        assertEquals(7, session.generation());
+    }
+
+    @Test
     void shouldRefuseAnExchangeThatHasForgotten() {
         establish(5, 5);
         loseConnection();
