@@ -190,14 +190,17 @@ public final class Routine implements Part {
     private void requireTrade(Shard shard, int instrumentId, String buyer, int accountId, String property) {
         RejectReason sell = order(shard, instrumentId, Cast.name(Cast.OPENER), Cast.OPENER, Side.SELL);
         RejectReason buy = order(shard, instrumentId, buyer, accountId, Side.BUY);
-        if (shard.exchange().instruments().get(instrumentId).phase() != TradingPhase.CONTINUOUS) {
-            IntStream.range(0, 20).forEach(any -> venue.pass(FIRING));
-        }
         Instrument instrument = shard.exchange().instruments().get(instrumentId);
+        // After a long wait, the overdue steps of calendars come first, one per firing.
+        for (int firings = 0; firings < MOST_FIRINGS && instrument.phase() != TradingPhase.CONTINUOUS; firings++) {
+            venue.pass(FIRING);
+            instrument = shard.exchange().instruments().get(instrumentId);
+        }
+        TradingPhase phase = instrument.phase();
         Violation.require(
                 instrument.lastPrice() == Cast.PRICE,
                 property,
-                () -> shard + " in " + instrument.phase() + " answers " + sell + " and " + buy);
+                () -> shard + " in " + phase + " answers " + sell + " and " + buy);
     }
 
     private RejectReason order(Shard shard, int instrumentId, String trader, int accountId, Side side) {
