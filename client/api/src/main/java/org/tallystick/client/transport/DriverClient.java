@@ -73,7 +73,12 @@ public final class DriverClient implements AutoCloseable {
             return false;
         }
         housekeepingDeadlineNs = nowNs + HOUSEKEEPING_NS;
+        RuntimeException before = lastFailure;
         aeron.conductorAgentInvoker().invoke();
+        if (lastFailure != null && !lastFailure.equals(before)) {
+            // After a timeout, Aeron rejects all calls at once, but closes only in its next cycle.
+            aeron.conductorAgentInvoker().invoke();
+        }
         return aeron.isClosed() || !aeron.conductorAgentInvoker().isRunning();
     }
 
