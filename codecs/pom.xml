@@ -51,7 +51,7 @@
             <configuration>
               <compilerArgs combine.children="append">
                 <!-- Generated: their text comes from the schemas' descriptions, which are not Javadoc. -->
-                <arg>-Xdoclint/package:-org.tallystick.codecs.entry,-org.tallystick.codecs.events,-org.tallystick.codecs.feed,-org.tallystick.codecs.snapshot,-org.tallystick.codecs.types</arg>
+                <arg>-Xdoclint/package:-org.tallystick.codecs.entry,-org.tallystick.codecs.events,-org.tallystick.codecs.feed,-org.tallystick.codecs.gateway,-org.tallystick.codecs.snapshot,-org.tallystick.codecs.types</arg>
               </compilerArgs>
             </configuration>
           </execution>
@@ -102,6 +102,7 @@
                         </linecontainsregexp>
                       </errorfilterchain>
                     </redirector>
+                    <arg file="${sbe.schemas}/gateway.xml"/>
                     <arg file="${sbe.schemas}/feed.xml"/>
                     <arg file="${sbe.schemas}/order-entry.xml"/>
                     <arg file="${sbe.schemas}/events.xml"/>

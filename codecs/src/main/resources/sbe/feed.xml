@@ -21,6 +21,7 @@
             <validValue name="PAST" description="OwnRecords from before the state">8</validValue>
             <validValue name="END" description="Nothing; the past is complete">9</validValue>
             <validValue name="TRANSACTION" description="An OwnTransaction, its OwnRecords, then items with EntryChanged">10</validValue>
+            <validValue name="RELAYED_REQUEST" description="From a binary gateway: a ReaderRequest that needs a key and its roles, even where keys are optional">11</validValue>
         </enum>
         <enum name="ReaderRequestKind" encodingType="uint8" description="What a reader wants">
             <validValue name="MARKET_STATE" description="A saved MarketFeed of the whole market; needs the role view">1</validValue>

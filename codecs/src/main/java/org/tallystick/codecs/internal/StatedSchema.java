@@ -19,11 +19,16 @@ public final class StatedSchema {
 
     /** The channel with the version of this release, unless it states one already. */
     public static String addTo(String channel) {
+        return addTo(channel, Rules.NEWEST.schemaVersion());
+    }
+
+    /** The same with another client's version. */
+    public static String addTo(String channel, int version) {
         if (of(channel) != NONE) {
             return channel;
         }
         String separator = channel.endsWith("?") || channel.endsWith("|") ? "" : channel.contains("?") ? "|" : "?";
-        return channel + separator + PARAMETER + Rules.NEWEST.schemaVersion();
+        return channel + separator + PARAMETER + version;
     }
 
     /** The version that a channel states, or {@link #NONE}. */

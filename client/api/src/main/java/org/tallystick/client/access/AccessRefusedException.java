@@ -66,7 +66,12 @@ public final class AccessRefusedException extends AuthenticationException {
                 "without the role view it reads from 'tally feed', and none answers: " + failure);
     }
 
-    private static String advice(RejectReason reason) {
+    /**
+     * {@return what a rejected client should be told}
+     *
+     * @param reason why it was rejected
+     */
+    public static String advice(RejectReason reason) {
         return switch (reason) {
             case UNKNOWN_KEY -> "it is not registered; an admin does that with 'tally keys register'";
             case KEY_REVOKED -> "it was revoked; use another key";

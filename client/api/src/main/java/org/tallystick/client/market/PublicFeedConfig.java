@@ -3,6 +3,7 @@ package org.tallystick.client.market;
 import java.util.List;
 import org.agrona.concurrent.IdleStrategy;
 import org.tallystick.client.EventStreamConfig;
+import org.tallystick.client.transport.PublisherLine;
 
 /**
  * Where the public feed is read. It needs no key.
@@ -15,10 +16,10 @@ import org.tallystick.client.EventStreamConfig;
 @SuppressWarnings("PMD.DanglingJavadoc")
 public record PublicFeedConfig(String aeronFolder, List<String> channels, IdleStrategy idle) {
     /** The Aeron stream of the updates. */
-    public static final int UPDATE_STREAM_ID = 7140;
+    public static final int UPDATE_STREAM_ID = PublisherLine.UPDATE_STREAM_ID;
 
     /** The Aeron stream of the snapshots. */
-    public static final int SNAPSHOT_STREAM_ID = 7141;
+    public static final int SNAPSHOT_STREAM_ID = PublisherLine.SNAPSHOT_STREAM_ID;
 
     /**
      * Keeps a copy of the channels.

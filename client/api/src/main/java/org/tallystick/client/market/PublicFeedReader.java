@@ -1,85 +1,24 @@
 package org.tallystick.client.market;
 
-import io.aeron.ControlledFragmentAssembler;
-import io.aeron.FragmentAssembler;
-import io.aeron.Subscription;
-import io.aeron.exceptions.RegistrationException;
 import io.aeron.logbuffer.ControlledFragmentHandler;
 import io.aeron.logbuffer.FragmentHandler;
-import java.net.UnknownHostException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.SystemNanoClock;
 import org.tallystick.client.transport.DriverClient;
+import org.tallystick.client.transport.PublisherLine;
 import org.tallystick.codecs.JvmFlags;
 
 /** Reads the public feed from one or more publishers, into a {@link PacketSequence}. */
 final class PublicFeedReader implements FeedSource {
-    private static final int FRAGMENT_LIMIT = 64;
-
-    private static final long RETRY_NS = TimeUnit.MILLISECONDS.toNanos(500);
 
     private final FeedState state;
     private final PublicFeedConfig config;
     private final PacketSequence packets;
     private final DriverClient client;
-    private final List<Line> lines = new ArrayList<>();
+    private final List<PublisherLine> lines = new ArrayList<>();
     private long untilSeq;
-
-    /** One publisher. Its snapshots are subscribed to only while one is needed, because making them costs it time. */
-    private final class Line {
-        private final String channel;
-
-        /** A publisher with a small MTU sends a packet in two frames. */
-        private final ControlledFragmentHandler onUpdate =
-                new ControlledFragmentAssembler((buffer, offset, length, frame) -> onUpdate(buffer, offset, length));
-
-        private long attemptNs = System.nanoTime();
-        private Subscription updateStream;
-        private Subscription snapshotStream;
-        private FragmentHandler onSnapshot;
-
-        Line(String channel) {
-            this.channel = channel;
-        }
-
-        /** Null while the publisher's name does not resolve: the other publishers serve meanwhile. */
-        private Subscription subscribe(int streamId) {
-            if (System.nanoTime() - attemptNs < 0) {
-                return null;
-            }
-            try {
-                return client.aeron().addSubscription(channel, streamId);
-            } catch (RegistrationException e) {
-                if (!e.getMessage().contains(UnknownHostException.class.getSimpleName())) {
-                    throw e;
-                }
-                attemptNs = System.nanoTime() + RETRY_NS;
-                return null;
-            }
-        }
-
-        int poll() {
-            if (updateStream == null) {
-                updateStream = subscribe(PublicFeedConfig.UPDATE_STREAM_ID);
-                return updateStream == null ? 0 : 1;
-            }
-            int work = state.seq < untilSeq ? updateStream.controlledPoll(onUpdate, FRAGMENT_LIMIT) : 0;
-            if (packets.isInStep() && snapshotStream != null) {
-                snapshotStream.close();
-                snapshotStream = null;
-                onSnapshot = null;
-            } else if (!packets.isInStep() && snapshotStream == null) {
-                snapshotStream = subscribe(PublicFeedConfig.SNAPSHOT_STREAM_ID);
-                PacketSequence.Snapshots snapshots = packets.snapshots();
-                onSnapshot = new FragmentAssembler(
-                        (buffer, offset, length, frame) -> snapshots.onPacket(buffer, offset, length));
-            }
-            return snapshotStream == null ? work : work + snapshotStream.poll(onSnapshot, FRAGMENT_LIMIT);
-        }
-    }
 
     PublicFeedReader(FeedState state, PublicFeedConfig config) {
         JvmFlags.checkClient();
@@ -104,14 +43,25 @@ final class PublicFeedReader implements FeedSource {
             if (!client.connect(nowNs)) {
                 return 0;
             }
-            config.channels().forEach(channel -> lines.add(new Line(channel)));
+            config.channels()
+                    .forEach(channel -> lines.add(new PublisherLine(
+                            client.aeron(),
+                            channel,
+                            (buffer, offset, length, frame) -> onUpdate(buffer, offset, length),
+                            this::newCollector)));
         }
         int work = packets.takeWaiting(untilSeq);
-        for (Line line : lines) {
-            work += line.poll();
+        for (PublisherLine line : lines) {
+            work += state.seq < untilSeq ? line.pollUpdates() : 0;
+            work += line.pollSnapshots(!packets.isInStep());
         }
         packets.watch(nowNs, work == 0 && state.seq < untilSeq);
         return work;
+    }
+
+    private FragmentHandler newCollector() {
+        PacketSequence.Snapshots snapshots = packets.snapshots();
+        return (buffer, offset, length, frame) -> snapshots.onPacket(buffer, offset, length);
     }
 
     private ControlledFragmentHandler.Action onUpdate(DirectBuffer buffer, int offset, int length) {

@@ -52,6 +52,10 @@ public final class AeronClusterLink implements ClusterLink {
     /** Null where the configuration names the address for answers. */
     private final OwnAddress ownAddress;
 
+    // Both are null for a client in this process.
+    private final RelayedClient relayed;
+    private final RelayedCredentials relayedCredentials;
+
     private final long minDelayNs;
     private final long maxDelayNs;
     private State state = State.WAITING;
@@ -71,9 +75,16 @@ public final class AeronClusterLink implements ClusterLink {
     private int unansweredSeconds;
 
     public AeronClusterLink(ConnectionConfig config, Listener listener) {
+        this(config, listener, new DriverClient(config.aeronFolder(), "tallystick-client", config.idle()), null);
+    }
+
+    /** The link of a gateway's client. The configuration's key, principal and shard play no part. */
+    public AeronClusterLink(ConnectionConfig config, Listener listener, DriverClient client, RelayedClient relayed) {
         this.config = config;
         this.listener = listener;
-        this.client = new DriverClient(config.aeronFolder(), "tallystick-client", config.idle());
+        this.client = client;
+        this.relayed = relayed;
+        this.relayedCredentials = relayed == null ? null : new RelayedCredentials(relayed);
         this.ownAddress = OwnAddress.ON_THE_ROUTE.equals(config.egressChannel()) && config.ingressEndpoints() != null
                 ? new OwnAddress(List.of(
                         config.ingressEndpoints().replaceAll("\\d+=", "").split(",")))
@@ -124,7 +135,7 @@ public final class AeronClusterLink implements ClusterLink {
      * timeout. Sessions ask every second, so silence shows it sooner. A pause of the client counts as one second.
      */
     private void checkAnswers(long nowNs) {
-        unansweredSeconds += hasAsked ? 1 : 0;
+        unansweredSeconds += hasAsked && hasRoom() ? 1 : 0;
         hasAsked = false;
         if (unansweredSeconds
                         > Math.max(
@@ -133,6 +144,10 @@ public final class AeronClusterLink implements ClusterLink {
                 && cluster.ingressPublication().isConnected()) {
             lose(nowNs, "the exchange takes messages and has answered none for " + unansweredSeconds + " s");
         }
+    }
+
+    private boolean hasRoom() {
+        return relayed == null || relayed.hasRoom();
     }
 
     private void onAnswer() {
@@ -160,7 +175,8 @@ public final class AeronClusterLink implements ClusterLink {
             }
             credentials = new ClientCredentials(
                     isKeyWithheld ? null : config.key(), config.principal(), false, config.shard());
-            connect = AeronCluster.asyncConnect(clusterContext().egressChannel(StatedSchema.addTo(answers)));
+            connect = AeronCluster.asyncConnect(clusterContext()
+                    .egressChannel(relayed == null ? StatedSchema.addTo(answers) : relayed.egressChannel(answers)));
             state = State.CONNECTING;
         } catch (RuntimeException e) {
             client.onError(e);
@@ -181,7 +197,7 @@ public final class AeronClusterLink implements ClusterLink {
                 .idleStrategy(config.idle())
                 .messageTimeoutNs(config.reconnection().attempt().toNanos())
                 .newLeaderTimeoutNs(config.newLeaderTimeout().toNanos())
-                .credentialsSupplier(credentials)
+                .credentialsSupplier(relayed == null ? credentials : relayedCredentials)
                 .clientName("tallystick-client");
     }
 
@@ -195,6 +211,9 @@ public final class AeronClusterLink implements ClusterLink {
     }
 
     private int pollConnect(long nowNs) {
+        if (relayed != null && !relayedCredentials.prepare(connect)) {
+            return 0;
+        }
         int step = connect.step();
         try {
             cluster = connect.poll();
@@ -261,7 +280,7 @@ public final class AeronClusterLink implements ClusterLink {
     private int pollEgress(long nowNs) {
         int work = 0;
         try {
-            for (int i = 0; i < POLL_ROUNDS && state == State.CONNECTED && !cluster.isClosed(); i++) {
+            for (int i = 0; i < POLL_ROUNDS && state == State.CONNECTED && !cluster.isClosed() && hasRoom(); i++) {
                 int fragments = cluster.pollEgress();
                 work += fragments;
                 if (fragments == 0) {
@@ -334,6 +353,11 @@ public final class AeronClusterLink implements ClusterLink {
     @Override
     public boolean isConnected() {
         return state == State.CONNECTED;
+    }
+
+    /** False during an election, and for a moment after it. */
+    public boolean reachesLeader() {
+        return isConnected() && cluster.ingressPublication().isConnected();
     }
 
     @Override

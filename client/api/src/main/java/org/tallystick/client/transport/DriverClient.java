@@ -26,6 +26,10 @@ public final class DriverClient implements AutoCloseable {
     private final String folder;
     private final String name;
     private final IdleStrategy idle;
+
+    /** Null where it has an Aeron client of its own. */
+    private DriverClient owner;
+
     private Aeron aeron;
     private RuntimeException lastFailure;
     private long housekeepingDeadlineNs;
@@ -36,10 +40,22 @@ public final class DriverClient implements AutoCloseable {
         this.idle = idle;
     }
 
+    /** A client for the same thread that uses this one's connection, but has its own failures. This one does the housekeeping. */
+    public DriverClient share() {
+        DriverClient sharing = new DriverClient(folder, name, idle);
+        sharing.owner = this;
+        return sharing;
+    }
+
     /** Connects where that is to be done, and does not wait for a driver to come; returns whether there is a connection. */
     public boolean connect(long nowNs) {
         if (aeron != null) {
             return true;
+        }
+        if (owner != null) {
+            lastFailure = owner.connect(nowNs) ? null : owner.lastFailure;
+            aeron = owner.aeron;
+            return aeron != null;
         }
         try {
             if (!CommonContext.isDriverActive(new File(folder), DRIVER_TIMEOUT_MS, message -> {})) {
@@ -69,6 +85,9 @@ public final class DriverClient implements AutoCloseable {
 
     /** Does the housekeeping if it is due; returns true once where the driver has gone. */
     public boolean hasDied(long nowNs) {
+        if (owner != null) {
+            return aeron != null && !aeron.equals(owner.aeron);
+        }
         if (aeron == null || nowNs - housekeepingDeadlineNs < 0) {
             return false;
         }
@@ -108,7 +127,9 @@ public final class DriverClient implements AutoCloseable {
     /** Ends the connection; it can be made again. */
     @Override
     public void close() {
-        CloseHelper.quietClose(aeron);
+        if (owner == null) {
+            CloseHelper.quietClose(aeron);
+        }
         aeron = null;
         wakeDriver();
     }

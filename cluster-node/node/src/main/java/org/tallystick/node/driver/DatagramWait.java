@@ -20,8 +20,12 @@ public final class DatagramWait implements IdleStrategy {
     private long sleepMs = 1;
 
     public DatagramWait(MediaDriver.Context driver) {
-        Field poller = AeronFields.of("driver.MediaDriver$Context", "dataTransportPoller");
-        selector = AeronFields.get(AeronFields.of(TransportPoller.class, "selector"), AeronFields.get(poller, driver));
+        selector = selectorOf(driver, "dataTransportPoller");
+    }
+
+    static Selector selectorOf(MediaDriver.Context driver, String pollerName) {
+        Field poller = AeronFields.of("driver.MediaDriver$Context", pollerName);
+        return AeronFields.get(AeronFields.of(TransportPoller.class, "selector"), AeronFields.get(poller, driver));
     }
 
     /** Returns at once where one has come already, or the thread was woken; false where the time is over. */

@@ -2,11 +2,14 @@ package org.tallystick.node.driver;
 
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.status.SystemCounterDescriptor;
+import java.nio.channels.Selector;
+import java.util.List;
 import java.util.concurrent.locks.ReentrantLock;
 import org.agrona.concurrent.AgentInvoker;
 import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.status.AtomicCounter;
 import org.tallystick.codecs.internal.Doorbell;
+import org.tallystick.codecs.internal.DrivenDriver;
 import org.tallystick.codecs.internal.WakingIdle;
 
 /**
@@ -73,7 +76,7 @@ public final class QuietDriver implements IdleStrategy {
     @Override
     public void reset() {}
 
-    private final class Driving implements IdleStrategy {
+    private final class Driving implements IdleStrategy, DrivenDriver {
         private final AgentInvoker driver;
         private final IdleStrategy waiting;
 
@@ -96,6 +99,23 @@ public final class QuietDriver implements IdleStrategy {
                 requests.ring();
             }
             waiting.idle(workCount);
+        }
+
+        @Override
+        public int drive() {
+            driving.lock();
+            try {
+                return drain();
+            } finally {
+                driving.unlock();
+            }
+        }
+
+        @Override
+        public List<Selector> selectors() {
+            return List.of(
+                    DatagramWait.selectorOf(context, "dataTransportPoller"),
+                    DatagramWait.selectorOf(context, "controlTransportPoller"));
         }
 
         private int drain() {

@@ -74,6 +74,9 @@ final class Login {
     private CompletableFuture<Boolean> proof = CompletableFuture.completedFuture(true);
     private RejectReason rejection;
 
+    /** A gateway brings readers from beyond loopback. */
+    private boolean isRelayed;
+
     /** {@code onChecked} is called on any thread, once the signature was checked. */
     Login(SocketChannel socket, Selector selector, Readers readers, Consumer<Login> onChecked) throws IOException {
         this.socket = socket;
@@ -174,6 +177,10 @@ final class Login {
         enter(Step.MARKET);
     }
 
+    private boolean isOpen() {
+        return readers.config.isOpen() && !isRelayed;
+    }
+
     private boolean wantsAll() {
         return ReaderSession.isForWholeState(request);
     }
@@ -196,7 +203,7 @@ final class Login {
             if (!isWorthWaiting() && hasWaitedAMoment()) {
                 end("it has read no event of the exchange yet");
             }
-        } else if (key == null || readers.config.isOpen()) {
+        } else if (key == null || isOpen()) {
             enter(Step.KEY);
         } else {
             KeyTable.Entry entry = entry();
@@ -216,7 +223,7 @@ final class Login {
     /** Nothing is said of a key before its holder has proved it. */
     private void awaitKey() throws IOException {
         KeyTable.Entry entry = entry();
-        boolean isSettled = entry != null || key == null || readers.config.isOpen() && wantsAll();
+        boolean isSettled = entry != null || key == null || isOpen() && wantsAll();
         if (!proof.join()) {
             fail(RejectReason.BAD_SIGNATURE);
         } else if (!isSettled && !market.isCaughtUp() && isWorthWaiting()) {
@@ -238,7 +245,7 @@ final class Login {
             refuse(refusal);
             return;
         }
-        ReaderSession.Reader reader = new ReaderSession.Reader(key, holderId, participantId);
+        ReaderSession.Reader reader = new ReaderSession.Reader(isOpen() ? null : key, holderId, participantId);
         ReaderSession session = new ReaderSession(socket, readers, market, request, reader);
         if (readers.admit(session)) {
             step = Step.NOTHING;
@@ -250,7 +257,7 @@ final class Login {
     }
 
     private RejectReason refusal(KeyTable.Entry entry, int participantId) {
-        if (readers.config.isOpen() || entry != null && entry.allows(KeyRole.VIEW)) {
+        if (isOpen() || entry != null && entry.allows(KeyRole.VIEW)) {
             return wantsAll() || participantId > 0 && participantId <= MessageLimits.MAX_PARTICIPANT_ID
                     ? RejectReason.NONE
                     : RejectReason.NOT_AUTHORIZED;
@@ -274,7 +281,12 @@ final class Login {
                 return false;
             }
             int length = prefix.getInt(0);
-            if (length < 0 || length > MAX_FRAME_LENGTH || prefix.get(Integer.BYTES) != kind.value()) {
+            boolean isFromGateway =
+                    kind == ReaderFrame.REQUEST && prefix.get(Integer.BYTES) == ReaderFrame.RELAYED_REQUEST.value();
+            isRelayed |= isFromGateway;
+            if (length < 0
+                    || length > MAX_FRAME_LENGTH
+                    || !isFromGateway && prefix.get(Integer.BYTES) != kind.value()) {
                 end("this is a Tallystick feed process, which expected a " + kind);
                 return false;
             }

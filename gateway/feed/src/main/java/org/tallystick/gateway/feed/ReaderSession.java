@@ -57,7 +57,7 @@ final class ReaderSession implements Runnable, Recipient {
     /**
      * Who has logged in.
      *
-     * @param key null for none
+     * @param key the one that it proved, or null
      * @param holderId the participant of the key; 0 for none
      * @param participantId the participant whose things it asks for
      */
@@ -340,7 +340,7 @@ final class ReaderSession implements Runnable, Recipient {
     }
 
     boolean isRevoked(KeyLookup keys) {
-        if (reader.key == null || readers.config.isOpen()) {
+        if (reader.key == null) {
             return false;
         }
         // A key that the exchange has forgotten may be registered for somebody else.
