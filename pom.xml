@@ -47,6 +47,7 @@
     <jetty.version>12.1.16</jetty.version>
     <quickfixj.version>2.3.1</quickfixj.version>
     <mina.version>2.1.13</mina.version>
+    <netty.version>4.2.22.Final</netty.version>
     <zstd.version>1.5.7-28</zstd.version>
     <duckdb.version>2.0.0.1</duckdb.version>
     <postgresql.driver.version>42.7.15</postgresql.driver.version>
@@ -202,6 +203,11 @@
         <groupId>org.apache.mina</groupId>
         <artifactId>mina-core</artifactId>
         <version>${mina.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.netty</groupId>
+        <artifactId>netty-handler</artifactId>
+        <version>${netty.version}</version>
       </dependency>
       <dependency>
         <groupId>com.github.luben</groupId>

@@ -17,6 +17,7 @@
   <modules>
     <module>common</module>
     <module>feed</module>
+    <module>binary</module>
     <module>fix</module>
     <module>http</module>
   </modules>

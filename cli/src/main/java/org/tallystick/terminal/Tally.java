@@ -50,6 +50,7 @@ import org.tallystick.terminal.shell.ShellCommand;
 import org.tallystick.terminal.venue.VenueCommand;
 import org.tallystick.terminal.view.BookCommand;
 import org.tallystick.terminal.view.WatchCommand;
+import org.tallystick.terminal.web.BinaryCommand;
 import org.tallystick.terminal.web.FixCommand;
 import org.tallystick.terminal.web.GatewayCommand;
 import picocli.CommandLine;
@@ -78,6 +79,7 @@ import picocli.CommandLine.TypeConversionException;
             DemoCommand.class,
             FeedProcessCommand.class,
             FixCommand.class,
+            BinaryCommand.class,
             FlowCommand.class,
             GatewayCommand.class,
             InstrumentCommand.class,

@@ -53,6 +53,7 @@ class ModuleArrowsTest {
                     "io.aeron" + JACKSON),
             new Arrows("gateway/common", "gateway-common", "codecs client-api", "io.prometheus org.slf4j" + JACKSON),
             new Arrows("gateway/feed", "feed", "codecs client-api gateway-common", ""),
+            new Arrows("gateway/binary", "binary", "codecs client-api gateway-common", "io.aeron io.netty org.slf4j"),
             new Arrows("gateway/fix", "fix", "codecs client-api gateway-common", "quickfix org.apache.mina org.slf4j"),
             new Arrows(
                     "gateway/http",
@@ -62,15 +63,14 @@ class ModuleArrowsTest {
             new Arrows(
                     "perf",
                     "perf",
-                    "codecs engine node client-api embedded flow store archive-tools gateway-common feed gateway fix",
+                    "codecs engine node client-api embedded flow store archive-tools gateway-common feed gateway fix binary",
                     "io.aeron org.HdrHistogram com.sun.management com.sun.tools.attach org.openjdk.jmh exchange.core2"
-                            + " org.eclipse.collections net.openhft quickfix org.apache.mina"
-                            + JACKSON),
+                            + " org.eclipse.collections net.openhft quickfix org.apache.mina io.netty" + JACKSON),
             new Arrows(
                     "cli",
                     "terminal",
                     "codecs engine node client-api embedded flow connector store archive-tools feed gateway fix perf"
-                            + " admin gateway-common",
+                            + " admin gateway-common binary",
                     "org.HdrHistogram picocli org.jline ch.qos.logback quickfix" + JACKSON));
 
     private static final String FOR_ALL = "java javax org.w3c.dom org.xml.sax org.agrona ";
@@ -82,6 +82,7 @@ class ModuleArrowsTest {
             "org.tallystick.codecs.entry",
             "org.tallystick.codecs.events",
             "org.tallystick.codecs.feed",
+            "org.tallystick.codecs.gateway",
             "org.tallystick.codecs.snapshot",
             "org.tallystick.codecs.types");
 

@@ -22,13 +22,22 @@ import org.tallystick.node.memory.CollectorWatch;
 public final class HeapWatch {
     /** The gateway's is the code with which Java itself ends when the launcher asks it to. */
     private static final Map<String, Integer> EXIT_CODES = Map.of(
-            "tally gateway", 3,
-            "tally feed", 3,
-            "tally fix", 3,
-            "tally book", ExitCodes.FAILED,
-            "tally watch", ExitCodes.FAILED,
-            "tally log export", ExitCodes.FAILED,
-            "tally log tail", ExitCodes.FAILED);
+            "tally gateway",
+            3,
+            "tally feed",
+            3,
+            "tally fix",
+            3,
+            "tally binary",
+            3,
+            "tally book",
+            ExitCodes.FAILED,
+            "tally watch",
+            ExitCodes.FAILED,
+            "tally log export",
+            ExitCodes.FAILED,
+            "tally log tail",
+            ExitCodes.FAILED);
 
     private static final Duration WINDOW = Duration.ofSeconds(3);
     private static final CollectorWatch.Rule RULE = new CollectorWatch.Rule(WINDOW, 50, 0, 3);

@@ -25,7 +25,8 @@ public final class LogSetup extends ContextAwareBase implements Configurator {
     private static final String VARIABLE = "TALLY_LOG_LEVEL";
 
     /** Below INFO, these dump network buffers in pieces, in which no filter could find the credentials. */
-    private static final List<String> WIRE_LOGGERS = List.of("org.eclipse.jetty", "org.apache.mina", "quickfix");
+    private static final List<String> WIRE_LOGGERS =
+            List.of("org.eclipse.jetty", "org.apache.mina", "io.netty", "quickfix");
 
     @Override
     public ExecutionStatus configure(LoggerContext loggers) {

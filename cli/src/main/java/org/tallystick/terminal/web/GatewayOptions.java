@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Objects;
 import javax.net.ssl.SSLContext;
+import org.tallystick.gateway.common.ServerCertificate;
 import org.tallystick.gateway.common.Tls;
 import org.tallystick.terminal.console.ConnectionOptions;
 import org.tallystick.terminal.console.ServerOptions;
@@ -46,6 +47,13 @@ final class GatewayOptions extends ServerOptions {
         return keyStore == null
                 ? null
                 : Tls.readKeyStore(keyStore, System.getenv().getOrDefault(PASSWORD, ""));
+    }
+
+    /** The same for a server that reloads it. */
+    ServerCertificate certificate() throws IOException {
+        return keyStore == null
+                ? null
+                : new ServerCertificate(keyStore, System.getenv().getOrDefault(PASSWORD, ""));
     }
 
     boolean allowsPlain() {

@@ -15,26 +15,48 @@ public final class Tls {
 
     /** {@return a context with the key and certificate of a PKCS #12 file} */
     public static SSLContext readKeyStore(Path keyStore, String secret) throws IOException {
+        return contextOf(load(keyStore, secret), keyStore, secret);
+    }
+
+    static KeyStore load(Path keyStore, String secret) throws IOException {
         byte[] bytes = Files.readAllBytes(keyStore);
-        char[] password = secret.toCharArray();
         try {
             KeyStore store = KeyStore.getInstance("PKCS12");
-            store.load(new ByteArrayInputStream(bytes), password);
+            store.load(new ByteArrayInputStream(bytes), secret.toCharArray());
+            return store;
+        } catch (GeneralSecurityException | IOException e) {
+            throw unreadable(keyStore, e);
+        }
+    }
+
+    static SSLContext contextOf(KeyStore store, Path keyStore, String secret) throws IOException {
+        try {
             KeyManagerFactory keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
-            keys.init(store, password);
+            keys.init(store, secret.toCharArray());
             SSLContext context = SSLContext.getInstance("TLS");
             context.init(keys.getKeyManagers(), null, null);
             return context;
-        } catch (GeneralSecurityException | IOException e) {
-            throw new IOException(keyStore + " is not a PKCS #12 file, or the password is wrong", e);
+        } catch (GeneralSecurityException e) {
+            throw unreadable(keyStore, e);
         }
+    }
+
+    static IOException unreadable(Path keyStore, Exception cause) {
+        return new IOException(keyStore + " is not a PKCS #12 file, or the password is wrong", cause);
     }
 
     /** Rejects a listener beyond loopback, unless it has TLS or the operator has waived that with {@code waiver}. */
     public static void requireBeyondLoopback(String host, boolean isLoopback, boolean hasTlsOrWaiver, String waiver) {
+        requireBeyondLoopback(host, isLoopback, hasTlsOrWaiver, waiver, "API tokens");
+    }
+
+    /** The same for a server that has other secrets than API tokens. */
+    public static void requireBeyondLoopback(
+            String host, boolean isLoopback, boolean hasTlsOrWaiver, String waiver, String secrets) {
         if (!isLoopback && !hasTlsOrWaiver) {
-            throw new IllegalArgumentException(host + " is not loopback, so API tokens would cross the network in plain"
-                    + " text: give --tls-keystore, or " + waiver + " behind a proxy or tunnel that encrypts");
+            throw new IllegalArgumentException(
+                    host + " is not loopback, so " + secrets + " would cross the network in plain"
+                            + " text: give --tls-keystore, or " + waiver + " behind a proxy or tunnel that encrypts");
         }
     }
 }

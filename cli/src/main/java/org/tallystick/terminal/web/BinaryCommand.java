@@ -1,0 +1,180 @@
+package org.tallystick.terminal.web;
+
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import org.tallystick.client.access.ExchangeEndpoint;
+import org.tallystick.client.access.Shard;
+import org.tallystick.embedded.RemoteExchange;
+import org.tallystick.embedded.RemoteShards;
+import org.tallystick.gateway.binary.BinaryConfig;
+import org.tallystick.gateway.binary.BinaryGateway;
+import org.tallystick.gateway.common.ServerCertificate;
+import org.tallystick.gateway.common.Tls;
+import org.tallystick.terminal.console.ClusterWait;
+import org.tallystick.terminal.console.ConnectionOptions;
+import org.tallystick.terminal.console.ExitCodes;
+import org.tallystick.terminal.console.MetricsPages;
+import org.tallystick.terminal.console.TallyCommand;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** {@code tally binary}: runs one binary gateway until Ctrl-C. */
+@Command(
+        name = "binary",
+        description = {
+            "Serves binary order entry, the public feed and own views over TLS 1.3. See docs/binary.md.",
+            "It has no key and no state. Any gateway takes over any session, so each may be killed at any moment.",
+            "By default it listens on 127.0.0.1:9880. There it needs no --tls-keystore: it creates a development",
+            "certificate in --data, by default 'gateway' in the cluster's directory. A replaced key store is reloaded."
+        },
+        footer = {
+            "  tally binary --cluster target/c3",
+            "  tally binary --members a:9000,b:9000,c:9000 --listen 0.0.0.0:9880 --tls-keystore venue.p12"
+        },
+        exitCodeList = {
+            "1:it could not start, or could not continue",
+            "3:it ran out of heap, by default 1 GB; -J-Xmx gives it more",
+            "130:stopped by Ctrl-C"
+        })
+public final class BinaryCommand extends TallyCommand {
+    private static final Duration STOP_TIMEOUT = Duration.ofSeconds(15);
+
+    /** The counters of its media driver suffice for so many. */
+    private static final int MOST_CLIENTS = 2000;
+
+    @Mixin
+    private ConnectionOptions connection;
+
+    @Mixin
+    private GatewayOptions server;
+
+    @Option(
+            names = "--max-clients",
+            paramLabel = "N",
+            description = "Connections of each service: orders, public feed, own view. Default: ${DEFAULT-VALUE}.")
+    private int maxClients = BinaryConfig.MAX_CLIENTS;
+
+    @Mixin
+    private MetricsPages pages;
+
+    private final CountDownLatch stop = new CountDownLatch(1);
+
+    @Override
+    public Integer call() throws Exception {
+        ServerCertificate given = server.certificate();
+        InetSocketAddress address = checkOptions(given != null);
+        try (MetricsPages open = pages.open()) {
+            if (open.isGiven()) {
+                say("Metrics      %s", open.url());
+            }
+            return untilCtrlC(stop::countDown, STOP_TIMEOUT, () -> connect(address, given));
+        }
+    }
+
+    /** Rejects wrong options without starting anything, and returns where it would listen. */
+    public InetSocketAddress checkOptions(boolean hasKeyStore) {
+        check(
+                maxClients >= 1 && maxClients <= MOST_CLIENTS,
+                "--max-clients " + maxClients + ": expected 1 to " + MOST_CLIENTS);
+        check(
+                !connection.words().contains("--key") && !connection.words().contains("--as"),
+                "A binary gateway has no key or participant, because each client proves its own: leave out --key and --as");
+        InetSocketAddress address = new InetSocketAddress(server.host(), server.port(BinaryConfig.PORT));
+        check(!address.isUnresolved(), "--listen: the host " + server.host() + " is not known");
+        return checked("", () -> {
+            Tls.requireBeyondLoopback(
+                    server.host(),
+                    address.getAddress().isLoopbackAddress(),
+                    hasKeyStore || server.allowsPlain(),
+                    "--allow-plain",
+                    "orders");
+            return address;
+        });
+    }
+
+    private int connect(InetSocketAddress address, ServerCertificate given) throws IOException, InterruptedException {
+        ClusterWait wait = new ClusterWait(() -> stop.getCount() == 0, pages::notReady, this::log);
+        if (connection.isSharded()) {
+            try (RemoteShards shards =
+                    connection.openShards(way -> way.key(null).driven())) {
+                serve(shards.all().stream().map(Shard::exchange).toList(), address, orDevelopment(given));
+            }
+        } else {
+            // Somebody who names a stopped cluster of this machine has forgotten to start it. A supervisor has not.
+            RemoteExchange.Builder way = pages.isGiven() ? connection.patientBuilder() : connection.builder();
+            ServerCertificate certificate = orDevelopment(given);
+            try (RemoteExchange exchange = wait.untilRouted(way.key(null).driven()::open)) {
+                wait.awaitLeader(exchange);
+                serve(List.of(exchange), address, certificate);
+            }
+        }
+        say("The gateway has stopped. Its sessions can continue at any other.");
+        return ExitCodes.DONE;
+    }
+
+    private ServerCertificate orDevelopment(ServerCertificate given) throws IOException {
+        if (given != null || server.allowsPlain()) {
+            return given;
+        }
+        Path folder = server.folder(connection);
+        check(
+                folder != null,
+                "Which certificate? Give --tls-keystore, or --data for a development certificate, or --allow-plain");
+        ServerCertificate certificate = ServerCertificate.development(folder);
+        say(
+                "Certificate  %s  for development; clients must trust it, as with --tls-ca",
+                folder.resolve(ServerCertificate.DEVELOPMENT_PEM));
+        return certificate;
+    }
+
+    private void serve(List<ExchangeEndpoint> exchanges, InetSocketAddress address, ServerCertificate certificate)
+            throws InterruptedException {
+        try (BinaryGateway gateway = BinaryGateway.launch(
+                new BinaryConfig(exchanges, address, certificate, maxClients, BinaryConfig.TIMEOUT, this::log))) {
+            pages.metrics(gateway::metrics);
+            pages.readiness(gateway::obstacle);
+            pages.liveness(gateway::stall);
+            say("Binary       %s", gateway.url());
+            say("Ctrl-C stops the gateway.");
+            String told = "";
+            while (!stop.await(1, TimeUnit.SECONDS)) {
+                // Throws what has stopped the gateway.
+                gateway.ended().getNow(null);
+                String news = certificate == null ? "" : newsOf(certificate);
+                if (!news.isEmpty() && !news.equals(told)) {
+                    log(news);
+                }
+                told = news;
+            }
+            pages.notReady("it is stopping");
+        } catch (CompletionException e) {
+            throw new IllegalStateException(e.getCause().getMessage(), e);
+        }
+    }
+
+    private static String newsOf(ServerCertificate certificate) {
+        try {
+            boolean isNew = certificate.reload();
+            Instant expiry = certificate.certificate().getNotAfter().toInstant();
+            if (expiry.isBefore(Instant.now())) {
+                return "the certificate expired at " + expiry + ", so clients reject it";
+            }
+            return isNew ? "new connections get the new certificate, which expires at " + expiry : "";
+        } catch (IOException e) {
+            return "cannot reload the key store, so the old certificate stays: " + e.getMessage();
+        }
+    }
+
+    private void log(String news) {
+        warn(Instant.now().truncatedTo(ChronoUnit.MILLIS) + " " + news);
+    }
+}
