@@ -19,6 +19,7 @@ import org.tallystick.client.ExchangeSession;
 import org.tallystick.client.GenesisParameters;
 import org.tallystick.client.SessionConfig;
 import org.tallystick.client.SessionListener;
+import org.tallystick.client.access.ClientKey;
 import org.tallystick.client.access.ExchangeEndpoint;
 import org.tallystick.client.clearing.Balance;
 import org.tallystick.client.protection.ScheduledStep;
@@ -27,6 +28,7 @@ import org.tallystick.codecs.entry.ListEndDecoder;
 import org.tallystick.codecs.entry.ListedBalanceDecoder;
 import org.tallystick.codecs.entry.ListedInstrumentDecoder;
 import org.tallystick.codecs.entry.ListedProtectionDecoder;
+import org.tallystick.codecs.keys.KeyRole;
 import org.tallystick.codecs.schema.OperatorCommand;
 import org.tallystick.codecs.types.ClockMode;
 import org.tallystick.codecs.types.InstrumentKind;
@@ -188,6 +190,14 @@ final class DemoCrowd implements SessionListener, AutoCloseable {
                     .set("limitKind", kind.name())
                     .set("limitValue", value.toString())));
         }
+    }
+
+    /** Lets a key trade for the participant that it names. */
+    void register(ClientKey key) {
+        send(
+                operator,
+                session -> session.registerKey(key.participant(), "demo", key.publicKey(), Set.of(KeyRole.TRADE)));
+        client.awaitAnswers();
     }
 
     private void follow(Stock stock, DemoCalendar calendar) {

@@ -21,6 +21,7 @@ import org.tallystick.embedded.EmbeddedConfig;
 import org.tallystick.embedded.EmbeddedExchange;
 import org.tallystick.gateway.Gateway;
 import org.tallystick.gateway.GatewayConfig;
+import org.tallystick.gateway.binary.BinaryConfig;
 import org.tallystick.gateway.common.TokenStore;
 import org.tallystick.gateway.fix.FixConfig;
 import org.tallystick.gateway.fix.FixGateway;
@@ -42,17 +43,33 @@ public final class WebDemo implements Callable<Integer> {
     private final Consumer<String> log;
     private final CountDownLatch stopped = new CountDownLatch(1);
     private final long maxEvents;
+    private final int binaryPort;
     private int port;
     private int fixPort;
 
     /** Without a port, it takes the usual one, or else any. */
     public WebDemo(Integer port, long seed, Consumer<List<String>> out, Consumer<String> log) {
-        this(port == null ? freePort(USUAL_PORT) : port, freePort(FixConfig.PORT), seed, MAX_EVENTS, out, log);
+        this(
+                port == null ? freePort(USUAL_PORT) : port,
+                freePort(FixConfig.PORT),
+                BinaryConfig.PORT,
+                seed,
+                MAX_EVENTS,
+                out,
+                log);
     }
 
-    WebDemo(int port, int fixPort, long seed, long maxEvents, Consumer<List<String>> out, Consumer<String> log) {
+    WebDemo(
+            int port,
+            int fixPort,
+            int binaryPort,
+            long seed,
+            long maxEvents,
+            Consumer<List<String>> out,
+            Consumer<String> log) {
         this.port = port;
         this.fixPort = fixPort;
+        this.binaryPort = binaryPort;
         this.seed = seed;
         this.maxEvents = maxEvents;
         this.out = out;
@@ -81,9 +98,10 @@ public final class WebDemo implements Callable<Integer> {
     public Integer call() throws IOException, InterruptedException {
         Path folder = Files.createTempDirectory("tally-demo-");
         try {
+            DemoBinary binary = new DemoBinary(folder, binaryPort, this::tell);
             String token = new TokenStore(folder).create("ALICE", TRADER, "demo");
             while (stopped.getCount() > 0) {
-                run(folder, token);
+                run(folder, token, binary);
             }
         } catch (RuntimeException e) {
             // At Ctrl-C the embedded exchange stops by itself, under the feet of its clients.
@@ -109,7 +127,7 @@ public final class WebDemo implements Callable<Integer> {
         return all;
     }
 
-    private void run(Path folder, String token) throws IOException, InterruptedException {
+    private void run(Path folder, String token, DemoBinary binary) throws IOException, InterruptedException {
         Map<String, List<String>> users =
                 new TreeMap<>(Map.of("ALICE", TRADER, "BOB", TRADER, DemoCrowd.OPERATOR, TokenStore.ROLES));
         try (EmbeddedExchange exchange =
@@ -127,7 +145,8 @@ public final class WebDemo implements Callable<Integer> {
                             FixConfig.of(admin, DemoCrowd.OPERATOR, folder, fixPort, null, this::tell))) {
                 port = gateway.address().getPort();
                 fixPort = fix.address().getPort();
-                List<String> welcome = List.of(
+                crowd.register(binary.key);
+                List<String> welcome = new ArrayList<>(List.of(
                         "Trading page  " + gateway.address() + "/",
                         "",
                         "Open it, and log in with one click as ALICE, BOB or OPERATOR. Or trade as ALICE from a shell:",
@@ -145,13 +164,16 @@ public final class WebDemo implements Callable<Integer> {
                         "ALICE and BOB have limits. A market order for 8,000 ABC reaches the price band, and starts a volatility auction.",
                         "AUCT has an auction every minute, and XYZ closes and opens every hour.",
                         "ETH-USD and the perpetual ETH-PERP move money. Each user has 10,000 USD and 5 ETH, and OPERATOR can deposit more.",
-                        "The record is sealed every second. 'Why' beside a fill offers its proof.");
+                        "The record is sealed every second. 'Why' beside a fill offers its proof.",
+                        ""));
+                welcome.addAll(binary.start(admin));
                 out.accept(withFix(welcome, fix, token, folder));
                 CompletableFuture<Void> ended = gateway.ended();
                 while (!stopped.await(STEP_MS, TimeUnit.MILLISECONDS)) {
                     // Throws what has stopped the gateway.
                     ended.getNow(null);
                     fix.ended().getNow(null);
+                    binary.check();
                     crowd.step();
                     if (crowd.events() >= maxEvents) {
                         out.accept(List.of(
@@ -159,6 +181,8 @@ public final class WebDemo implements Callable<Integer> {
                         return;
                     }
                 }
+            } finally {
+                binary.stop();
             }
         }
     }

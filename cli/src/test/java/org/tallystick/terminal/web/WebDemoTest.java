@@ -49,7 +49,7 @@ class WebDemoTest {
     @Test
     @Tag("campaign")
     void shouldLetANewcomerTradeAndStartAfreshAtItsBound() throws Exception {
-        WebDemo demo = new WebDemo(port, TestPorts.free(), 1, 51_000, said::add, System.err::println);
+        WebDemo demo = new WebDemo(port, TestPorts.free(), 0, 1, 51_000, said::add, System.err::println);
         FutureTask<Integer> run = new FutureTask<>(demo);
         new Thread(run).start();
         try {
@@ -68,6 +68,9 @@ class WebDemoTest {
             visitor.await("/assets/AUCT", asset -> asset.text("phase").equals("OPENING_AUCTION"));
 
             logOnOverFix(greeting);
+            Matcher binary = Pattern.compile("export TALLY_GATEWAY=(tls://\\S+) TALLY_TLS_CA=(\\S+) TALLY_KEY=(\\S+)")
+                    .matcher(greeting);
+            assertTrue(binary.find(), greeting);
 
             WebClient bob = logIn(visitor, "BOB");
             tradeWithMoney(bob, logIn(visitor, "OPERATOR"));
@@ -95,7 +98,9 @@ class WebDemoTest {
             visitor.send(
                     "POST", curl.group(2), curl.group(3).replace("buy", "sell").replace(":10,", ":8000,"));
             assertTrue(next().contains("starts over"));
-            assertTrue(next().contains(curl.group()));
+            String again = next();
+            assertTrue(again.contains(curl.group()));
+            assertTrue(again.contains(binary.group()), again);
             assertEquals(0, bob.get("/orders/open").ok().size());
         } finally {
             demo.stop();
