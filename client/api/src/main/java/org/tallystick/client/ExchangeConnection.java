@@ -17,6 +17,8 @@ import org.tallystick.client.access.ExchangeFullException;
 import org.tallystick.client.transport.AeronClusterLink;
 import org.tallystick.client.transport.BundlingSender;
 import org.tallystick.client.transport.ClusterLink;
+import org.tallystick.client.transport.GatewayAddress;
+import org.tallystick.client.transport.TcpLink;
 import org.tallystick.codecs.JvmFlags;
 import org.tallystick.codecs.MessageLimits;
 import org.tallystick.codecs.bundle.BundleReader;
@@ -117,7 +119,9 @@ public final class ExchangeConnection implements AutoCloseable {
         JvmFlags.checkClient();
         config.validate();
         ExchangeConnection connection = new ExchangeConnection(
-                events -> new AeronClusterLink(config, events),
+                events -> GatewayAddress.isOne(config.ingressChannel())
+                        ? new TcpLink(config, events)
+                        : new AeronClusterLink(config, events),
                 config.timeout(),
                 config.idle(),
                 SystemNanoClock.INSTANCE,
@@ -135,6 +139,9 @@ public final class ExchangeConnection implements AutoCloseable {
             }
             if (link.lastFailure() instanceof ExchangeFullException full) {
                 throw full;
+            }
+            if (hasEnded && link.lastFailure() != null) {
+                throw link.lastFailure();
             }
             if (clock.nanoTime() - deadlineNs >= 0) {
                 throw new TimeoutException("not connected in " + timeout
@@ -291,10 +298,14 @@ public final class ExchangeConnection implements AutoCloseable {
         return pendingGenesis.answer();
     }
 
-    /** Ends the connection. Sessions that should end with it are terminated before. */
+    /**
+     * Ends the connection. Sessions that should end with it are terminated before. It waits until a binary gateway has taken
+     * all that was sent, which takes a round trip, or until that gateway has been silent for 2 s.
+     */
     @Override
     public void close() {
         hasEnded = true;
+        link.beginClose();
         sender.end();
         link.close();
     }

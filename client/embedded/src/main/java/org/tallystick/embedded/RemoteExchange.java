@@ -18,6 +18,7 @@ import org.tallystick.client.ExchangeConnection;
 import org.tallystick.client.access.ClientKey;
 import org.tallystick.client.access.ExchangeEndpoint;
 import org.tallystick.client.access.ExchangeFullException;
+import org.tallystick.client.access.GatewayEndpoint;
 import org.tallystick.client.transport.FeedAddress;
 import org.tallystick.client.transport.OwnAddress;
 import org.tallystick.node.ClientDriver;
@@ -30,7 +31,7 @@ import org.tallystick.node.local.NodeStatus;
 
 /**
  * A cluster in other processes, reached over UDP. It has a media driver of its own, which sleeps when idle; close it after
- * its connections and readers.
+ * its connections and readers. Through {@linkplain #at(String) binary gateways} it uses TLS, and has no driver.
  */
 public final class RemoteExchange implements ExchangeEndpoint, AutoCloseable {
     private static final int EGRESS_STREAM_ID = 102;
@@ -49,6 +50,9 @@ public final class RemoteExchange implements ExchangeEndpoint, AutoCloseable {
     private final ClientDriver driver;
     private final String aeronFolder;
     private final String responses;
+    /** Null where the nodes are reached directly. */
+    private final GatewayEndpoint gateways;
+
     private final AtomicBoolean isClosed = new AtomicBoolean();
 
     private RemoteExchange(Builder from) {
@@ -58,6 +62,17 @@ public final class RemoteExchange implements ExchangeEndpoint, AutoCloseable {
         timeout = from.timeout;
         threading = from.threading;
         shard = from.shard;
+        if (from.gateways != null) {
+            HostNames.shortenJvmCache();
+            GatewayEndpoint sleeping =
+                    from.gateways.withKey(key).timeout(timeout).shard(shard);
+            gateways = threading == Threading.QUIET ? sleeping : sleeping.idle(this::idleStrategy);
+            responses = null;
+            driver = null;
+            aeronFolder = null;
+            return;
+        }
+        gateways = null;
         responses = from.address == null ? responses(members, shard) : "aeron:udp?endpoint=" + from.address + ":0";
         driver = from.aeronFolder == null ? launchDriver(from) : null;
         aeronFolder = driver == null ? from.aeronFolder : driver.folder();
@@ -111,6 +126,18 @@ public final class RemoteExchange implements ExchangeEndpoint, AutoCloseable {
         return new Builder(members);
     }
 
+    /**
+     * {@return the way through binary gateways, which needs no media driver}
+     *
+     * @param gateways such as {@code tls://a:9880,b:9880}, see {@link GatewayEndpoint#at}
+     * @throws IllegalArgumentException for a text that is no such address
+     */
+    public static Builder at(String gateways) {
+        Builder builder = new Builder(List.of());
+        builder.gateways = GatewayEndpoint.at(gateways);
+        return builder;
+    }
+
     private static ClientDriver launchDriver(Builder from) {
         return from.isDriven && from.threading == Threading.QUIET
                 ? ClientDriver.launchDrivenQuietly()
@@ -139,6 +166,9 @@ public final class RemoteExchange implements ExchangeEndpoint, AutoCloseable {
 
     @Override
     public ConnectionConfig connectionConfig(String principal) {
+        if (gateways != null) {
+            return gateways.connectionConfig(principal);
+        }
         return new ConnectionConfig(
                         aeronFolder,
                         "aeron:udp",
@@ -164,6 +194,12 @@ public final class RemoteExchange implements ExchangeEndpoint, AutoCloseable {
         } catch (ExchangeFullException e) {
             throw new IllegalStateException(e.getMessage(), e);
         } catch (TimeoutException e) {
+            if (gateways != null) {
+                throw new IllegalStateException(
+                        "no logon at " + gateways + " within " + timeout.toMillis() / 1000.0 + " s"
+                                + e.getMessage().replaceFirst("^[^:]*", ""),
+                        e);
+            }
             throw new IllegalStateException(
                     "no leader of " + members + " answered within " + timeout.toMillis() / 1000.0
                             + " s: is the cluster running, and can it reach this machine?",
@@ -173,6 +209,9 @@ public final class RemoteExchange implements ExchangeEndpoint, AutoCloseable {
 
     @Override
     public EventStreamConfig eventStreamConfig() {
+        if (gateways != null) {
+            return gateways.eventStreamConfig();
+        }
         List<String> archives = members.stream()
                 .map(member -> "aeron:udp?endpoint=" + member.archive())
                 .toList();
@@ -189,6 +228,9 @@ public final class RemoteExchange implements ExchangeEndpoint, AutoCloseable {
 
     @Override
     public IdleStrategy idleStrategy() {
+        if (gateways != null && threading == Threading.QUIET) {
+            return gateways.idleStrategy();
+        }
         if (hasQuietDriver()) {
             return driver.idleStrategy();
         }
@@ -197,7 +239,7 @@ public final class RemoteExchange implements ExchangeEndpoint, AutoCloseable {
                 : threading.newIdleStrategy();
     }
 
-    /** {@return the nodes, in the order of their ids} */
+    /** {@return the nodes, in the order of their ids; none through gateways} */
     public List<Member> members() {
         return members;
     }
@@ -207,7 +249,7 @@ public final class RemoteExchange implements ExchangeEndpoint, AutoCloseable {
         return key;
     }
 
-    /** {@return the folder of the media driver} */
+    /** {@return the folder of the media driver; null through gateways} */
     public String aeronFolder() {
         return aeronFolder;
     }
@@ -236,6 +278,7 @@ public final class RemoteExchange implements ExchangeEndpoint, AutoCloseable {
         private String address;
         private int shard = ANY_SHARD;
         private boolean isDriven;
+        private GatewayEndpoint gateways;
 
         private Builder(List<Member> members) {
             this.members = List.copyOf(members);
@@ -255,6 +298,35 @@ public final class RemoteExchange implements ExchangeEndpoint, AutoCloseable {
             addresses.forEach(FeedAddress::check);
             feeds = List.copyOf(addresses);
             return this;
+        }
+
+        /**
+         * {@return this, trusting only these certificates in place of the system's}
+         *
+         * @param pemFile of the gateways' issuers, or of the gateways themselves
+         * @throws IllegalArgumentException where it has no certificate, or the address is not {@code tls://}
+         */
+        public Builder trust(Path pemFile) {
+            gateways = gateways().trust(pemFile);
+            return this;
+        }
+
+        /**
+         * {@return this, refusing a gateway that leads to another cluster}
+         *
+         * @param id in the cluster's genesis; 0 for any
+         * @throws IllegalArgumentException where the nodes are reached directly
+         */
+        public Builder clusterId(long id) {
+            gateways = gateways().clusterId(id);
+            return this;
+        }
+
+        private GatewayEndpoint gateways() {
+            if (gateways == null) {
+                throw new IllegalArgumentException("this setting is for binary gateways, such as tls://HOST:9880");
+            }
+            return gateways;
         }
 
         /**

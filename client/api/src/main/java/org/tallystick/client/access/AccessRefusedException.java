@@ -51,6 +51,16 @@ public final class AccessRefusedException extends AuthenticationException {
     }
 
     /**
+     * {@return the refusal of a logon by a binary gateway}
+     *
+     * @param reason why
+     * @param text   in the gateway's words
+     */
+    public static AccessRefusedException ofGateway(RejectReason reason, String text) {
+        return new AccessRefusedException(reason, "the gateway rejected the logon: " + text);
+    }
+
+    /**
      * {@return the refusal of a key that may not read the event stream, and finds no feed process either}
      *
      * @param key     that was shown

@@ -20,7 +20,6 @@ import org.tallystick.client.ExchangeSession;
 import org.tallystick.client.access.AccessRefusedException;
 import org.tallystick.client.access.ExchangeFullException;
 import org.tallystick.codecs.InternalApi;
-import org.tallystick.codecs.MessageLimits;
 import org.tallystick.codecs.internal.ClientTerms;
 import org.tallystick.codecs.internal.StatedSchema;
 import org.tallystick.codecs.types.RejectReason;
@@ -253,7 +252,7 @@ public final class AeronClusterLink implements ClusterLink {
         if (refusal instanceof AccessRefusedException) {
             client.onError(refusal);
         } else if (config.key() == null) {
-            boolean isName = config.principal().matches("[ -~]{0," + MessageLimits.MAX_NAME_LENGTH + "}");
+            boolean isName = ClientCredentials.isName(config.principal());
             client.onError(new AccessRefusedException(
                     isName ? RejectReason.KEY_REQUIRED : RejectReason.BAD_TEXT, null, config.principal()));
         } else {

@@ -54,6 +54,7 @@ public final class BundlingSender {
     public boolean begin() {
         boolean isFirst = !isCollecting;
         isCollecting = true;
+        link.beginBatch();
         return isFirst;
     }
 
@@ -61,6 +62,7 @@ public final class BundlingSender {
     public void end() {
         isCollecting = false;
         flush();
+        link.endBatch();
     }
 
     /**
@@ -77,6 +79,7 @@ public final class BundlingSender {
         if (!isBehind || nowNs - holdsSinceNs >= LONGEST_HOLD_NS) {
             flush();
         }
+        link.endBatch();
     }
 
     /** The session of the next command has so many in flight. The bundle waits only if all its commands would queue. */

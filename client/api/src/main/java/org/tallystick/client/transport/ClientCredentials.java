@@ -9,6 +9,7 @@ import org.tallystick.client.ConnectionConfig;
 import org.tallystick.client.access.AccessRefusedException;
 import org.tallystick.client.access.ClientKey;
 import org.tallystick.codecs.InternalApi;
+import org.tallystick.codecs.MessageLimits;
 import org.tallystick.codecs.keys.Handshake;
 import org.tallystick.codecs.keys.Handshake.Challenge;
 import org.tallystick.codecs.keys.KeyPrincipal;
@@ -61,6 +62,15 @@ public final class ClientCredentials implements CredentialsSupplier {
 
     @Override
     public byte[] onChallenge(byte[] bytes) {
+        return respond(bytes, new SecureRandom().nextLong());
+    }
+
+    static boolean isName(String text) {
+        return text.matches("[ -~]{0," + MessageLimits.MAX_NAME_LENGTH + "}");
+    }
+
+    /** Checks that the challenge is for what was asked, and signs it with this token. */
+    byte[] respond(byte[] bytes, long connectionToken) {
         Challenge told = Challenge.decode(bytes);
         if (told != null && told.refusal() == RejectReason.WRONG_SHARD) {
             throw AccessRefusedException.ofWrongShard(shard, told.name());
@@ -79,7 +89,7 @@ public final class ClientCredentials implements CredentialsSupplier {
             throw new AeronException("the challenge is for something other than what this client asked for");
         }
         challenge = asked;
-        token = new SecureRandom().nextLong();
+        token = connectionToken;
         return challenge.respond(key, token);
     }
 

@@ -14,6 +14,14 @@ public interface ClusterLink extends AutoCloseable {
     /** Sends bytes; returns a positive number, or a negative result of {@link ExchangeSession}. */
     long offer(DirectBuffer buffer, int offset, int length);
 
+    /** What is offered from now on may wait for {@link #endBatch}, to share a system call. */
+    default void beginBatch() {}
+
+    default void endBatch() {}
+
+    /** At most one more message comes before {@link #close}, and it cannot be offered again. */
+    default void beginClose() {}
+
     boolean isConnected();
 
     /** The credentials with which the connection proved its key; null for a name alone. */

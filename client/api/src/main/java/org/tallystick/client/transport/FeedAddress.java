@@ -1,6 +1,10 @@
 package org.tallystick.client.transport;
 
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.UnknownHostException;
+import java.util.List;
+import java.util.stream.Stream;
 import org.tallystick.codecs.InternalApi;
 
 /** The {@code host:port} of a feed process. */
@@ -17,7 +21,7 @@ public final class FeedAddress {
 
     public static InetSocketAddress resolve(String address) {
         check(address);
-        return new InetSocketAddress(address.substring(0, address.lastIndexOf(':')), portOf(address));
+        return new InetSocketAddress(hostOf(address), portOf(address));
     }
 
     public static boolean isLoopback(String address) {
@@ -25,7 +29,21 @@ public final class FeedAddress {
         return !resolved.isUnresolved() && resolved.getAddress().isLoopbackAddress();
     }
 
-    private static int portOf(String address) {
+    static List<InetSocketAddress> resolveAll(String address) {
+        try {
+            return Stream.of(InetAddress.getAllByName(hostOf(address)))
+                    .map(host -> new InetSocketAddress(host, portOf(address)))
+                    .toList();
+        } catch (UnknownHostException e) {
+            return List.of();
+        }
+    }
+
+    static String hostOf(String address) {
+        return address.substring(0, address.lastIndexOf(':'));
+    }
+
+    static int portOf(String address) {
         return Integer.parseInt(address.substring(address.lastIndexOf(':') + 1));
     }
 }
