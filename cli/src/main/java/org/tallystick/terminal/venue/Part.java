@@ -4,6 +4,8 @@ import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.tallystick.node.Member;
 import org.tallystick.node.local.DetachedJvm;
 
@@ -13,7 +15,7 @@ import org.tallystick.node.local.DetachedJvm;
  * @param shard     {@link #ALL_SHARDS} if it serves all of them
  * @param index     among those of its kind in its shard
  * @param address   where clients reach it, unresolved; null if they do not
- * @param key       null for a node
+ * @param key       null for a node or a binary gateway
  * @param arguments of {@code tally}
  */
 record Part(
@@ -43,11 +45,25 @@ record Part(
     }
 
     boolean isGateway() {
-        return kind == PartKind.HTTP || kind == PartKind.FIX;
+        return kind == PartKind.HTTP || kind == PartKind.FIX || kind == PartKind.BINARY;
     }
 
     boolean isNode() {
         return kind == PartKind.NODE;
+    }
+
+    boolean hasOption(String prefix) {
+        return arguments.stream().anyMatch(word -> word.startsWith(prefix));
+    }
+
+    /** The values of an option, written with or without an equals sign. */
+    Stream<String> values(String option) {
+        List<String> words = arguments.stream()
+                .flatMap(word -> Stream.of(word.split("=", 2)))
+                .toList();
+        return IntStream.range(1, words.size())
+                .filter(i -> option.equals(words.get(i - 1)))
+                .mapToObj(words::get);
     }
 
     /** All that it binds, beginning with its metrics. */

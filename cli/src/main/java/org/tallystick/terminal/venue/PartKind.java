@@ -8,6 +8,7 @@ enum PartKind {
     FEED("feed", "512m", 10),
     HTTP("gateway", "1g", 10),
     FIX("fix", "1g", 10),
+    BINARY("binary", "512m", 10),
     BACKUP("backup", "512m", 600),
     SEAL("seal", "512m", 60),
     EXPORT("export", "1g", 60),
@@ -29,7 +30,7 @@ enum PartKind {
 
     /** Whether it sends commands, and so stops before those that record them. */
     boolean writes() {
-        return this == HTTP || this == FIX || this == RELAY;
+        return this == HTTP || this == FIX || this == BINARY || this == RELAY;
     }
 
     @Override

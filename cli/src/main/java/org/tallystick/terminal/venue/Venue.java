@@ -18,10 +18,12 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.tallystick.archive.backup.Backup;
 import org.tallystick.archive.proof.SealFolder;
+import org.tallystick.gateway.common.ServerCertificate;
 import org.tallystick.node.Member;
 import org.tallystick.node.NodeSettings;
 import org.tallystick.node.local.LocalCluster;
 import org.tallystick.terminal.backup.SettingFiles;
+import org.tallystick.terminal.web.GatewayCommand;
 
 /** The processes that a venue file asks for, with their ports, files and command lines. */
 final class Venue {
@@ -37,6 +39,8 @@ final class Venue {
     /** In a cluster's directory from a restore to a point before the end of its backup, until the next start. */
     static final String RESTORED_EARLIER = "venue.restored";
 
+    private static final String KEY_STORE = "--tls-keystore";
+    private static final String ALLOW_PLAIN = "--allow-plain";
     private static final int PORTS_PER_NODE = 10;
 
     // Offsets from a node's first port.
@@ -60,6 +64,9 @@ final class Venue {
                     i,
                     file.http.get(i),
                     List.of("gateway", "--wait", "--cluster=" + folder));
+        }
+        for (int i = 0; i < file.binary.size(); i++) {
+            add(PartKind.BINARY, Part.ALL_SHARDS, i, file.binary.get(i), List.of("binary", "--cluster=" + folder));
         }
         if (file.export != null) {
             List<String> words = new ArrayList<>(
@@ -149,16 +156,24 @@ final class Venue {
             case SEAL -> base + 51;
             case EXPORT -> base + 52;
             case RELAY -> base + 53;
+            case BINARY -> base + VenueFile.BINARY_OFFSET + 1 + index;
             case HTTP -> base + 60 + index;
             case FIX -> base + 70 + index;
             default -> address.getPort() - FEED + FEED_METRICS;
         };
-        PartKey key = kind == PartKind.BACKUP && file.retention != null ? PartKey.PURGE : PartKey.valueOf(kind.name());
+        PartKey key = switch (kind) {
+            case BINARY -> null;
+            case BACKUP -> file.retention == null ? PartKey.BACKUP : PartKey.PURGE;
+            default -> PartKey.valueOf(kind.name());
+        };
         List<String> words = new ArrayList<>(command);
         if (address != null) {
             words.add("--listen=" + Part.text(address));
         }
-        words.addAll(List.of("--key=" + key.file(folder), "--metrics=" + Part.LOOPBACK + ":" + metrics));
+        if (key != null) {
+            words.add("--key=" + key.file(folder));
+        }
+        words.add("--metrics=" + Part.LOOPBACK + ":" + metrics);
         words.addAll(file.conf.words(kind + ".options"));
         String name = prefix(shard) + kind + (address == null ? "" : "-" + index);
         parts.add(new Part(
@@ -277,9 +292,24 @@ final class Venue {
         return Files.exists(path) ? ConfFile.read(path).values() : Map.of();
     }
 
-    /** An HTTP gateway's address for a client on this machine. */
+    /** A gateway's address for a client on this machine. */
     static String url(Part gateway) {
-        boolean hasTls = gateway.arguments().stream().anyMatch(word -> word.startsWith("--tls-keystore"));
-        return (hasTls ? "https://" : "http://") + Part.text(gateway.address());
+        boolean hasTls = gateway.hasOption(KEY_STORE);
+        String scheme = switch (gateway.kind()) {
+            case HTTP -> hasTls ? "https://" : "http://";
+            case BINARY -> hasTls || !gateway.hasOption(ALLOW_PLAIN) ? "tls://" : "tcp://";
+            default -> "";
+        };
+        return scheme + Part.text(gateway.address());
+    }
+
+    /** What clients of the binary gateways must trust, if these create their own certificate. */
+    Optional<Path> developmentCertificate() {
+        return parts(PartKind.BINARY).stream()
+                .filter(part -> !part.hasOption(KEY_STORE) && !part.hasOption(ALLOW_PLAIN))
+                .findFirst()
+                .map(part -> folder.resolve(part.values("--data").findFirst().orElse(GatewayCommand.FOLDER))
+                        .resolve(ServerCertificate.DEVELOPMENT_PEM)
+                        .normalize());
     }
 }

@@ -30,6 +30,7 @@ import org.tallystick.node.storage.Reseed;
 import org.tallystick.terminal.console.CommandTree;
 import org.tallystick.terminal.console.Failures;
 import org.tallystick.terminal.desk.Wording;
+import org.tallystick.terminal.web.BinaryCommand;
 import org.tallystick.terminal.web.FixCommand;
 import org.tallystick.terminal.web.GatewayCommand;
 import picocli.CommandLine;
@@ -45,6 +46,7 @@ final class VenueChecks {
             "--shard-file",
             "--shard",
             "--connect",
+            "--gateway",
             "--as",
             "--key",
             "--metrics",
@@ -215,6 +217,8 @@ final class VenueChecks {
                 gateway.checkOptions(tls);
             } else if (command.getCommand() instanceof FixCommand gateway) {
                 gateway.checkOptions(tls);
+            } else if (command.getCommand() instanceof BinaryCommand gateway) {
+                gateway.checkOptions(tls != null);
             }
         } catch (ParameterException e) {
             throw conf.wrong(

@@ -4,7 +4,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.tallystick.codecs.MessageLimits;
@@ -12,6 +14,7 @@ import org.tallystick.gateway.fix.message.FixFields;
 import org.tallystick.node.local.LocalCluster;
 import org.tallystick.terminal.console.ExitCodes;
 import org.tallystick.terminal.desk.JsonFields;
+import org.tallystick.terminal.desk.Wording;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -23,7 +26,7 @@ import picocli.CommandLine.Parameters;
         description = {
             "Adds a trader with an account, and prints its API token once.",
             "The token is all that goes to standard output. It works over HTTP and FIX at once, on all shards. Repeating the",
-            "command adds only what is missing."
+            "command adds only what is missing. For the binary gateway, it prints how to register a key."
         },
         exitCodeList = {"0:the customer can trade", "1:rejected, or the venue is unavailable", "2:usage error"},
         footer = {"  tally venue customer ALICE", "  tally venue customer ALICE --new-token --json"})
@@ -91,6 +94,30 @@ final class VenueCustomerCommand extends VenueJob {
         return known.isEmpty();
     }
 
+    /** The customer creates its own key, so the venue never holds the private half. */
+    private List<String> binarySteps(Venue venue) {
+        List<Part> gateways = venue.parts(PartKind.BINARY);
+        if (gateways.isEmpty()) {
+            return List.of();
+        }
+        String urls = Venue.url(gateways.get(0))
+                + gateways.stream()
+                        .skip(1)
+                        .map(part -> "," + Part.text(part.address()))
+                        .collect(Collectors.joining());
+        String trust = venue.developmentCertificate()
+                .map(file -> " --tls-ca " + Wording.quoted(file.toString()))
+                .orElse("");
+        String key = name + ".key";
+        return List.of(
+                "  Binary  " + urls + ", with a key instead of the token:",
+                "    tally keys new " + key + " --participant " + name,
+                "    tally keys register " + key + " --participant " + name + " --cluster "
+                        + Wording.quoted(venue.folder.toString()),
+                "    tally shell --key " + key + " --gateway " + urls + trust
+                        + (venue.isSharded() ? " --shard 0" : ""));
+    }
+
     private void print(Venue venue, boolean isNew, JsonNode made) {
         String token = made.path("token").textValue();
         List<String> http = venue.parts(PartKind.HTTP).stream().map(Venue::url).toList();
@@ -105,6 +132,16 @@ final class VenueCustomerCommand extends VenueJob {
                             .put("token", token)
                             .put("tokenId", made.path("id").textValue())
                             .put("http", http)
+                            .put(
+                                    "binary",
+                                    venue.parts(PartKind.BINARY).stream()
+                                            .map(Venue::url)
+                                            .toList())
+                            .put(
+                                    "tlsCa",
+                                    venue.developmentCertificate()
+                                            .map(Path::toString)
+                                            .orElse(null))
                             .put(
                                     "fix",
                                     fix.stream()
@@ -123,6 +160,7 @@ final class VenueCustomerCommand extends VenueJob {
         fix.forEach(part -> err.println("  FIX   " + Part.text(part.address())
                 + (venue.isSharded() ? " for shard " + part.shard() : "") + ", FIX.4.4, SenderCompID=" + name
                 + ", TargetCompID=" + FixFields.COMP_ID + ", Password(554)=TOKEN"));
+        binarySteps(venue).forEach(err::println);
         err.println(
                 token == null
                         ? "Its API token cannot be shown again. --new-token creates another."

@@ -36,6 +36,11 @@ final class VenueFile {
     static final int MAX_GATEWAYS = 10;
     static final int DEFAULT_PORTS = 20_000;
 
+    /** Where {@code binary = on} listens, from the venue's first port. The next five have these gateways' metrics. */
+    static final int BINARY_OFFSET = 54;
+
+    private static final int MAX_BINARY_GATEWAYS = 5;
+    private static final String ON = "(?i)on|yes|true";
     private static final int MAX_PORT = 65_535;
     private static final String OFF = "(?i)off|no|false|none";
     private static final Pattern ADDRESS = Pattern.compile("(?:([\\w.-]+|\\[[\\p{XDigit}:.]+]):)?(\\d{1,5})");
@@ -51,6 +56,7 @@ final class VenueFile {
     final String threading;
     final List<InetSocketAddress> http;
     final List<InetSocketAddress> fix;
+    final List<InetSocketAddress> binary;
     final boolean hasSeal;
     final boolean hasRelay;
     final List<String> instruments;
@@ -74,8 +80,12 @@ final class VenueFile {
                 feeds <= nodes, FEEDS, "at most one for each node, because clients look for them beside the nodes");
         durability = conf.get(DURABILITY, "disk", "disk|memory", "disk or memory");
         threading = conf.get(THREADING, "quiet", "quiet|local|dedicated", "quiet, local or dedicated");
-        http = addresses("http", MAX_PORT);
-        fix = addresses("fix", MAX_PORT + 1 - shards);
+        http = addresses("http", MAX_GATEWAYS, MAX_PORT);
+        fix = addresses("fix", MAX_GATEWAYS, MAX_PORT + 1 - shards);
+        // Not 9880: that is the usual FIX port of shard 2, and a second venue would have to move it.
+        binary = conf.get("binary", "").matches(ON)
+                ? List.of(InetSocketAddress.createUnresolved(Part.LOOPBACK, ports + BINARY_OFFSET))
+                : addresses("binary", MAX_BINARY_GATEWAYS, MAX_PORT);
         hasSeal = isOn("seal");
         hasRelay = isOn("relay") && shards > 1;
         backup = unlessOff("backup", "(?!(on|yes|true)$)[^~$].*", "a directory, without ~ or $");
@@ -143,7 +153,7 @@ final class VenueFile {
     }
 
     private boolean isOn(String key) {
-        return unlessOff(key, "(?i)on|yes|true", "on") != null;
+        return unlessOff(key, ON, "on") != null;
     }
 
     private String unlessOff(String key, String form, String expected) {
@@ -155,8 +165,8 @@ final class VenueFile {
         return value.matches(OFF) ? List.of() : List.of(value.split("\\s*,\\s*", -1));
     }
 
-    private List<InetSocketAddress> addresses(String key, int maxPort) {
-        conf.require(list(key).size() <= MAX_GATEWAYS, key, "expected at most " + MAX_GATEWAYS + " addresses");
+    private List<InetSocketAddress> addresses(String key, int most, int maxPort) {
+        conf.require(list(key).size() <= most, key, "expected at most " + most + " addresses");
         List<InetSocketAddress> all = new ArrayList<>();
         for (String text : list(key)) {
             Matcher address = ADDRESS.matcher(text);

@@ -44,6 +44,7 @@ final class VenueInitCommand extends VenueJob {
             # Each of these can be 'off'.
             http = 127.0.0.1:8080 # API and trading page; commas separate several
             fix = 127.0.0.1:9878 # shard N listens N ports higher
+            binary = on # TLS at ports + 54; or addresses, such as 127.0.0.1:9880
             backup = backup # a directory, best on another disk
             retention = off # 30d or 200G: nodes purge older, backed-up data
             seal = on # signs the record

@@ -7,11 +7,12 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.tallystick.archive.backup.Attachments;
 import org.tallystick.codecs.internal.AtomicFile;
+import org.tallystick.gateway.common.ServerCertificate;
 import org.tallystick.node.local.LocalCluster;
 
 /** Keeps a copy of every secret of a venue in its directory {@code keys}, so that this and the backup are all that it needs. */
@@ -34,16 +35,20 @@ record VenueKeys(Venue venue) {
     private List<Path> ofParts() {
         List<Path> files = new ArrayList<>(List.of(venue.folder.resolve(Venue.SECRETS)));
         for (Part part : venue.parts) {
-            List<String> words = part.arguments().stream()
-                    .flatMap(word -> Stream.of(word.split("=", 2)))
-                    .toList();
-            IntStream.range(1, words.size())
-                    .filter(i -> OPTIONS.contains(words.get(i - 1)))
-                    .mapToObj(i -> venue.folder.resolve(words.get(i)).normalize())
+            OPTIONS.stream()
+                    .flatMap(part::values)
+                    .map(name -> venue.folder.resolve(name).normalize())
                     .filter(file -> file.startsWith(venue.folder))
                     .forEach(files::add);
         }
+        developmentStore().ifPresent(files::add);
         return files;
+    }
+
+    private Optional<Path> developmentStore() {
+        return venue.developmentCertificate()
+                .map(pem -> pem.resolveSibling(ServerCertificate.DEVELOPMENT_STORE))
+                .filter(file -> file.startsWith(venue.folder));
     }
 
     /** The path of a file's copy within {@code keys}. */
@@ -89,11 +94,19 @@ record VenueKeys(Venue venue) {
         putBack(folder(), venue.seal(shard).resolve(SIGNING_KEY));
     }
 
+    /** Clients trust the development certificate, so it outlasts the gateways' directory. */
+    void putBackCertificate() throws IOException {
+        Optional<Path> store = developmentStore();
+        if (store.isPresent()) {
+            putBack(folder(), store.get());
+        }
+    }
+
     /** A sealer writes a new key with its first checkpoint. */
     boolean hasSealKeys() {
         return venue.parts(PartKind.SEAL).stream()
-                .allMatch(seal -> Files.exists(venue.seal(seal.shard()).resolve(SIGNING_KEY))
-                        || seal.arguments().stream().anyMatch(word -> word.startsWith("--signing-key")));
+                .allMatch(seal ->
+                        Files.exists(venue.seal(seal.shard()).resolve(SIGNING_KEY)) || seal.hasOption("--signing-key"));
     }
 
     private void putBack(Path kept, Path file) throws IOException {

@@ -152,11 +152,8 @@ final class VenueUpCommand extends VenueJob {
             return ExitCodes.FAILED;
         }
         say("The venue is up: %s ready. Keys are required.", Wording.count(venue.parts.size(), "part"));
-        venue.parts.stream()
-                .filter(Part::isGateway)
-                .forEach(part -> say(
-                        "  %-7s %s",
-                        part.name(), part.kind() == PartKind.HTTP ? Venue.url(part) : Part.text(part.address())));
+        venue.parts.stream().filter(Part::isGateway).forEach(part -> say("  %-8s %s", part.name(), Venue.url(part)));
+        venue.developmentCertificate().ifPresent(file -> say("Binary clients must trust %s, as with --tls-ca.", file));
         for (int shard = 0; shard < venue.file.shards; shard++) {
             if (venue.cluster(shard).filter(LocalCluster::holdsMoney).isPresent()) {
                 warn(TransferAudit.holdOf(shard));
@@ -192,7 +189,8 @@ final class VenueUpCommand extends VenueJob {
         } catch (IllegalArgumentException | IllegalStateException e) {
             String failure = "cannot set up the venue's keys and instruments: " + e.getMessage();
             if (!venue.parts.stream()
-                    .allMatch(part -> part.isNode() || Files.exists(part.key().file(venue.folder)))) {
+                    .allMatch(part ->
+                            part.key() == null || Files.exists(part.key().file(venue.folder)))) {
                 throw new IllegalStateException(failure, e);
             }
             // After a crash, the parts must come back even if the operator's key is not at hand.
@@ -267,6 +265,8 @@ final class VenueUpCommand extends VenueJob {
         }
         if (part.kind() == PartKind.SEAL) {
             new VenueKeys(venue).putBackSealKey(part.shard());
+        } else if (part.kind() == PartKind.BINARY) {
+            new VenueKeys(venue).putBackCertificate();
         }
         List<String> flags = new ArrayList<>(part.jvmFlags());
         flags.add(PartProcess.flag(venue, part));

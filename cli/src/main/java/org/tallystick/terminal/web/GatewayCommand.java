@@ -56,7 +56,7 @@ import picocli.CommandLine.Option;
             "130:stopped by Ctrl-C"
         })
 public final class GatewayCommand extends TallyCommand {
-    static final String FOLDER = "gateway";
+    public static final String FOLDER = "gateway";
     private static final int PORT = 8080;
 
     @Mixin

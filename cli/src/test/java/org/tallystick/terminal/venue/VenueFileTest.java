@@ -3,6 +3,7 @@ package org.tallystick.terminal.venue;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import java.io.IOException;
 import java.net.DatagramSocket;
@@ -12,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -54,6 +56,10 @@ final class VenueFileTest {
             http = 0.0.0.0:8080                 | Options go into http.options
             fix = 9878;fix.options = --fast     | line 3: fix.options: Unknown option: '--fast'
             fix = 9878;fix.options = --key=a    | line 3: fix.options: --key=a cannot be set
+            binary = 0.0.0.0:9880               | Options go into binary.options
+            binary = 1,2,3,4,5,6                | line 2: binary: expected at most 5 addresses
+            shards = 3;fix = 9878;binary = 9880 | line 4: binary: port 9880 is used twice, by shard-2-fix-0 and binary-0
+            binary = on;binary.options = --max-clients 0 | line 3: binary.options: --max-clients 0: expected 1 to
             http = 8080;http.options = --url x  | line 3: http.options: --url:
             feed.options = --keep "1d           | line 2: feed.options: a quote is not closed
             node.mtu = 8k;node.warmUp = soon    | line 3: node.warmUp:
@@ -85,6 +91,33 @@ final class VenueFileTest {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            --max-clients 9                    | tls | gateway/development-tls.pem
+            --data=tls                         | tls | tls/development-tls.pem
+            --allow-plain                      | tcp |
+            --allow-plain --tls-keystore a.p12 | tls |
+            """)
+    void shouldTellBinaryClientsWhatToTrust(String options, String scheme, String certificate) {
+        Venue venue = new Venue(dir, new ConfFile(dir, "nodes = 1\nbinary = on\nbinary.options = " + options));
+
+        assertEquals(
+                scheme + "://127.0.0.1:20054",
+                Venue.url(venue.parts(PartKind.BINARY).get(0)));
+        assertEquals(Optional.ofNullable(certificate).map(dir::resolve), venue.developmentCertificate());
+    }
+
+    @Test
+    void shouldRunABinaryGatewayOnlyIfAskedAndClearOfTheFixPorts() throws IOException {
+        assertEquals(List.of(), new Venue(dir, new ConfFile(dir, "nodes = 1\nfix = 9878")).parts(PartKind.BINARY));
+
+        venue("init --set nodes=5 --set shards=3").done();
+
+        List<Part> gateways = new Venue(dir, ConfFile.read(dir.resolve("venue.conf"))).parts(PartKind.BINARY);
+        assertEquals(List.of("binary-0"), gateways.stream().map(Part::name).toList());
+        assertFalse(gateways.get(0).hasOption("--key"));
+    }
+
     @Test
     void shouldReadWhatEditorsWrite() {
         VenueFile file = new VenueFile(new ConfFile(
@@ -103,7 +136,7 @@ final class VenueFileTest {
         venue("down").done();
         assertArrayEquals(new String[] {"venue.conf"}, dir.toFile().list());
         List<Part> parts = new Venue(dir, ConfFile.read(dir.resolve("venue.conf"))).parts;
-        assertEquals(19, parts.size());
+        assertEquals(20, parts.size());
         for (Part part : parts) {
             List<String> words = new ArrayList<>(part.arguments());
             assertDoesNotThrow(() -> Tally.COMMANDS.take(words).parseArgs(words.toArray(String[]::new)), part.name());

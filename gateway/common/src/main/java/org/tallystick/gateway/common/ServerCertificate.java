@@ -24,7 +24,8 @@ public final class ServerCertificate {
     /** What clients trust, in the directory of a {@link #development} certificate. */
     public static final String DEVELOPMENT_PEM = "development-tls.pem";
 
-    private static final String DEVELOPMENT_STORE = "development-tls.p12";
+    /** Its key, beside it. */
+    public static final String DEVELOPMENT_STORE = "development-tls.p12";
 
     /** keytool insists on one. The file's permissions protect the key. */
     private static final String DEVELOPMENT_PASSWORD = "development";
