@@ -1,4 +1,4 @@
-# Three nodes and a gateway on one machine. docs/deployment.md goes from here to the first trade.
+# Three nodes, a feed process, and an HTTP and a binary gateway on one machine. docs/deployment.md goes from here to the first trade.
 name: tallystick
 
 x-process: &process
@@ -134,6 +134,55 @@ services:
     ports: ["127.0.0.1:8080:8080"]
     volumes: ["gateway:/data", "gateway-keys:/keys:ro"]
 
+  # Market data and own views for the binary gateway's clients.
+  feed:
+    <<: *process
+    command: ["feed", "--shard-file=/keys/shards.properties", "--key=/keys/nodes.key", "--trust=/keys/operator.key", "--listen=feed:20009", "--data=/data/feed", "--metrics=0.0.0.0:9100", "--open-network"]
+    environment:
+      TALLY_JAVA_OPTS: -Xmx1g -XX:+UseSerialGC
+      PROBE_PORT: "9100"
+    depends_on:
+      setup: {condition: service_completed_successfully}
+    restart: unless-stopped
+    stop_grace_period: 30s
+    healthcheck: *ready
+    networks: [cluster]
+    volumes: ["feed:/data", "keys:/keys:ro"]
+
+  # Makes a self-signed certificate at the first start. The volume protects its key, and not the password.
+  certificate:
+    <<: *process
+    network_mode: none
+    depends_on: [keys]
+    volumes: ["binary-tls:/keys"]
+    entrypoint:
+      - bash
+      - -euc
+      - |
+        cd /keys
+        store=(-keystore tls.p12 -storepass development -alias binary)
+        [[ -f tls.p12 ]] || (umask 077 && keytool -genkeypair "$${store[@]}" -keyalg EC -startdate -1d -validity 3650 \
+          -dname CN=localhost -ext san=dns:localhost,dns:binary,ip:127.0.0.1)
+        keytool -exportcert "$${store[@]}" -rfc -file tls.pem
+
+  # It has no key of the exchange. 200 clients fit its shared memory, and that of the nodes.
+  binary:
+    <<: *process
+    command: ["binary", "--members=node-0:20000,node-1:20000,node-2:20000", "--feed=feed:20009", "--listen=0.0.0.0:9880", "--tls-keystore=/keys/tls.p12", "--max-clients=200", "--metrics=0.0.0.0:9100", "--open-network"]
+    environment:
+      TALLY_TLS_PASSWORD: development
+      PROBE_PORT: "9100"
+    depends_on:
+      certificate: {condition: service_completed_successfully}
+      feed: {condition: service_started}
+    restart: unless-stopped
+    stop_grace_period: 30s
+    ulimits: {nofile: 8192}
+    healthcheck: *ready
+    networks: [cluster, default]
+    ports: ["127.0.0.1:9880:9880"]
+    volumes: ["binary-tls:/keys:ro"]
+
 networks:
   # The members' ports check neither key nor sender.
   cluster: {internal: true}
@@ -145,3 +194,5 @@ volumes:
   node-2:
   gateway:
   gateway-keys:
+  feed:
+  binary-tls:

@@ -61,6 +61,18 @@ has 4 'mountPath: /backups/1, readOnly' all
 has 1 'minReadySeconds: 45' default
 has 1 '- register-gateway$' default
 has 0 'roles=.*\(admin\|money\)' default
+has 0 9880 default
+has 1 'args: \["binary",.*"--tls-keystore=/keys/keystore.p12"' all
+has 1 'protocol: TCP, port: 9880' all
+has 1 'sizeLimit: 1232Mi' all
+has 0 subPath all
+
+helm template ex "$chart" "${key[@]}" --set binary.enabled=true,binary.allowPlain=true --show-only templates/binary.yaml >"$out/binary.yaml"
+has 1 '"--allow-plain"' binary
+has 0 secret binary
+has 3 '^kind: \(Deployment\|Service\|PodDisruptionBudget\)$' binary
+refuses binary.tlsSecret ex "$chart" "${key[@]}" --set binary.enabled=true
+refuses binary.resources.limits.memory ex "$chart" "${key[@]}" --set binary.enabled=true,binary.tlsSecret=tls,binary.maxClients=1000
 
 render explicit --set fix.service.type=LoadBalancer,fix.allowPlain=true,node.heap=16g,node.resources.limits.memory=20G \
     --set 'gateway.service.type=NodePort,gateway.url=https://example.com,gateway.trustedProxies={10.0.0.1}' \
@@ -75,6 +87,7 @@ git show "708ced8:$chart/values.yaml" >"$out/reused/values.yaml"
 chart=$out/reused render reused
 has 1 '"--participant=OPERATOR","--client=gateway","--roles=admin,view,trade,risk,market,money"' reused
 has 0 register-gateway reused
+has 0 9880 reused
 has 2 'preStop: .*sleep, "10"' reused
 
 for name in gateway fix; do
@@ -100,5 +113,8 @@ docker-compose --file compose.yaml --profile admin config --quiet
 docker-compose --file compose.yaml config | sed -n '/^  gateway:/,/^  [a-z]/p' >"$out/compose-gateway.yaml"
 has 1 'TALLY_KEY: /keys/gateway.key' compose-gateway
 has 0 'source: keys$' compose-gateway
+docker-compose --file compose.yaml config | sed -n '/^  binary:/,/^  [a-z]/p' >"$out/compose-binary.yaml"
+has 1 'host_ip: 127.0.0.1' compose-binary
+has 0 'source: .*keys$\|allow-plain' compose-binary
 
 sed -n 's/^ *\(args\|command\): \(\[".*\]\)$/\2/p' "$out"/{default,all,least}.yaml compose.yaml | sort -u >"$out/commands.jsonl"

@@ -194,3 +194,45 @@ tests:
           - {labels: '{alertname="TallystickSealLags",shard="0"}', value: 1}
           - {labels: '{alertname="TallystickExportLags",shard="0"}', value: 1}
           - {labels: '{alertname="TallystickSealCheckpointOld",shard="0"}', value: 1}
+
+  - name: an election, a wave of logons and a renewed certificate raise nothing at a binary gateway
+    interval: 30s
+    input_series:
+      - {series: 'tallystick_binary_certificate_expiry_timestamp_seconds', values: 1000000x10 7000000x29}
+      - {series: 'tallystick_binary_clients{service="orders"}', values: 70x40}
+      - {series: 'tallystick_binary_clients{service="own_view"}', values: 70x40}
+      - {series: 'tallystick_binary_clients_max', values: 100x40}
+      - {series: 'tallystick_binary_leader_missing', values: 0x10 1 0x28}
+      - {series: 'tallystick_binary_pending_connections', values: 0x10 900 0x28}
+      - {series: 'tallystick_binary_goodbyes_total{reason="unavailable"}', values: 0x10 70x29}
+      - {series: 'tallystick_binary_goodbyes_total{reason="finished"}', values: 0+90x40}
+    promql_expr_test:
+      - {expr: 'count_over_time(ALERTS{alertstate="firing"}[20m])', eval_time: 20m, exp_samples: []}
+
+  - name: binary gateways fill up, lose the leader, and keep old certificates
+    interval: 30s
+    input_series:
+      - {series: 'tallystick_binary_certificate_expiry_timestamp_seconds{instance="a"}', values: 1000000x40}
+      - {series: 'tallystick_binary_certificate_expiry_timestamp_seconds{instance="b"}', values: 60x40}
+      - {series: 'tallystick_binary_clients{service="orders"}', values: 90x40}
+      - {series: 'tallystick_binary_clients{service="own_view"}', values: 85x40}
+      - {series: 'tallystick_binary_clients{service="public_feed"}', values: 5x40}
+      - {series: 'tallystick_binary_clients_max', values: 100x40}
+      - {series: 'tallystick_binary_leader_missing{shard="0"}', values: 0x40}
+      - {series: 'tallystick_binary_leader_missing{shard="1"}', values: 0x30 1 0 1 0 1 0 1 0 1}
+      - {series: 'tallystick_binary_pending_connections', values: 1024x40}
+      - {series: 'tallystick_binary_goodbyes_total{reason="no_room"}', values: 0+1x40}
+      - {series: 'tallystick_binary_goodbyes_total{reason="logon_rejected"}', values: 0+90x40}
+      - {series: 'tallystick_binary_goodbyes_total{reason="wrong_certificate"}', values: 0+1x40}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 19m
+        exp_samples:
+          - {labels: '{alertname="TallystickBinaryCertificateExpires"}', value: 1}
+          - {labels: '{alertname="TallystickBinaryCertificateEnds"}', value: 1}
+          - {labels: '{alertname="TallystickBinaryNearlyFull"}', value: 2}
+          - {labels: '{alertname="TallystickBinaryLeaderMissing",shard="1"}', value: 1}
+          - {labels: '{alertname="TallystickBinaryTurnsAway"}', value: 1}
+          - {labels: '{alertname="TallystickBinaryLogonsFail"}', value: 1}
+          - {labels: '{alertname="TallystickBinaryWrongCertificate"}', value: 1}
+          - {labels: '{alertname="TallystickBinaryLogonsPileUp"}', value: 1}

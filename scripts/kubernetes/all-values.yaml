@@ -19,6 +19,7 @@ gateway:
   extraArgs: [--keep-history=30d]
   service: {type: LoadBalancer, externalTrafficPolicy: Local, annotations: {example.com/internal: "true"}}
 fix: {tlsSecret: tls}
+binary: {enabled: true, tlsSecret: tls}
 feed: {keep: 30d}
 backup: {retention: 50G, shared: true}
 networkPolicy:

@@ -102,6 +102,25 @@ fix:
     requests: {cpu: 500m, memory: 1536Mi}
     limits: {memory: 1536Mi}
 
+# Binary gateways, for all shards. They have no key. They need tlsSecret or allowPlain, even behind a ClusterIP.
+binary:
+  enabled: false
+  replicas: 2
+  heap: 512m
+  # Of each service in each pod. A trading client also takes a connection at the members: see sharedMemory.
+  maxClients: 500
+  # A renewed keystore.p12 needs no restart if its password stays.
+  tlsSecret: ""
+  # For tcp:// inside a tunnel. A load balancer must pass TLS through, because a logon is bound to the certificate.
+  allowPlain: false
+  drainSeconds: 10
+  extraArgs: []
+  service: {type: ClusterIP, annotations: {}, externalTrafficPolicy: ""}
+  # The memory holds the heap and /dev/shm: 32Mi, 50Mi for each feed process, and 2Mi for each of maxClients.
+  resources:
+    requests: {cpu: 1, memory: 2Gi}
+    limits: {memory: 2Gi}
+
 # Feed processes for each shard. Each has its own Deployment, name and volume.
 feed:
   replicas: 2
@@ -153,7 +172,7 @@ networkPolicy:
   enabled: true
   # Who reaches order entry, archive and feed, beside pods of this namespace with the label tallystick.org/client=RELEASE.
   clients: []
-  # Who reaches the HTTP and FIX gateways. Empty for everybody.
+  # Who reaches the HTTP, FIX and binary gateways. Empty for everybody.
   users: []
   # Who reads the metrics.
   monitoring:
@@ -175,6 +194,6 @@ tolerations: []
 
 # For all pods.
 podAnnotations: {}
-# A member holds about 220 connections with 512Mi, and rejects further ones. A thousand need 2Gi.
+# A member holds about 220 connections with 512Mi, and rejects further ones. A thousand need 2Gi. Binary gateways size their own.
 sharedMemory: 512Mi
 clusterDomain: cluster.local

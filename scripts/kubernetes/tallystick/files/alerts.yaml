@@ -12,6 +12,7 @@
 #   snapshot_timestamp_seconds: by default, snapshots follow the length of the log, as TallystickSnapshotOld does.
 #   shared_memory_used_bytes, shared_memory_max_bytes: TallystickSharedMemoryShort tells when they matter.
 #   fix_lag_seconds: above 3, the gateway is not ready, and that has a rule.
+#   binary_messages_in_total, binary_messages_out_total, binary_snapshots_total: no value is wrong.
 #   leader: it names the leader. TallystickNoLeader asks for its role.
 #   backup_last_run_timestamp_seconds, backup_last_event, backup_size_bytes, backup_snapshots: no value is wrong.
 #   backup_read_bytes_total, backup_written_bytes_total: no value is wrong.
@@ -389,6 +390,49 @@ groups:
         expr: increase(tallystick_fix_recoveries_failed_total[15m]) > 0
         labels: {severity: warning}
         annotations: {summary: "A resend may have lacked reports. Check the feed processes."}
+  - name: tallystick-binary
+    rules:
+      - alert: TallystickBinaryCertificateExpires
+        expr: tallystick_binary_certificate_expiry_timestamp_seconds - time() < 14 * 86400 >= 2 * 86400
+        for: 10m
+        labels: {severity: warning}
+        annotations: {summary: "The binary gateway's certificate expires in {{ $value | humanizeDuration }}. Replace its key store."}
+      - alert: TallystickBinaryCertificateEnds
+        expr: tallystick_binary_certificate_expiry_timestamp_seconds - time() < 2 * 86400
+        for: 1m
+        labels: {severity: critical}
+        annotations: {summary: "The binary gateway's certificate has expired, or does within two days. Then no client can connect."}
+      - alert: TallystickBinaryNearlyFull
+        expr: tallystick_binary_clients > ignoring (service) group_left () (0.8 * tallystick_binary_clients_max)
+        for: 5m
+        labels: {severity: warning}
+        annotations: {summary: "The service {{ $labels.service }} is near --max-clients. Raise it, or add a binary gateway."}
+      # The gauge falls 10 s after a failed logon, and clients may retry less often.
+      - alert: TallystickBinaryLeaderMissing
+        expr: max_over_time(tallystick_binary_leader_missing[1m]) == 1
+        for: 2m
+        labels: {severity: critical}
+        annotations: {summary: "Logons at the binary gateway find no leader. If the cluster has one, check the network between them."}
+      - alert: TallystickBinaryTurnsAway
+        expr: increase(tallystick_binary_goodbyes_total{reason=~"no_room|unavailable"}[2m]) > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations: {summary: "The binary gateway keeps closing connections with {{ $labels.reason }}. Its log says what is full or missing."}
+      - alert: TallystickBinaryLogonsFail
+        expr: rate(tallystick_binary_goodbyes_total{reason="logon_rejected"}[5m]) > 1
+        for: 10m
+        labels: {severity: warning}
+        annotations: {summary: "Clients keep sending wrong or revoked keys. The binary gateway's log has their addresses."}
+      - alert: TallystickBinaryWrongCertificate
+        expr: increase(tallystick_binary_goodbyes_total{reason="wrong_certificate"}[5m]) > 0
+        for: 10m
+        labels: {severity: warning}
+        annotations: {summary: "Clients sign for another certificate. A proxy terminates their TLS, or a client has a bug."}
+      - alert: TallystickBinaryLogonsPileUp
+        expr: tallystick_binary_pending_connections > 800
+        for: 5m
+        labels: {severity: warning}
+        annotations: {summary: "Many connections do not log on. At 1,024, the binary gateway closes those of the busiest address."}
   - name: tallystick-servers
     rules:
       - alert: TallystickGatewayLags

@@ -86,6 +86,14 @@ whenEmpty=reseed
 {{- end }}
 {{- end }}
 
+{{/*
+A binary gateway's /dev/shm: its media driver, the streams of each feed process, and the clients. Closed buffers linger,
+so there is room for each twice.
+*/}}
+{{- define "tallystick.binarySharedMemory" -}}
+{{ add 32 (mul 50 .Values.shards .Values.feed.replicas) (mul 2 .Values.binary.maxClients) }}Mi
+{{- end }}
+
 {{- define "tallystick.keysSecret" -}}
 {{ .Values.keys.secret | default (printf "%s-keys" .Release.Name) }}
 {{- end }}

@@ -139,12 +139,15 @@ readinessProbe:
   failureThreshold: 3
 {{- end }}
 
-{{/* The volumes of all pods but `data`. The part has the files `keys`, and may have `isOperator` and `values`. */}}
+{{/* The volumes of all pods but `data`. The part may have the files `keys`, `isOperator`, `values` and `sharedMemory`. */}}
 {{- define "tallystick.volumes" -}}
 - name: configuration
   configMap:
     name: {{ include "tallystick.name" (set (pick . "root" "shard") "component" "configuration") }}
 - name: keys
+  {{- if not (or .keys .isOperator (.values).tlsSecret) }}
+  emptyDir: {}
+  {{- else }}
   projected:
     # 0440
     defaultMode: 288
@@ -169,10 +172,11 @@ readinessProbe:
           items:
             - {key: keystore.p12, path: keystore.p12}
       {{- end }}
+  {{- end }}
 - name: tmp
   emptyDir: {}
 - name: shm
-  emptyDir: {medium: Memory, sizeLimit: {{ .root.Values.sharedMemory }}}
+  emptyDir: {medium: Memory, sizeLimit: {{ .sharedMemory | default .root.Values.sharedMemory }}}
 {{- range include "tallystick.backupShards" . | fromJsonArray }}
 - name: backup-{{ . }}
   persistentVolumeClaim: {claimName: {{ include "tallystick.name" (dict "root" $.root "component" "backup" "shard" (int .)) }}}

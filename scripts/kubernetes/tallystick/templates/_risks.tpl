@@ -6,6 +6,7 @@ line of warning, so that an upgrade still passes. The part names the first workl
 {{- $first := dict "node" (dict "shard" 0) "gateway" dict "fix" (dict "shard" 0) "feed" (dict "shard" 0 "index" 0) }}
 {{- range list "backup" "seal" }}{{ $_ := set $first . (dict "shard" 0 "component" "record") }}{{ end }}
 {{- if gt (int .Values.shards) 1 }}{{ $_ := set $first "relay" dict }}{{ end }}
+{{- if .Values.binary }}{{ $_ := set $first "binary" dict }}{{ end }}
 {{- range $name, $part := $first }}
 {{- $values := get $.Values $name }}
 {{- if dig "enabled" true $values }}
@@ -16,7 +17,7 @@ line of warning, so that an upgrade still passes. The part names the first workl
 {{- if eq .name $name }}{{ $_ = set $part "installed" . }}{{ end }}
 {{- end }}
 {{- include "tallystick.heapRisk" $part }}
-{{- if $values.service }}{{ include "tallystick.plainRisk" $part }}{{ end }}
+{{- if and $values.service (ne $name "binary") }}{{ include "tallystick.plainRisk" $part }}{{ end }}
 {{- end }}
 {{- end }}
 {{- end }}
@@ -26,7 +27,11 @@ line of warning, so that an upgrade still passes. The part names the first workl
 {{- $bytes := include "tallystick.bytes" $limit | int64 }}
 {{- $need := include "tallystick.bytes" (printf "%si" (upper .values.heap)) | int64 }}
 {{- $what := printf "%s.heap (%s)" .name .values.heap }}
-{{- if eq .name "node" }}
+{{- if eq .name "binary" }}
+{{- $shared := include "tallystick.binarySharedMemory" .root }}
+{{- $need = add $need (include "tallystick.bytes" $shared) }}
+{{- $what = printf "%s plus the shared memory for binary.maxClients and the feeds (%s)" $what $shared }}
+{{- else if eq .name "node" }}
 {{- $need = add $need (include "tallystick.bytes" .root.Values.sharedMemory) }}
 {{- $what = printf "%s plus sharedMemory (%s)" $what .root.Values.sharedMemory }}
 {{- end }}

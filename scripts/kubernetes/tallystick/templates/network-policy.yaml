@@ -53,8 +53,8 @@ spec:
       ports:
         - {protocol: TCP, port: 20009}
         - {protocol: UDP, port: 20009}
-{{- range $component, $port := dict "gateway" 8080 "fix" 9878 }}
-{{- if (get $.Values $component).enabled }}
+{{- range $component, $port := dict "gateway" 8080 "fix" 9878 "binary" 9880 }}
+{{- if (get $.Values $component | default dict).enabled }}
 ---
 {{ include "tallystick.policy" (dict "root" $ "component" $component) }}
     - ports:

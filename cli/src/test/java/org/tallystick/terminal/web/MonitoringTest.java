@@ -74,7 +74,7 @@ final class MonitoringTest {
     private static int httpPort;
     private static int fixPort;
 
-    /** Runs each argument as a command. One JVM starts much faster than seven. */
+    /** Runs each argument as a command. One JVM starts much faster than eight. */
     static final class Servers {
         private Servers() {}
 
@@ -110,6 +110,7 @@ final class MonitoringTest {
         String[] lines = Stream.of(
                         "gateway --data gateway --listen 127.0.0.1:" + httpPort + shards,
                         "fix --cluster . --timeout 60 --data fix --listen 127.0.0.1:" + fixPort,
+                        "binary --shard-file shards --data binary --listen 127.0.0.1:" + (httpPort + 3),
                         "feed --cluster . --data feed --listen 127.0.0.1:" + (httpPort + 2),
                         "seal run --follow --cluster .",
                         "backup create --follow --cluster . --to backup",
@@ -128,6 +129,10 @@ final class MonitoringTest {
         servers = process.start();
         await("gateway", "gateway_exchange_connected{shard=\"0\"}", value -> value == 1);
         await("fix", "fix_exchange_connected", value -> value == 1);
+        await(
+                "binary",
+                "binary_certificate_expiry_timestamp_seconds",
+                value -> value > System.currentTimeMillis() / 1e3);
         await("feed", "feed_event_sequence", value -> value > 0);
         await("seal", "seal_checkpoint_event_sequence", value -> value > 0);
         await("backup", "backup_runs", value -> value > 0);
@@ -183,7 +188,7 @@ final class MonitoringTest {
 
     @Test
     void shouldServeTheMetricsThatRulesAndPanelsName() throws IOException {
-        for (String name : List.of("gateway", "fix", "feed", "seal", "backup")) {
+        for (String name : List.of("gateway", "fix", "binary", "feed", "seal", "backup")) {
             assertEquals(Set.of(), MonitoringFiles.missingFrom(page(name), "(" + name + "|process)_.*"));
         }
         assertEquals(Set.of(), MonitoringFiles.missingFrom(page("log"), "export_.*"));
@@ -198,6 +203,20 @@ final class MonitoringTest {
         try (Socket session = connect(fixPort)) {
             logOn(session, "ALICE", "wrong");
             await("fix", "fix_login_failures_total", value -> value == 1);
+        }
+    }
+
+    @Test
+    void shouldCountGoodbyesByTheReasonsThatRulesName() throws IOException {
+        try (Socket plain = connect(httpPort + 3)) {
+            write(plain, "GET / HTTP/1.0\r\n\r\n");
+            await("binary", "binary_goodbyes_total{reason=\"not_tls\"}", value -> value == 1);
+        }
+        String page = page("binary");
+        for (String reason : String.join(
+                        "|", MonitoringFiles.find("goodbyes_total\\{reason=~?\"([\\w|]+)", MonitoringFiles.alerts()))
+                .split("\\|")) {
+            assertTrue(page.contains("{reason=\"" + reason + "\"} 0"), reason);
         }
     }
 

@@ -38,7 +38,7 @@ final class AlertRulesTest {
         assertEquals(
                 Set.of(),
                 MonitoringFiles.missingFrom(
-                        page.toString(), "(?!backup_|export_|feed_|fix_|gateway_|seal_|process_).*"));
+                        page.toString(), "(?!backup_|binary_|export_|feed_|fix_|gateway_|seal_|process_).*"));
     }
 
     @Test
