@@ -31,6 +31,7 @@ import picocli.CommandLine.Command;
             ClusterBenchCommands.Flood.class,
             ClusterBenchCommands.GatewayLoad.class,
             FixBenchCommand.class,
+            BinaryBenchCommand.class,
             ShardsBenchCommand.class,
             ReaderBenchCommands.Feed.class,
             ReaderBenchCommands.Age.class,

@@ -222,6 +222,19 @@ final class BenchClusterCommandTest {
     }
 
     @Test
+    @Tag("process")
+    @Tag("campaign")
+    void shouldAnswerEveryOrderThroughTheBinaryGatewayAndItsPeers() throws Exception {
+        tally("bench", "binary", "--rate=100", "--rounds=1", "--warm-up=4", "--out=" + dir.resolve("run"));
+
+        assertSaid("throughput of tallystick by TLS to tallystick by FIX");
+        BenchRun run = BenchRun.read(dir.resolve("run"));
+        assertEquals(
+                5, run.series().stream().filter(each -> each.answered() == 100).count());
+        assertTrue(run.failures().stream().allMatch(failure -> failure.endsWith("messages a second")), out::toString);
+    }
+
+    @Test
     void shouldCallMoreFixSessionsThanAParticipantMayHaveWrongUsage() {
         assertEquals(ExitCodes.WRONG_USAGE, tally("bench", "fix", "--sessions", "1001"));
         assertTrue(err.toString().contains("--sessions must be 1 to 1000"), err::toString);

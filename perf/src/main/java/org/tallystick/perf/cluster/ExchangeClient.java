@@ -36,10 +36,11 @@ public final class ExchangeClient implements Peer {
 
     /** Connects, attaches so many sessions, and opens the market where that was not done. */
     ExchangeClient(Access access, Market market, int sessions) throws IOException {
-        this(connect(access, MarketClient.PARTICIPANT), access.idle(), market, sessions);
+        this(connect(access, MarketClient.PARTICIPANT), access.idle(), market, sessions, "desk-");
     }
 
-    private ExchangeClient(MarketClient client, IdleStrategy idle, Market market, int sessions) throws IOException {
+    private ExchangeClient(MarketClient client, IdleStrategy idle, Market market, int sessions, String prefix)
+            throws IOException {
         this.client = client;
         this.idle = idle;
         this.market = market;
@@ -51,7 +52,7 @@ public final class ExchangeClient implements Peer {
             }
             for (int i = 0; i < sessions; i++) {
                 lanes[i] = new Lane(i);
-                lanes[i].session = client.attach("desk-" + (i + 1), market.maxUnanswered, lanes[i]);
+                lanes[i].session = client.attach(prefix + (i + 1), market.maxUnanswered, lanes[i]);
             }
             for (Lane lane : lanes) {
                 client.await("session " + (lane.index + 1) + " is established", lane.session::isEstablished);
@@ -86,7 +87,13 @@ public final class ExchangeClient implements Peer {
 
     /** The same in a market that has room for the rings of so many sessions. */
     public static ExchangeClient open(ClusterAccess access, Mix mix, int allSessions) throws IOException {
-        return new ExchangeClient(new MarketClient(access), access.idleStrategy(), new Market(mix, allSessions), 1);
+        return new ExchangeClient(
+                new MarketClient(access), access.idleStrategy(), new Market(mix, allSessions), 1, "desk-");
+    }
+
+    /** Another client with one session, which continues the same mix in its turns. */
+    public ExchangeClient beside(ConnectionConfig config) throws IOException {
+        return new ExchangeClient(new MarketClient(config), config.idle(), market, 1, "beside-");
     }
 
     /** Says whether messages that are due together leave in a bundle, where the exchange takes those. They do at first. */

@@ -4,11 +4,8 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.agrona.concurrent.IdleStrategy;
 import org.tallystick.flow.run.ClusterAccess;
 import org.tallystick.flow.run.MarketClient;
 import org.tallystick.gateway.common.TokenStore;
@@ -17,17 +14,13 @@ import org.tallystick.node.local.LocalCluster;
 import org.tallystick.node.local.NodeStatus;
 import org.tallystick.perf.cluster.ClusterTerms;
 import org.tallystick.perf.cluster.ExchangeClient;
-import org.tallystick.perf.cluster.MeteredPeer;
+import org.tallystick.perf.fix.Turns.Participant;
 import org.tallystick.perf.mix.Mix;
 import org.tallystick.perf.mix.MixChoice;
 import org.tallystick.perf.rig.BenchNotes;
 import org.tallystick.perf.rig.BenchRun;
 import org.tallystick.perf.rig.Benchmark;
-import org.tallystick.perf.rig.ClosedLoop;
-import org.tallystick.perf.rig.OpenLoop;
-import org.tallystick.perf.rig.Peer;
 import org.tallystick.perf.rig.Round;
-import org.tallystick.perf.rig.RoundResult;
 import org.tallystick.perf.web.GatewayProcess;
 
 /**
@@ -44,17 +37,6 @@ public record FixBenchmark(
     private static final String ACCEPTOR = "QuickFIX/J";
     private static final String BINARY = BenchRun.EXCHANGE + " by the binary client";
 
-    /** With so many sessions in mind, each gets the ring of a default genesis. */
-    private static final int USUAL_SESSIONS = 512;
-
-    private static final int WINDOW = 1_024;
-    private static final Duration GRACE = Duration.ofSeconds(30);
-    private static final long NAP_NS = TimeUnit.MICROSECONDS.toNanos(20);
-    private static final long KEEP_ALIVE_NS = TimeUnit.MILLISECONDS.toNanos(20);
-
-    /** A client and the processes that answer it. */
-    private record Participant(String name, Peer client, int lanes, List<Long> processes) {}
-
     @Override
     public void run(Path folder, BenchNotes notes, Listener listener) throws IOException {
         Path data = folder.resolve("gateway");
@@ -64,15 +46,15 @@ public record FixBenchmark(
                         .threading(Threading.QUIET)
                         .build());
                 Mix mix = MixChoice.of("orders").create();
-                ExchangeClient binary =
-                        ExchangeClient.open(ClusterAccess.quiet(cluster), mix, Math.max(USUAL_SESSIONS, sessions))) {
+                ExchangeClient binary = ExchangeClient.open(
+                        ClusterAccess.quiet(cluster), mix, Math.max(Turns.USUAL_SESSIONS, sessions))) {
             terms.describe(notes, cluster, Threading.QUIET);
             describe(mix, notes);
             binary.begin(null, 0);
             listener.onProgress("starting the gateway", "", 0, 0);
             List<Long> nodes =
                     cluster.glance().nodes().stream().map(NodeStatus::pid).toList();
-            Turns turns = new Turns(binary, notes, listener);
+            Turns turns = new Turns(List.of(binary), notes, listener);
             List<String> one = List.of(MarketClient.PARTICIPANT);
             try (GatewayProcess gateway = GatewayProcess.ofFix(
                             mainClass,
@@ -107,14 +89,17 @@ public record FixBenchmark(
         notes.remark(
                 "rounds without a rate keep %,d messages in flight; CPU time is that of the client and"
                         + " all that answer it",
-                WINDOW);
+                Turns.WINDOW);
     }
 
     private void compare(List<Participant> participants, Turns turns) throws IOException {
         BenchNotes notes = turns.notes;
         for (Participant each : participants) {
             // The binary client needs less, and fills the disk fastest.
-            turns.warm(each, round(0).lasting(Duration.ZERO, warmUp.dividedBy(BINARY.equals(each.name) ? 4 : 1)));
+            turns.warm(
+                    each,
+                    round(0).lasting(Duration.ZERO, warmUp.dividedBy(BINARY.equals(each.name()) ? 4 : 1)),
+                    Turns.WINDOW);
         }
         for (int i = 1; i <= terms.rounds(); i++) {
             turns.take("at full load", participants, i, round(0), terms.rounds());
@@ -143,7 +128,7 @@ public record FixBenchmark(
             notes.figure("logon of all sessions", "ns").add(System.nanoTime() - beganNs);
             String name = GATEWAY + ", " + sessions + (sessions == 1 ? " session" : " sessions");
             List<Participant> many = List.of(new Participant(name, client, sessions, processes));
-            turns.warm(many.get(0), round(0).lasting(Duration.ZERO, warmUp.dividedBy(2)));
+            turns.warm(many.get(0), round(0).lasting(Duration.ZERO, warmUp.dividedBy(2)), Turns.WINDOW);
             for (int i = 1; i <= terms.rounds(); i++) {
                 turns.take("with many sessions", many, i, round(0), terms.rounds());
                 notes.figure("sessions with fills in a round", "sessions").add(client.sessionsWithFills());
@@ -154,69 +139,6 @@ public record FixBenchmark(
     }
 
     private Round round(long ratePerSecond) {
-        return new Round(ratePerSecond, steady.dividedBy(10), steady, GRACE, 1);
-    }
-
-    /** Runs the rounds. All clients wait in the same way, and the binary one is kept alive in the turns of the others. */
-    private static final class Turns implements IdleStrategy {
-        private final Peer binary;
-        private final BenchNotes notes;
-        private final Listener listener;
-        private long polledNs = System.nanoTime();
-
-        Turns(Peer binary, BenchNotes notes, Listener listener) {
-            this.binary = binary;
-            this.notes = notes;
-            this.listener = listener;
-        }
-
-        void warm(Participant participant, Round round) throws IOException {
-            listener.onProgress("warming up " + participant.name, "", 0, 0);
-            RoundResult result = run(participant.client, round.lanes(participant.lanes));
-            if (!result.isGood()) {
-                throw new IOException("the warm-up of " + participant.name + " ended with " + result.verdict());
-            }
-        }
-
-        /** Who begins changes from round to round. */
-        void take(String stage, List<Participant> participants, int number, Round round, int rounds)
-                throws IOException {
-            listener.onProgress(stage, "rounds", number - 1L, rounds);
-            for (int i = 0; i < participants.size(); i++) {
-                Participant each = participants.get(number % 2 == 1 ? i : participants.size() - 1 - i);
-                @SuppressWarnings("PMD.CloseResource") // The client outlives the round.
-                MeteredPeer client = new MeteredPeer(each.client, each.processes);
-                RoundResult result = run(client, round.lanes(each.lanes));
-                notes.round(each.name, number, result, client.processorNsEach(result.answered()));
-                notes.sample();
-            }
-        }
-
-        private RoundResult run(Peer client, Round round) {
-            return round.ratePerSecond() == 0
-                    ? ClosedLoop.run(client, this, round, WINDOW)
-                    : OpenLoop.run(client, this, round);
-        }
-
-        @Override
-        public void idle(int work) {
-            long nowNs = System.nanoTime();
-            if (nowNs - polledNs >= KEEP_ALIVE_NS) {
-                polledNs = nowNs;
-                binary.poll();
-            } else if (work == 0) {
-                LockSupport.parkNanos(NAP_NS);
-            }
-        }
-
-        @Override
-        public void idle() {
-            idle(0);
-        }
-
-        @Override
-        public void reset() {
-            // Every pause has the same length.
-        }
+        return Turns.round(ratePerSecond, steady);
     }
 }

@@ -54,6 +54,10 @@ public record Goal(
             new Goal("seal", "", "", 0, "sealing to replay", "ratio", false, 0.5),
             new Goal("fix", "", "", 0, "throughput of tallystick by FIX to QuickFIX/J", "ratio", false, 0.6),
             new Goal("fix", "", "", 0, "sessions with fills in a round", "sessions", false, 500),
+            new Goal("binary", "", "", 0, "added p50 of the gateway to the bare relay", "ratio", true, 1.5),
+            new Goal(
+                    "binary", "", "", 0, "throughput of tallystick by TLS to tallystick directly", "ratio", false, 0.6),
+            new Goal("binary", "", "", 0, "throughput of tallystick by TLS to tallystick by FIX", "ratio", false, 3),
             new Goal("shards", "", "", 0, "processor time of two shards to one", "ratio", true, 1.15),
             new Goal("runs", "3", "", 0, "pause of a snapshot", "ms", true, 50),
             new Goal("runs", "3", "", 0, "elections in all rounds", "elections", true, 0),

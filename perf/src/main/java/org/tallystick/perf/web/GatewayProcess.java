@@ -23,7 +23,7 @@ public final class GatewayProcess implements AutoCloseable {
     public static final List<String> FIX_FLAGS =
             List.of("-Xms1g", "-Xmx1g", "-XX:+UseParallelGC", "-XX:+ExitOnOutOfMemoryError");
 
-    private static final Pattern ADDRESS = Pattern.compile("(?:http://|FIX 4\\.4 +)([\\d.]+:\\d+)[/\\n]");
+    private static final Pattern ADDRESS = Pattern.compile("(?:http://|tls://|tcp://|FIX 4\\.4 +)([\\d.]+:\\d+)[/\\n]");
     private static final long TIMEOUT_S = 60;
 
     private final Process process;
@@ -56,7 +56,7 @@ public final class GatewayProcess implements AutoCloseable {
         Runtime.getRuntime().addShutdownHook(hook);
     }
 
-    /** Starts a program that tells its address as {@code tally fix} does. */
+    /** Starts a program that tells its address as {@code tally fix} or {@code tally binary} does. */
     public static GatewayProcess ofFix(String mainClass, List<String> arguments, Path log) throws IOException {
         return new GatewayProcess("tcp", FIX_FLAGS, mainClass, arguments, log);
     }
