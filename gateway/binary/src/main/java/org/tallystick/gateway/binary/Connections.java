@@ -75,9 +75,7 @@ final class Connections implements Connection.Owner {
             fault = Goodbye.rejected(
                     RejectReason.WRONG_SHARD,
                     "name one of this gateway's shards: "
-                            + upstreams.stream()
-                                    .map(each -> each.exchange.shard())
-                                    .toList());
+                            + upstreams.stream().map(Upstream::shard).toList());
         }
         if (fault != null) {
             connection.goodbye(fault);
@@ -101,10 +99,8 @@ final class Connections implements Connection.Owner {
 
     private Upstream upstreamOf(int shard) {
         for (Upstream upstream : upstreams) {
-            // A cluster that the gateway was given without a number is shard 0.
-            if (shard == ExchangeEndpoint.ANY_SHARD
-                    ? upstreams.size() == 1
-                    : shard == Math.max(0, upstream.exchange.shard())) {
+
+            if (shard == ExchangeEndpoint.ANY_SHARD ? upstreams.size() == 1 : shard == upstream.shard()) {
                 return upstream;
             }
         }

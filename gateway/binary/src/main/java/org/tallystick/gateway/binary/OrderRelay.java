@@ -23,8 +23,6 @@ import org.tallystick.codecs.types.RejectReason;
 
 /** One client's own connection to the cluster. It ends with the TCP connection, and the other way round. */
 final class OrderRelay implements Service, RelayedClient, ClusterLink.Listener {
-    /** A connection maps six terms, here and at the leader. */
-    static final int TERM_LENGTH = 128 << 10;
 
     private static final int NO_MEMBER = -1;
 
@@ -63,6 +61,11 @@ final class OrderRelay implements Service, RelayedClient, ClusterLink.Listener {
     }
 
     private int start() {
+        if (!upstream.hasMemoryForLink()) {
+            connection.goodbye(
+                    GoodbyeReason.NO_ROOM, "the gateway's shared memory is too small for another connection");
+            return 1;
+        }
         ConnectionConfig usual = upstream.exchange.connectionConfig("");
         ConnectionConfig config = new ConnectionConfig(
                 usual.aeronFolder(),
@@ -76,12 +79,13 @@ final class OrderRelay implements Service, RelayedClient, ClusterLink.Listener {
                 usual.newLeaderTimeout(),
                 ONCE);
         link = new AeronClusterLink(config, this, upstream.driver.share(), this);
+        upstream.links++;
         return 1;
     }
 
     private static String withShortTerms(String channel) {
         ChannelUri uri = ChannelUri.parse(channel);
-        uri.put(CommonContext.TERM_LENGTH_PARAM_NAME, Integer.toString(TERM_LENGTH));
+        uri.put(CommonContext.TERM_LENGTH_PARAM_NAME, Integer.toString(Upstream.TERM_LENGTH));
         return uri.toString();
     }
 
@@ -189,6 +193,7 @@ final class OrderRelay implements Service, RelayedClient, ClusterLink.Listener {
     public void close() {
         ticket.close();
         proof.close();
+        upstream.links -= link == null ? 0 : 1;
         CloseHelper.quietClose(link);
     }
 }
