@@ -8,6 +8,7 @@ import org.agrona.concurrent.BackoffIdleStrategy;
 import org.agrona.concurrent.IdleStrategy;
 import org.tallystick.client.access.ClientKey;
 import org.tallystick.client.transport.FeedAddress;
+import org.tallystick.client.transport.GatewayAddress;
 
 /**
  * Where an event stream is read, and from which event on.
@@ -416,7 +417,16 @@ public record EventStreamConfig(
                 feeds);
     }
 
+    /** {@return whether it leads to binary gateways, which serve a participant's view but not the event stream} */
+    public boolean isThroughGateway() {
+        return !archives.isEmpty() && GatewayAddress.isOne(archives.get(0));
+    }
+
     void validate() {
+        if (isThroughGateway()) {
+            throw new IllegalStateException(
+                    "a binary gateway does not serve the event stream: read it from the cluster itself, with --cluster or --members");
+        }
         Objects.requireNonNull(aeronFolder, "aeronFolder");
         Objects.requireNonNull(checkpoint, "checkpoint");
         Objects.requireNonNull(timeout, "timeout");

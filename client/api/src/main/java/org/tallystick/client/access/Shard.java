@@ -4,6 +4,7 @@ import org.agrona.concurrent.IdleStrategy;
 import org.tallystick.client.ConnectionConfig;
 import org.tallystick.client.EventStreamConfig;
 import org.tallystick.client.market.PublicFeedConfig;
+import org.tallystick.client.transport.GatewayAddress;
 
 /**
  * One of the independent clusters of an exchange.
@@ -36,12 +37,15 @@ public record Shard(int number, ExchangeEndpoint exchange) {
 
         @Override
         public EventStreamConfig eventStreamConfig() {
-            return any.eventStreamConfig();
+            EventStreamConfig config = any.eventStreamConfig();
+            return config.archives(GatewayAddress.withShard(config.archives(), shard));
         }
 
         @Override
         public PublicFeedConfig publicFeedConfig() {
-            return any.publicFeedConfig();
+            PublicFeedConfig config = any.publicFeedConfig();
+            return new PublicFeedConfig(
+                    config.aeronFolder(), GatewayAddress.withShard(config.channels(), shard), config.idle());
         }
 
         @Override

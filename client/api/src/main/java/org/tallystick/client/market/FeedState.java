@@ -83,6 +83,9 @@ final class FeedState implements EventHandler {
     /** The participant whose view it has, or one of the two constants. */
     int viewer;
 
+    /** See {@link MarketFeed#preferViewOf}; 0 for none. */
+    int preferredViewer;
+
     /** Its listeners need nothing before this event. */
     long startSeq = 1;
 

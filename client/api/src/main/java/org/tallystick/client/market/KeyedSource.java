@@ -18,7 +18,7 @@ import org.tallystick.codecs.types.RejectReason;
 
 /**
  * Chooses how a feed reads by what its key may see. With the role {@code view} it reads the event stream, from a state where
- * a feed process has one. Otherwise it follows its participant's view at a feed process.
+ * a feed process has one. Otherwise, and through a gateway, it follows its participant's view at a feed process.
  */
 final class KeyedSource implements FeedSource {
     private static final Duration MOMENT = Duration.ofMillis(5);
@@ -43,7 +43,9 @@ final class KeyedSource implements FeedSource {
         this.state = state;
         this.config = config;
         this.nodes = nodes;
-        read(state.checkpoint());
+        if (!config.isThroughGateway()) {
+            read(state.checkpoint());
+        }
     }
 
     private void read(Checkpoint place) {
@@ -59,8 +61,8 @@ final class KeyedSource implements FeedSource {
         }
         long greatestSeq = Math.min(seq, state.firstWantedSeq()) - 1;
         if (!hasBegun) {
-            hasBegun = true;
             begin(greatestSeq);
+            hasBegun = true;
         }
         if (own != null) {
             return own.pollUntil(seq);
@@ -69,7 +71,7 @@ final class KeyedSource implements FeedSource {
     }
 
     private void begin(long greatestSeq) {
-        if (state.viewer != FeedState.WHOLE_MARKET) {
+        if (state.viewer != FeedState.WHOLE_MARKET || config.isThroughGateway()) {
             own = new OwnStream(state, config, nodes);
         } else if (state.seq == 0 && (greatestSeq > 0 || config.key() != null)) {
             // Also where no state is of use, the answer tells what the key may see.
@@ -183,7 +185,7 @@ final class KeyedSource implements FeedSource {
 
     @Override
     public boolean isCaughtUp() {
-        return own == null ? question == null && reader.isCaughtUp() : own.isCaughtUp();
+        return own == null ? question == null && reader != null && reader.isCaughtUp() : own.isCaughtUp();
     }
 
     @Override

@@ -17,7 +17,9 @@ import org.tallystick.client.EventStreamConfig.Checkpoint;
 import org.tallystick.client.EventStreamException;
 import org.tallystick.client.EventStreamListener;
 import org.tallystick.client.EventStreamReader;
+import org.tallystick.client.access.AccessRefusedException;
 import org.tallystick.client.clearing.LedgerReplica;
+import org.tallystick.client.transport.GatewayAddress;
 import org.tallystick.codecs.internal.AtomicFile;
 import org.tallystick.codecs.schema.Names;
 
@@ -35,7 +37,8 @@ import org.tallystick.codecs.schema.Names;
  * }</pre>
  *
  * <p>The key decides what it has. With the role {@code view} it has every order and account. With {@code trade} or {@code read}
- * it has its participant's, and what the books display of the others. On the public feed it has only the latter.
+ * it has its participant's, and what the books display of the others. On the public feed it has only the latter. Through a
+ * binary gateway it always has one participant's view: see {@link #preferViewOf}.
  *
  * <p>A new feed starts from the exchange's present state, unless a listener would miss anything by that: see {@link #startAt}.
  *
@@ -122,7 +125,9 @@ public final class MarketFeed implements AutoCloseable {
      */
     public MarketFeed connect(PublicFeedConfig config) {
         close();
-        source = new PublicFeedReader(state, config);
+        source = GatewayAddress.isOne(config.channels().get(0))
+                ? new RelayedPublicFeed(state, config)
+                : new PublicFeedReader(state, config);
         idle = config.idle();
         return this;
     }
@@ -156,6 +161,19 @@ public final class MarketFeed implements AutoCloseable {
             throw new IllegalStateException("only a new feed can choose its view");
         }
         state.viewer = participantId;
+        return this;
+    }
+
+    /**
+     * Chooses the view that a new feed follows through a binary gateway, which does not serve the whole market. Without this
+     * call, or if the key may not see that participant, it is the view of the key's own; for a bootstrap key, the operator's.
+     * It has no effect on a feed that reads from the cluster itself.
+     *
+     * @param participantId number of the participant
+     * @return this
+     */
+    public MarketFeed preferViewOf(int participantId) {
+        state.preferredViewer = participantId;
         return this;
     }
 
@@ -224,7 +242,7 @@ public final class MarketFeed implements AutoCloseable {
         int work;
         try {
             work = source == null ? 0 : source.pollUntil(untilSeq);
-        } catch (EventStreamException e) {
+        } catch (EventStreamException | AccessRefusedException e) {
             noteCaughtUp();
             throw e;
         }

@@ -4,17 +4,18 @@ import java.io.IOException;
 import java.nio.ByteOrder;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import org.agrona.CloseHelper;
 import org.tallystick.client.EventStreamConfig;
 import org.tallystick.client.EventStreamException;
 import org.tallystick.client.EventStreamListener;
 import org.tallystick.client.EventsPurgedException;
 import org.tallystick.client.access.AccessRefusedException;
+import org.tallystick.client.transport.FeedRoutes;
 import org.tallystick.client.transport.ReaderLink;
 import org.tallystick.codecs.feed.ReaderFrame;
 import org.tallystick.codecs.feed.ReaderRequestEncoder;
 import org.tallystick.codecs.feed.ReaderRequestKind;
+import org.tallystick.codecs.types.RejectReason;
 
 /**
  * Follows the market as one participant may see it, at a feed process. Each connection brings a state, then the reports that
@@ -24,16 +25,17 @@ import org.tallystick.codecs.feed.ReaderRequestKind;
 final class OwnStream implements FeedSource {
     private static final int FRAMES_A_POLL = 64;
     private static final String LAGS = "it is behind this reader";
-    private static final long RETRY_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
     private final FeedState state;
     private final ViewUpdates updates;
-    private final EventStreamConfig config;
+    private final FeedRoutes routes;
     private final EventStreamListener nodes;
 
     private ReaderLink link;
-    private int feed;
-    private long attemptNs = System.nanoTime();
+
+    /** Whose view a new feed asks for first; 0 for that of its key. */
+    private int preferredViewer;
+
     private int goneInARow;
 
     /** Why each feed process was lost, since the last state. */
@@ -45,14 +47,21 @@ final class OwnStream implements FeedSource {
     private RuntimeException failure;
 
     OwnStream(FeedState state, EventStreamConfig config, EventStreamListener nodes) {
-        if (state.viewer == FeedState.PUBLIC || config.feeds().isEmpty()) {
+        routes = new FeedRoutes(config);
+        if (state.viewer == FeedState.PUBLIC || routes.count() == 0) {
             throw new IllegalStateException(
                     state.viewer == FeedState.PUBLIC
                             ? "this snapshot is of the public feed: connect it with a PublicFeedConfig"
                             : "this snapshot is of a participant's view, and the configuration names no feed process");
         }
+        if (config.isThroughGateway() && state.viewer == FeedState.WHOLE_MARKET) {
+            if (state.seq > 0) {
+                throw new IllegalStateException(
+                        "this feed has the whole market, and a binary gateway serves only a participant's view: use a new feed");
+            }
+            preferredViewer = state.preferredViewer;
+        }
         this.state = state;
-        this.config = config;
         this.nodes = nodes;
         updates = new ViewUpdates(state);
     }
@@ -62,11 +71,11 @@ final class OwnStream implements FeedSource {
         if (failure != null) {
             throw failure;
         }
-        if (link == null && System.nanoTime() - attemptNs < 0) {
+        if (link == null && !routes.isDue()) {
             return 0;
         }
         try {
-            link = link == null ? new ReaderLink(config.feeds().get(feed), config, request()) : link;
+            link = link == null ? routes.open(request()) : link;
             int frames = 0;
             ReaderFrame kind;
             while (frames < FRAMES_A_POLL && state.seq < seq && (kind = link.poll()) != null) {
@@ -75,7 +84,7 @@ final class OwnStream implements FeedSource {
             }
             return frames;
         } catch (IOException e) {
-            lose(e.getMessage());
+            lose(e);
             return 1;
         } catch (AccessRefusedException | EventStreamException e) {
             throw fail(e);
@@ -84,9 +93,9 @@ final class OwnStream implements FeedSource {
 
     private ReaderRequestEncoder request() {
         // After a restore a feed process may not reach this number for hours, and only its snapshot shows why.
-        boolean waits = losses.getOrDefault(config.feeds().get(feed), LAGS).endsWith(LAGS);
+        boolean waits = losses.getOrDefault(routes.current(), LAGS).endsWith(LAGS);
         ReaderRequestEncoder request = ReaderLink.request(ReaderRequestKind.FOLLOW)
-                .participantId(state.viewer)
+                .participantId(state.viewer == FeedState.WHOLE_MARKET ? preferredViewer : state.viewer)
                 .leastSeq(waits ? state.seq : 0);
         long fromSeq = state.seq == 0 ? state.startSeq : state.seq + 1;
         if (!state.taps.isEmpty()) {
@@ -101,14 +110,16 @@ final class OwnStream implements FeedSource {
     private void take(ReaderFrame kind) throws IOException {
         switch (kind) {
             case STATE -> {
-                if (!updates.load(link.copy())) {
+                byte[] saved = link.copy();
+                routes.onState(() -> updates.clusterIdOf(saved));
+                if (!updates.load(saved)) {
                     throw new IOException(LAGS);
                 }
                 hasState = true;
                 losses.clear();
                 oldestSeq = Long.MAX_VALUE;
                 goneInARow = 0;
-                nodes.onNode(config.feeds().get(feed), 0);
+                nodes.onNode(routes.current(), 0);
             }
             case PAST -> updates.tellPast(link.payload());
             case END -> {
@@ -124,17 +135,26 @@ final class OwnStream implements FeedSource {
     private void onGone(long firstKept) throws IOException {
         goneInARow++;
         oldestSeq = Math.min(oldestSeq, firstKept);
-        if (goneInARow >= config.feeds().size()) {
+        if (goneInARow >= routes.count()) {
             throw EventsPurgedException.ofHistory(state.seq == 0 ? state.startSeq : state.seq + 1, oldestSeq);
         }
         throw new IOException("its history begins with event " + firstKept);
     }
 
-    private void lose(String why) {
-        String lost = config.feeds().get(feed);
+    private void lose(IOException cause) {
+        String why = cause.getMessage();
+        String lost = routes.current();
         close();
-        feed = (feed + 1) % config.feeds().size();
-        attemptNs = System.nanoTime() + (feed == 0 ? RETRY_NS : 0);
+        RuntimeException verdict = routes.onFailure(cause);
+        if (preferredViewer != 0
+                && verdict instanceof AccessRefusedException refusal
+                && refusal.reason() == RejectReason.NOT_AUTHORIZED) {
+            preferredViewer = 0;
+            return;
+        }
+        if (verdict != null) {
+            throw fail(verdict);
+        }
         nodes.onNodeLost(lost, why);
         losses.put(lost, lost + ": " + why);
     }
@@ -145,7 +165,7 @@ final class OwnStream implements FeedSource {
             return null;
         }
         return losses.isEmpty()
-                ? "the feed process " + config.feeds().get(feed) + " has provided no snapshot yet"
+                ? "the feed process " + routes.current() + " has provided no snapshot yet"
                 : "no feed process answers (" + String.join("; ", losses.values()) + ")";
     }
 

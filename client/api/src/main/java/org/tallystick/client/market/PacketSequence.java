@@ -82,6 +82,10 @@ final class PacketSequence {
     }
 
     PacketSequence(FeedState state, NanoClock clock) {
+        if (state.seq > 0 && state.viewer != FeedState.PUBLIC) {
+            throw new IllegalStateException(
+                    "this feed has read events, whose numbers are not those of the public feed");
+        }
         this.state = state;
         this.clock = clock;
         updates = new ViewUpdates(state);
@@ -114,10 +118,14 @@ final class PacketSequence {
         return work;
     }
 
+    static boolean isPacket(MessageHeaderDecoder header, DirectBuffer buffer, int offset, int length) {
+        return length >= PublicItems.FIRST_ITEM
+                && header.wrap(buffer, offset).schemaId() == FeedPacketDecoder.SCHEMA_ID
+                && header.templateId() == FeedPacketDecoder.TEMPLATE_ID;
+    }
+
     private boolean read(DirectBuffer buffer, int offset, int length) {
-        if (length < PublicItems.FIRST_ITEM
-                || header.wrap(buffer, offset).schemaId() != FeedPacketDecoder.SCHEMA_ID
-                || header.templateId() != FeedPacketDecoder.TEMPLATE_ID) {
+        if (!isPacket(header, buffer, offset, length)) {
             return false;
         }
         long named = packet.wrapAndApplyHeader(buffer, offset, header).clusterId();
@@ -159,6 +167,14 @@ final class PacketSequence {
 
     boolean isInStep() {
         return isInStep;
+    }
+
+    /** Forgets what a single publisher has announced, whose next snapshot is followed by all later updates. */
+    Snapshots startOver() {
+        isInStep = false;
+        waiting.clear();
+        newestSeq = 0;
+        return snapshots();
     }
 
     void fallOutOfStep() {

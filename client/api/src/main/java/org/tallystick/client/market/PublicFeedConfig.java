@@ -42,6 +42,9 @@ public record PublicFeedConfig(String aeronFolder, List<String> channels, IdleSt
      * @return the configuration of one reader
      */
     public static PublicFeedConfig of(EventStreamConfig events) {
+        if (events.isThroughGateway()) {
+            return new PublicFeedConfig(events.aeronFolder(), events.archives(), events.idle());
+        }
         return new PublicFeedConfig(
                 events.aeronFolder(),
                 events.feeds().stream()

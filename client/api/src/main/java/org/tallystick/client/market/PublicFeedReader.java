@@ -22,10 +22,7 @@ final class PublicFeedReader implements FeedSource {
 
     PublicFeedReader(FeedState state, PublicFeedConfig config) {
         JvmFlags.checkClient();
-        if (state.seq > 0 && state.viewer != FeedState.PUBLIC) {
-            throw new IllegalStateException(
-                    "this feed has read events, whose numbers are not those of the public feed");
-        }
+
         this.state = state;
         this.config = config;
         packets = new PacketSequence(state, SystemNanoClock.INSTANCE);

@@ -6,6 +6,7 @@ import java.util.List;
 import org.agrona.DirectBuffer;
 import org.agrona.collections.Long2LongHashMap;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.agrona.sbe.MessageDecoderFlyweight;
 import org.tallystick.client.ContradictingNodesException;
 import org.tallystick.client.EventStreamException;
 import org.tallystick.codecs.Rules;
@@ -13,6 +14,7 @@ import org.tallystick.codecs.events.AccountDefinedDecoder;
 import org.tallystick.codecs.events.ExchangeRestoredDecoder;
 import org.tallystick.codecs.events.FrameHeaderDecoder;
 import org.tallystick.codecs.events.FrameHeaderEncoder;
+import org.tallystick.codecs.events.GenesisAppliedDecoder;
 import org.tallystick.codecs.events.MessageHeaderDecoder;
 import org.tallystick.codecs.events.ParticipantDefinedDecoder;
 import org.tallystick.codecs.feed.BookChecksumDecoder;
@@ -212,15 +214,25 @@ final class ViewUpdates {
     }
 
     private long generationOf(List<DirectBuffer> definitions) {
+        ExchangeRestoredDecoder restored = new ExchangeRestoredDecoder();
+        return find(restored, definitions) ? restored.generation() : 0;
+    }
+
+    /** Of the state of a participant's view. */
+    long clusterIdOf(byte[] saved) {
+        GenesisAppliedDecoder genesis = new GenesisAppliedDecoder();
+        return find(genesis, SavedFeed.ViewHead.of(saved).definitions()) ? genesis.clusterId() : 0;
+    }
+
+    /** Wraps the decoder around the first event of its kind, if there is one. */
+    private boolean find(MessageDecoderFlyweight decoder, List<DirectBuffer> definitions) {
         for (DirectBuffer event : definitions) {
-            if (event.capacity() >= HEADER
-                    && header.wrap(event, 0).templateId() == ExchangeRestoredDecoder.TEMPLATE_ID) {
-                return new ExchangeRestoredDecoder()
-                        .wrap(event, HEADER, header.blockLength(), header.version())
-                        .generation();
+            if (event.capacity() >= HEADER && header.wrap(event, 0).templateId() == decoder.sbeTemplateId()) {
+                decoder.wrap(event, HEADER, header.blockLength(), header.version());
+                return true;
             }
         }
-        return 0;
+        return false;
     }
 
     /** The events among the items. One for newer readers comes before its substitute. */

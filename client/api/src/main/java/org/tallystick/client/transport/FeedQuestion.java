@@ -14,6 +14,7 @@ import org.tallystick.codecs.feed.ReaderRequestEncoder;
 @InternalApi
 public final class FeedQuestion implements AutoCloseable {
     private final EventStreamConfig config;
+    private final FeedRoutes routes;
     private final ReaderRequestEncoder request;
     private final StringJoiner failures = new StringJoiner("; ").setEmptyValue("none is configured");
     private int feed;
@@ -25,6 +26,7 @@ public final class FeedQuestion implements AutoCloseable {
     public FeedQuestion(EventStreamConfig config, ReaderRequestEncoder request) {
         this.config = config;
         this.request = request;
+        routes = new FeedRoutes(config);
     }
 
     /** Returns how much was done. */
@@ -33,7 +35,7 @@ public final class FeedQuestion implements AutoCloseable {
             return 0;
         }
         try {
-            link = link == null ? new ReaderLink(config.feeds().get(feed), config, request) : link;
+            link = link == null ? routes.open(request) : link;
             ReaderFrame kind = link.poll();
             if (kind == null) {
                 return link.isReceiving() ? 1 : 0;
@@ -41,18 +43,25 @@ public final class FeedQuestion implements AutoCloseable {
             if (kind == ReaderFrame.GONE) {
                 long firstKept = link.payload().getLong(0, ByteOrder.LITTLE_ENDIAN);
                 oldestSeq = oldestSeq == 0 ? firstKept : Math.min(oldestSeq, firstKept);
-                failures.add(config.feeds().get(feed) + ": its history begins with event " + firstKept);
+                onFailure(new IOException("its history begins with event " + firstKept));
             } else {
                 answer = link.copy();
             }
         } catch (AccessRefusedException e) {
             refusal = e;
         } catch (IOException e) {
-            failures.add(config.feeds().get(feed) + ": " + e.getMessage());
+            onFailure(e);
         }
         close();
         feed++;
         return 1;
+    }
+
+    private void onFailure(IOException cause) {
+        failures.add(routes.current() + ": " + cause.getMessage());
+        if (routes.onFailure(cause) instanceof AccessRefusedException refused) {
+            refusal = refused;
+        }
     }
 
     /** Polls until it is done, and returns the {@link #answer}. */
@@ -64,7 +73,7 @@ public final class FeedQuestion implements AutoCloseable {
     }
 
     public boolean isDone() {
-        return answer != null || refusal != null || feed == config.feeds().size();
+        return answer != null || refusal != null || feed == routes.count();
     }
 
     /** Null where no feed has answered. */

@@ -97,6 +97,17 @@ public record GatewayAddress(boolean isTls, List<String> hosts, Path trust, long
         return new GatewayAddress(isTls, hosts, newTrust, newClusterId, newShard);
     }
 
+    /** The same channels, where those to gateways ask for this shard. */
+    public static List<String> withShard(List<String> channels, int number) {
+        return channels.stream()
+                .map(each -> isOne(each) ? ofChannel(each).withShard(number).channel() : each)
+                .toList();
+    }
+
+    public GatewayAddress withShard(int number) {
+        return with(trust, clusterId, number);
+    }
+
     public String channel() {
         return this + "?trust=" + URLEncoder.encode(Objects.toString(trust, ""), StandardCharsets.UTF_8) + "&cluster="
                 + clusterId + "&shard=" + shard;

@@ -1,14 +1,9 @@
 package org.tallystick.client.transport;
 
 import io.aeron.exceptions.AeronException;
-import java.io.EOFException;
 import java.io.IOException;
-import java.net.InetSocketAddress;
-import java.net.StandardSocketOptions;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
-import java.nio.channels.SocketChannel;
-import java.util.concurrent.CompletableFuture;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -22,15 +17,17 @@ import org.tallystick.codecs.feed.ReaderRequestEncoder;
 import org.tallystick.codecs.feed.ReaderRequestKind;
 import org.tallystick.codecs.internal.Sleeper;
 
-/** One request to a feed process, over TCP: it proves the key, and then hands over the frames of the answer. It never waits. */
+/** One request to a feed process, directly or through a gateway: it proves the key, and hands over the answer's frames. It never waits. */
 @InternalApi
 public final class ReaderLink implements AutoCloseable {
     private static final int PREFIX = ReaderPrefixDecoder.BLOCK_LENGTH;
     private static final int MAX_FRAME_LENGTH = 1 << 30;
     private static final int USUAL_LENGTH = 1 << 17;
 
-    private final CompletableFuture<InetSocketAddress> target;
-    private final SocketChannel socket;
+    // Either is null.
+    private final ClientSocket socket;
+    private final RelayedView relayed;
+
     private final ClientCredentials credentials;
     private final long timeoutNs;
     private final UnsafeBuffer payload = new UnsafeBuffer(0, 0);
@@ -38,24 +35,20 @@ public final class ReaderLink implements AutoCloseable {
     private ByteBuffer out;
     private long heardNs = System.nanoTime();
     private boolean isAdmitted;
-    /** Of the thread that last found nothing to read; null before that. */
-    private Sleeper sleeper;
 
     /** Begins to connect to {@code host:port}. */
     public ReaderLink(String address, EventStreamConfig config, ReaderRequestEncoder request) throws IOException {
-        target = HostLookup.of(address);
-        credentials = ClientCredentials.ofReader(config.key());
-        timeoutNs = config.timeout().toNanos();
+        this(new ClientSocket(address, 0), null, config);
+
         request.publicKey(config.key() == null ? "" : config.key().publicKey().hex());
         out = frame(ReaderFrame.REQUEST, request.buffer().byteArray());
-        socket = SocketChannel.open();
-        try {
-            socket.configureBlocking(false);
-            socket.setOption(StandardSocketOptions.TCP_NODELAY, true);
-        } catch (IOException e) {
-            socket.close();
-            throw e;
-        }
+    }
+
+    ReaderLink(ClientSocket socket, RelayedView relayed, EventStreamConfig config) {
+        this.socket = socket;
+        this.relayed = relayed;
+        credentials = ClientCredentials.ofReader(config.key());
+        timeoutNs = config.timeout().toNanos();
     }
 
     /** A request for the newest state, without any past. */
@@ -92,47 +85,20 @@ public final class ReaderLink implements AutoCloseable {
      */
     public ReaderFrame poll() throws IOException {
         ReaderFrame kind = next();
-        if (kind == null && isConnected()) {
-            if (out.hasRemaining()) {
-                socket.write(out);
-            }
+        if (relayed != null) {
+            long nowNs = System.nanoTime();
+            relayed.connection.keepAlive(nowNs);
+            // A logon at a gateway has its own time limits.
+            heardNs = relayed.isLoggedOn() ? heardNs : nowNs;
+        }
+        if (kind == null && (relayed != null || socket.connect() && socket.write(out))) {
             receive();
             kind = next();
         }
         if (kind == null && System.nanoTime() - heardNs > timeoutNs) {
-            throw new IOException(target.isDone() ? "it is silent" : "the name server does not answer");
-        }
-        if (kind == null && socket.isConnected()) {
-            watch();
+            throw relayed == null ? socket.silence() : new IOException("it or its feed process is silent");
         }
         return kind == null ? null : take(kind);
-    }
-
-    /** Lets the next bytes wake the polling thread. */
-    private void watch() throws IOException {
-        Sleeper current = Sleeper.current();
-        if (!current.equals(sleeper)) {
-            unwatch();
-            sleeper = current;
-        }
-        current.watch(socket);
-    }
-
-    private void unwatch() {
-        if (sleeper != null) {
-            sleeper.releaseSockets();
-            sleeper = null;
-        }
-    }
-
-    private boolean isConnected() throws IOException {
-        if (socket.isConnected() || socket.isConnectionPending()) {
-            return socket.finishConnect();
-        }
-        if (target.isDone() && target.join().isUnresolved()) {
-            throw new IOException("its host is not known");
-        }
-        return target.isDone() && socket.connect(target.join());
     }
 
     private ReaderFrame take(ReaderFrame kind) throws IOException {
@@ -168,11 +134,12 @@ public final class ReaderLink implements AutoCloseable {
         }
         // Java copies through a direct buffer as large as the room that it is offered.
         in.limit(Math.min(in.capacity(), in.position() + USUAL_LENGTH));
-        int count = socket.read(in);
-        in.flip();
-        if (count < 0) {
-            throw new EOFException("it has closed the connection");
+        int count = relayed == null ? socket.read(in) : relayed.read(in);
+        if (!in.hasRemaining()) {
+            // More may have left the socket already.
+            Sleeper.current().wake();
         }
+        in.flip();
         heardNs = count > 0 ? System.nanoTime() : heardNs;
     }
 
@@ -214,7 +181,6 @@ public final class ReaderLink implements AutoCloseable {
 
     @Override
     public void close() {
-        unwatch();
-        CloseHelper.quietClose(socket);
+        CloseHelper.closeAll(socket, relayed);
     }
 }

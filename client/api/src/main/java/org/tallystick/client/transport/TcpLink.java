@@ -42,8 +42,7 @@ public final class TcpLink implements ClusterLink {
     public TcpLink(ConnectionConfig config, Listener listener) {
         this.listener = listener;
         GatewayAddress address = GatewayAddress.ofChannel(config.ingressChannel());
-        gateways =
-                new Gateways(address.with(address.trust(), address.clusterId(), config.shard()), config.reconnection());
+        gateways = new Gateways(address.withShard(config.shard()), config.reconnection());
         logon = new GatewayConnection.Logon(
                 GatewayService.ORDERS,
                 config.key(),

@@ -33,6 +33,7 @@ import org.tallystick.gateway.common.LoginLimits;
 final class Login {
     private static final int PREFIX = ReaderPrefixDecoder.BLOCK_LENGTH;
     private static final int MAX_FRAME_LENGTH = 1024;
+    private static final int OPERATOR_ID = 1;
     private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(10);
 
     /** Time in which the feed hears of a key that was just registered, or reads its first event. */
@@ -235,7 +236,9 @@ final class Login {
 
     private void decide(KeyTable.Entry entry) throws IOException {
         int holderId = entry == null ? 0 : entry.participantId();
-        int participantId = request.participantId() > 0 ? request.participantId() : holderId;
+        // A bootstrap key has no participant, and behind a gateway it cannot read the event stream instead.
+        int ownId = holderId == 0 && isRelayed && !wantsAll() ? OPERATOR_ID : holderId;
+        int participantId = request.participantId() > 0 ? request.participantId() : ownId;
         RejectReason refusal = refusal(entry, participantId);
         if (refusal == RejectReason.UNKNOWN_KEY || refusal == RejectReason.KEY_REVOKED) {
             fail(refusal);

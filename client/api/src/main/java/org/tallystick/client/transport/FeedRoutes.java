@@ -1,0 +1,78 @@
+package org.tallystick.client.transport;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+import org.tallystick.client.EventStreamConfig;
+import org.tallystick.client.Reconnection;
+import org.tallystick.codecs.InternalApi;
+import org.tallystick.codecs.feed.ReaderRequestEncoder;
+import org.tallystick.codecs.gateway.GatewayService;
+
+/** The ways to the feed processes, which a reader takes in turn: to each one directly, or to each one through each gateway. */
+@InternalApi
+public final class FeedRoutes {
+    private static final long RETRY_NS = TimeUnit.MILLISECONDS.toNanos(100);
+
+    private final EventStreamConfig config;
+    /** Null for the direct ways. */
+    private final Gateways gateways;
+
+    private final List<String> hosts;
+    private int feedsOfHost = 1;
+    private int route;
+    private long attemptNs = System.nanoTime();
+
+    public FeedRoutes(EventStreamConfig config) {
+        this.config = config;
+        gateways = config.isThroughGateway()
+                ? new Gateways(GatewayAddress.ofChannel(config.archives().get(0)), Reconnection.DEFAULT)
+                : null;
+        hosts = gateways == null ? config.feeds() : gateways.address.hosts();
+    }
+
+    /** It grows when a gateway tells how many feed processes it knows. */
+    public int count() {
+        return hosts.size() * feedsOfHost;
+    }
+
+    /** The {@code host:port} whose turn it is. */
+    public String current() {
+        return hosts.get(route % hosts.size());
+    }
+
+    public boolean isDue() {
+        return gateways == null ? System.nanoTime() - attemptNs >= 0 : gateways.isDue(System.nanoTime());
+    }
+
+    public ReaderLink open(ReaderRequestEncoder request) throws IOException {
+        if (gateways == null) {
+            return new ReaderLink(current(), config, request);
+        }
+        GatewayConnection connection = gateways.open(new GatewayConnection.Logon(
+                GatewayService.OWN_VIEW,
+                config.key(),
+                "",
+                route / hosts.size(),
+                request.buffer().byteArray(),
+                config.timeout()));
+        return new ReaderLink(
+                null, new RelayedView(connection, count -> feedsOfHost = Math.max(feedsOfHost, count)), config);
+    }
+
+    /** The present way has brought the state of a cluster. Throws if another one is pinned. */
+    public void onState(LongSupplier clusterId) throws IOException {
+        if (gateways != null) {
+            gateways.address.checkCluster(clusterId.getAsLong());
+            gateways.onServed(System.nanoTime());
+        }
+    }
+
+    /** Turns to the next way. Returns what ends the reader, or null if it should go on. */
+    public RuntimeException onFailure(IOException cause) {
+        route = (route + 1) % count();
+        attemptNs = System.nanoTime() + (route == 0 ? RETRY_NS : 0);
+        return gateways == null ? null : gateways.onFailure(cause, System.nanoTime());
+    }
+}
