@@ -24,7 +24,7 @@ import picocli.CommandLine.Model.PositionalParamSpec;
 /** Generates docs/commands.md from the help texts. {@code -Dtallystick.golden.update=true} rewrites the page. */
 final class CommandsPageTest {
     private static final Path ROOT = Path.of(System.getProperty("tallystick.root"));
-    private static final String CONNECTION = "as|cluster|feed|key|members|shard|shard-file|timeout";
+    private static final String CONNECTION = "as|cluster|feed|gateway|key|members|shard|shard-file|timeout|tls-ca";
 
     /** Options, and words that Markdown would take for markup. */
     private static final Pattern CODE =

@@ -63,7 +63,7 @@ public final class FeedProcessCommand extends TallyCommand {
     private static final long LOOK_MS = 500;
 
     @Mixin
-    private ConnectionOptions connection;
+    private final ConnectionOptions connection = ConnectionOptions.direct();
 
     @Mixin
     private ServerOptions options;

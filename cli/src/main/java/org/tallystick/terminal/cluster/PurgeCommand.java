@@ -55,7 +55,7 @@ final class PurgeCommand extends TallyCommand {
     private boolean isDryRun;
 
     @Mixin
-    private ConnectionOptions connection;
+    private final ConnectionOptions connection = ConnectionOptions.direct();
 
     @Override
     public Integer call() {

@@ -16,6 +16,8 @@ import org.tallystick.client.ExchangeConnection;
 import org.tallystick.client.GenesisParameters;
 import org.tallystick.client.access.ClientKey;
 import org.tallystick.client.access.ExchangeEndpoint;
+import org.tallystick.client.market.PublicFeedConfig;
+import org.tallystick.client.transport.GatewayAddress;
 import org.tallystick.codecs.MessageLimits;
 import org.tallystick.codecs.keys.Handshake;
 import org.tallystick.codecs.types.ClockMode;
@@ -43,6 +45,18 @@ public final class ConnectionOptions extends SharedOptions {
             paramLabel = "HOST:PORT,...",
             description = "Or the nodes of any cluster, as in their setting 'members'.")
     private String members;
+
+    @Option(
+            names = "--gateway",
+            paramLabel = "tls://HOST:PORT,...",
+            description = "Or binary gateways, for trading and administration; default: TALLY_GATEWAY.")
+    private String gateways;
+
+    @Option(
+            names = "--tls-ca",
+            paramLabel = "FILE",
+            description = "The certificates to trust there, as PEM; default: TALLY_TLS_CA, else the system's.")
+    private Path trust;
 
     @Option(
             names = "--shard-file",
@@ -80,6 +94,15 @@ public final class ConnectionOptions extends SharedOptions {
     /** What the exchange last told the key: whether it has a genesis, and whose the key is. */
     private Handshake.Challenge challenge;
 
+    private boolean isDirect;
+
+    /** For a command that needs the nodes themselves. It refuses {@code --gateway}, and ignores TALLY_GATEWAY. */
+    public static ConnectionOptions direct() {
+        ConnectionOptions options = new ConnectionOptions();
+        options.isDirect = true;
+        return options;
+    }
+
     /** Reaches the cluster; fails at once where its folder shows that it does not run. The caller closes it. */
     public RemoteExchange open() {
         return builder().open();
@@ -97,6 +120,10 @@ public final class ConnectionOptions extends SharedOptions {
 
     private RemoteExchange.Builder builder(Function<Path, RemoteExchange.Builder> local) {
         checkOptions();
+        if (gateways() != null) {
+            check(keyFile() != null, "A binary gateway needs your key: give --key FILE, or set TALLY_KEY");
+            return withKey(throughGateways());
+        }
         ShardFile shards = shardFile();
         check(
                 !isSharded(),
@@ -119,6 +146,42 @@ public final class ConnectionOptions extends SharedOptions {
         return withKey(number == null ? way : way.shard(number));
     }
 
+    private RemoteExchange.Builder throughGateways() {
+        String source = gateways == null ? "TALLY_GATEWAY: " : "--gateway: ";
+        boolean isTls = checked(source, () -> GatewayAddress.parse(gateways())).isTls();
+        RemoteExchange.Builder way = RemoteExchange.at(gateways());
+        Path certificates = isTls ? orVariable(trust, "TALLY_TLS_CA", Path::of) : trust;
+        if (certificates != null) {
+            checked(trust == null ? "TALLY_TLS_CA: " : "--tls-ca: ", () -> way.trust(certificates));
+        }
+        return shard() == null ? way : way.shard(shard());
+    }
+
+    /** Null where the nodes are reached directly. An option beats a variable, and TALLY_GATEWAY beats the other variables. */
+    private String gateways() {
+        boolean namesCluster = folder != null || members != null || shardFile != null;
+        check(
+                gateways == null || !isDirect,
+                "--gateway: this command needs the nodes themselves; give --cluster DIR or --members");
+        check(
+                gateways == null || !namesCluster,
+                "--gateway takes the place of --cluster, --members and --shard-file: give only one of them");
+        return isDirect || namesCluster ? null : orVariable(gateways, "TALLY_GATEWAY", text -> text);
+    }
+
+    /** Whether gateways are named, and neither a key nor a participant. That leaves the public feed. */
+    public boolean isPublic() {
+        return gateways() != null && keyFile() == null && named() == null;
+    }
+
+    /** Where it {@link #isPublic}. */
+    public PublicFeedConfig publicFeed() {
+        checkOptions();
+        try (RemoteExchange exchange = throughGateways().open()) {
+            return exchange.publicFeedConfig();
+        }
+    }
+
     /** Reaches all shards of the file, whether they run or not. The caller closes them. */
     public RemoteShards openShards() {
         return openShards(way -> way);
@@ -128,6 +191,9 @@ public final class ConnectionOptions extends SharedOptions {
     public RemoteShards openShards(UnaryOperator<RemoteExchange.Builder> refine) {
         checkOptions();
         ShardFile shards = shardFile();
+        check(
+                gateways() == null,
+                "This command needs all shards, and does not work through a gateway: give --shard-file");
         check(
                 shards != null,
                 "Which shards? Give --shard-file, or --cluster with a folder of 'tally cluster start --shards'");
@@ -146,8 +212,11 @@ public final class ConnectionOptions extends SharedOptions {
                 shardFile == null || folder == null && members == null,
                 "--shard-file names the clusters: leave out --cluster and --members");
         check(
-                namedFolder() != null || members != null || namedShardFile() != null,
-                "Which cluster? Give --cluster DIR or --members, or set TALLY_CLUSTER");
+                namedFolder() != null || members != null || namedShardFile() != null || gateways() != null,
+                "Which cluster? Give --cluster DIR or --members, or set TALLY_CLUSTER"
+                        + (isDirect ? "" : ". For a binary gateway, give --gateway"));
+        check(trust == null || gateways() != null, "--tls-ca is for --gateway");
+        check(feeds == null || gateways() == null, "--feed: a binary gateway knows its feed processes");
         check(
                 shard() == null || shard() >= 0 && shard() <= MessageLimits.MAX_SHARD,
                 "--shard " + shard() + ": expected 0 to " + MessageLimits.MAX_SHARD);
@@ -206,14 +275,14 @@ public final class ConnectionOptions extends SharedOptions {
     }
 
     private Path namedFolder() {
-        if (members != null || namedShardFile() != null) {
+        if (gateways() != null || members != null || namedShardFile() != null) {
             return null;
         }
         return folder == null ? folderOfVariable() : folder;
     }
 
     private Path namedShardFile() {
-        return members == null && folder == null ? shardFileOf(shardFile) : shardFile;
+        return gateways() == null && members == null && folder == null ? shardFileOf(shardFile) : shardFile;
     }
 
     /** The key that the user named, or null. */
@@ -232,7 +301,12 @@ public final class ConnectionOptions extends SharedOptions {
 
     /** Whether the command line itself names a cluster or a key. */
     public boolean isGiven() {
-        return folder != null || members != null || shardFile != null || shard != null || keyFile != null;
+        return folder != null
+                || members != null
+                || shardFile != null
+                || shard != null
+                || keyFile != null
+                || gateways != null;
     }
 
     /** The given options with which another command reaches the same exchange as the same participant. */
@@ -240,6 +314,8 @@ public final class ConnectionOptions extends SharedOptions {
         return Stream.of(
                         option("--cluster", folder),
                         option("--members", members),
+                        option("--gateway", gateways),
+                        option("--tls-ca", trust),
                         option("--shard-file", shardFile),
                         option("--shard", shard),
                         option("--key", keyFile),
@@ -254,7 +330,8 @@ public final class ConnectionOptions extends SharedOptions {
 
     /** Equal for two command lines that mean the same cluster, key and participant. */
     public List<Object> identity() {
-        return Arrays.asList(namedFolder(), members, namedShardFile(), shard(), feeds(), keyFile(), named());
+        return Arrays.asList(
+                namedFolder(), members, namedShardFile(), shard(), feeds(), keyFile(), named(), gateways(), trust);
     }
 
     public Duration timeout() {

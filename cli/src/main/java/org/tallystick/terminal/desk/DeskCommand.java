@@ -108,7 +108,14 @@ public abstract class DeskCommand extends TallyCommand {
             return fail(new JsonFields(), CommandFailure.of(e));
         } catch (IOException | RuntimeException e) {
             return fail(new JsonFields(), CommandFailure.of(e));
+        } finally {
+            release();
         }
+    }
+
+    /** Closes what the job has kept open, however it has ended. */
+    protected void release() {
+        // Most commands keep nothing.
     }
 
     private int run(ShardScope scope) throws IOException {

@@ -1,6 +1,7 @@
 package org.tallystick.terminal.desk;
 
 import java.io.IOException;
+import java.util.List;
 import org.tallystick.client.access.AccessRefusedException;
 import org.tallystick.client.market.DropCopyListener;
 import org.tallystick.client.market.MarketFeed;
@@ -52,6 +53,43 @@ public final class OwnPast {
         });
     }
 
+    /** A snapshot of the whole market that includes the desk's last request; null where no feed process gives it to this key. */
+    public MarketFeed wholeMarket() {
+        // Only a question about a participant waits until the feed process has read that far.
+        if (firstKept(desk.directory().self().id()) == 0) {
+            return null;
+        }
+        byte[] saved = desks.interruptibly(() -> {
+            try (FeedQuestion question = new FeedQuestion(
+                    desk.exchange().eventStreamConfig(), ReaderLink.request(ReaderRequestKind.MARKET_STATE))) {
+                return question.await();
+            }
+        });
+        MarketFeed feed = saved == null ? null : MarketFeed.restore(saved);
+        if (feed != null && feed.seq() < desk.eventSeq()) {
+            throw CommandFailure.unavailable("The feed process is behind the exchange, at event " + feed.seq() + ".");
+        }
+        return feed;
+    }
+
+    /** Through a gateway, the feed gets the view of the desk's participant, if the key may see it. */
+    public void connect(MarketFeed feed) {
+        if (desk.isThroughGateway()) {
+            feed.preferViewOf(desk.directory().self().id());
+        }
+        feed.connect(desk.exchange().eventStreamConfig());
+    }
+
+    /** Ends the command unless the key gets the whole history of each of these participants. */
+    public void requireWhole(List<Integer> participantIds) {
+        if (!participantIds.stream().allMatch(id -> firstKept(id) == 1)) {
+            throw new CommandFailure(
+                    RejectReason.MISSING_ROLE,
+                    "Through a gateway, the past of several participants needs a key with the role view,"
+                            + " and a feed process with their whole history. Name one with --participant.");
+        }
+    }
+
     /** The oldest event from which {@link #feed} can tell a participant's reports. Without a feed process it is 1. */
     public long oldest(int participantId) {
         long kept = firstKept(participantId);
@@ -68,12 +106,7 @@ public final class OwnPast {
 
     /** Ends the command if a feed that has read has only the view of another participant, such as one that represents this one. */
     public void requireReports(MarketFeed feed) {
-        if (!feed.hasWholeMarket()
-                && feed.names()
-                                .of(
-                                        FieldKind.PARTICIPANT,
-                                        desk.directory().self().id())
-                        == Name.UNKNOWN) {
+        if (!feed.hasWholeMarket() && !has(feed, desk.directory().self())) {
             throw new CommandFailure(
                     RejectReason.MISSING_ROLE,
                     "The reports of " + desk.participant() + " need a key of " + desk.participant()
@@ -84,5 +117,10 @@ public final class OwnPast {
     /** Whether a feed that has read may see an account. */
     public static boolean has(MarketFeed feed, NameDirectory.Account account) {
         return feed.names().account(account.id()) != Name.UNKNOWN;
+    }
+
+    /** The same for a participant. */
+    public static boolean has(MarketFeed feed, NameDirectory.Participant participant) {
+        return feed.names().of(FieldKind.PARTICIPANT, participant.id()) != Name.UNKNOWN;
     }
 }

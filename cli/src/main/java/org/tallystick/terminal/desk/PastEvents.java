@@ -67,9 +67,12 @@ public final class PastEvents {
         }
     }
 
-    /** The oldest event that nodes and backup hold; 0 where the key may not read it. */
+    /** The oldest event that nodes and backup hold; 0 where the key may not read it, and through a gateway. */
     public long oldest() {
         EventStreamConfig config = desk.exchange().eventStreamConfig();
+        if (config.isThroughGateway()) {
+            return 0;
+        }
         // A trader need not reach the archives, so a feed process is asked first.
         AccessRefusedException refusal = desks.interruptibly(() -> {
             try (FeedQuestion question = new FeedQuestion(

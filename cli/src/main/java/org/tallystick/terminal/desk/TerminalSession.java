@@ -355,7 +355,7 @@ public final class TerminalSession implements AutoCloseable {
     /** Connects a feed, and reads all events up to this desk's last request. The caller closes the feed. */
     public void read(MarketFeed feed, PrintWriter err) {
         try (Progress progress = Progress.on(err, "", "", 0)) {
-            feed.connect(exchange.eventStreamConfig());
+            past().connect(feed);
             read(feed, () -> {
                 if (feed.seq() > 0 && eventSeq - feed.seq() > MANY_EVENTS) {
                     progress.onProgress("reading " + 100 * feed.seq() / eventSeq + " % of the events", "", 0, 0);
@@ -363,6 +363,11 @@ public final class TerminalSession implements AutoCloseable {
                 return feed.seq() >= eventSeq;
             });
         }
+    }
+
+    /** Then there is no event stream, whatever the key's roles. */
+    public boolean isThroughGateway() {
+        return exchange.eventStreamConfig().isThroughGateway();
     }
 
     /** One round of waiting, after so much other work. Throws after Ctrl-C, and where the session has ended. */

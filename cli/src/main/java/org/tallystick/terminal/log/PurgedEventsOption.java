@@ -69,6 +69,7 @@ public final class PurgedEventsOption extends SharedOptions {
     public void verify(ExchangeEndpoint exchange, Consumer<String> warn) {
         if (isGiven()) {
             EventStreamConfig config = exchange.eventStreamConfig();
+            check(!config.isThroughGateway(), "--backup needs the event stream, which a binary gateway does not serve");
             verify(
                     config.archives().stream()
                             .map(channel -> ArchiveAddress.ofChannel(channel, config.key()))

@@ -89,8 +89,15 @@ public final class PositionsCommand extends AboutAccounts {
 
     /** Returns the accounts that the key may not read in a feed, of which the lists have something to tell. */
     private List<NameDirectory.Account> addFromFeed(List<NameDirectory.Account> accounts) {
-        try (MarketFeed feed = new MarketFeed()) {
-            desk().read(feed, err());
+        int ownId = directory().self().id();
+        MarketFeed whole =
+                desk().isThroughGateway() && accounts.stream().anyMatch(each -> each.participantId() != ownId)
+                        ? desk().past().wholeMarket()
+                        : null;
+        try (MarketFeed feed = whole == null ? new MarketFeed() : whole) {
+            if (whole == null) {
+                desk().read(feed, err());
+            }
             accounts.forEach(account -> addAccount(account, feed));
             List<NameDirectory.Account> others = accounts.stream()
                     .filter(account -> !OwnPast.has(feed, account))

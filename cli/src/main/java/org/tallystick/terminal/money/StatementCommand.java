@@ -247,6 +247,9 @@ public final class StatementCommand extends AboutAccounts {
         long oldest = kept == 1 ? 0 : events.oldest();
         if (kept > 0 && (oldest == 0 || kept <= oldest)) {
             readFeed(() -> new MarketFeed().startAt(kept).viewOf(owners.get(0)), kept);
+        } else if (desk().isThroughGateway() && owners.size() > 1) {
+            desk().past().requireWhole(owners);
+            readViews(owners);
         } else if (oldest == 0) {
             readFeed(MarketFeed::new, 1);
         } else if (oldest == 1 && needsAllRows()) {

@@ -84,7 +84,7 @@ final class PhaseCommand extends UncrossingCommand {
                 && desk().rulesVersion() >= OperatorRequest.CONTROL_RULES) {
             return endCall(instrument, wanted);
         }
-        long seqBefore = desk().eventSeq();
+        long seqBefore = uncrosses ? beforeUncross() : 0;
         if (uncrosses) {
             new OperatorRequest("UncrossRequest", instrument)
                     .set("price", price)

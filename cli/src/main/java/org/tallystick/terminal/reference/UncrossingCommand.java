@@ -1,11 +1,15 @@
 package org.tallystick.terminal.reference;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 import org.tallystick.client.EventHandler;
 import org.tallystick.client.EventStreamException;
 import org.tallystick.client.EventStreamReader;
+import org.tallystick.client.access.AccessRefusedException;
+import org.tallystick.client.market.MarketFeed;
 import org.tallystick.client.trading.Tradable;
 import org.tallystick.codecs.events.AuctionUncrossedDecoder;
 import org.tallystick.codecs.events.FrameHeaderDecoder;
@@ -15,10 +19,16 @@ import org.tallystick.terminal.desk.Amounts;
 import org.tallystick.terminal.desk.CommandFailure;
 import org.tallystick.terminal.desk.DeskCommand;
 import org.tallystick.terminal.desk.JsonFields;
+import org.tallystick.terminal.desk.OwnPast;
 import org.tallystick.terminal.desk.Wording;
 
 /** A command that may uncross an auction. The answer to an uncross has no result, so this reads it from the events. */
 abstract class UncrossingCommand extends DeskCommand {
+    private static final Duration VIEW_TIMEOUT = Duration.ofSeconds(3);
+
+    /** Null where the event stream can be read. */
+    private MarketFeed view;
+
     private record Uncrossed(String price, String volume, int trades) {
         JsonFields json() {
             return new JsonFields().put("price", price).put("volume", volume).put("trades", trades);
@@ -29,10 +39,40 @@ abstract class UncrossingCommand extends DeskCommand {
         }
     }
 
+    /** Returns the newest event. A view has no past uncrosses, so it must begin now; but a lost feed process must not stop the auction. */
+    final long beforeUncross() {
+        if (desk().isThroughGateway()) {
+            release();
+            view = new MarketFeed();
+            desk().past().connect(view);
+            try {
+                view.pollUntil(view::isCaughtUp, VIEW_TIMEOUT);
+            } catch (AccessRefusedException e) {
+                release();
+            }
+        }
+        return desk().eventSeq();
+    }
+
+    @Override
+    protected final void release() {
+        CloseHelper.close(view);
+    }
+
+    private void readView(EventHandler handler, long lastSeq) {
+        if (view.isCaughtUp()) {
+            desk().read(view.tap(handler), () -> view.seq() >= lastSeq || !view.isCaughtUp());
+        }
+        if (!view.isCaughtUp() || !OwnPast.has(view, directory().self())) {
+            throw new EventStreamException(
+                    "No feed process has served the view of " + desk().participant() + " to this key.");
+        }
+    }
+
     /** Uncrosses and begins a phase in one transaction; for null, the phase that usually follows. */
     final int endCall(Tradable instrument, TradingPhase wanted) {
         String symbol = instrument.symbol();
-        long seqBefore = desk().eventSeq();
+        long seqBefore = beforeUncross();
         new OperatorRequest("AuctionEndRequest", instrument)
                 .set("phase", wanted == null ? null : wanted.name())
                 .send(desk(), symbol + " was not uncrossed.");
@@ -94,9 +134,13 @@ abstract class UncrossingCommand extends DeskCommand {
                 }
             }
         };
-        try (EventStreamReader events =
-                new EventStreamReader(desk().exchange().eventStreamConfig().startAt(seqBefore + 1), handler)) {
-            desk().read(events::poll, events::nextSeq, () -> events.nextSeq() > lastSeq);
+        if (desk().isThroughGateway()) {
+            readView(handler, lastSeq);
+        } else {
+            try (EventStreamReader events =
+                    new EventStreamReader(desk().exchange().eventStreamConfig().startAt(seqBefore + 1), handler)) {
+                desk().read(events::poll, events::nextSeq, () -> events.nextSeq() > lastSeq);
+            }
         }
         return results.isEmpty() ? List.of(new Uncrossed(null, instrument.quantityText(0), 0)) : results;
     }

@@ -43,7 +43,7 @@ final class RelayCommand extends TallyCommand {
     private static final long STALL_NS = TimeUnit.MINUTES.toNanos(2);
 
     @Mixin
-    private ConnectionOptions connection;
+    private final ConnectionOptions connection = ConnectionOptions.direct();
 
     @Mixin
     private MetricsPages pages;

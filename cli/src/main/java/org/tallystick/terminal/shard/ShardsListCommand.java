@@ -15,7 +15,7 @@ import picocli.CommandLine.Mixin;
 @Command(name = "list", description = "Shows what the shard file says, without asking any shard.")
 final class ShardsListCommand extends TallyCommand {
     @Mixin
-    private ConnectionOptions connection;
+    private final ConnectionOptions connection = ConnectionOptions.direct();
 
     @Override
     public Integer call() {

@@ -25,6 +25,7 @@ import org.tallystick.terminal.console.ExitCodes;
 import org.tallystick.terminal.console.PlainWriter;
 import org.tallystick.terminal.desk.DeskCommand;
 import org.tallystick.terminal.desk.PastEvents;
+import org.tallystick.terminal.desk.PublicDesk;
 import org.tallystick.terminal.desk.ShardScope;
 import org.tallystick.terminal.desk.Wording;
 import org.tallystick.terminal.log.PurgedEventsOption;
@@ -38,7 +39,7 @@ import picocli.CommandLine.Parameters;
         name = "book",
         description = {
             "Shows a book live, with its trades. A star marks what is yours; q or Ctrl-C ends it.",
-            "Into a pipe or file, or as JSON, it prints the book once."
+            "Into a pipe or file, or as JSON, it prints the book once. At a binary gateway it needs no key."
         },
         footer = {"  tally book ABC", "  tally book ABC --once --depth 5", "  tally book ABC --json --follow"})
 public final class BookCommand extends DeskCommand {
@@ -80,6 +81,9 @@ public final class BookCommand extends DeskCommand {
     private Tradable instrument;
     private int participantId;
 
+    /** Null with a key. */
+    private PublicDesk publicDesk;
+
     @Override
     protected ShardScope scope() {
         return ShardScope.ofSymbol(symbol);
@@ -90,8 +94,7 @@ public final class BookCommand extends DeskCommand {
         check(!isOnce || !isFollowing, "--once and --follow cannot be combined");
         check(depth == null || depth > 0, "--depth " + depth + ": expected 1 or more");
         check(mostTrades == null || mostTrades >= 0, "--trades " + mostTrades + ": expected 0 or more");
-        instrument = directory().instrument(symbol);
-        participantId = directory().self().id();
+
         try (MarketFeed present = new MarketFeed()) {
             feed = present;
             read();
@@ -110,6 +113,16 @@ public final class BookCommand extends DeskCommand {
     /** A book keeps its last trades. More of the past than those is in the event stream, and so takes the role view. */
     private void read() {
         trades = null;
+        publicDesk = connection().isPublic() ? new PublicDesk(desks(), connection(), feed) : null;
+        if (publicDesk != null) {
+            instrument = publicDesk.instrument(symbol);
+            if (mostTrades != null && mostTrades > KEPT_TRADES) {
+                warn("the public feed keeps only the last " + KEPT_TRADES + " trades");
+            }
+            return;
+        }
+        instrument = directory().instrument(symbol);
+        participantId = directory().self().id();
         desk().read(feed, err());
         int kept = feed.book(symbol).lastTrades().size();
         if (mostTrades == null || mostTrades <= KEPT_TRADES) {
@@ -119,7 +132,8 @@ public final class BookCommand extends DeskCommand {
         if (kept == KEPT_TRADES && feed.hasWholeMarket()) {
             readEarlierTrades();
         } else if (kept == KEPT_TRADES) {
-            warn("more than the last " + KEPT_TRADES + " trades need a key with the role view");
+            warn("more than the last " + KEPT_TRADES + " trades need a key with the role view"
+                    + (desk().isThroughGateway() ? ", and the cluster itself" : ""));
         }
         feed.tap(new TradeKeeper());
     }
@@ -197,7 +211,7 @@ public final class BookCommand extends DeskCommand {
     }
 
     private boolean isOwn(int accountId) {
-        return feed.names().account(accountId).participantId() == participantId;
+        return publicDesk == null && feed.names().account(accountId).participantId() == participantId;
     }
 
     private BookPicture picture(int levels, int room) {
@@ -236,8 +250,9 @@ public final class BookCommand extends DeskCommand {
             long heardNs = System.nanoTime();
             while (!screen.isQuit()) {
                 screen.begin();
-                boolean isLive = feed.isCaughtUp() && System.nanoTime() - heardNs < SILENCE_NS;
-                String status = Wording.clock(feed.timeNs()) + " UTC  * " + desk().participant() + "  q quits";
+                boolean isLive = feed.isCaughtUp() && (publicDesk != null || System.nanoTime() - heardNs < SILENCE_NS);
+                String status = Wording.clock(feed.timeNs()) + " UTC  "
+                        + (publicDesk == null ? "* " + desk().participant() : "public") + "  q quits";
                 int levels = Math.min(Objects.requireNonNullElse(depth, MOST_ON_SCREEN), screen.height() / 2);
                 screen.draw(text(
                         new Ladder(picture(levels, screen.height()), feed.timeNs(), screen.width(), isUnicode())
@@ -263,7 +278,11 @@ public final class BookCommand extends DeskCommand {
 
     private void awaitFrame() {
         for (long beganNs = System.nanoTime(); System.nanoTime() - beganNs < FRAME_NS; ) {
-            desk().idle(feed.poll());
+            if (publicDesk == null) {
+                desk().idle(feed.poll());
+            } else {
+                publicDesk.poll();
+            }
         }
     }
 

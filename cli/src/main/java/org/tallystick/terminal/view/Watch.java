@@ -152,7 +152,7 @@ final class Watch {
         try (feed) {
             Reports reports = new Reports(feed);
             feed.tap(reports).dropCopy().subscribe(desk.directory().self().id(), reports);
-            feed.connect(desk.exchange().eventStreamConfig());
+            desk.past().connect(feed);
             desk.read(feed, () -> feed.seq() > 0);
             desk.past().requireReports(feed);
             follow(feed::poll, feed::seq, feed::obstacle, output::isFull);

@@ -5,9 +5,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import org.tallystick.archive.dump.DumpFilter;
+import org.tallystick.client.market.MarketFeed;
 import org.tallystick.codecs.types.Topic;
 import org.tallystick.terminal.console.ExitCodes;
 import org.tallystick.terminal.desk.DeskCommand;
+import org.tallystick.terminal.desk.PublicDesk;
 import org.tallystick.terminal.desk.ShardScope;
 import org.tallystick.terminal.desk.TerminalSession;
 import org.tallystick.terminal.desk.Wording;
@@ -21,7 +23,8 @@ import picocli.CommandLine.Option;
             "Follows your reports, or the event stream by topic.",
             "Reports are those of all your sessions, alerts and liquidations included. Events read as in"
                     + " 'tally log tail'.",
-            "When a node is lost it fails over to another, without a gap or a duplicate."
+            "When a node is lost it fails over to another, without a gap or a duplicate.",
+            "At a binary gateway without a key, it follows the public trades and phases."
         },
         footer = {
             "  tally watch --as ALICE",
@@ -72,7 +75,14 @@ public final class WatchCommand extends DeskCommand {
         boolean isForAllShards = shards() != null && symbol == null;
         Watch.Wish wish = new Watch.Wish(topics.isEmpty(), symbol, fromSeq, isOnce, isJson(), isForAllShards);
         lines = lines != null && isUnited() ? lines : new Lines();
-        if (isForAllShards && !isOnce) {
+        if (connection().isPublic()) {
+            check(
+                    topics.isEmpty() && fromSeq == null && !isOnce,
+                    "Without --key there is only the public feed, which has no --topic, --from-seq or --once");
+            try (MarketFeed feed = new MarketFeed()) {
+                new PublicWatch(feed, lines, isJson()).run(new PublicDesk(desks(), connection(), feed), symbol);
+            }
+        } else if (isForAllShards && !isOnce) {
             try {
                 shards().follow(desk -> begin(desk, wish).run(filter()), this::warn);
             } finally {
@@ -94,6 +104,9 @@ public final class WatchCommand extends DeskCommand {
     }
 
     private Watch begin(TerminalSession desk, Watch.Wish wish) {
+        check(
+                topics.isEmpty() || !desk.isThroughGateway(),
+                "--topic needs the event stream, which a binary gateway does not serve: give --cluster DIR or --members");
         Watch watch = new Watch(desk, wish, lines);
         if (!isOnce) {
             warn("watching " + (topics.isEmpty() ? "the reports of " + desk.participant() : String.join(", ", topics))

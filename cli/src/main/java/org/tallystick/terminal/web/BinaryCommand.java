@@ -52,7 +52,7 @@ public final class BinaryCommand extends TallyCommand {
     private static final int MOST_CLIENTS = 2000;
 
     @Mixin
-    private ConnectionOptions connection;
+    private final ConnectionOptions connection = ConnectionOptions.direct();
 
     @Mixin
     private GatewayOptions server;

@@ -48,7 +48,7 @@ public final class FixCommand extends TallyCommand {
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(15);
 
     @Mixin
-    private ConnectionOptions connection;
+    private final ConnectionOptions connection = ConnectionOptions.direct();
 
     @Mixin
     private GatewayOptions server;

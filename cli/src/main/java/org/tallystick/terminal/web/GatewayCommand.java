@@ -60,7 +60,7 @@ public final class GatewayCommand extends TallyCommand {
     private static final int PORT = 8080;
 
     @Mixin
-    private ConnectionOptions connection;
+    private final ConnectionOptions connection = ConnectionOptions.direct();
 
     @Option(
             names = "--recorded",

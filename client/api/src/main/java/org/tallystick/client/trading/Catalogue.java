@@ -22,6 +22,9 @@ final class Catalogue {
 
     final NameIndex<Asset> assets = new NameIndex<>(Asset::id, Asset::symbol);
     final NameIndex<Tradable> instruments = new NameIndex<>(Tradable::id, Tradable::symbol);
+    /** 0 until the first list has ended. */
+    int participantId;
+
     private final Map<String, Integer> accounts = new LinkedHashMap<>();
 
     /** Gets an instrument as it was and as it is. The first is null for a new one, the second for a delisted one. */

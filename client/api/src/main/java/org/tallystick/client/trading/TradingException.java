@@ -1,5 +1,6 @@
 package org.tallystick.client.trading;
 
+import org.tallystick.client.ExchangeConnection;
 import org.tallystick.client.ExchangeSession;
 import org.tallystick.client.protection.Refusal;
 import org.tallystick.codecs.types.RejectReason;
@@ -72,5 +73,11 @@ public final class TradingException extends RuntimeException {
                     case ACCESS_ENDED -> "; its participant was closed, or this connection may no longer act for it";
                     default -> "";
                 };
+    }
+
+    /** The same, with what has ended the connection. */
+    static String ended(TerminationReason reason, ExchangeConnection connection) {
+        RuntimeException cause = connection.isOpen() ? null : connection.lastFailure();
+        return ended(reason) + (cause == null ? "" : ": " + cause.getMessage());
     }
 }

@@ -60,7 +60,10 @@ final class VenueBooks {
 
     private void start() {
         if (feed == null && !isClosed) {
-            feed = new MarketFeed().qualify(suffix).connect(endpoint.eventStreamConfig());
+            feed = new MarketFeed()
+                    .qualify(suffix)
+                    .preferViewOf(catalogue.participantId)
+                    .connect(endpoint.eventStreamConfig());
         }
     }
 

@@ -9,6 +9,7 @@ import java.util.function.LongSupplier;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 import org.tallystick.client.EventHandler;
+import org.tallystick.client.EventStreamConfig;
 import org.tallystick.client.EventStreamReader;
 import org.tallystick.client.ExchangeSession;
 import org.tallystick.client.RequestClient;
@@ -136,7 +137,19 @@ final class VenueMoney {
             this.fromSeq = fromSeq;
             this.lastSeq = lastSeq;
             this.result = result;
-            reader = new EventStreamReader(endpoint.eventStreamConfig().startAt(Math.max(1, fromSeq)), this);
+            EventStreamConfig config = endpoint.eventStreamConfig();
+            reader = config.isThroughGateway()
+                    ? null
+                    : new EventStreamReader(config.startAt(Math.max(1, fromSeq)), this);
+            view = reader == null ? openView() : null;
+        }
+
+        private MarketFeed openView() {
+            return new MarketFeed()
+                    .preferViewOf(venue.catalogue.participantId)
+                    .startAt(fromSeq)
+                    .tap(this)
+                    .connect(endpoint.eventStreamConfig());
         }
 
         @SuppressWarnings("PMD.AvoidCatchingGenericException") // What the user's consumer throws belongs to the future.
@@ -157,7 +170,7 @@ final class VenueMoney {
                     throw e;
                 }
                 reader.close();
-                view = new MarketFeed().startAt(fromSeq).tap(this).connect(endpoint.eventStreamConfig());
+                view = openView();
                 return 1;
             }
         }

@@ -71,7 +71,7 @@ final class VenueSession implements SessionListener, ConnectionListener {
     private ListKind list;
 
     private boolean isPageDue;
-    private int participantId;
+
     private int accountId;
     private boolean isAttached;
     private boolean isReady;
@@ -254,7 +254,7 @@ final class VenueSession implements SessionListener, ConnectionListener {
 
     @Override
     public void onListedAccount(ListedAccountDecoder report) {
-        if (report.participantId() == participantId) {
+        if (report.participantId() == catalogue.participantId) {
             catalogue.addAccount(report.name(), report.accountId());
         }
     }
@@ -266,7 +266,7 @@ final class VenueSession implements SessionListener, ConnectionListener {
         if (list == null || !listing.advance(end)) {
             return;
         }
-        participantId = end.participantId();
+        catalogue.participantId = end.participantId();
         rules = new Rules(end.rulesVersion());
         if (end.clockMode() == ClockMode.FLOW) {
             // Such an exchange wants a time, and this one leaves its clock where the flow has put it.
@@ -441,7 +441,7 @@ final class VenueSession implements SessionListener, ConnectionListener {
             stop("has no access: " + refusal.getMessage(), refusal.reason());
             return;
         }
-        stop(isLeaving ? "is closed" : TradingException.ended(reason), null);
+        stop(isLeaving ? "is closed" : TradingException.ended(reason, connection), null);
     }
 
     @Override

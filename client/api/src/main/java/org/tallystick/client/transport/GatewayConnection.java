@@ -140,8 +140,7 @@ public final class GatewayConnection implements AutoCloseable {
     }
 
     private void checkTime(long nowNs) throws IOException {
-        long limitNs =
-                isLoggedOn ? SILENCE_NS : Math.min(SILENCE_NS, logon.patience().toNanos());
+        long limitNs = isLoggedOn ? SILENCE_NS : logon.patience().toNanos();
         if (silentNs > limitNs) {
             throw socket.silence();
         }

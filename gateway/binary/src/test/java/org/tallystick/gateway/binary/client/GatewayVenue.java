@@ -68,7 +68,7 @@ final class GatewayVenue implements AutoCloseable {
         return BinaryGateway.launch(BinaryConfig.of(withFeeds(), TestPorts.next(), shown, news -> {}));
     }
 
-    private ExchangeEndpoint withFeeds() {
+    ExchangeEndpoint withFeeds() {
         return new ExchangeEndpoint() {
             @Override
             public ConnectionConfig connectionConfig(String principal) {
