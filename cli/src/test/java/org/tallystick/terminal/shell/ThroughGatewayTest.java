@@ -163,7 +163,6 @@ class ThroughGatewayTest {
                 "book GOLD --once",
                 "watch --once",
                 "money books",
-                "keys list",
                 "participant list",
                 "calendar show",
                 "instrument protections"
@@ -180,7 +179,7 @@ class ThroughGatewayTest {
                 "order sell 900 ABC at 10 --as DI",
                 "order buy 5 ABC at 10 --as CY",
                 "instrument phase ABC continuous --uncross",
-                "instrument bust ABC 1",
+                "instrument bust ABC 2",
                 "order quote ABC bid 1 at 9 --as CY",
                 "order mass-cancel ABC --as CY",
                 "participant kill CY",
@@ -196,6 +195,7 @@ class ThroughGatewayTest {
                     watch::isDone, () -> type("order buy 1 ABC at 10" + trader).done());
             watch.join().says("ABC", "10.00");
         }
+        type("keys list" + operator).says("CY/main");
         type("book ABD").fails(ExitCodes.FAILED, "ABC");
     }
 }

@@ -146,11 +146,16 @@ class JavaClientTest {
 
         CompletableFuture<Void> stopped = CompletableFuture.completedFuture(null);
         for (int i = 0; i < 3000; i++) {
-            trader.order(symbol).buy(1).limit(100).send();
+            trader.await(trader::isReady);
+            assertTrue(trader.order(symbol).buy(1).limit(100).send() > 0);
             trader.poll();
             stopped = i == 500 ? CompletableFuture.runAsync(first::close, task -> new Thread(task).start()) : stopped;
         }
-        Polling.await(stopped::isDone, () -> trader.idle(trader.poll() + view.poll() + everybodys.poll()));
+        CompletableFuture<Void> gone = stopped;
+        Polling.await(
+                () -> gone.isDone() && trader.isReady(),
+                () -> trader.idle(trader.poll() + view.poll() + everybodys.poll()));
+        trader.catchUp();
         trader.place(trader.order(symbol).buy(1).limit(100)).join();
 
         awaitBid(view, symbol, 3001);
@@ -161,7 +166,7 @@ class JavaClientTest {
         List<Long> found = new ArrayList<>();
         OrderHistory.byId(copied.get(7))
                 .including(view.seq())
-                .read(both.eventStreamConfig(), (id, report) -> found.add(report.orderId()));
+                .read(both.eventStreamConfig().timeout(Polling.TIMEOUT), (id, report) -> found.add(report.orderId()));
         assertEquals(List.of(copied.get(7)), found);
     }
 
@@ -195,7 +200,8 @@ class JavaClientTest {
         assertRefused(RejectReason.NOT_AUTHORIZED, () -> view(key, new MarketFeed().viewOf(1)));
         assertRefused(RejectReason.MISSING_ROLE, () -> view(venue.firm(KeyRole.MONEY), new MarketFeed()));
         FeedQuestion all = keep(new FeedQuestion(
-                venue.admin.withKey(key).eventStreamConfig(), ReaderLink.request(ReaderRequestKind.MARKET_STATE)));
+                venue.admin.withKey(key).eventStreamConfig().timeout(Polling.TIMEOUT),
+                ReaderLink.request(ReaderRequestKind.MARKET_STATE)));
         assertNull(all.await());
         assertEquals(RejectReason.MISSING_ROLE, all.refusal().reason());
 
