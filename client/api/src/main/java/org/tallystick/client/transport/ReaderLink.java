@@ -47,6 +47,8 @@ public final class ReaderLink implements AutoCloseable {
     ReaderLink(ClientSocket socket, RelayedView relayed, EventStreamConfig config) {
         this.socket = socket;
         this.relayed = relayed;
+        // A gateway keeps the short frames of the logon to itself.
+        isAdmitted = relayed != null;
         credentials = ClientCredentials.ofReader(config.key());
         timeoutNs = config.timeout().toNanos();
     }
