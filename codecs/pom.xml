@@ -18,6 +18,7 @@
     <!-- The messages that got fields with version 1 of their schema. -->
     <sbe.version1.messages>Order(Accepted|Rejected|Replaced|Reduced|Cancelled|Expired|ChangeRejected|CancelReject)|Trade|ExecutionReport</sbe.version1.messages>
     <sbe.output>${project.build.directory}/generated-sources/sbe</sbe.output>
+    <sbe.cpp.output>${project.build.directory}/cpp</sbe.cpp.output>
     <tallystick.parent>${project.basedir}/..</tallystick.parent>
     <test.support.sources.skip>false</test.support.sources.skip>
   </properties>
@@ -76,23 +77,12 @@
             </goals>
             <configuration>
               <target xmlns:unless="ant:unless">
-                <!-- The marker is written last, so an interrupted generation is done again. -->
-                <uptodate property="codecs.current" targetfile="${sbe.output}.done">
-                  <srcfiles dir="${sbe.schemas}" includes="*.xml"/>
-                  <srcfiles dir="${project.basedir}" includes="pom.xml"/>
-                  <srcfiles dir="${tallystick.parent}" includes="pom.xml"/>
-                </uptodate>
-                <sequential unless:set="codecs.current">
-                  <delete dir="${sbe.output}" quiet="true"/>
-                  <mkdir dir="${sbe.output}"/>
+                <presetdef name="sbe-tool">
                   <java classname="uk.co.real_logic.sbe.SbeTool" classpathref="maven.plugin.classpath" fork="true" failonerror="true">
-                    <jvmarg line="${jvm.opens}"/>
-                    <sysproperty key="sbe.output.dir" value="${sbe.output}"/>
-                    <sysproperty key="sbe.target.language" value="Java"/>
+                    <jvmarg line="${jvm.opens} -XX:TieredStopAtLevel=1"/>
                     <sysproperty key="sbe.xinclude.aware" value="true"/>
                     <sysproperty key="sbe.types.package.override" value="true"/>
                     <sysproperty key="sbe.validation.stop.on.error" value="true"/>
-                    <sysproperty key="sbe.java.generate.interfaces" value="true"/>
                     <sysproperty key="sbe.generate.ir" value="false"/>
                     <!-- The released name "operator" is a keyword of C++ and C#. Errors still fail the build. -->
                     <redirector>
@@ -106,8 +96,30 @@
                     <arg file="${sbe.schemas}/feed.xml"/>
                     <arg file="${sbe.schemas}/order-entry.xml"/>
                     <arg file="${sbe.schemas}/events.xml"/>
-                    <arg file="${sbe.schemas}/snapshot.xml"/>
                   </java>
+                </presetdef>
+                <!-- The marker is written last, so an interrupted generation is done again. -->
+                <uptodate property="codecs.current" targetfile="${sbe.output}.done">
+                  <srcfiles dir="${sbe.schemas}" includes="*.xml"/>
+                  <srcfiles dir="${project.basedir}" includes="pom.xml"/>
+                  <srcfiles dir="${tallystick.parent}" includes="pom.xml"/>
+                </uptodate>
+                <sequential unless:set="codecs.current">
+                  <delete dir="${sbe.output}" quiet="true"/>
+                  <mkdir dir="${sbe.output}"/>
+                  <sbe-tool>
+                    <sysproperty key="sbe.output.dir" value="${sbe.output}"/>
+                    <sysproperty key="sbe.target.language" value="Java"/>
+                    <sysproperty key="sbe.java.generate.interfaces" value="true"/>
+                    <arg file="${sbe.schemas}/snapshot.xml"/>
+                  </sbe-tool>
+                  <delete dir="${sbe.cpp.output}" quiet="true"/>
+                  <sbe-tool>
+                    <sysproperty key="sbe.output.dir" value="${sbe.cpp.output}"/>
+                    <sysproperty key="sbe.target.language" value="Cpp"/>
+                    <sysproperty key="sbe.keyword.append.token" value="_"/>
+                    <sysproperty key="sbe.decode.unknown.enum.values" value="true"/>
+                  </sbe-tool>
                   <!-- An encoder states the oldest version that has its block, so that older releases read it. Whoever appends tagged terms states version 2. -->
                   <replace dir="${sbe.output}" token="SCHEMA_VERSION = 3;" value="SCHEMA_VERSION = 1;"/>
                   <replace dir="${sbe.output}" token="SCHEMA_VERSION = 1;" value="SCHEMA_VERSION = 0;">

@@ -39,6 +39,22 @@
       </includes>
     </fileSet>
     <fileSet>
+      <directory>${tallystick.root}/client/cpp</directory>
+      <outputDirectory>client/cpp</outputDirectory>
+      <includes>
+        <include>CMakeLists.txt</include>
+        <include>cmake/*</include>
+        <include>example/*.*</include>
+        <include>include/**</include>
+        <include>src/*</include>
+        <include>tests/*</include>
+      </includes>
+    </fileSet>
+    <fileSet>
+      <directory>${tallystick.root}/codecs/target/cpp</directory>
+      <outputDirectory>client/cpp/codecs</outputDirectory>
+    </fileSet>
+    <fileSet>
       <directory>${tallystick.root}/codecs/src/main/resources/sbe</directory>
       <outputDirectory>schemas</outputDirectory>
       <includes>

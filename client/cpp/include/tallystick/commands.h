@@ -1,0 +1,72 @@
+#pragma once
+
+#include <initializer_list>
+
+#include "tallystick/message.h"
+#include "tallystick/order.h"
+#include "tallystick/requests.h"
+
+namespace tallystick {
+
+/// Whether the session took a command. If so, it is applied once, or the listener is told onGivenUp or onEnded.
+struct [[nodiscard]] Sent {
+    enum class Status {
+        OK,
+        /// There is no attachment at the moment. Poll, and decide again.
+        NOT_ESTABLISHED,
+        /// Too much is unanswered, or is being resent. Cancels have a reserve.
+        WINDOW_FULL,
+        /// The gateway does not read.
+        BACK_PRESSURED,
+        /// The session is closing or has ended.
+        CLOSED
+    };
+
+    Status status;
+    /// Its direct answers repeat this number.
+    Seq clientSeq = ABSENT;
+    /// Of the first new order, or of the mass cancel.
+    std::int64_t clOrdId = ABSENT;
+
+    explicit operator bool() const { return status == Status::OK; }
+};
+
+/// How the orders of a pair or bracket are linked: the values of ContingencyType.
+enum class Link { ONE_CANCELS_OTHER = 1, ONE_TRIGGERS_OTHER = 2, ONE_REDUCES_OTHER = 3 };
+
+/// Encodes the commands of a Session without allocating. What no message can hold throws std::invalid_argument.
+class Commands {
+public:
+    virtual ~Commands() = default;
+
+    Sent send(const Order& order);
+    /// Ids that the session chooses for linked orders are consecutive.
+    Sent sendPair(const Order& first, const Order& second, Link link = Link::ONE_CANCELS_OTHER);
+    Sent sendBracket(const Order& parent, const Order& takeProfit, const Order& stopLoss,
+                     Link link = Link::ONE_CANCELS_OTHER);
+    Sent cancel(const OrderRef& order);
+    Sent replace(const OrderRef& order, const Replacement& terms);
+    /// Takes this quantity off. The order keeps its place.
+    Sent reduce(const OrderRef& order, Quantity by);
+    Sent status(const OrderRef& order);
+    Sent massQuote(const MassQuote& request);
+    Sent massCancel(const MassCancel& request);
+    /// The entries go to onReport, and entry::ListEnd follows them.
+    Sent list(const ListPage& page);
+    /// Any sequenced message, such as an Encoded one; a RequestKey may follow it. The session fills in its
+    /// commandHeader.
+    virtual Sent sendRaw(const Message& message) = 0;
+
+    /// 0 until the session is negotiated.
+    virtual Id sessionId() const = 0;
+    virtual Seq nextClientSeq() const = 0;
+
+private:
+    template <class Codec>
+    Sent sendEntries(std::initializer_list<const Order*> orders, Link link);
+    Sent change(ChangeKind::Value kind, const OrderRef& order, const Replacement& terms);
+    Sent sendWithId(const Message& message, std::int64_t id);
+    std::int64_t idOr(std::int64_t stated, std::size_t leg = 0) const;
+};
+
+}  // namespace tallystick

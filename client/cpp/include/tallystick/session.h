@@ -1,0 +1,56 @@
+#pragma once
+
+#include <memory>
+
+#include "tallystick/commands.h"
+#include "tallystick/session_config.h"
+#include "tallystick/session_listener.h"
+
+namespace tallystick {
+
+/// An order-entry session on its own connection. It resends what was lost, and changes gateway. One thread at a time.
+class Session final : public Commands {
+public:
+    /// Reads the files and resolves the names, which may block; poll() then connects. Bad settings throw
+    /// std::invalid_argument. The listener must outlive the session.
+    Session(const SessionConfig& config, SessionListener& listener);
+    Session(const Session&) = delete;
+    Session& operator=(const Session&) = delete;
+    /// Disconnects at once. For an orderly end, close() first.
+    ~Session() override;
+
+    /// Never blocks. Returns 0 if there was nothing to do. Call it at least every 100 ms.
+    int poll();
+    /// What to wait for after poll() returned 0. Each attempt to connect has a new socket; between them, fd is -1.
+    pollfd descriptor() const;
+
+    Sent sendRaw(const Message& message) override;
+    /// Holds commands back until flush() or poll(), which send them in bundles. A listener's commands are always
+    /// bundled; any other leaves at once.
+    void beginBundle();
+    void flush();
+    /// For clock mode FLOW: the time that commands carry from now on, since the epoch.
+    void transactTimeNs(std::int64_t timeNs);
+    /// Takes no more commands, and ends the attachment when all are acknowledged. Poll until ending() is set.
+    void close();
+    /// Resolves the gateways' names again, which may block. Returns whether all were found.
+    bool resolve();
+
+    bool isEstablished() const;
+    /// Null until it has ended.
+    const Ending* ending() const;
+    /// HOST:PORT of the gateway that it uses, or tries next.
+    const std::string& gateway() const;
+    std::int64_t clusterId() const;
+    Id sessionId() const override;
+    Seq nextClientSeq() const override;
+    std::size_t unacknowledged() const;
+    /// Within a listener, it is behind the report at hand.
+    ResumePoint resumePoint() const;
+
+private:
+    struct Parts;
+    std::unique_ptr<Parts> parts_;
+};
+
+}  // namespace tallystick

@@ -1,0 +1,40 @@
+#pragma once
+
+#include <org_tallystick_codecs_entry/CancelOnDisconnect.h>
+
+#include "tallystick/connection.h"
+
+namespace tallystick {
+
+/// Where a session stands in its reports. Store it with what they have changed, to continue after a restart.
+struct ResumePoint {
+    /// 0 for the next report that the exchange makes.
+    Seq nextReportSeq = 0;
+    /// Unless this is 0, the session ends if it or the generation has changed.
+    Id sessionId = 0;
+    std::int64_t generation = 0;
+};
+
+struct SessionConfig {
+    GatewayConfig gateway;
+    /// An Ed25519 key, as `tally keys new` writes it.
+    std::string keyFile;
+    /// Empty for the key's own.
+    std::string participant;
+    /// 1 to 24 printable characters. A second client with the same name takes the session over.
+    std::string name;
+    ResumePoint resume;
+    CancelOnDisconnect::Value cancelOnDisconnect = CancelOnDisconnect::NEVER;
+    /// Time to come back before the orders are cancelled, up to an hour. With 0, a change of gateway may cancel them.
+    Nanos cancelWindow{};
+    /// A new order or quote that was lost is given up at this age. Other commands are always resent.
+    Nanos maxAge = Nanos::max();
+    /// Unanswered commands, 1 to 65,536; each linked order and quote side counts. Their reports should fit the
+    /// session's ring. Each takes about 1.3 KB from the start.
+    std::size_t maxUnacknowledged = 512;
+    /// Silence after which the session asks what was lost: while it waits for an answer, and otherwise.
+    Nanos retryAfter = std::chrono::milliseconds(500);
+    Nanos idleInterval = std::chrono::seconds(1);
+};
+
+}  // namespace tallystick

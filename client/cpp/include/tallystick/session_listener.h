@@ -1,0 +1,63 @@
+#pragma once
+
+#include <org_tallystick_codecs_entry/BusinessMessageReject.h>
+#include <org_tallystick_codecs_entry/ExecutionReport.h>
+#include <org_tallystick_codecs_entry/MassCancelReport.h>
+#include <org_tallystick_codecs_entry/MassQuoteReport.h>
+#include <org_tallystick_codecs_entry/MessageReject.h>
+#include <org_tallystick_codecs_entry/OrderCancelReject.h>
+#include <org_tallystick_codecs_entry/TradeBustReport.h>
+
+#include "tallystick/connection.h"
+#include "tallystick/message.h"
+#include "tallystick/requests.h"
+
+namespace tallystick {
+
+/// The clOrdIds of the new orders in one command.
+struct NewOrders {
+    std::array<std::int64_t, 2 * MAX_QUOTES> clOrdIds;
+    std::size_t count;
+};
+
+/// A command that was not applied, and never will be.
+struct GivenUp {
+    Seq clientSeq;
+    /// NONE if it exceeded maxAge. Otherwise the exchange cannot read it, for example UNSUPPORTED_RULES.
+    RejectReason::Value reason;
+    Message command;
+    NewOrders orders;
+};
+
+/// Called only within Session::poll(). Arguments are valid during the call. A method may send and close, but must not
+/// poll or destroy the session. If it throws, poll() does, and the next poll() continues with the next report.
+class SessionListener {
+public:
+    virtual ~SessionListener() = default;
+
+    /// Commands are accepted now: after the first logon, and after each reconnection.
+    virtual void onEstablished() {}
+    /// A connection or an attempt has failed. The session tries the next gateway.
+    virtual void onDisconnected(const std::string& /*why*/) {}
+    /// The last call. Commands that are still unacknowledged may or may not have been applied.
+    virtual void onEnded(const Ending& /*ending*/) {}
+
+    /// Every report, once and in order, before the method for its kind. Lists, alerts, liquidations and unknown
+    /// templates come only here.
+    virtual void onReport(const entry::ReportHeader& /*header*/, const Message& /*report*/) {}
+    /// In this and the next, every field can be read. Those that the message lacks are absent.
+    virtual void onExecutionReport(entry::ExecutionReport& /*report*/) {}
+    virtual void onCancelReject(entry::OrderCancelReject& /*reject*/) {}
+    virtual void onMassQuoteReport(entry::MassQuoteReport& /*report*/) {}
+    virtual void onMassCancelReport(entry::MassCancelReport& /*report*/) {}
+    virtual void onTradeBust(entry::TradeBustReport& /*report*/) {}
+    virtual void onBusinessReject(entry::BusinessMessageReject& /*reject*/) {}
+
+    /// The exchange no longer has the reports from `from` to before `to`. They may include fills: reconcile.
+    virtual void onReportsLost(Seq /*from*/, Seq /*to*/) {}
+    virtual void onGivenUp(const GivenUp& /*givenUp*/) {}
+    /// For the log: the session layer deals with it.
+    virtual void onMessageReject(entry::MessageReject& /*reject*/) {}
+};
+
+}  // namespace tallystick

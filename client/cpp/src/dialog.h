@@ -1,0 +1,73 @@
+#pragma once
+
+#include "outbox.h"
+#include "reports.h"
+
+namespace tallystick::detail {
+
+/// The session layer: attaches a session, keeps its two sequences, and recovers what was lost. It does no I/O.
+class Dialog {
+public:
+    Dialog(const SessionConfig& config, Wire& wire, SessionListener& listener);
+
+    void onConnected(std::int64_t connectionToken, const std::string& participant);
+    void onDisconnected(const std::string& why);
+    void onNewLeader() { isDue_ = true; }
+    void onMessage(const Message& message);
+    /// Sends what is due.
+    void work();
+
+    Sent submit(const Message& command, std::int64_t transactTimeNs);
+    /// Sends the submitted commands, without calling the listener.
+    void flush();
+    void close() { isClosing_ = true; }
+    void end(const Ending& ending);
+
+    bool isEstablished() const { return state_ == State::ESTABLISHED; }
+    const Ending* ending() const { return state_ == State::ENDED ? &ending_ : nullptr; }
+    const Outbox& outbox() const { return outbox_; }
+    const ResumePoint& resumePoint() const { return point_; }
+
+private:
+    enum class State { DETACHED, NEGOTIATING, ESTABLISHING, ESTABLISHED, TERMINATING, ENDED };
+
+    std::int64_t token() const { return connectionToken_ ^ attachId_; }
+    void enter(State state);
+    void attach();
+    void ask();
+    void requestReports();
+    void onNegotiationResponse(const Message& message);
+    void onNegotiationReject(const Message& message);
+    void onEstablishmentAck(const Message& message);
+    void onEstablishmentReject(const Message& message);
+    void onAttachRejected(RejectReason::Value reason);
+    bool continuesWith(Seq nextClientSeq);
+    void onRecovery(const Message& message);
+    void onSequence(Seq nextReportSeq);
+    void onTerminate(TerminationReason::Value reason);
+    void onMessageReject(entry::MessageReject reject);
+    void onReport(const Message& report);
+    void onReportsMissing();
+    void onLostBelow(Seq oldest);
+
+    SessionConfig config_;
+    Wire& wire_;
+    SessionListener& listener_;
+    Outbox outbox_;
+    Reports reports_;
+    ResumePoint point_;
+    Ending ending_{};
+    State state_ = State::DETACHED;
+    std::int64_t connectionToken_ = 0;
+    std::int64_t attachId_ = 0;
+    Nanos progressAt_{};
+    bool hasBeenEstablished_ = false;
+    bool hasOvertaken_ = false;
+    bool isNewConnection_ = false;
+    bool isMissingReports_ = false;
+    bool isDue_ = false;
+    bool isClosing_ = false;
+    bool isConfirmingEnd_ = false;
+};
+
+}  // namespace tallystick::detail

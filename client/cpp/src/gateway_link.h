@@ -1,0 +1,75 @@
+#pragma once
+
+#include "frames.h"
+#include "key.h"
+#include "socket.h"
+#include "tallystick/connection.h"
+#include "wire.h"
+
+namespace tallystick::detail {
+
+/// Keeps a connection to one of the gateways: logon, heartbeats, and the change to the next.
+class GatewayLink final : public Wire {
+public:
+    enum class Event { NONE, PROGRESS, CONNECTED, MESSAGE, LOST, REFUSED };
+
+    /// With a key it asks for order entry, otherwise for the public feed.
+    GatewayLink(const GatewayConfig& config, std::optional<Key> key, std::string participant);
+
+    /// Takes one step. After REFUSED it is closed.
+    Event next();
+    /// Of the last MESSAGE.
+    const Message& message() const { return *message_; }
+    /// Of the last LOST or REFUSED.
+    const Ending& failure() const { return failure_; }
+
+    bool hasRoom() const override { return out_.room() >= 8 * MAX_MESSAGE_BYTES; }
+    void put(const Message& message) override;
+    /// Writes what the socket takes, and a heartbeat if one is due.
+    void flush();
+    /// Gives up this gateway. The next event tells.
+    void drop(const std::string& why);
+    /// Pins the first cluster, and drops a gateway of any other.
+    bool acceptCluster(std::int64_t clusterId);
+    void close();
+
+    pollfd descriptor() const;
+    GatewayList& gateways() { return gateways_; }
+    std::int64_t token() const { return token_; }
+    std::int64_t clusterId() const { return config_.clusterId; }
+    const std::string& participant() const { return participant_; }
+
+private:
+    enum class State { PAUSED, CONNECTING, GREETED, PROVED, CONNECTED, CLOSED };
+
+    bool isTalking() const { return state_ >= State::GREETED && state_ <= State::CONNECTED; }
+    Event step();
+    Event receive();
+    Event onControl(const Message& message);
+    void sendHello();
+    void onChallenge(std::string_view challenge);
+    void onGoodbye(const Message& message);
+    void checkTimeouts() const;
+    void distrust(const std::string& why);
+    void refuse();
+
+    GatewayConfig config_;
+    GatewayList gateways_;
+    std::optional<Key> key_;
+    std::string participant_;
+    Socket socket_;
+    Frames in_;
+    Frames out_;
+    std::optional<Message> message_;
+    Ending failure_{};
+    State state_ = State::PAUSED;
+    Event untold_ = Event::NONE;
+    std::int64_t token_ = 0;
+    std::size_t failures_ = 0;
+    bool hasServed_ = false;
+    Nanos attemptAt_{};
+    Nanos heardAt_{};
+    Nanos sentAt_{};
+};
+
+}  // namespace tallystick::detail
