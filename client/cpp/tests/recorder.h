@@ -1,0 +1,49 @@
+#pragma once
+
+#include <vector>
+
+#include "check.h"
+#include "tallystick/session.h"
+
+namespace tallystick::test {
+
+inline std::string bytesOf(const Message& message) {
+    return {message.data(), message.size()};
+}
+
+inline Message viewOf(std::string& bytes) {
+    return {bytes.data(), bytes.size()};
+}
+
+/// Notes what a session tells, and checks that each report comes once and in order.
+struct Recorder : SessionListener {
+    void onEstablished() override { ++logons; }
+    void onDisconnected(const std::string& why) override { failures += why + "\n"; }
+
+    void onReport(const entry::ReportHeader& header, const Message& /*report*/) override {
+        check(nextReport == 0 || header.reportSeq() == nextReport);
+        nextReport = header.reportSeq() + 1;
+    }
+
+    void onReportsLost(Seq from, Seq to) override {
+        check((nextReport == 0 || from == nextReport) && to > from);
+        nextReport = to;
+        lost += to - from;
+    }
+
+    void onGivenUp(const GivenUp& command) override {
+        givenUpReason = command.reason;
+        for (std::size_t i = 0; i < command.orders.count; ++i) {
+            givenUp.push_back(command.orders.clOrdIds[i]);
+        }
+    }
+
+    int logons = 0;
+    Seq nextReport = 0;
+    Seq lost = 0;
+    std::string failures;
+    std::vector<std::int64_t> givenUp;
+    RejectReason::Value givenUpReason = RejectReason::NONE;
+};
+
+}  // namespace tallystick::test

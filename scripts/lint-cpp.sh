@@ -1,0 +1,23 @@
+#!/usr/bin/env bash
+# Checks format and lint of client/cpp, and that every generated C++ codec compiles. Maven must have generated them.
+set -euo pipefail
+cd "$(dirname "${BASH_SOURCE[0]}")/.."
+
+cpp=$PWD/client/cpp
+codecs=$PWD/codecs/target/cpp
+scratch=$(mktemp -d)
+trap 'rm -rf "$scratch"' EXIT
+
+clang-format --dry-run --Werror "$cpp"/include/tallystick/*.h "$cpp"/{src,tests,example}/*.{h,cpp}
+
+printf '#include "%s"\n' "$codecs"/*/*.h | "${TALLYSTICK_CXX:-g++}" -std=c++17 -Wall -Wextra -Werror -fsyntax-only -x c++ -
+
+# One translation unit, because the headers cost most. Its name makes the static analyzer look into the included sources.
+all=$scratch/UnifiedSource.cpp
+{
+    printf '#include "%s" // NOLINT(bugprone-suspicious-include)\n' "$cpp"/{src,tests}/*.cpp
+    printf '#define main exampleMain\n#include "%s" // NOLINT(bugprone-suspicious-include)\n' "$cpp/example/main.cpp"
+} >"$all"
+clang-tidy --quiet --config-file="$cpp/.clang-tidy" "$all" -- -std=c++17 -Wall -Wextra -Wconversion -Wshadow \
+    -I"$cpp"/{include,src,example} -isystem "$codecs" -Xclang -analyzer-config -Xclang mode=shallow,max-nodes=5000
+echo "clang-format and clang-tidy found nothing, and the C++ codecs compile"
