@@ -337,7 +337,7 @@ class BinaryKillsTest {
                 MarketSetup market = MarketSetup.on(exchange)) {
             market.instrument("ABC").participant("ALICE").participant("BOB");
             try (Trader trader = market.trader("BOB")) {
-                bob.accountId = trader.accountId("BOB");
+                bob.accountId = trader.accountId("main");
                 bob.instrumentId = trader.instrument("ABC").id();
             }
             aliceKey = CppPrograms.newKey(exchange, "ALICE", folder);
