@@ -23,12 +23,15 @@ for folder in cli/target client/terminal/target; do
 done
 chart=scripts/kubernetes/tallystick
 diff -rq "$chart" "$unpacked/$chart" || die "the archive's Helm chart is incomplete"
+diff -rq -x '.clang-*' -x build -x codecs client/cpp "$unpacked/client/cpp" || die "the archive's C++ client is incomplete"
+diff -rq codecs/target/cpp "$unpacked/client/cpp/codecs" || die "the archive's C++ codecs are incomplete"
 
 scripts/check-venue.sh "$unpacked"
 
 cd "$unpacked"
 [[ $(bin/tally --version) == "tally $version"$'\n'* ]] || die "bin/tally is not version $version"
 grep -qxF "appVersion: $version" "$chart/Chart.yaml" || die "the Helm chart is not for version $version"
+grep -qF "project(Tallystick VERSION $version " client/cpp/CMakeLists.txt || die "the C++ client is not version $version"
 grep -qxF "version = \"$version\"" client/python/pyproject.toml || die "the Python package is not version $version"
 
 for jar in lib/tallystick-*.jar; do
