@@ -99,6 +99,7 @@ final class VenueDrillTest {
         }
         tradeAndPurge("@/b" + shard);
         Files.copy(home.resolve("seal/checkpoint"), dir.resolve("kept"));
+        Files.copy(dir.resolve("v/gateway/development-tls.pem"), dir.resolve("trusted.pem"));
         byte[] sealKey = Files.readAllBytes(home.resolve("seal/signing.key"));
         loseUnderLoad(dir.resolve("b" + shard));
         if (shards > 1) {
@@ -224,9 +225,14 @@ final class VenueDrillTest {
         return last[0];
     }
 
-    /** Alice sells over HTTP and with her key, and Bob buys both over FIX. */
+    /** Alice sells over HTTP and over TLS with the certificate from before the loss, and Bob buys both over FIX. */
     private void tradeOverAllGateways(String aliceToken, String bobToken) throws IOException, InterruptedException {
-        try (RemoteExchange exchange = exchange(PATIENCE);
+        try (RemoteExchange exchange = RemoteExchange.at("tls://127.0.0.1:" + (ports + VenueFile.BINARY_OFFSET))
+                        .trust(dir.resolve("trusted.pem"))
+                        .shard(0)
+                        .key(ClientKey.read(dir.resolve("alice.key")))
+                        .timeout(PATIENCE)
+                        .open();
                 Trader alice = Trader.connect(exchange, TraderConfig.of("ALICE", "load"))) {
             alice.cancel(alice.cancelWhere("ABC")).join();
             assertTrue(

@@ -8,6 +8,7 @@ import java.io.ByteArrayInputStream;
 import java.math.BigDecimal;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.FutureTask;
@@ -17,7 +18,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.tallystick.client.access.ClientKey;
 import org.tallystick.client.protection.ScheduledStep;
+import org.tallystick.client.trading.Trader;
+import org.tallystick.client.trading.TraderConfig;
+import org.tallystick.embedded.RemoteExchange;
 import org.tallystick.node.local.TestPorts;
 import org.tallystick.testing.Polling;
 import org.tallystick.testing.WebClient;
@@ -46,6 +51,16 @@ class WebDemoTest {
         }
     }
 
+    private static void tradeOverTls(Matcher printed) {
+        try (RemoteExchange exchange = RemoteExchange.at(printed.group(1))
+                        .trust(Path.of(printed.group(2)))
+                        .key(ClientKey.read(Path.of(printed.group(3))))
+                        .open();
+                Trader alice = Trader.connect(exchange, TraderConfig.of("ALICE", "tls"))) {
+            assertTrue(alice.place(alice.order("GOLD").buy(1).market()).join().orderId() > 0);
+        }
+    }
+
     @Test
     @Tag("campaign")
     void shouldLetANewcomerTradeAndStartAfreshAtItsBound() throws Exception {
@@ -71,6 +86,7 @@ class WebDemoTest {
             Matcher binary = Pattern.compile("export TALLY_GATEWAY=(tls://\\S+) TALLY_TLS_CA=(\\S+) TALLY_KEY=(\\S+)")
                     .matcher(greeting);
             assertTrue(binary.find(), greeting);
+            tradeOverTls(binary);
 
             WebClient bob = logIn(visitor, "BOB");
             tradeWithMoney(bob, logIn(visitor, "OPERATOR"));
@@ -101,6 +117,7 @@ class WebDemoTest {
             String again = next();
             assertTrue(again.contains(curl.group()));
             assertTrue(again.contains(binary.group()), again);
+            tradeOverTls(binary);
             assertEquals(0, bob.get("/orders/open").ok().size());
         } finally {
             demo.stop();
