@@ -57,8 +57,11 @@ public final class FeedRoutes {
                 route / hosts.size(),
                 request.buffer().byteArray(),
                 config.timeout()));
-        return new ReaderLink(
-                null, new RelayedView(connection, count -> feedsOfHost = Math.max(feedsOfHost, count)), config);
+        return new ReaderLink(null, new RelayedView(connection, this::onFeedCount), config);
+    }
+
+    private void onFeedCount(int count) {
+        feedsOfHost = Math.max(feedsOfHost, count);
     }
 
     /** The present way has brought the state of a cluster. Throws if another one is pinned. */
