@@ -46,7 +46,6 @@ import org.tallystick.codecs.entry.ExecutionReportDecoder;
 import org.tallystick.codecs.entry.HashReportDecoder;
 import org.tallystick.codecs.types.CancelOnDisconnect;
 import org.tallystick.codecs.types.CancelReason;
-import org.tallystick.codecs.types.ExecType;
 import org.tallystick.embedded.RemoteExchange;
 import org.tallystick.gateway.common.ServerCertificate;
 import org.tallystick.node.Durability;
@@ -81,6 +80,7 @@ class BinaryKillsTest {
     private RemoteExchange admin;
     private Process alice;
     private int sent;
+    private int disconnectCancels;
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     private Path folder;
@@ -223,7 +223,7 @@ class BinaryKillsTest {
         });
         events.dropCopy().subscribeAll((participantId, report) -> {
             (report.accountId() == bob.accountId ? ofBob : ofAlice).add(lineOf(report));
-            assertTrue(report.execType() != ExecType.CANCELED || report.cancelReason() == CancelReason.DISCONNECT);
+            disconnectCancels += report.cancelReason() == CancelReason.DISCONNECT ? 1 : 0;
         });
         events.connect(admin.eventStreamConfig());
         assertTrue(meanwhile(() -> events.awaitCaughtUp(PATIENCE)
@@ -234,27 +234,24 @@ class BinaryKillsTest {
         assertIterableEquals(
                 IntStream.rangeClosed(1, ORDERS).mapToObj(id -> id + " NEW").toList(),
                 recorded.stream()
-                        .filter(line -> !line.contains("TRADE"))
+                        .filter(line -> line.contains("NEW") || line.contains("REJECTED"))
                         .map(line -> line.replaceAll("( \\d+)+$", ""))
                         .toList(),
                 "the exchange has accepted each order once, in its turn");
-        assertTrue(recorded.size() > ORDERS, "some have traded");
+        assertTrue(recorded.stream().anyMatch(line -> line.contains("TRADE")), "some have traded");
         assertIterableEquals(recorded, received);
     }
 
     private void assertCancelOnDisconnect() {
         long bobs = resting(true);
-        assertTrue(bobs > 0 && resting(false) > 0);
+        long alices = resting(false);
+        assertTrue(bobs > 0 && alices > 0);
+        assertEquals(0, disconnectCancels, "coming back in time cancels nothing");
         kill(alice);
-        await(
-                "the end of the killed client's orders",
-                () -> events.poll() == 0
-                        && ofAlice.get(ofAlice.size() - 1).contains("CANCELED")
-                        && resting(false) == 0);
-        assertEquals(bobs, resting(true));
+        await("the end of the killed client's orders", () -> events.poll() == 0 && disconnectCancels >= alices);
+        assertEquals(List.of(0L, bobs), List.of(resting(false), resting(true)));
         gateways.values().forEach(BinaryKillsTest::kill);
-        ReplicaBook book = events.book("ABC");
-        assertTrue(events.pollUntil(() -> book.bestBid() == null && book.bestAsk() == null, PATIENCE));
+        assertTrue(events.pollUntil(() -> disconnectCancels == alices + bobs, PATIENCE));
     }
 
     private long resting(boolean isBobs) {
