@@ -11,6 +11,7 @@ import org.agrona.concurrent.IdleStrategy;
 import org.tallystick.archive.source.NodeLostException;
 import org.tallystick.client.ConnectionListener;
 import org.tallystick.client.ExchangeConnection;
+import org.tallystick.client.access.AccessRefusedException;
 import org.tallystick.client.access.ExchangeEndpoint;
 import org.tallystick.client.access.ExchangeFullException;
 
@@ -50,20 +51,21 @@ public final class ClusterWait {
         }
     }
 
-    /** Returns when a leader has answered. A refusal is an answer: the command's own connection will tell it. */
-    public void awaitLeader(ExchangeEndpoint exchange) {
+    /** Returns when a leader has answered. A refusal is an answer, and is returned; else null. */
+    public AccessRefusedException awaitLeader(ExchangeEndpoint exchange) {
         IdleStrategy idle = exchange.idleStrategy();
         long beganNs = System.nanoTime();
         try (ExchangeConnection connection = exchange.open("", new ConnectionListener() {})) {
             while (connection.isOpen() && !connection.isConnected() && connection.refusal() == null) {
                 idle.idle(connection.poll());
                 if (connection.lastFailure() instanceof ExchangeFullException) {
-                    return;
+                    return null;
                 }
                 if (System.nanoTime() - beganNs >= SILENT_NS) {
                     tell("no leader answers: is the cluster running, and can it reach this machine?");
                 }
             }
+            return connection.refusal();
         }
     }
 

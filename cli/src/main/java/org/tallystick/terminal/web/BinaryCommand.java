@@ -10,8 +10,10 @@ import java.util.List;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import org.tallystick.client.access.AccessRefusedException;
 import org.tallystick.client.access.ExchangeEndpoint;
 import org.tallystick.client.access.Shard;
+import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.embedded.RemoteExchange;
 import org.tallystick.embedded.RemoteShards;
 import org.tallystick.gateway.binary.BinaryConfig;
@@ -113,7 +115,10 @@ public final class BinaryCommand extends TallyCommand {
             RemoteExchange.Builder way = pages.isGiven() ? connection.patientBuilder() : connection.builder();
             ServerCertificate certificate = orDevelopment(given);
             try (RemoteExchange exchange = wait.untilRouted(way.key(null).driven()::open)) {
-                wait.awaitLeader(exchange);
+                AccessRefusedException refusal = wait.awaitLeader(exchange);
+                if (refusal != null && refusal.reason() == RejectReason.WRONG_SHARD) {
+                    throw refusal;
+                }
                 serve(List.of(exchange), address, certificate);
             }
         }

@@ -51,9 +51,16 @@ final class GatewayOptions extends ServerOptions {
 
     /** The same for a server that reloads it. */
     ServerCertificate certificate() throws IOException {
-        return keyStore == null
-                ? null
-                : new ServerCertificate(keyStore, System.getenv().getOrDefault(PASSWORD, ""));
+        try {
+            return keyStore == null
+                    ? null
+                    : new ServerCertificate(keyStore, System.getenv().getOrDefault(PASSWORD, ""));
+        } catch (IOException e) {
+            throw new IOException(
+                    e.getMessage()
+                            + (e.getCause() == null ? "" : "; it is read from " + PASSWORD + ", and must be ASCII"),
+                    e);
+        }
     }
 
     boolean allowsPlain() {

@@ -140,6 +140,9 @@ public final class BinaryGateway implements AutoCloseable {
         }
         if (nowNs - tickNs >= TICK_NS) {
             tickNs = nowNs;
+            // After a pause of this process, what the clients have sent meanwhile must count.
+            loop.runNow();
+            work++;
             connections.checkTimers(nowNs);
             driver.watchSockets();
         }

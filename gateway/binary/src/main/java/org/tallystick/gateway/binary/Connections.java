@@ -74,7 +74,7 @@ final class Connections implements Connection.Owner {
         if (fault == null && upstream == null) {
             fault = Goodbye.rejected(
                     RejectReason.WRONG_SHARD,
-                    "name one of this gateway's shards: "
+                    "with --shard, or in Hello, name one of this gateway's shards: "
                             + upstreams.stream().map(Upstream::shard).toList());
         }
         if (fault != null) {

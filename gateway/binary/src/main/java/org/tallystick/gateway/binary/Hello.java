@@ -5,6 +5,7 @@ import org.tallystick.client.access.ExchangeEndpoint;
 import org.tallystick.codecs.MessageLimits;
 import org.tallystick.codecs.NodePrincipal;
 import org.tallystick.codecs.feed.ReaderRequestDecoder;
+import org.tallystick.codecs.feed.ReaderRequestKind;
 import org.tallystick.codecs.gateway.GatewayService;
 import org.tallystick.codecs.gateway.HelloDecoder;
 import org.tallystick.codecs.internal.MessageVersions;
@@ -35,6 +36,10 @@ record Hello(
                 request);
     }
 
+    ReaderRequestKind requestKind() {
+        return ReaderRequestKind.decode(request[ReaderRequestDecoder.kindEncodingOffset()]);
+    }
+
     /** Null if it is worth asking the exchange. */
     Goodbye fault() {
         int requestLength = service == GatewayService.OWN_VIEW ? ReaderRequestDecoder.BLOCK_LENGTH : 0;
@@ -50,6 +55,9 @@ record Hello(
         if (request.length != requestLength) {
             return Goodbye.rejected(
                     RejectReason.BAD_VALUE, "the request of " + service + " must have " + requestLength + " bytes");
+        }
+        if (service == GatewayService.OWN_VIEW && requestKind() == ReaderRequestKind.NULL_VAL) {
+            return Goodbye.rejected(RejectReason.BAD_VALUE, "the request has an unknown kind");
         }
         if (service != GatewayService.ORDERS && !participant.isEmpty()) {
             return Goodbye.rejected(RejectReason.BAD_VALUE, "only ORDERS takes a participant's name");

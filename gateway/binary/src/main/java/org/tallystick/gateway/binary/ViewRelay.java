@@ -21,6 +21,7 @@ import org.tallystick.client.transport.ReaderLink;
 import org.tallystick.codecs.feed.ReaderFrame;
 import org.tallystick.codecs.feed.ReaderPrefixDecoder;
 import org.tallystick.codecs.feed.ReaderRequestEncoder;
+import org.tallystick.codecs.feed.ReaderRequestKind;
 import org.tallystick.codecs.gateway.GoodbyeReason;
 
 /** One request to a feed process. After the logon, the answer's bytes pass unread, as fast as the client takes them. */
@@ -89,8 +90,12 @@ final class ViewRelay implements Service {
         if (received.isReadable()) {
             heardNs = nowNs;
             turn.request();
+        } else if (!feed.isOpen() && connection.hello().requestKind() == ReaderRequestKind.FOLLOW) {
+            connection.goodbye(
+                    GoodbyeReason.UNAVAILABLE,
+                    "the feed process ended the view: it stopped, the reader was slow, or the key was revoked");
         } else if (!feed.isOpen()) {
-            connection.goodbye(GoodbyeReason.FINISHED, "the feed process has closed the connection");
+            connection.goodbye(GoodbyeReason.FINISHED, "the feed process ended its answer");
         } else if (nowNs - heardNs > connection.timeoutNs) {
             connection.goodbye(GoodbyeReason.UNAVAILABLE, "the feed process is silent");
         }

@@ -50,6 +50,7 @@ import org.tallystick.client.trading.MarketSetup;
 import org.tallystick.codecs.entry.ExecutionReportDecoder;
 import org.tallystick.codecs.feed.EntryChangedDecoder;
 import org.tallystick.codecs.feed.FeedPacketDecoder;
+import org.tallystick.codecs.feed.ReaderRequestDecoder;
 import org.tallystick.codecs.gateway.HelloEncoder;
 import org.tallystick.codecs.gateway.ResponseEncoder;
 import org.tallystick.codecs.gateway.SnapshotBeginDecoder;
@@ -265,6 +266,9 @@ class BinaryGatewayTest {
         assertEquals(
                 "LOGON_REJECTED BAD_VALUE",
                 hello(alice, to -> to.service(OWN_VIEW)).goodbye());
+        byte[] unknownKind = BinaryClient.hello(OWN_VIEW, alice, to -> {});
+        Arrays.fill(unknownKind, unknownKind.length - ReaderRequestDecoder.BLOCK_LENGTH, unknownKind.length, (byte) 0);
+        assertEquals("LOGON_REJECTED BAD_VALUE", connect().send(unknownKind).goodbye());
         assertEquals(
                 "UNAVAILABLE, retry",
                 connect().send(BinaryClient.hello(OWN_VIEW, alice, to -> {})).goodbye());

@@ -11,6 +11,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.cert.X509Certificate;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
@@ -93,6 +94,9 @@ public final class ServerCertificate {
 
     /** Returns whether the file has changed. A bad file is reported once, and the last good one stays in use. */
     public synchronized boolean reload() throws IOException {
+        if (!Files.isRegularFile(file) || !Files.isReadable(file)) {
+            throw new IOException(file + " is missing, or is not a readable file");
+        }
         byte[] present = Files.readAllBytes(file);
         if (Arrays.equals(present, content)) {
             return false;
@@ -101,7 +105,11 @@ public final class ServerCertificate {
         KeyStore store = Tls.load(file, password);
         SSLContext fresh = Tls.contextOf(store, file, password);
         fresh.getServerSessionContext().setSessionCacheSize(CACHED_SESSIONS);
-        certificate = leafOf(store);
+        X509Certificate leaf = leafOf(store);
+        if (certificate != null && leaf.getNotAfter().toInstant().isBefore(Instant.now())) {
+            throw new IOException("the certificate in " + file + " has expired");
+        }
+        certificate = leaf;
         context = fresh;
         return true;
     }
@@ -116,7 +124,7 @@ public final class ServerCertificate {
         } catch (GeneralSecurityException e) {
             throw Tls.unreadable(file, e);
         }
-        throw new IOException(file + " has no private key with a certificate");
+        throw new IOException(file + " has no encrypted private key with a certificate");
     }
 
     public SSLContext context() {
