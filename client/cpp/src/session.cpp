@@ -86,7 +86,7 @@ struct Session::Parts {
     detail::GatewayLink link;
     detail::Dialog dialog;
     detail::BundleReader bundle;
-    std::int64_t transactTimeNs = ABSENT;
+    std::int64_t transactTimeNs = 0;
     bool isPolling = false;
     bool isBundling = false;
 };

@@ -29,7 +29,8 @@ public:
     /// bundled; any other leaves at once.
     void beginBundle();
     void flush();
-    /// For clock mode FLOW: the time that commands carry from now on, since the epoch.
+    /// For clock mode FLOW: the time that commands carry from now on, since the epoch. The default, 0, never moves the
+    /// clock.
     void transactTimeNs(std::int64_t timeNs);
     /// Takes no more commands, and ends the attachment when all are acknowledged. Poll until ending() is set.
     void close();

@@ -16,12 +16,14 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.client.EventStreamReader;
 import org.tallystick.client.EventText;
+import org.tallystick.client.GenesisParameters;
 import org.tallystick.client.access.ClientKey;
 import org.tallystick.client.access.ExchangeEndpoint;
 import org.tallystick.client.market.MarketFeed;
 import org.tallystick.client.trading.MarketSetup;
 import org.tallystick.client.trading.Trader;
 import org.tallystick.codecs.events.AlertSetDecoder;
+import org.tallystick.codecs.types.ClockMode;
 import org.tallystick.codecs.types.Topic;
 import org.tallystick.embedded.EmbeddedConfig;
 import org.tallystick.embedded.EmbeddedExchange;
@@ -47,7 +49,8 @@ class CppClientTest {
         CppPrograms.build();
         exchange = EmbeddedExchange.launch(EmbeddedConfig.defaults().durability(Durability.MEMORY));
         ExchangeEndpoint admin = exchange.withKey(exchange.developmentKey());
-        market = MarketSetup.on(admin)
+        // As in the demo, a command without a time is rejected.
+        market = MarketSetup.on(admin, GenesisParameters.of(7, ClockMode.FLOW, "OPERATOR"))
                 .instrument("ABC")
                 .instrument("XYZ")
                 .participant("ALICE")
