@@ -70,6 +70,7 @@ final class CppPrograms {
                 Polling.TIMEOUT,
                 IllegalStateException::new)) {
             ExchangeSession session = operator.attach(SessionConfig.of("OPERATOR", "test"), new SessionListener() {});
+            session.transactTimeNs(0);
             RequestOutcome outcome = operator.request(() -> command.applyAsLong(session));
             assertEquals(RejectReason.NONE, outcome.reason());
             return outcome;
