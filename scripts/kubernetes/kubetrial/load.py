@@ -1,4 +1,4 @@
-"""Two clients that send resting orders, one after the other, and note each acknowledgement."""
+"""Clients that send resting orders, one after the other, and note each acknowledgement."""
 
 from __future__ import annotations
 
@@ -60,13 +60,13 @@ class Load(ABC):
 class BinaryLoad(Load):
     """One `tally shell` in a client's pod. It stays connected while all members change their addresses."""
 
-    def __init__(self, enter: list[str], log: Path, participant: str, symbols: list[str]) -> None:
+    def __init__(self, enter: list[str], log: Path, participant: str, symbols: list[str], *gateway: str) -> None:
         self._log = log
         with log.open("w") as errors:
-            command = [*enter, "tally", "shell", "--as", participant, "--timeout", "120"]
+            command = [*enter, "tally", "shell", "--as", participant, "--timeout", "120", *gateway]
             pipe = subprocess.PIPE
             self._shell = subprocess.Popen(command, stdin=pipe, stdout=pipe, stderr=errors, text=True, bufsize=1)
-        super().__init__("binary", participant, symbols)
+        super().__init__("TLS" if gateway else "binary", participant, symbols)
 
     def _send(self, symbol: str, own_id: str) -> None:
         assert self._shell.stdin and self._shell.stdout

@@ -8,13 +8,14 @@ import re
 import secrets
 from pathlib import Path
 
-from . import probes
+from . import names, probes
 from .api import Api, Json, is_ready
 from .kubelet import Kubelet
 from .system import CHECKOUT, call, in_background, wait_for
 
 # With this name, the variables that Kubernetes makes for Services would look like a node's settings.
 NAME = "tallystick"
+BINARY_GATEWAY = f"{NAME}-binary.{names.DOMAIN}"
 HERE = CHECKOUT / "scripts/kubernetes"
 
 
@@ -28,6 +29,7 @@ class Release:
         keys = {f"{name}.key": self._new_key(name) for name in ("nodes", "gateway", "reader", "seal", "relay", "purge")}
         self._secret(f"{NAME}-keys", {**keys, "cookie.secret": secrets.token_hex(32).encode()})
         self._secret(f"{NAME}-operator", {"operator.key": self._new_key("operator")})
+        self._secret(f"{NAME}-tls", self._new_key_store())
         public = re.findall("[0-9a-f]{64}", self.tally_here("keys", "show", self._folder / "operator.key"))[0]
         files = [f"--values={file}" for file in [HERE / "trial-values.yaml", *values]]
         self._helm("install", *files, f"--set=shards={shards}", f"--set-string=keys.bootstrap[0]={public}")
@@ -99,6 +101,13 @@ class Release:
         file = self._folder / f"{name}.key"
         call("openssl", "genpkey", "-algorithm", "ed25519", "-out", file)
         return file.read_bytes()
+
+    def _new_key_store(self) -> dict[str, bytes]:
+        key, certificate, store = (self._folder / f"tls.{ending}" for ending in ("key", "pem", "p12"))
+        subject = ["-subj", "/CN=trial", "-addext", f"subjectAltName=DNS:{BINARY_GATEWAY}"]
+        call("openssl", "req", "-x509", "-newkey", "rsa:2048", "-nodes", *subject, "-keyout", key, "-out", certificate)
+        call("openssl", "pkcs12", "-export", "-inkey", key, "-in", certificate, "-passout", "pass:trial", "-out", store)
+        return {"keystore.p12": store.read_bytes(), "password": b"trial"}
 
     def _secret(self, name: str, files: dict[str, bytes]) -> None:
         data = {key: base64.b64encode(content).decode() for key, content in files.items()}

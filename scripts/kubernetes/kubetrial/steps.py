@@ -14,10 +14,10 @@ from . import control_plane, names, network, volumes
 from .api import Api, Json, RefusedError, is_ready
 from .kubelet import Kubelet
 from .load import BinaryLoad, HttpLoad, Load
-from .release import NAME, Release
+from .release import BINARY_GATEWAY, NAME, Release
 from .system import TrialError, call, in_background, require, wait_for
 
-ROW = "{:<44} {:>7} {:>9} {:>9}  {}"
+ROW = "{:<44} {:>7} {:>9} {:>9} {:>9}  {}"
 GATEWAY = f"{NAME}-gateway.{names.DOMAIN}"
 
 
@@ -28,8 +28,8 @@ def run(folder: Path, port: int, shards: int, values: list[Path]) -> None:
     api = control_plane.start(folder, port)
     kubelet = Kubelet(api, folder)
     trial = Trial(api, kubelet, folder, shards)
-    print(ROW.format("", "", "longest", "silence", "").rstrip())
-    print(ROW.format("step", "took", "binary", "HTTP", "").rstrip(), flush=True)
+    print(ROW.format("", "", "longest", "silence", "", "").rstrip())
+    print(ROW.format("step", "took", "binary", "HTTP", "TLS", "").rstrip(), flush=True)
     try:
         trial.step("install the chart", lambda: trial.install(values))
         trial.step("make the first trade", trial.trade)
@@ -68,7 +68,7 @@ class Trial:
         for load in self._loads:
             load.await_more()
         require(not self._kubelet.mishaps, "; ".join(self._kubelet.mishaps))
-        silences = [f"{load.longest_silence(began):.2f} s" for load in self._loads if is_under_load] or ["", ""]
+        silences = [f"{load.longest_silence(began):.2f} s" for load in self._loads if is_under_load] or [""] * 3
         print(ROW.format(title, f"{time.monotonic() - began:.0f} s", *silences, note or "").rstrip(), flush=True)
 
     def install(self, values: list[Path]) -> str:
@@ -86,7 +86,7 @@ class Trial:
         roles = {role for key in keys if key["client"] == "gateway" for role in key["roles"]}
         require(roles == {"view", "trade", "risk"}, f"the gateways' key has {roles}")
         lines = [f"instrument add {symbol} --shard {shard}" for shard, symbol in enumerate(self._symbols)]
-        for line in [*lines, "participant add ALICE", "participant add BOB"]:
+        for line in [*lines, "participant add ALICE", "participant add BOB", "participant add CAROL"]:
             self._release.tally(*line.split())
         for symbol in self._symbols:
             self._release.tally(*f"order sell 100 {symbol} at 10.05 --as ALICE".split())
@@ -107,9 +107,13 @@ class Trial:
     def start_load(self) -> None:
         enter = self._release.enter(self._release.start_client("client", {"tallystick.org/client": NAME}))
         token = self._release.tally("gateway", "token", "new", "BOB").strip()
+        stranger = self._release.enter(self._release.await_pod("stranger"))
+        call(*stranger, "tee", "/data/tls.pem", text=(self._folder / "tls.pem").read_text())
+        gateway = [f"--gateway=tls://{BINARY_GATEWAY}:9880", "--tls-ca=/data/tls.pem"]
         self._loads = [
             BinaryLoad(enter, self._folder / "logs/client.log", "ALICE", self._symbols),
             HttpLoad(self._kubelet.names, GATEWAY, token, "BOB", self._symbols),
+            BinaryLoad(stranger, self._folder / "logs/stranger.log", "CAROL", self._symbols, *gateway),
         ]
 
     def delete(self, leads: bool, **options: int) -> str:
