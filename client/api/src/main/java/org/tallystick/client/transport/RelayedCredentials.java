@@ -29,6 +29,7 @@ final class RelayedCredentials implements CredentialsSupplier {
     }
 
     /** Hands over the response if it has come. Returns whether the attempt may be polled. */
+    @SuppressWarnings("PMD.AvoidAccessibilityAlteration") // Aeron has no public way.
     boolean prepare(AeronCluster.AsyncConnect connect) {
         byte[] response = isChallenged ? client.response() : null;
         if (response != null) {
