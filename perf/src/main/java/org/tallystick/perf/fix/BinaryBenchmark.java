@@ -112,7 +112,9 @@ public record BinaryBenchmark(ClusterTerms terms, Duration warmUp, Duration stea
                 "%s: one Netty thread that passes on %d bytes, with the gateway's TLS",
                 RELAY, BareClient.MESSAGE_LENGTH);
         notes.remark("gateways, relay and echo are processes with %s", String.join(" ", GatewayProcess.FIX_FLAGS));
-        notes.remark("rounds without a rate keep %,d messages in flight", Turns.WINDOW);
+        notes.remark(
+                "rounds without a rate keep %,d messages in flight; at the rate, each client polls without sleeping",
+                Turns.WINDOW);
     }
 
     private void compare(List<Participant> exchanges, List<Participant> echoes, Turns turns) throws IOException {
@@ -134,6 +136,7 @@ public record BinaryBenchmark(ClusterTerms terms, Duration warmUp, Duration stea
             // Single messages take other paths, which the compilers have not seen yet.
             turns.warm(each, Turns.round(0, warmUp.dividedBy(2)), 1);
         }
+        turns.stopNapping();
         for (int i = 1; i <= terms.rounds(); i++) {
             turns.take("at the rate", all, i, Turns.round(terms.ratePerSecond(), steady), terms.rounds());
             double gatewayNs = medianNs(notes, GATEWAY, i) - medianNs(notes, DIRECT, i);

@@ -33,6 +33,7 @@ final class Turns implements IdleStrategy {
     final BenchNotes notes;
     final Benchmark.Listener listener;
     private long polledNs = System.nanoTime();
+    private boolean naps = true;
 
     Turns(List<Peer> binary, BenchNotes notes, Benchmark.Listener listener) {
         this.binary = binary;
@@ -42,6 +43,11 @@ final class Turns implements IdleStrategy {
 
     static Round round(long ratePerSecond, Duration steady) {
         return new Round(ratePerSecond, steady.dividedBy(10), steady, GRACE, 1);
+    }
+
+    /** The kernel stretches a nap to about 80 µs, which would hide any round trip that is shorter. */
+    void stopNapping() {
+        naps = false;
     }
 
     void warm(Participant participant, Round round, int window) throws IOException {
@@ -77,8 +83,10 @@ final class Turns implements IdleStrategy {
         if (nowNs - polledNs >= KEEP_ALIVE_NS) {
             polledNs = nowNs;
             binary.forEach(Peer::poll);
-        } else if (work == 0) {
+        } else if (work == 0 && naps) {
             LockSupport.parkNanos(NAP_NS);
+        } else if (work == 0) {
+            Thread.yield();
         }
     }
 
