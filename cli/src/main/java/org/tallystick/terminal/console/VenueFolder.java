@@ -11,6 +11,9 @@ public final class VenueFolder {
     public static final String FILE = "venue.conf";
     public static final Path DEFAULT = Path.of("venue");
 
+    /** The default data directory of all gateways, in that of any cluster. */
+    public static final String GATEWAYS = "gateway";
+
     private VenueFolder() {}
 
     /** The working directory or its subdirectory {@code venue}, or null. Another user's venue must be named. */

@@ -23,7 +23,7 @@ import org.tallystick.node.Member;
 import org.tallystick.node.NodeSettings;
 import org.tallystick.node.local.LocalCluster;
 import org.tallystick.terminal.backup.SettingFiles;
-import org.tallystick.terminal.web.GatewayCommand;
+import org.tallystick.terminal.console.VenueFolder;
 
 /** The processes that a venue file asks for, with their ports, files and command lines. */
 final class Venue {
@@ -308,7 +308,7 @@ final class Venue {
         return parts(PartKind.BINARY).stream()
                 .filter(part -> !part.hasOption(KEY_STORE) && !part.hasOption(ALLOW_PLAIN))
                 .findFirst()
-                .map(part -> folder.resolve(part.values("--data").findFirst().orElse(GatewayCommand.FOLDER))
+                .map(part -> folder.resolve(part.values("--data").findFirst().orElse(VenueFolder.GATEWAYS))
                         .resolve(ServerCertificate.DEVELOPMENT_PEM)
                         .normalize());
     }

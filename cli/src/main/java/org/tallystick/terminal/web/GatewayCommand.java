@@ -28,6 +28,7 @@ import org.tallystick.terminal.console.EngineTimeConverter;
 import org.tallystick.terminal.console.ExitCodes;
 import org.tallystick.terminal.console.MetricsPages;
 import org.tallystick.terminal.console.TallyCommand;
+import org.tallystick.terminal.console.VenueFolder;
 import org.tallystick.terminal.log.PurgedEventsOption;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -56,7 +57,7 @@ import picocli.CommandLine.Option;
             "130:stopped by Ctrl-C"
         })
 public final class GatewayCommand extends TallyCommand {
-    public static final String FOLDER = "gateway";
+    public static final String FOLDER = VenueFolder.GATEWAYS;
     private static final int PORT = 8080;
 
     @Mixin
