@@ -32,6 +32,7 @@ final class BitRotTest {
     }
 
     @Test
+    @Tag("campaign")
     void shouldReportAFlippedBitUntilTheNodeIsReseeded() {
         nodes = new FolderOfNodes(
                 dir,

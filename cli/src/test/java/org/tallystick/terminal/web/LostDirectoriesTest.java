@@ -103,6 +103,7 @@ final class LostDirectoriesTest {
     }
 
     @Test
+    @Tag("campaign")
     void shouldAnswerAsBeforeFromBackupAndNodes() throws IOException {
         cluster.feed().leaveOut();
         delete("c/feed");

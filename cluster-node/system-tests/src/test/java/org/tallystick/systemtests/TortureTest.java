@@ -81,6 +81,7 @@ class TortureTest {
     }
 
     @Test
+    @Tag("campaign")
     void shouldLoseNothingWhenTheLeaderIsKilled() throws IOException {
         torture(3, 1, false, 3_000, 0, ClockMode.FLOW);
     }
