@@ -118,10 +118,6 @@
     <!-- Set by the profile jdk-24. -->
     <jdk.jvm/>
 
-    <!-- Whether fuzz tests instrument the code: pointless where they only run their corpus; scripts/fuzz.sh says true. -->
-    <fuzz.instrumented>false</fuzz.instrumented>
-    <fuzz.jvm></fuzz.jvm>
-
     <!-- Set by the profile quick. -->
     <quick.jvm/>
 
@@ -502,7 +498,7 @@
             <forkCount>${test.forks}</forkCount>
             <!-- Jazzer loads an agent, which makes the JVM warn about class-data sharing. -->
             <argLine>${jvm.opens} --add-opens java.base/sun.nio.ch=ALL-UNNAMED -XX:+EnableDynamicAgentLoading ${test.jvm}
-              -XX:-PrintWarnings -XX:+UseSerialGC -Dtallystick.ports=${test.ports} ${jdk.jvm} ${fuzz.jvm} ${quick.jvm}</argLine>
+              -XX:-PrintWarnings -XX:+UseSerialGC -Dtallystick.ports=${test.ports} ${jdk.jvm} ${quick.jvm}</argLine>
             <trimStackTrace>false</trimStackTrace>
             <environmentVariables>
               <TALLYSTICK_WARM_UP>off</TALLYSTICK_WARM_UP>
@@ -512,7 +508,8 @@
               <tallystick.data>${tallystick.data}</tallystick.data>
               <!-- As in a node. With Aeron's default, each client's media driver first fills 40 MiB with zeros. -->
               <aeron.counters.buffer.length>1m</aeron.counters.buffer.length>
-              <jazzer.hooks>${fuzz.instrumented}</jazzer.hooks>
+              <!-- Instrumenting is pointless where fuzz tests only run their corpus. -->
+              <jazzer.hooks>false</jazzer.hooks>
               <!-- Only cli has a logging backend, and SLF4J need not warn of that. -->
               <slf4j.internal.verbosity>ERROR</slf4j.internal.verbosity>
             </systemPropertyVariables>
