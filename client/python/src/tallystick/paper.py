@@ -8,6 +8,7 @@ import queue
 import shutil
 import subprocess
 import threading
+import warnings
 from collections import Counter, deque
 from collections.abc import Sequence
 from contextlib import suppress
@@ -18,6 +19,7 @@ from .gateways import log
 
 _STOP_SECONDS = 60
 _KEPT_LINES = 20
+_WITHOUT_EFFECT = (" ignored", "--price-bands")
 
 
 class PaperProcess:
@@ -58,6 +60,8 @@ class PaperProcess:
                 else:
                     log.info("tally paper: %s", line.rstrip())
                     self._said.append(line)
+                    if line.startswith("tally: ") and any(words in line for words in _WITHOUT_EFFECT):
+                        self._events.put({"event": "warning", "text": line.removeprefix("tally: ").rstrip()})
         self._events.put(None)
 
     def step(self, line: str) -> dict[str, Any]:
@@ -78,6 +82,8 @@ class PaperProcess:
         while (event := self._events.get()) is not None:
             if event["event"] == kind:
                 return event
+            if event["event"] == "warning":
+                warnings.warn(event["text"], stacklevel=3)
             if event["event"] == "fill":
                 self.fills[event["position"]["account"]] += 1
         self._events.put(None)

@@ -166,6 +166,7 @@ final class ClusterCommands {
             check(
                     feedKeep == null || feedKeep.matches("[1-9]\\d{0,4}[smhd]"),
                     "--feed-keep " + feedKeep + ": expected an age such as 12h or 30d");
+            LocalShards.warnings(namedDir()).forEach(this::warn);
             if (shardCount != null) {
                 checked("--shards: ", () -> LocalShards.prepare(namedDir(), shardCount, this::config));
             }

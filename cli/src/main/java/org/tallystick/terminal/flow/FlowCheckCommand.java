@@ -3,12 +3,14 @@ package org.tallystick.terminal.flow;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import org.tallystick.archive.internal.TextTable;
 import org.tallystick.codecs.schema.CsvText;
 import org.tallystick.flow.imports.FileCheck;
 import org.tallystick.flow.imports.FileCheck.Finding;
+import org.tallystick.flow.run.FlowRun;
 import org.tallystick.terminal.console.ExitCodes;
 import org.tallystick.terminal.console.Progress;
 import org.tallystick.terminal.console.TallyCommand;
@@ -50,19 +52,26 @@ public final class FlowCheckCommand extends TallyCommand {
     @Override
     public Integer call() throws IOException {
         Finding finding;
+        List<String> ignored = new ArrayList<>();
         try (Progress progress = progress("checking", "bytes")) {
-            finding = FileCheck.of(
-                    file,
-                    instruments,
-                    options.protection(),
-                    rules.stated(),
-                    (stage, done, total) -> progress.onProgress(stage, "bytes", done, total));
+            finding = FileCheck.of(file, instruments, options.protection(), rules.stated(), new FlowRun.Listener() {
+                @Override
+                public void onProgress(String stage, long done, long total) {
+                    progress.onProgress(stage, "bytes", done, total);
+                }
+
+                @Override
+                public void onWarning(String text) {
+                    ignored.add(text.startsWith(file + ": ") ? text.substring((file + ": ").length()) : text);
+                }
+            });
         }
         say("%s: %s", file, finding.kind());
         if (!finding.form().isEmpty()) {
             say("read as: %s", finding.form());
         }
-        if (!finding.ignored().isEmpty()) {
+        ignored.forEach(text -> say("%s", text));
+        if (ignored.isEmpty() && !finding.ignored().isEmpty()) {
             say("unknown columns, ignored: %s", String.join(", ", finding.ignored()));
         }
         if (!finding.firstRows().isEmpty()) {
@@ -81,7 +90,8 @@ public final class FlowCheckCommand extends TallyCommand {
             return ExitCodes.FAILED;
         }
         say(
-                "nothing is wrong with it%s",
+                "nothing is wrong with it%s%s",
+                ignored.isEmpty() ? "" : " unless what is ignored matters",
                 finding.warningCount() == 0 ? "" : ", but --strict would fail on the warnings");
         return ExitCodes.DONE;
     }

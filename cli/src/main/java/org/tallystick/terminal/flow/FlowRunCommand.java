@@ -18,8 +18,6 @@ import org.tallystick.embedded.EmbeddedConfig;
 import org.tallystick.embedded.EmbeddedConfig.Threading;
 import org.tallystick.embedded.RemoteExchange;
 import org.tallystick.embedded.ShardFile;
-import org.tallystick.flow.FlowRow;
-import org.tallystick.flow.InstrumentSpec;
 import org.tallystick.flow.Instruments;
 import org.tallystick.flow.InstrumentsFile;
 import org.tallystick.flow.JsonFile;
@@ -146,14 +144,9 @@ public final class FlowRunCommand extends TallyCommand {
     private int runFlow() throws IOException {
         FlowRun run = new FlowRun(flow, instruments.of(flow), out, depth, options.protection(), rules.stated());
         Instruments defined = InstrumentsFile.read(run.instruments());
-        warnOfPriceBands(run, defined);
-        if (!defined.ignoredColumns().isEmpty()) {
-            warn(run.instruments() + ": no row has the kind ASSET, so these columns are ignored: "
-                    + String.join(", ", defined.ignoredColumns()));
-        }
+        options.warnOfPriceBands(run.instruments(), defined, this::warn);
         List<String> refusals = new ArrayList<>();
         RunSummary summary;
-        List<String> ignored = new ArrayList<>();
         List<String> idleAccounts = new ArrayList<>();
         try (Progress progress = progress("starting", "bytes")) {
             summary = run(run, new FlowRun.Listener() {
@@ -163,8 +156,8 @@ public final class FlowRunCommand extends TallyCommand {
                 }
 
                 @Override
-                public void onIgnoredColumns(List<String> names) {
-                    ignored.addAll(names);
+                public void onWarning(String text) {
+                    progress.onNotice(text);
                 }
 
                 @Override
@@ -177,9 +170,6 @@ public final class FlowRunCommand extends TallyCommand {
                     first.stream().limit(ROWS_SHOWN).forEach(refusal -> refusals.add(refusal.text()));
                 }
             });
-        }
-        if (!ignored.isEmpty()) {
-            warn(flow + ": not a flow's columns, ignored: " + String.join(", ", ignored));
         }
         if (!idleAccounts.isEmpty()) {
             warn(flow + ": accounts that only commands name, perhaps misspelt: " + String.join(", ", idleAccounts));
@@ -203,20 +193,6 @@ public final class FlowRunCommand extends TallyCommand {
         check(
                 (mode == Mode.cluster) == (cluster != null),
                 "--mode cluster needs --cluster DIR, which is for no other mode");
-    }
-
-    /** Bands that are in the file and silently not kept would be worse than none. */
-    private void warnOfPriceBands(FlowRun run, Instruments defined) {
-        List<String> banded = defined.all().stream()
-                .filter(spec -> spec.priceBandPct() != FlowRow.ABSENT)
-                .map(InstrumentSpec::symbol)
-                .toList();
-        if (banded.isEmpty() && run.protection().hasPriceBands()) {
-            warn(run.instruments() + ": no instrument has a price_band_pct, so --price-bands has no effect");
-        } else if (!banded.isEmpty() && !run.protection().hasPriceBands()) {
-            warn(run.instruments() + ": price_band_pct is enforced only with --price-bands (" + banded.get(0)
-                    + (banded.size() == 1 ? "" : " and " + (banded.size() - 1) + " more") + ")");
-        }
     }
 
     private RunSummary run(FlowRun run, FlowRun.Listener listener) throws IOException {

@@ -140,7 +140,8 @@ public final class PaperCommand extends TallyCommand {
         if (!Files.exists(file)) {
             throw new NoSuchFileException(file.toString());
         }
-        try (PaperFlow flow = PaperFlow.of(file, instruments.of(file))) {
+        try (PaperFlow flow = PaperFlow.of(file, instruments.of(file), this::warn)) {
+            options.warnOfPriceBands(instruments.of(file), flow.instruments(), this::warn);
             flow.rules(rules.orNewest()).protect(options.protection());
             checked("", () -> money.fund(flow));
             if (flow.instruments().hasAssets() && !money.hasCash()) {

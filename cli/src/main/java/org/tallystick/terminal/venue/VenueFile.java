@@ -3,21 +3,21 @@ package org.tallystick.terminal.venue;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.EnumSet;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.tallystick.codecs.MessageLimits;
+import org.tallystick.codecs.internal.Spelling;
 import org.tallystick.node.NodeSettings;
 import org.tallystick.node.local.LocalClusterConfig;
 import org.tallystick.node.local.LocalShards;
-import org.tallystick.terminal.desk.Wording;
 
 /** What {@code venue.conf} says, with each value checked by itself. A part that it does not name is not run. */
 final class VenueFile {
@@ -106,7 +106,7 @@ final class VenueFile {
     }
 
     private void readKeys() {
-        Set<String> known = new HashSet<>(
+        Set<String> known = new TreeSet<>(
                 List.of(NODES, SHARDS, PORTS, HEAP, DURABILITY, THREADING, FEEDS, RETENTION, INSTRUMENTS));
         EnumSet.range(PartKind.HTTP, PartKind.RELAY).forEach(kind -> known.add(kind.toString()));
         EnumSet.range(PartKind.FEED, PartKind.RELAY)
@@ -114,7 +114,10 @@ final class VenueFile {
         Stream.of(NodeSettings.Key.values()).forEach(key -> known.add(NODE_PREFIX + key.text));
         conf.values().forEach((key, value) -> {
             if (!known.contains(key)) {
-                throw conf.wrong(key, "unknown key. " + Wording.didYouMean(key, known) + "See docs/venue.md", null);
+                String hint = Spelling.nearest(key, known)
+                        .map(name -> "Did you mean " + name + "? ")
+                        .orElse("");
+                throw conf.wrong(key, "unknown key. " + hint + "See docs/venue.md", null);
             }
             conf.require(!value.isEmpty(), key, "has no value. Give it one, or remove the line");
             if (key.startsWith(NODE_PREFIX)) {

@@ -38,6 +38,7 @@ record VenueNodes(Venue venue, Duration timeout, Consumer<String> say) {
                         + ": 'ports' moves only the other parts' metrics");
             }
         }
+        LocalShards.warnings(venue.folder).forEach(say);
         if (venue.isSharded()) {
             LocalShards.prepare(venue.folder, venue.file.shards, configs::get);
         } else {

@@ -259,4 +259,34 @@ final class FlowCheckCommandTest {
         assertHas(check(ExitCodes.DONE, Files.writeString(file, orders)), "1 rows");
         assertHas(check(ExitCodes.FAILED, Files.writeString(file, orders.replace("10.5", "x"))), "row 1, column Price");
     }
+
+    @Test
+    void shouldNameAllThatHasNoEffectInACheckAndInARun() throws IOException {
+        Path instruments = Files.writeString(
+                folder.resolve("instruments.csv"),
+                "symbol,price_decimals,tick_size,qty_decimals,lot_size,taker_fee,\nABC,0,1,0,1,25,7\n");
+        Files.writeString(flow, """
+                time_ns,action,symbol,cl_ord_id,side,type,price,qty,tif,stop
+                1,PHASE,ABC,,,CONTINUOUS,,,,
+                2,NEW,ABC,1,B,LIMIT,10,5,,9
+                3,REPLACE,ABC,1,B,,11,5,IOC,
+                4,REPLACE,ABC,1,B,,12,5,IOC,
+                5,CANCEL,ABC,1,B,LIMIT,12,2,,
+                6,MASS_CANCEL,ABC,,S,,,,,
+                """);
+        String[] named = {
+            "ignored: taker_fee (did you mean taker_fee_ppm?), column 7 (it has no name)",
+            "ignored: stop (did you mean stop_price?)",
+            "column tif is ignored in REPLACE rows",
+            "column qty is ignored in CANCEL rows",
+            "column side is ignored in MASS_CANCEL rows"
+        };
+        assertHas(check(ExitCodes.DONE, instruments), named[0]);
+        assertHas(check(ExitCodes.DONE, flow), named);
+        assertEquals(
+                ExitCodes.DONE,
+                tally.execute("flow", "run", flow.toString(), "--mode=engine", "--out=" + folder.resolve("out")));
+        assertHas(err.toString(), named);
+        assertEquals(named.length, err.toString().lines().count(), err::toString);
+    }
 }

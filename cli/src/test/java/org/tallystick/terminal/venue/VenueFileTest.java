@@ -42,6 +42,7 @@ final class VenueFileTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
             htpp = off                          | line 2: htpp: unknown key. Did you mean http?
+            warmUp = off                        | Did you mean node.warmUp?
             nodes = 3                           | line 2: duplicate key 'nodes', which line 1
             [gateway]                           | line 2: expected KEY = VALUE
             backup =                            | line 2: backup: has no value

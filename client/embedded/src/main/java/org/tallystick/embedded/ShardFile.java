@@ -18,6 +18,7 @@ import java.util.regex.Pattern;
 import org.tallystick.client.access.ExchangeEndpoint;
 import org.tallystick.client.transport.FeedAddress;
 import org.tallystick.codecs.MessageLimits;
+import org.tallystick.codecs.internal.Spelling;
 import org.tallystick.node.Member;
 import org.tallystick.node.local.LocalCluster;
 
@@ -114,15 +115,24 @@ public record ShardFile(Path path, List<Entry> entries) {
 
     private static void add(Map<Integer, Map<String, String>> shards, String line, String place) {
         Matcher parts = LINE.matcher(line);
-        require(
-                parts.matches(),
-                place + "expected shard.N.members, shard.N.feeds or shard.N.cluster with a value, but found '"
-                        + line.substring(0, Math.min(line.length(), SHOWN_CHARACTERS)) + "'");
+        if (!parts.matches()) {
+            String shown = line.substring(0, Math.min(line.length(), SHOWN_CHARACTERS));
+            throw new IllegalArgumentException(
+                    place + "expected shard.N.members, shard.N.feeds or shard.N.cluster with a value, but found '"
+                            + shown + "'" + hint(shown.split("[\\s=:]", 2)[0]));
+        }
         int number = Integer.parseInt(parts.group(1));
         require(number <= MessageLimits.MAX_SHARD, place + "a shard's number is 0 to " + MessageLimits.MAX_SHARD);
         require(
                 shards.computeIfAbsent(number, any -> new HashMap<>()).put(parts.group(2), parts.group(3)) == null,
                 place + "shard." + number + "." + parts.group(2) + " appears twice");
+    }
+
+    private static String hint(String key) {
+        String digits = key.replaceAll("\\D", "");
+        String shard = "shard." + (digits.isEmpty() ? "0" : digits);
+        List<String> known = List.of(shard + ".members", shard + ".feeds", shard + ".cluster");
+        return known.contains(key) ? "" : Spelling.hint(key, known);
     }
 
     private static Entry entry(Path file, int number, Map<String, String> values) {

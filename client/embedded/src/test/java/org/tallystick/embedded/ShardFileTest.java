@@ -42,6 +42,7 @@ class ShardFileTest {
             delimiter = '|',
             value = {
                 "'' | names no shard",
+                "shard1.feed=a:1 | (did you mean shard.1.feeds?)",
                 "shard.0.member=a:1 | line 1: expected shard.N.members",
                 "shard.0.members=a:1;shard.0.members=b:1 | line 2: shard.0.members appears twice",
                 "shard.4096.members=a:1 | number is 0 to 4095",

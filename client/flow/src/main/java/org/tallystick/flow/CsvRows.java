@@ -12,6 +12,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.agrona.CloseHelper;
 import org.tallystick.codecs.DecimalText;
+import org.tallystick.codecs.internal.Spelling;
 import org.tallystick.codecs.schema.CsvText;
 
 /**
@@ -23,6 +24,7 @@ public final class CsvRows implements AutoCloseable {
     private static final long EXACT_IN_A_FLOAT = 1L << 53;
     private static final int USUAL_DECIMALS = 8;
     private static final int MAX_NUMBER_LENGTH = 100;
+    private static final int MOST_NAMED = 100;
 
     private final RowSplitter rows;
     private final TimeText times = new TimeText();
@@ -113,7 +115,8 @@ public final class CsvRows implements AutoCloseable {
                 throw headerFault("column " + wanted.get(column) + " appears twice");
             }
             if (!has(column) && required.contains(wanted.get(column))) {
-                throw headerFault("column " + wanted.get(column) + " is missing; " + needs);
+                throw headerFault(
+                        "column " + wanted.get(column) + " is missing" + nearMiss(wanted.get(column)) + "; " + needs);
             }
         }
         ignored = IntStream.range(0, columnOfField.length)
@@ -122,6 +125,31 @@ public final class CsvRows implements AutoCloseable {
                 .filter(name -> !name.isEmpty() && !name.startsWith("Unnamed:"))
                 .toList();
         begin(true, "the header has " + columnOfField.length);
+    }
+
+    private String nearMiss(String missing) {
+        List<String> unknown = start.names().stream()
+                .limit(MOST_NAMED)
+                .filter(name -> !TableStart.isName(name, columns))
+                .toList();
+        return Spelling.nearest(missing, unknown)
+                .map(name -> " (is it " + FlowFormatException.shown(name) + "?)")
+                .orElse("");
+    }
+
+    /** Names the unknown columns, and those without a name that have values; to be asked before the first row. */
+    Optional<String> headerWarning() {
+        Stream<String> nameless = IntStream.range(1, Math.min(MOST_NAMED, columnOfField.length))
+                .filter(field ->
+                        start.names().get(field).isEmpty() && fieldsAhead(field).anyMatch(text -> !text.isEmpty()))
+                .mapToObj(field -> "column " + (field + 1) + " (it has no name)");
+        List<String> all = Stream.concat(
+                        ignored.stream().limit(MOST_NAMED).map(name -> Spelling.withHint(name, columns)), nameless)
+                .toList();
+        return all.isEmpty()
+                ? Optional.empty()
+                : Optional.of(rows.file.name() + ": unknown columns, ignored: " + String.join(", ", all)
+                        + (ignored.size() > MOST_NAMED ? ", and more" : ""));
     }
 
     /** What a first line is that names no columns. */
@@ -239,13 +267,14 @@ public final class CsvRows implements AutoCloseable {
                 .filter(each -> columnOfField[each] == column)
                 .findFirst()
                 .orElseThrow();
-        return Stream.concat(
-                        Stream.of(text(column)),
-                        rows.linesAhead()
-                                .map(line -> TableStart.fields(line, start.separator()))
-                                .filter(fields -> fields.size() > field)
-                                .map(fields -> fields.get(field)))
-                .toList();
+        return Stream.concat(Stream.of(text(column)), fieldsAhead(field)).toList();
+    }
+
+    private Stream<String> fieldsAhead(int field) {
+        return rows.linesAhead()
+                .map(line -> TableStart.fields(line, start.separator()))
+                .filter(fields -> fields.size() > field)
+                .map(fields -> fields.get(field));
     }
 
     /** Columns of the file that nobody asked for. */

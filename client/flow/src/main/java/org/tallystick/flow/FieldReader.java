@@ -23,6 +23,7 @@ final class FieldReader {
     final CsvRows rows;
     final Instruments instruments;
     final RowSymbols symbols;
+    final UnusedFields unused;
     final NameTable accounts = NameTable.ofAccounts();
     private final BitSet trading = new BitSet();
 
@@ -33,6 +34,7 @@ final class FieldReader {
         this.rows = rows;
         this.instruments = instruments;
         symbols = new RowSymbols(instruments);
+        unused = new UnusedFields(rows, HEADERS);
     }
 
     /** Refuses the row if it fills in a column that its action does not take. */
@@ -45,6 +47,8 @@ final class FieldReader {
                     && (CommandColumns.isChange(action) || !CommandColumns.isOfChanges(HEADERS.get(column)))) {
                 String columns = taken.isEmpty() ? "a time" : String.join(", ", taken);
                 throw rows.unexpected(column, "empty: " + action + " takes only " + columns);
+            } else if (!rows.isMissing(column)) {
+                unused.tell(action, column);
             }
         }
     }

@@ -102,6 +102,16 @@ public final class FlowReader implements AutoCloseable {
         return new FlowReader(rows, instruments);
     }
 
+    /**
+     * Tells what the flow and its instruments file say without effect: unknown columns at once, and a field that its
+     * action does not use when the first such row is read. Call it before the first row.
+     */
+    public void warnTo(Consumer<String> warnings) {
+        instruments.warnings().forEach(warnings);
+        rows.headerWarning().ifPresent(warnings);
+        fields.unused.warnTo(warnings);
+    }
+
     /** Fills a row with the next one of the file; false at the end. */
     public boolean read(FlowRow row) throws FlowFormatException {
         FlowRow before = unfinished;
@@ -205,6 +215,7 @@ public final class FlowReader implements AutoCloseable {
             link(row, before);
         }
         checkComplete(row);
+        fields.unused.check(row.action);
         for (int column : otherColumns) {
             if (!rows.isMissing(column)) {
                 passedOver.add(HEADERS.get(column));

@@ -12,6 +12,7 @@ public final class Instruments {
     private final List<InstrumentSpec> specs = new ArrayList<>();
     private final NameTable symbols = new NameTable();
     private boolean hasAssets;
+    private final List<String> warnings = new ArrayList<>();
     private List<String> ignoredColumns = List.of();
 
     public Instruments(List<InstrumentSpec> specs) {
@@ -65,6 +66,15 @@ public final class Instruments {
     /** The columns of clearing that are filled in although their file has no asset, and which therefore mean nothing. */
     public List<String> ignoredColumns() {
         return ignoredColumns;
+    }
+
+    /** What their file says without effect, for people. */
+    public List<String> warnings() {
+        return List.copyOf(warnings);
+    }
+
+    void warn(String text) {
+        warnings.add(text);
     }
 
     void ignoredColumns(List<String> names) {

@@ -59,6 +59,7 @@ public final class InstrumentsFile {
                 rows.checkSpelling(column);
             }
             Instruments instruments = new Instruments(List.of());
+            rows.headerWarning().ifPresent(instruments::warn);
             ClearingColumns clearing = new ClearingColumns(rows, instruments);
             while (rows.next()) {
                 String symbol = symbol(rows, instruments);
@@ -69,6 +70,10 @@ public final class InstrumentsFile {
             clearing.finish();
             if (instruments.count() == 0) {
                 throw rows.fault("no instrument in it");
+            }
+            if (!instruments.ignoredColumns().isEmpty()) {
+                instruments.warn(file + ": no row has the kind ASSET, so these columns are ignored: "
+                        + String.join(", ", instruments.ignoredColumns()));
             }
             return instruments;
         }

@@ -11,7 +11,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.tallystick.testing.Fuzzing;
 
 /** Any bytes as a flow, any bytes as an instruments file. {@code scripts/fuzz.sh} searches on. */
 class FlowFuzzTest {
@@ -40,12 +42,13 @@ class FlowFuzzTest {
     @MethodSource("flows")
     @FuzzTest
     void shouldReadOrRefuseAnyFlow(final byte[] bytes) throws IOException {
-        final Path file = Scratch.file("flow.csv", bytes);
-        final Path copy = Scratch.file("copy.csv", new byte[0]);
+        final Path file = Fuzzing.file("flow.csv", bytes);
+        final Path copy = Fuzzing.file("copy.csv", new byte[0]);
         final FlowRow row = new FlowRow();
         long rows = 0;
         try (FlowReader reader = FlowReader.open(file, INSTRUMENTS);
                 FlowWriter writer = FlowWriter.create(copy, INSTRUMENTS, reader.accounts(), FlowColumn.values())) {
+            reader.warnTo(warning -> assertFalse(warning.contains("\n"), warning));
             while (reader.read(row)) {
                 rows++;
                 assertEquals(rows, row.number);
@@ -54,12 +57,12 @@ class FlowFuzzTest {
                 }
             }
         } catch (final FlowFormatException e) {
-            assertOneLine(e, file);
+            Fuzzing.assertNamesCause(e, file);
         }
         final byte[] written = Files.readAllBytes(copy);
         if (written.length > 0) {
             rewrite(copy);
-            assertTrue(java.util.Arrays.equals(written, Files.readAllBytes(Scratch.path("again.csv"))));
+            assertTrue(java.util.Arrays.equals(written, Files.readAllBytes(Fuzzing.path("again.csv"))));
         }
     }
 
@@ -67,7 +70,7 @@ class FlowFuzzTest {
         final FlowRow row = new FlowRow();
         try (FlowReader reader = FlowReader.open(copy, INSTRUMENTS);
                 FlowWriter writer = FlowWriter.create(
-                        Scratch.path("again.csv"), INSTRUMENTS, reader.accounts(), FlowColumn.values())) {
+                        Fuzzing.path("again.csv"), INSTRUMENTS, reader.accounts(), FlowColumn.values())) {
             while (reader.read(row)) {
                 writer.write(row);
             }
@@ -86,6 +89,10 @@ class FlowFuzzTest {
                         symbol,price_decimals,tick_size,qty_decimals,lot_size,name,kind,min_qty,max_qty,price_band_pct
                         ABC,2,0.01,0,1,A share,SPOT,1,1000,10.5
                         XYZ,18,0.000000000000000001,8,0.5,,,,,
+                        """, """
+                        symbol;kind;price_decimals;tick_size;qty_decimals;lot_size;quote_asset;initial_ppm;maintenance_ppm;tiers;multiplier;taker_fee
+                        USD;ASSET;;;2
+                        FUT;FUTURE;1;0,5;0;1;USD;100000;50000;1000/200000/100000;10;25
                         """, "symbol,price_decimals,tick_size,qty_decimals,lot_size\nA,0,1,0,1\n", "")
                 .map(text -> text.getBytes(StandardCharsets.UTF_8));
     }
@@ -94,22 +101,22 @@ class FlowFuzzTest {
     @MethodSource("instruments")
     @FuzzTest
     void shouldReadOrRefuseAnyInstruments(final byte[] bytes) throws IOException {
-        final Path file = Scratch.file("instruments.csv", bytes);
+        final Path file = Fuzzing.file("instruments.csv", bytes);
         final Instruments read;
         try {
             read = InstrumentsFile.read(file);
         } catch (final FlowFormatException e) {
-            assertOneLine(e, file);
+            Fuzzing.assertNamesCause(e, file);
             return;
         }
-        final Path copy = Scratch.path("copy.csv");
+        final Path copy = Fuzzing.path("copy.csv");
         InstrumentsFile.write(copy, read);
         assertEquals(read.all(), InstrumentsFile.read(copy).all());
     }
 
-    private static void assertOneLine(final IOException fault, final Path file) {
-        final String message = fault.getMessage();
-        assertTrue(message.startsWith(file.toString()), message);
-        assertFalse(message.contains("\n"), message);
+    @Test
+    void shouldReadOrRefuseMutatedSamples() {
+        Fuzzing.mutate(100, flows(), this::shouldReadOrRefuseAnyFlow);
+        Fuzzing.mutate(200, instruments(), this::shouldReadOrRefuseAnyInstruments);
     }
 }

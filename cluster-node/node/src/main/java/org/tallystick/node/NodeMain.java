@@ -5,6 +5,7 @@ import java.io.PrintStream;
 import java.net.InetAddress;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.concurrent.CountDownLatch;
@@ -109,6 +110,10 @@ public final class NodeMain {
             }
             Path file = arguments.length == 0 ? null : Path.of(arguments[0]);
             NodeSettings settings = NodeSettings.from(file, System.getenv(), System.getProperties());
+            if (file != null) {
+                PropertyKeys.warnings(file, key -> true, List.of())
+                        .forEach(text -> out.println("tallystick node: " + text));
+            }
             scrubRate = settings.scrubRate();
             config = settings.config();
             note = new SettingsNote(settings, config);

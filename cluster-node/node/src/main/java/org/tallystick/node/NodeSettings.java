@@ -14,6 +14,7 @@ import java.util.Properties;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.tallystick.codecs.internal.Spelling;
 import org.tallystick.codecs.keys.SigningKey;
 import org.tallystick.codecs.keys.VerifyingKey;
 import org.tallystick.node.access.AccessConfig;
@@ -300,8 +301,8 @@ public final class NodeSettings {
         Key key = Key.of(name);
         if (key == null) {
             List<String> known = Stream.of(Key.values()).map(each -> each.text).toList();
-            throw new IllegalArgumentException(
-                    source + ": there is no setting '" + name + "', there are " + String.join(", ", known));
+            throw new IllegalArgumentException(source + ": there is no setting '" + name + "'"
+                    + Spelling.hint(name, known) + ", there are " + String.join(", ", known));
         }
         values.put(key, value.strip());
         sources.put(key, source);

@@ -177,4 +177,11 @@ class NodeSettingsTest {
     private Path file(String text) throws IOException {
         return Files.writeString(folder.resolve("node.properties"), text);
     }
+
+    @Test
+    void shouldNameTheNearestSetting() {
+        String message = assertThrows(IllegalArgumentException.class, () -> read("heartbeat=1s"))
+                .getMessage();
+        assertTrue(message.contains("(did you mean heartbeatTimeout?)"), message);
+    }
 }

@@ -13,6 +13,10 @@ public final class Spelling {
     private static final int LONGEST_COMPARED = 100;
     private static final int LETTERS_FOR_A_TYPO = 3;
     private static final int SHORTEST_STEM = 3;
+
+    /** One typo settles the choice, except in so short a word, which it often turns into another word. */
+    private static final int SHORT_WORD = 4;
+
     private static final Pattern BETWEEN_WORDS = Pattern.compile("[^\\p{L}\\p{N}]+|(?<=\\p{Ll})(?=\\p{Lu})");
 
     private Spelling() {}
@@ -46,6 +50,17 @@ public final class Spelling {
         return nearest(typed, known)
                 .map(name -> " (did you mean " + name + "?)")
                 .orElse("");
+    }
+
+    /**
+     * {@return an unknown name, in one line and of limited length, and its {@link #hint}}
+     *
+     * @param typed the unknown name
+     * @param known the names to choose from
+     */
+    public static String withHint(String typed, Collection<String> known) {
+        String shown = typed.length() > LONGEST_COMPARED ? typed.substring(0, LONGEST_COMPARED) + "..." : typed;
+        return shown.replaceAll("\\p{Cc}", "\uFFFD") + hint(typed, known);
     }
 
     /**
@@ -91,7 +106,9 @@ public final class Spelling {
             return new Likeness(
                     name,
                     typos <= one.length() / LETTERS_FOR_A_TYPO || shared >= 0.5 || isStem(one, other),
-                    typos <= 1 ? typos - 3 : (double) typos / Math.max(one.length(), other.length()) - shared);
+                    typos <= (one.length() > SHORT_WORD ? 1 : 0)
+                            ? typos - 3
+                            : (double) typos / Math.max(one.length(), other.length()) - shared);
         }
 
         private static long found(List<String> words, List<String> among) {

@@ -283,6 +283,7 @@ public final class FileCheck {
         InvalidNumbers numbers = new InvalidNumbers(instruments);
         long beginNs = 0;
         try (FlowReader reader = FlowReader.open(file, instruments)) {
+            reader.warnTo(progress::onWarning);
             FlowRow row = new FlowRow();
             try (FlowWriter writer = FlowWriter.create(
                     understood, instruments, reader.accounts(), reader.commandColumns(), reader.columns())) {
@@ -395,6 +396,7 @@ public final class FileCheck {
     private Finding instruments(String form) throws IOException {
         Path understood = scratch.resolve("instruments.csv");
         Instruments instruments = InstrumentsFile.read(file);
+        instruments.warnings().forEach(progress::onWarning);
         InstrumentsFile.write(understood, instruments);
         String noRows = String.join(",", FlowColumn.headers(FlowColumn.REQUIRED)) + "\n";
         run(Files.writeString(scratch.resolve("flow.csv"), noRows), file, new InvalidNumbers(instruments));

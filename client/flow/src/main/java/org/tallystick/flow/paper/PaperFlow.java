@@ -4,6 +4,7 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.function.Consumer;
 import org.agrona.CloseHelper;
 import org.agrona.IoUtil;
 import org.tallystick.codecs.MessageLimits;
@@ -47,8 +48,17 @@ public final class PaperFlow implements Closeable {
     }
 
     public static PaperFlow of(Path flow, Path instrumentsFile) throws IOException {
+        return of(
+                flow,
+                instrumentsFile,
+                text -> System.getLogger(PaperFlow.class.getName()).log(System.Logger.Level.WARNING, text));
+    }
+
+    /** The same, with a receiver for {@linkplain FlowReader#warnTo warnings}, which otherwise go to the system's logger. */
+    public static PaperFlow of(Path flow, Path instrumentsFile, Consumer<String> warnings) throws IOException {
         Instruments instruments = InstrumentsFile.read(instrumentsFile);
         FlowReader reader = FlowReader.open(flow, instruments);
+        reader.warnTo(warnings);
         return new PaperFlow(instruments, reader.accounts(), reader::read, reader::close);
     }
 

@@ -44,6 +44,7 @@ public final class EngineRunner {
         Instruments instruments = InstrumentsFile.read(run.instruments());
         ImpliedRows implied = new ImpliedRows(instruments, run.protection());
         FlowReader reader = FlowReader.open(run.flow(), instruments);
+        reader.warnTo(listener::onWarning);
 
         RowLedger ledger = new RowLedger();
         try (RowBatches batches = new RowBatches(reader, skipsUnreadable);

@@ -56,6 +56,9 @@ public record FlowRun(
         /** Tells which columns of the flow's file are not a flow's, and are passed over. */
         default void onIgnoredColumns(List<String> names) {}
 
+        /** Something in the files has no effect. It is told before the row is sent, perhaps by another thread. */
+        default void onWarning(String text) {}
+
         /** Tells which accounts only commands have named. */
         default void onAccountsWithoutOrders(List<String> names) {}
 

@@ -76,6 +76,7 @@ public final class SessionRunner {
         Instruments instruments = InstrumentsFile.read(run.instruments());
         ImpliedRows implied = new ImpliedRows(instruments, run.protection());
         FlowReader reader = FlowReader.open(run.flow(), instruments);
+        reader.warnTo(listener::onWarning);
 
         try (RowBatches batches = new RowBatches(reader);
                 ExchangeAccess exchange = opener.get()) {

@@ -17,10 +17,13 @@ import java.util.TreeMap;
 import java.util.function.IntUnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.tallystick.codecs.internal.Spelling;
 import org.tallystick.codecs.keys.SigningKey;
 import org.tallystick.node.Durability;
 import org.tallystick.node.Member;
 import org.tallystick.node.NodeSettings;
+import org.tallystick.node.PropertyKeys;
 import org.tallystick.node.Threading;
 import org.tallystick.node.access.AccessConfig;
 import org.tallystick.node.storage.WholeFile;
@@ -214,7 +217,7 @@ record ClusterFile(
                     settings.put(name.substring(SETTING_PREFIX.length()), from.getProperty(name));
                 }
             }
-            int nodes = Integer.parseInt(from.getProperty("nodes"));
+            int nodes = Integer.parseInt(required(from, "nodes"));
             List<NodeHost> hosts = new ArrayList<>();
             for (int id = 0; id < nodes && from.containsKey(HOST_PREFIX + id); id++) {
                 hosts.add(new NodeHost(
@@ -225,9 +228,9 @@ record ClusterFile(
             return new ClusterFile(
                     from.getProperty("program", LocalClusterConfig.DEFAULT_PROGRAM),
                     nodes,
-                    Integer.parseInt(from.getProperty("basePort")),
-                    Durability.valueOf(from.getProperty("durability").toUpperCase(Locale.ROOT)),
-                    Threading.valueOf(from.getProperty("threading").toUpperCase(Locale.ROOT)),
+                    Integer.parseInt(required(from, "basePort")),
+                    Durability.valueOf(required(from, "durability").toUpperCase(Locale.ROOT)),
+                    Threading.valueOf(required(from, "threading").toUpperCase(Locale.ROOT)),
                     from.getProperty("heap", LocalClusterConfig.DEFAULT_HEAP),
                     words(from, "jvmFlags"),
                     settings,
@@ -235,6 +238,29 @@ record ClusterFile(
         } catch (IOException | RuntimeException e) {
             throw new LocalClusterException("cannot read " + file + ": " + e.getMessage(), e);
         }
+    }
+
+    static List<String> warnings(Path folder) {
+        List<String> keys = List.of("program", "nodes", "basePort", "durability", "threading", "heap", "jvmFlags");
+        return PropertyKeys.warnings(
+                folder.resolve(NAME),
+                key -> keys.contains(key)
+                        || Stream.of(SETTING_PREFIX, HOST_PREFIX, LAUNCHER_PREFIX, FLAGS_PREFIX)
+                                .anyMatch(key::startsWith),
+                Stream.concat(
+                                keys.stream(),
+                                Stream.of(NodeSettings.Key.values()).map(key -> SETTING_PREFIX + key.text))
+                        .toList());
+    }
+
+    private static String required(Properties from, String name) {
+        if (!from.containsKey(name)) {
+            throw new IllegalArgumentException(name + " is missing"
+                    + Spelling.nearest(name, from.stringPropertyNames())
+                            .map(near -> " (is it " + near + "?)")
+                            .orElse(""));
+        }
+        return from.getProperty(name);
     }
 
     private static List<String> words(Properties from, String name) {

@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.Properties;
 import java.util.function.BooleanSupplier;
 import org.tallystick.node.Member;
+import org.tallystick.node.PropertyKeys;
 import org.tallystick.node.driver.SharedMemory;
 
 /**
@@ -27,6 +28,7 @@ public final class LocalFeed {
     /** The option by which the process learns that it is a cluster's own. Its value is the file of the settings. */
     public static final String OWN_OPTION = "--cluster-feed";
 
+    private static final String SETTINGS = "feed.properties";
     private static final String HEAP = "heap";
     private static final String KEEP = "keep";
     private static final List<String> FLAGS = List.of("-Xms32m", "-XX:+ExitOnOutOfMemoryError");
@@ -47,7 +49,7 @@ public final class LocalFeed {
         this.cluster = cluster;
         this.member = member;
         this.hasNodes = hasNodes;
-        settings = cluster.resolve("feed.properties");
+        settings = cluster.resolve(SETTINGS);
         process = new NodeProcess("the feed", cluster, settings, log(), cluster.resolve("feed.pid"));
     }
 
@@ -215,5 +217,10 @@ public final class LocalFeed {
                     ? Optional.empty()
                     : Optional.of("no node has run for a minute");
         }
+    }
+
+    static List<String> warnings(Path cluster) {
+        List<String> keys = List.of(HEAP, KEEP);
+        return PropertyKeys.warnings(cluster.resolve(SETTINGS), keys::contains, keys);
     }
 }

@@ -11,6 +11,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.tallystick.node.storage.WholeFile;
 
 /**
@@ -79,6 +81,18 @@ public final class LocalShards {
         return wanted > 0 && !taken.contains(wanted) && PortBlock.isFree(wanted, nodes * PortBlock.PORTS_PER_NODE)
                 ? wanted
                 : PortBlock.find(folder, nodes, taken);
+    }
+
+    /**
+     * {@return the keys without effect in the settings files of a folder, for people} Ask before a start, which rewrites the files.
+     *
+     * @param folder of one cluster or of shards; it need not exist
+     */
+    public static List<String> warnings(Path folder) {
+        return Stream.concat(Stream.of(folder), IntStream.range(0, MOST).mapToObj(number -> folderOf(folder, number)))
+                .filter(Files::isDirectory)
+                .flatMap(each -> Stream.concat(ClusterFile.warnings(each).stream(), LocalFeed.warnings(each).stream()))
+                .toList();
     }
 
     private static List<LocalCluster> prepareLocked(Path folder, int count, Function<Path, LocalClusterConfig> config)

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -176,5 +177,19 @@ final class ClusterFileTest {
 
         assertTrue(message.contains("heartbeatTimeout=fast"), message);
         assertFalse(ClusterFile.exists(folder));
+    }
+
+    @Test
+    void shouldNameKeysWithoutEffect() throws IOException {
+        Path file = Files.writeString(
+                folder.resolve("cluster.properties"), "heap=1g\nrequireKeys=true\nset.mtu=8k\nheap=2g");
+        Path feed = Files.writeString(
+                Files.createDirectory(folder.resolve("shard-1")).resolve("feed.properties"), "kep=1d");
+        assertEquals(
+                List.of(
+                        file + ": unknown key, ignored: requireKeys (did you mean set.requireKeys?)",
+                        file + ": heap appears twice, and its earlier value is ignored",
+                        feed + ": unknown key, ignored: kep (did you mean keep?)"),
+                LocalShards.warnings(folder));
     }
 }
