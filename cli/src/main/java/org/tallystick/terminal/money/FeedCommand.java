@@ -1,5 +1,6 @@
 package org.tallystick.terminal.money;
 
+import java.io.FileInputStream;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
@@ -10,12 +11,14 @@ import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.tallystick.client.clearing.ClearedInstrument;
 import org.tallystick.client.trading.Tradable;
 import org.tallystick.codecs.types.ClearingKind;
 import org.tallystick.codecs.types.RejectReason;
+import org.tallystick.flow.NumberForm;
 import org.tallystick.terminal.console.ExitCodes;
 import org.tallystick.terminal.desk.CommandFailure;
 import org.tallystick.terminal.desk.DeskCommand;
@@ -73,6 +76,9 @@ final class FeedCommand extends DeskCommand {
     @Option(names = "--decimal-point", description = "A point is always the decimal mark, so 64.000 is 64.")
     private boolean hasDecimalPoint;
 
+    @Option(names = "--decimal-comma", description = "A comma is always the decimal mark, so 64.000 is 64000.")
+    private boolean hasDecimalComma;
+
     @Option(
             names = "--funding-every",
             paramLabel = "INTERVAL",
@@ -90,6 +96,11 @@ final class FeedCommand extends DeskCommand {
     private long refusedFundings;
     private long lastLine;
 
+    /** Bad lines without a price or an instrument. Only a header that follows shows that they were titles. */
+    private long possibleTitles;
+
+    private boolean hasHeader;
+
     @Override
     protected ShardScope scope() {
         return ShardScope.ofSymbolOr(symbol, ShardScope.one(ShardSearch::any));
@@ -100,6 +111,8 @@ final class FeedCommand extends DeskCommand {
         targets.forEach(each -> Wording.valueName(List.of(INDEX, MARK), "price to set", each));
         check(!STANDARD_INPUT.equals(file) || !isInShell(), "A shell reads standard input itself: name a file");
         check(fundingInterval == null || fundingInterval.toSeconds() > 0, "--funding-every: expected 1s or more");
+        check(!hasDecimalPoint || !hasDecimalComma, "Give --decimal-point or --decimal-comma, not both");
+        NumberForm form = hasDecimalPoint ? NumberForm.POINT : hasDecimalComma ? NumberForm.COMMA : NumberForm.UNKNOWN;
         Path path = STANDARD_INPUT.equals(file) ? null : Path.of(file);
         if (path != null && (!Files.isReadable(path) || Files.isDirectory(path))) {
             throw new IOException(file + ": no file that can be read");
@@ -109,8 +122,8 @@ final class FeedCommand extends DeskCommand {
             instrument(symbol);
         }
         try (PriceLines lines = path == null
-                ? new PriceLines(() -> System.in, true, hasDecimalPoint)
-                : new PriceLines(() -> Files.newInputStream(path), !Files.isRegularFile(path), hasDecimalPoint)) {
+                ? new PriceLines(() -> System.in, true, form)
+                : new PriceLines(() -> new FileInputStream(file), !Files.isRegularFile(path), form)) {
             feed(lines);
         } catch (CommandFailure e) {
             if (lastLine > 0) {
@@ -137,7 +150,7 @@ final class FeedCommand extends DeskCommand {
     private void feed(PriceLines lines) throws IOException {
         long period = fundingPeriod();
         while (!lines.isOver()) {
-            PriceLines.Line line = lines.poll();
+            PriceLine line = lines.poll();
             if (line != null) {
                 take(line);
                 lastLine = line.number();
@@ -155,18 +168,57 @@ final class FeedCommand extends DeskCommand {
         return fundingInterval == null ? 0 : System.currentTimeMillis() / fundingInterval.toMillis();
     }
 
-    private void take(PriceLines.Line line) {
-        String problem = line.price() == null ? line.problem() : null;
-        if (problem == null && line.symbol() == null && symbol == null) {
-            problem = "It names no instrument: write SYMBOL,PRICE, or give --symbol.";
-        }
-        if (problem == null) {
-            problem = refusalOf(() -> send(instrument(line.symbol() == null ? symbol : line.symbol()), line));
+    private void take(PriceLine line) {
+        String problem = line.problem();
+        if (line.kind() == PriceLine.Kind.ROW) {
+            problem = takeRow(line);
+            badLines += problem == null ? 0 : 1;
+        } else if (line.otherReading() != null && whyUnusable(line.otherReading()) == null) {
+            problem = isNearMark(line.otherReading())
+                    ? takeRow(line.otherReading())
+                    : "It is above the header, so it may be a title or a price: begin it with #, or move it down.";
+            badLines += problem == null ? 0 : 1;
+        } else if (line.kind() == PriceLine.Kind.HEADER && !hasHeader) {
+            hasHeader = true;
+            if (sent == 0 && possibleTitles > 0) {
+                badLines -= possibleTitles;
+                warn("line " + line.number()
+                        + " is the header, so what is above it counts as titles, not as bad lines");
+            }
         }
         if (problem != null) {
-            badLines++;
             warn("line " + line.number() + ": " + problem);
         }
+    }
+
+    /** Why the row was not sent, or null. */
+    private String takeRow(PriceLine line) {
+        String problem = whyUnusable(line);
+        if (problem == null) {
+            return refusalOf(() -> send(instrument(line), line));
+        }
+        PriceLine unsplit = line.otherReading();
+        if (unsplit != null
+                && refusalOf(() -> instrument(line)) != null
+                && whyUnusable(unsplit) == null
+                && isNearMark(unsplit)) {
+            return takeRow(unsplit);
+        }
+        possibleTitles++;
+        return unsplit == null ? problem : problem + " If the comma is a decimal mark, give --decimal-comma.";
+    }
+
+    private String whyUnusable(PriceLine line) {
+        if (line.price() == null) {
+            return line.problem();
+        }
+        return line.symbol() == null && symbol == null
+                ? "It names no instrument: write SYMBOL,PRICE, or give --symbol."
+                : refusalOf(() -> instrument(line));
+    }
+
+    private Tradable instrument(PriceLine line) {
+        return instrument(line.symbol() == null ? symbol : line.symbol());
     }
 
     private Tradable instrument(String name) {
@@ -175,7 +227,7 @@ final class FeedCommand extends DeskCommand {
     }
 
     /** The mark comes first, because an index needs one. */
-    private void send(Tradable instrument, PriceLines.Line line) {
+    private void send(Tradable instrument, PriceLine line) {
         BigDecimal price = line.price();
         if (line.problem() != null && isFarBelowMark(instrument, price)) {
             throw new CommandFailure(RejectReason.BAD_VALUE, line.problem());
@@ -201,10 +253,20 @@ final class FeedCommand extends DeskCommand {
     }
 
     private boolean isFarBelowMark(Tradable instrument, BigDecimal price) {
-        ClearedInstrument cleared = directory().cleared().get(instrument.id());
-        return cleared != null
-                && cleared.mark() != null
-                && price.multiply(HALF_WAY_TO_THOUSANDS).compareTo(cleared.mark()) < 0;
+        return mark(instrument)
+                .filter(mark -> price.multiply(HALF_WAY_TO_THOUSANDS).compareTo(mark) < 0)
+                .isPresent();
+    }
+
+    /** Within a tenth. Else {@code 701,5} may as well be the price of a mistyped instrument. */
+    private boolean isNearMark(PriceLine line) {
+        return mark(instrument(line))
+                .filter(mark -> line.price().subtract(mark).abs().compareTo(mark.movePointLeft(1)) <= 0)
+                .isPresent();
+    }
+
+    private Optional<BigDecimal> mark(Tradable instrument) {
+        return Optional.ofNullable(directory().cleared().get(instrument.id())).map(ClearedInstrument::mark);
     }
 
     private boolean isSet(String target) {

@@ -5,12 +5,17 @@ import org.tallystick.flow.NumberForm;
 
 /** Reads the prices of one feed like the numbers of an instruments file: those with one reading tell how the others are written. */
 final class PriceNumbers {
-    private final boolean isPointStated;
+    private final NumberForm stated;
     private boolean hasPoints;
     private boolean hasCommas;
 
-    PriceNumbers(boolean isPointStated) {
-        this.isPointStated = isPointStated;
+    PriceNumbers(NumberForm stated) {
+        this.stated = stated;
+        hasCommas = stated == NumberForm.COMMA;
+    }
+
+    private static boolean isNumber(String written) {
+        return read(NumberForm.POINT, written) != null || read(NumberForm.COMMA, written) != null;
     }
 
     void learn(String written) {
@@ -32,16 +37,23 @@ final class PriceNumbers {
 
     /** Why {@link #read} gives null. */
     String problem(String written) {
+        if (stated != NumberForm.UNKNOWN && isNumber(written)) {
+            return "'" + written + "' is not a price with a decimal "
+                    + (stated == NumberForm.POINT ? "point." : "comma.");
+        }
         String hint = form().hint(written);
         if (read(NumberForm.POINT, written) != null) {
-            return "'" + written + "' is ambiguous" + hint + ", or give --decimal-point.";
+            return "'" + written + "' is ambiguous" + hint + ", or give --decimal-point or --decimal-comma.";
         }
         return "'" + written + "' is not a price" + (hint.isEmpty() ? ": expected a number like 1234.50" : hint) + ".";
     }
 
     /** A feed with both marks has several sources, so one line says nothing about the next. */
     private NumberForm form() {
-        if (isPointStated || hasPoints && !hasCommas) {
+        if (stated != NumberForm.UNKNOWN) {
+            return stated;
+        }
+        if (hasPoints && !hasCommas) {
             return NumberForm.POINT;
         }
         return hasCommas && !hasPoints ? NumberForm.COMMA : NumberForm.UNKNOWN;

@@ -13,15 +13,20 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.tallystick.flow.NumberForm;
 import org.tallystick.testing.Polling;
 
 /** The lines of a price feed, as people and programs write them. */
 final class PriceLinesTest {
     private static List<String> read(String text, Charset charset, boolean isPipe) {
         List<String> read = new ArrayList<>();
-        try (PriceLines lines = new PriceLines(() -> new ByteArrayInputStream(text.getBytes(charset)), isPipe, false)) {
+        try (PriceLines lines =
+                new PriceLines(() -> new ByteArrayInputStream(text.getBytes(charset)), isPipe, NumberForm.UNKNOWN)) {
             Polling.await(() -> {
-                for (PriceLines.Line line = lines.poll(); line != null; line = lines.poll()) {
+                for (PriceLine line = lines.poll(); line != null; line = lines.poll()) {
+                    if (line.kind() != PriceLine.Kind.ROW) {
+                        continue;
+                    }
                     read.add(
                             line.problem() == null
                                     ? line.symbol() + " " + line.price().toPlainString()
@@ -51,6 +56,8 @@ final class PriceLinesTest {
                 "A,1.5\nB,20",
                 "\uFEFFSymbol;Price\r\nA;1.5\r\n\r\n;\r\nB;20;;\r\n",
                 "A;1,5\nB;20",
+                "Price list;;\nA 2026\n20260105\n\nsymbol;price;note\nA;1,5;\nB;20;x\n",
+                "symbol price\nA 1,5\nB 20",
                 "# prices\rA\t1.5\r  B   2e1  \r",
                 "time,price,symbol\n1,\"1.5\",\"A\"\n2, 20 , B\n"
             })
@@ -71,6 +78,8 @@ final class PriceLinesTest {
                 "A,6.41E+04",
                 "A,\"1,234\"",
                 "700,",
+                "price\n64,100",
+                "symbol,price,symbol\nA,1,B",
                 "A,NaN",
                 "A,1e999999999",
                 "name,price\nA,1",
@@ -100,7 +109,7 @@ final class PriceLinesTest {
                 List.of(
                         "1: It is longer than 1024 characters.",
                         "null 7",
-                        "3: It has 3 fields: expected symbol,price."),
+                        "3: It has 3 fields: expected symbol,price. Between commas, a number with a comma must be in quotes."),
                 read("1".repeat(1_000_000) + "\r\n7\r\nA,1,2"));
     }
 
@@ -109,5 +118,20 @@ final class PriceLinesTest {
         assertEquals(
                 List.of("A 6400", "2: It has no line break, so its price may be cut short."),
                 read("A,6400\nA,64", StandardCharsets.UTF_8, true));
+    }
+
+    @Test
+    void shouldTakeNeitherAPriceNorTheDecimalMarkFromATitle() {
+        for (boolean isPipe : List.of(false, true)) {
+            assertEquals(List.of("null 64100.5"), read("2026\nprice\n64.100,5\n", StandardCharsets.UTF_8, isPipe));
+            List<String> read = read("Version;1.5\nsymbol;price\nA;64.100\n", StandardCharsets.UTF_8, isPipe);
+            assertTrue(read.get(0).contains("ambiguous"), read::toString);
+        }
+    }
+
+    @Test
+    void shouldNameTheNearestColumn() {
+        assertTrue(read("symbl,price\nA,1").get(0).contains("symbl (did you mean symbol?)"));
+        assertTrue(read("time,symbol,mark_price\n1,A,1").get(0).contains("mark_price (did you mean price?)"));
     }
 }

@@ -340,6 +340,26 @@ final class MoneyCommandsTest {
     }
 
     @Test
+    void shouldFeedDecimalCommasBelowTitles() throws IOException {
+        seat.type("instrument add RYE --perpetual --quote EUR --tick 0.1 --margin 10/5 --mark 64000")
+                .done();
+        Path file = files.resolve("prices.csv");
+        String feed = "money feed --set mark --symbol RYE " + file;
+        Files.writeString(file, "RYE 2026\nDate;20260105\nsymbol;price;prices\nRYE;64.100,5;1\n");
+        Typed titled = seat.type(feed);
+        assertEquals("1 price sent, 0 bad lines\n", titled.out());
+        assertTrue(titled.err().contains("prices (did you mean price?)"), titled::err);
+        Files.writeString(file, "RYE 64200,5\n64.300,5\n701,5\n64,100\n");
+        seat.type(feed).fails(FAILED, "line 3:", "line 4:", "--decimal-comma");
+        seat.type("book RYE --once").says("mark 64300.5");
+        Files.writeString(file, "RYE;64310\nRYE;2026\nsymbol;price\n");
+        seat.type(feed).fails(FAILED, "line 2: It is above the header");
+        seat.type("book RYE --once").says("mark 64310.0");
+        Files.writeString(file, "64.400");
+        seat.type(feed + " --decimal-comma", "book RYE --once").says("mark 64400.0");
+    }
+
+    @Test
     void shouldFeedAFileAndNameItsBadLines() throws IOException {
         addPerpetual("TIN");
         Path file = Files.writeString(files.resolve("prices.csv"), "TIN,101\nLEAD,1\nTIN,0\nTIN,102.2\n103\n");

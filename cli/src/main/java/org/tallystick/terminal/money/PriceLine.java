@@ -1,0 +1,23 @@
+package org.tallystick.terminal.money;
+
+import java.math.BigDecimal;
+
+/**
+ * A line of a price feed. A row has a price or a problem. It has both if the price is right only with a decimal point,
+ * and no separator tells.
+ *
+ * @param symbol null where it names none
+ * @param problem of a title or a header: a remark, or null
+ * @param otherReading of a title as a row, or of a row like {@code 64100,5} with the comma in its number; else null
+ */
+record PriceLine(Kind kind, long number, String symbol, BigDecimal price, String problem, PriceLine otherReading) {
+    enum Kind {
+        TITLE,
+        HEADER,
+        ROW
+    }
+
+    static PriceLine withoutPrice(Kind kind, long number, String problem) {
+        return new PriceLine(kind, number, null, null, problem, null);
+    }
+}

@@ -1,0 +1,304 @@
+package org.tallystick.terminal.money;
+
+import java.io.BufferedInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.InputStreamReader;
+import java.io.Reader;
+import java.math.BigDecimal;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.function.Supplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.tallystick.codecs.internal.Spelling;
+import org.tallystick.flow.NumberForm;
+import org.tallystick.terminal.desk.Wording;
+import org.tallystick.terminal.money.PriceLine.Kind;
+
+/**
+ * Parses a price feed: lines with a symbol and a price, or with a price alone. A header may name other columns, and
+ * titles may stand above it. Unlike a flow's reader, it never waits for a pipe's next line.
+ */
+final class PriceTable {
+    private static final int MOST_LENGTH = 1024;
+    private static final int MOST_TITLES = 100;
+    private static final int ROWS_AHEAD = 200;
+    private static final int BYTE_ORDER_MARK = 0xFEFF;
+    private static final String SYMBOL = "symbol";
+    private static final String PRICE = "price";
+    private static final List<String> COLUMNS = List.of(SYMBOL, PRICE);
+    private static final Pattern NUMBER = Pattern.compile("[-+]?(\\d+[.,]?\\d*|\\.\\d+)([eE][-+]?\\d{1,2})?");
+    private static final Pattern AROUND_FIELD = Pattern.compile("^[\\s\\h\\uFEFF]+|[\\s\\h]+$");
+    private static final Pattern COMMA_IN_NUMBER =
+            Pattern.compile("(?:([^\\s,;|\"]+) +)?([-+]?\\d[\\d.'\\u00a0\\u202f]*(?:,[\\d.]+){1,6})");
+
+    private final boolean isPipe;
+    private final NumberForm stated;
+    private final Receiver receiver;
+    private final Deque<Supplier<PriceLine>> ahead = new ArrayDeque<>();
+
+    /** First lines, which are titles if a header follows. */
+    private final Deque<String> held = new ArrayDeque<>();
+
+    private PriceNumbers numbers;
+    private List<String> header = List.of();
+    private boolean isCommaInNumbers;
+    private boolean isPastTitles;
+    private long number;
+
+    @FunctionalInterface
+    interface Receiver {
+        void accept(PriceLine line) throws InterruptedException;
+    }
+
+    /** The writer of a pipe may die within a line, so there a line counts only with its line break. */
+    PriceTable(boolean isPipe, NumberForm stated, Receiver receiver) {
+        this.isPipe = isPipe;
+        this.stated = stated;
+        this.receiver = receiver;
+        numbers = new PriceNumbers(stated);
+        isCommaInNumbers = stated == NumberForm.COMMA;
+    }
+
+    void read(InputStream stream) throws IOException, InterruptedException {
+        Reader in = decoded(stream);
+        StringBuilder text = new StringBuilder();
+        int before = 0;
+        for (int next = in.read(); next >= 0; before = next, next = in.read()) {
+            if (next == '\r' || next == '\n' && before != '\r') {
+                take(text.toString());
+                text.setLength(0);
+            } else if (next != '\n' && text.length() <= MOST_LENGTH) {
+                text.append((char) next);
+            }
+            if (isPipe && !held.isEmpty() && !in.ready()) {
+                parseHeld();
+            }
+        }
+        if (!isPipe) {
+            take(text.toString());
+        }
+        parseHeld();
+        if (isPipe && !isSkipped(fields(text.toString()))) {
+            number++;
+            refuse("It has no line break, so its price may be cut short.");
+        }
+        release(0);
+    }
+
+    /** UTF-8, or the UTF-16 that PowerShell and spreadsheets write with a byte order mark. */
+    private static Reader decoded(InputStream stream) throws IOException {
+        InputStream in = new BufferedInputStream(stream);
+        in.mark(1);
+        int first = in.read();
+        in.reset();
+        boolean isWide = first == (BYTE_ORDER_MARK & 0xFF) || first == BYTE_ORDER_MARK >> Byte.SIZE;
+        return new InputStreamReader(in, isWide ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8);
+    }
+
+    private void take(String text) throws InterruptedException {
+        if (!isPastTitles && isHeader(names(text))) {
+            while (!held.isEmpty()) {
+                parseAbove(held.remove(), text);
+            }
+            // A number in a title says nothing about those of the table.
+            numbers = new PriceNumbers(stated);
+            isPastTitles = true;
+        }
+        held.add(text);
+        isPastTitles |= number + held.size() >= MOST_TITLES;
+        if (isPastTitles) {
+            parseHeld();
+        }
+    }
+
+    /** In a file, later prices too tell how a number is written. A pipe cannot wait for them. */
+    private void parseHeld() throws InterruptedException {
+        while (!held.isEmpty()) {
+            number++;
+            parse(held.remove());
+            release(isPipe ? 0 : ROWS_AHEAD);
+        }
+    }
+
+    private void release(int kept) throws InterruptedException {
+        while (ahead.size() > kept) {
+            receiver.accept(ahead.remove().get());
+        }
+    }
+
+    /** A line that looks like a row may also be one, as in files that were joined. */
+    private void parseAbove(String text, String headerLine) {
+        number++;
+        List<String> fields = withoutEmptyEnd(fields(text), 1);
+        if (isSkipped(fields)) {
+            return;
+        }
+        String separator = separator(text);
+        boolean isLikeRow = text.length() <= MOST_LENGTH
+                && Objects.equals(separator, separator(headerLine))
+                && fields.size() <= COLUMNS.size();
+        Row row = new Row(number, numbers, fields.size() == 1 ? null : fields.get(0), fields.get(fields.size() - 1));
+        ahead.add(() -> new PriceLine(
+                Kind.TITLE,
+                row.number,
+                null,
+                null,
+                "Skipped as a title, because it is above the header.",
+                isLikeRow ? row.priced(separator, null) : null));
+    }
+
+    private static boolean isSkipped(List<String> fields) {
+        return fields.stream().allMatch(String::isEmpty) || fields.get(0).matches("#.*|sep=.?");
+    }
+
+    private static boolean isHeader(List<String> names) {
+        return !isSkipped(names)
+                && (names.containsAll(COLUMNS) || names.equals(List.of(PRICE)))
+                && names.stream().noneMatch(NUMBER.asMatchPredicate());
+    }
+
+    private void parse(String text) {
+        List<String> names = names(text);
+        if (text.length() > MOST_LENGTH) {
+            refuse("It is longer than " + MOST_LENGTH + " characters.");
+        } else if (!isSkipped(names)) {
+            boolean isWords = names.stream().noneMatch(NUMBER.asMatchPredicate());
+            if (isWords && names.contains(PRICE)) {
+                parseHeader(names, separator(text));
+            } else if (isWords && names.contains(SYMBOL) && names.size() > 1) {
+                refuse("The header has no column price, but " + unknown(names) + ".");
+            } else {
+                parseRow(text);
+            }
+        }
+    }
+
+    private void parseHeader(List<String> names, String separator) {
+        String unknown = names.equals(header) ? "" : unknown(names);
+        header = names;
+        isCommaInNumbers = separator == null;
+        if (isHeader(names)) {
+            pass(Kind.HEADER, unknown.isEmpty() ? null : "Unknown columns, ignored: " + unknown);
+        }
+    }
+
+    private static String unknown(List<String> names) {
+        return names.stream()
+                .filter(name -> !name.isEmpty() && !COLUMNS.contains(name))
+                .map(name -> Spelling.withHint(name, COLUMNS))
+                .collect(Collectors.joining(", "));
+    }
+
+    private void parseRow(String text) {
+        Matcher unsplit = COMMA_IN_NUMBER.matcher(stripped(text));
+        boolean hasTwoReadings = unsplit.matches();
+        String separator = hasTwoReadings && isCommaInNumbers ? null : separator(text);
+        List<String> fields = withoutEmptyEnd(fields(text, separator), header.isEmpty() ? 2 : header.size());
+        List<String> columns = header.isEmpty() ? fields.size() == 1 ? List.of(PRICE) : COLUMNS : header;
+        String problem = problemOf(fields, columns);
+        if (problem != null) {
+            boolean mayBeDecimal = ",".equals(separator) && fields.size() > columns.size();
+            refuse(problem + (mayBeDecimal ? " Between commas, a number with a comma must be in quotes." : ""));
+            return;
+        }
+        Row row = new Row(
+                number,
+                numbers,
+                columns.size() == 1 ? null : fields.get(columns.indexOf(SYMBOL)),
+                fields.get(columns.indexOf(PRICE)));
+        numbers.learn(row.written);
+        Row other = hasTwoReadings && separator != null && header.isEmpty()
+                ? new Row(number, numbers, unsplit.group(1), unsplit.group(2))
+                : null;
+        ahead.add(() -> row.priced(separator, other == null ? null : other.priced(null, null)));
+    }
+
+    private static String problemOf(List<String> fields, List<String> columns) {
+        if (fields.size() != columns.size()) {
+            return "It has " + Wording.count(fields.size(), "field") + ": expected " + String.join(",", columns) + ".";
+        }
+        if (columns.indexOf(PRICE) != columns.lastIndexOf(PRICE)) {
+            return "The header has the column price twice.";
+        }
+        // A file that names its instruments under another heading must not feed them all into one.
+        if (!columns.contains(SYMBOL)) {
+            return columns.size() == 1
+                    ? null
+                    : "The header has several columns, and none is called symbol: " + unknown(columns) + ".";
+        }
+        return fields.get(columns.indexOf(SYMBOL)).equals(fields.get(columns.lastIndexOf(SYMBOL)))
+                ? null
+                : "The header has the column symbol twice.";
+    }
+
+    private record Row(long number, PriceNumbers numbers, String symbol, String written) {
+        /** Where the decimal mark is a comma, tables have another separator. */
+        PriceLine priced(String separator, PriceLine unsplit) {
+            BigDecimal price = numbers.read(written);
+            if (price == null && ",".equals(separator)) {
+                price = numbers.readWithPoint(written);
+            }
+            String problem = price == null ? numbers.problem(written) : null;
+            if (price == null && separator == null) {
+                price = numbers.readWithPoint(written);
+            }
+            return new PriceLine(Kind.ROW, number, symbol, price, problem, unsplit);
+        }
+    }
+
+    private static List<String> names(String line) {
+        return withoutEmptyEnd(fields(line.toLowerCase(Locale.ROOT)), 1);
+    }
+
+    /** The expected fields stay: in "700," the symbol must not become the price. */
+    private static List<String> withoutEmptyEnd(List<String> fields, int expected) {
+        while (fields.size() > expected && fields.get(fields.size() - 1).isEmpty()) {
+            fields.remove(fields.size() - 1);
+        }
+        return fields;
+    }
+
+    /** The first of tab, semicolon, bar and comma that the line has outside quotes, or null. */
+    private static String separator(String line) {
+        String bare = line.replaceAll("\"[^\"]*\"", "");
+        return Stream.of("\t", ";", "|", ",").filter(bare::contains).findFirst().orElse(null);
+    }
+
+    private static List<String> fields(String line) {
+        return fields(line, separator(line));
+    }
+
+    /** A line without a separator is split at spaces. */
+    private static List<String> fields(String line, String separator) {
+        String[] parts = (separator == null ? stripped(line) : line)
+                .split(
+                        (separator == null ? " +" : Pattern.quote(separator)) + "(?=(?:[^\"]*+\"[^\"]*+\")*+[^\"]*+$)",
+                        -1);
+        return Stream.of(parts)
+                .map(PriceTable::stripped)
+                .map(field -> field.matches("\".*\"") ? stripped(field.substring(1, field.length() - 1)) : field)
+                .collect(Collectors.toCollection(ArrayList::new));
+    }
+
+    private static String stripped(String text) {
+        return AROUND_FIELD.matcher(text).replaceAll("");
+    }
+
+    private void refuse(String problem) {
+        pass(Kind.ROW, problem);
+    }
+
+    private void pass(Kind kind, String problem) {
+        PriceLine line = PriceLine.withoutPrice(kind, number, problem);
+        ahead.add(() -> line);
+    }
+}
