@@ -517,6 +517,7 @@
 
     <type name="Amount" primitiveType="int64" description="Money in the smallest unit of its asset: the one that the message names, or else the quote asset of its instrument"/>
     <type name="OptionalAmount" primitiveType="int64" presence="optional" description="As Amount; absent if it does not apply"/>
+    <type name="NotePart" primitiveType="char" length="32" characterEncoding="US-ASCII" description="32 bytes of a note, which the exchange does not read"/>
     <type name="WideAmount" primitiveType="uint8" length="32" description="As Amount, in 256 bits of two's complement, the lowest byte first"/>
     <type name="WideQuantity" primitiveType="uint8" length="32" description="As Quantity, in 256 bits of two's complement, the lowest byte first"/>
     <type name="Ppm" primitiveType="int32" description="A rate in parts per million"/>

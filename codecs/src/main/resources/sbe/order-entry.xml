@@ -23,7 +23,6 @@
             <type name="transactTime" primitiveType="int64" description="Engine time of the cause (FIX 60), ns since the epoch"/>
             <type name="sessionId" primitiveType="int32" description="Session number"/>
         </composite>
-        <type name="NotePart" primitiveType="char" length="32" characterEncoding="US-ASCII" description="32 bytes of a note, which the exchange does not read"/>
         <composite name="listCursor" description="Where a list continues: all 0 for the first page, then as in the last ListEnd">
             <ref name="fromId" type="Count" description="Next instrument, participant, account, alert or session"/>
             <ref name="fromOrderId" type="Count" description="Orders of that session below this id were listed"/>
@@ -360,6 +359,14 @@
         <field name="numbers" id="5901" type="int32" description="How many numbers the note takes, 0 to 1,000,000"/>
         <field name="restart" id="141" type="uint8" description="1: the numbers restart, with 1 for this note (FIX 141)"/>
         <group name="parts" id="5902" dimensionType="groupSizeEncoding" description="A text that the report repeats">
+            <field name="part" id="5903" type="NotePart"/>
+        </group>
+    </sbe:message>
+    <sbe:message name="SessionMemo" id="38" sinceVersion="3" description="Store or read a text that the session keeps for its gateway. MemoReport answers. It needs an earlier SessionNote, and no transactTime">
+        <field name="header" id="5000" type="commandHeader"/>
+        <field name="carryFrom" id="6500" type="OptionalSequence" description="Also restart the numbers: the memo takes 1, and the numbers from this one on follow it. NoteReport answers instead"/>
+        <field name="memoSlot" id="6501" type="int32" description="0 to 4,095. Storing in any but 0 needs the role trade"/>
+        <group name="parts" id="5902" dimensionType="groupSizeEncoding" description="The new text; none to read the stored one">
             <field name="part" id="5903" type="NotePart"/>
         </group>
     </sbe:message>
@@ -1312,6 +1319,19 @@
         <group name="parts" id="5902" dimensionType="groupSizeEncoding">
             <field name="part" id="5903" type="NotePart"/>
         </group>
+    </sbe:message>
+    <sbe:message name="MemoReport" id="166" sinceVersion="3" description="Answer to SessionMemo. It takes no number">
+        <field name="header" id="5000" type="reportHeader"/>
+        <field name="firstOrderId" id="6502" type="Count" description="Orders that were entered after the memo was stored have this id or higher ones"/>
+        <field name="memoSlot" id="6501" type="int32"/>
+        <field name="reason" id="103" type="RejectReason" description="Why the text was not stored, or NONE"/>
+        <group name="parts" id="5902" dimensionType="groupSizeEncoding" description="The text, if it was asked for">
+            <field name="part" id="5903" type="NotePart"/>
+        </group>
+    </sbe:message>
+    <sbe:message name="TradedValue" id="167" sinceVersion="3" description="Never sent alone: in a session that has had a memo, it comes last behind the execution report of an order whose fills were all made for such a session">
+        <field name="valueLow" id="6503" type="int64" description="Price times quantity, summed over the order's fills: the low half of 128 bits of two's complement"/>
+        <field name="valueHigh" id="6504" type="int64" description="The high half"/>
     </sbe:message>
     <sbe:message name="ReportNumber" id="88" sinceVersion="2" description="Never sent alone: it follows each report of a session that has had a note, except those of lists">
         <field name="number" id="34" type="Sequence" description="The first number that the report takes (FIX 34). Only a NoteReport takes more or fewer than one"/>

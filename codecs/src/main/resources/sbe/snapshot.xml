@@ -497,6 +497,19 @@
         <field name="excess" id="6444" type="WideAmount" description="What the account still owes; negative for what it is owed"/>
         <field name="participantId" id="453" type="OptionalId" description="Whose money it holds"/>
     </sbe:message>
+    <sbe:message name="MemoRecord" id="90" sinceVersion="3" description="By session and slot. A session that has had a memo always has slot 0">
+        <field name="firstOrderId" id="6502" type="Count"/>
+        <field name="sessionId" id="1" type="Id"/>
+        <field name="memoSlot" id="6501" type="int32"/>
+        <group name="parts" id="5902" dimensionType="groupSizeEncoding">
+            <field name="part" id="5903" type="NotePart"/>
+        </group>
+    </sbe:message>
+    <sbe:message name="TradedValueRecord" id="91" sinceVersion="3" description="Of a live order, by its id">
+        <field name="orderId" id="37" type="OrderId"/>
+        <field name="valueLow" id="6503" type="int64"/>
+        <field name="valueHigh" id="6504" type="int64"/>
+    </sbe:message>
     <sbe:message name="SnapshotFooter" id="10" description="Last message: what must have been read">
         <field name="participants" id="1" type="Count"/>
         <field name="accounts" id="2" type="Count"/>

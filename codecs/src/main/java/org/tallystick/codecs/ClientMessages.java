@@ -32,6 +32,7 @@ final class ClientMessages {
             Map.entry("writeOff", new ValueRange(0, 1)),
             Map.entry("SessionNote.numbers", new ValueRange(0, MessageLimits.MAX_NOTE_NUMBERS)),
             Map.entry("SessionNote.restart", new ValueRange(0, 1)),
+            Map.entry("memoSlot", new ValueRange(0, MessageLimits.MEMO_SLOTS - 1)),
             Map.entry("priceDecimals", new ValueRange(0, MAX_DECIMALS)),
             Map.entry("qtyDecimals", new ValueRange(0, MAX_DECIMALS)),
             Map.entry("decimals", new ValueRange(0, MAX_DECIMALS)),

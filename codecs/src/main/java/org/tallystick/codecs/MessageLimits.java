@@ -220,5 +220,8 @@ public final class MessageLimits {
     /** Most bytes of the text of a {@code SessionNote} that has a {@code RequestNumber}. */
     public static final int MAX_NOTE_LENGTH = 896;
 
+    /** Texts that a session can keep with {@code SessionMemo}. */
+    public static final int MEMO_SLOTS = 4096;
+
     private MessageLimits() {}
 }

@@ -41,6 +41,8 @@ public record Rules(int version) {
         LASTING_REFERENCES(4),
         /** Plain commands may travel as rows, whose events may share a frame. */
         ROWS(4),
+        /** A session keeps texts for its gateway, and the value that each of its orders has traded. */
+        MEMOS(4),
         /** Definitions can be changed and removed. Capacity limits count what exists, and no longer limit ids. */
         CHANGES(4);
 

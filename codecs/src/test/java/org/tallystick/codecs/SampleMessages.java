@@ -49,6 +49,7 @@ import org.tallystick.codecs.entry.RulesUpgradeEncoder;
 import org.tallystick.codecs.entry.SelfTradeDefaultRequestEncoder;
 import org.tallystick.codecs.entry.SequenceEncoder;
 import org.tallystick.codecs.entry.SequenceFillEncoder;
+import org.tallystick.codecs.entry.SessionMemoEncoder;
 import org.tallystick.codecs.entry.SessionNoteEncoder;
 import org.tallystick.codecs.entry.SessionRemovalRequestEncoder;
 import org.tallystick.codecs.entry.TerminateEncoder;
@@ -371,6 +372,10 @@ final class SampleMessages {
                     m.accountId(1).alertId(5);
                 }),
                 sample("MassQuote", new MassQuoteEncoder(), SampleMessages::massQuote),
+                sample("SessionMemo", new SessionMemoEncoder(), (m, b) -> {
+                    header(m.wrapAndApplyHeader(b, 0, HEADER).header());
+                    m.carryFrom(5).memoSlot(1).partsCount(1).next().part("3");
+                }),
                 sample("SessionNote", new SessionNoteEncoder(), (m, b) -> {
                     header(m.wrapAndApplyHeader(b, 0, HEADER).header());
                     m.mark(5).numbers(1).restart((short) 0).partsCount(1).next().part("3");

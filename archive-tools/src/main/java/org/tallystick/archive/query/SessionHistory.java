@@ -197,7 +197,8 @@ public final class SessionHistory {
                 name = message.name();
                 text = replyLines.line(message, report, 0);
                 int end = message.length(report, 0);
-                if (end < report.capacity()) {
+                if (end < report.capacity()
+                        && header.wrap(report, end).templateId() == ReportNumberDecoder.TEMPLATE_ID) {
                     text += ' ' + replyLines.line(ORDER_ENTRY.message(ReportNumberDecoder.TEMPLATE_ID), report, end);
                 }
             }

@@ -10,6 +10,7 @@ import org.tallystick.codecs.entry.CommandHeaderEncoder;
 import org.tallystick.codecs.entry.MessageHeaderEncoder;
 import org.tallystick.codecs.entry.RequestKeyEncoder;
 import org.tallystick.codecs.entry.RequestNumberEncoder;
+import org.tallystick.codecs.entry.SessionMemoEncoder;
 import org.tallystick.codecs.entry.SessionNoteEncoder;
 import org.tallystick.codecs.internal.Urgency;
 
@@ -130,19 +131,46 @@ public final class ExchangeSession extends ExchangeCommands {
      * @return clientSeq or a negative result
      */
     public long note(int numbers, boolean isRestart, long mark, byte[] text) {
-        if (text.length > MessageLimits.MAX_NOTE_LENGTH) {
-            throw new IllegalArgumentException("a note has " + MessageLimits.MAX_NOTE_LENGTH + " bytes at most");
-        }
+        byte[] padded = padded(text);
         SessionNoteEncoder note = new SessionNoteEncoder();
         return send(note, () -> {
             int partLength = SessionNoteEncoder.PartsEncoder.partLength();
-            byte[] padded = Arrays.copyOf(text, BitUtil.align(text.length, partLength));
+
             note.mark(mark).numbers(numbers).restart((short) (isRestart ? 1 : 0));
             SessionNoteEncoder.PartsEncoder parts = note.partsCount(padded.length / partLength);
             for (int at = 0; at < padded.length; at += partLength) {
                 parts.next().putPart(padded, at);
             }
         });
+    }
+
+    /**
+     * For gateways: stores or reads a text that the session keeps. A {@code MemoReport} answers. It needs an earlier {@link #note},
+     * and version 4 of the rules.
+     *
+     * @param slot      below {@link MessageLimits#MEMO_SLOTS}
+     * @param text      up to {@link MessageLimits#MAX_NOTE_LENGTH} bytes, padded with zero bytes; none to read the stored text
+     * @param carryFrom {@link #ABSENT}; or the numbers restart with 1, and those from this one on follow. A {@code NoteReport} answers then
+     * @return clientSeq or a negative result
+     */
+    public long memo(int slot, byte[] text, long carryFrom) {
+        byte[] padded = padded(text);
+        SessionMemoEncoder memo = new SessionMemoEncoder();
+        return send(memo, () -> {
+            int partLength = SessionMemoEncoder.PartsEncoder.partLength();
+            SessionMemoEncoder.PartsEncoder parts =
+                    memo.carryFrom(carryFrom).memoSlot(slot).partsCount(padded.length / partLength);
+            for (int at = 0; at < padded.length; at += partLength) {
+                parts.next().putPart(padded, at);
+            }
+        });
+    }
+
+    private static byte[] padded(byte[] text) {
+        if (text.length > MessageLimits.MAX_NOTE_LENGTH) {
+            throw new IllegalArgumentException("a note has " + MessageLimits.MAX_NOTE_LENGTH + " bytes at most");
+        }
+        return Arrays.copyOf(text, BitUtil.align(text.length, SessionNoteEncoder.PartsEncoder.partLength()));
     }
 
     /** Ends the attachment; the session, its orders and its numbers stay. */

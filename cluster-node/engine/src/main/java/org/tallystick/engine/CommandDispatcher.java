@@ -24,7 +24,6 @@ import org.tallystick.codecs.entry.OrderMassCancelRequestDecoder;
 import org.tallystick.codecs.entry.OrderReduceRequestDecoder;
 import org.tallystick.codecs.entry.OrderStatusRequestDecoder;
 import org.tallystick.codecs.entry.ParticipantDefinitionDecoder;
-import org.tallystick.codecs.entry.SessionNoteDecoder;
 import org.tallystick.codecs.types.ChangeKind;
 import org.tallystick.codecs.types.OrdType;
 import org.tallystick.codecs.types.QuantityMeaning;
@@ -101,7 +100,7 @@ final class CommandDispatcher {
     /** A list tells the clock mode, so its sender cannot know it yet. Notes and tokens have no effect on the market. */
     static boolean needsNoTime(int templateId) {
         return templateId == ListRequestDecoder.TEMPLATE_ID
-                || templateId == SessionNoteDecoder.TEMPLATE_ID
+                || SessionNotes.include(templateId)
                 || TokenCommands.include(templateId);
     }
 

@@ -16,7 +16,6 @@ import org.tallystick.codecs.entry.GenesisDecoder;
 import org.tallystick.codecs.entry.MemoryStatementDecoder;
 import org.tallystick.codecs.entry.MessageHeaderDecoder;
 import org.tallystick.codecs.entry.RulesUpgradeDecoder;
-import org.tallystick.codecs.entry.SessionNoteDecoder;
 import org.tallystick.codecs.entry.TerminateDecoder;
 import org.tallystick.codecs.keys.KeyRole;
 import org.tallystick.codecs.snapshot.SnapshotHeaderDecoder;
@@ -333,8 +332,8 @@ public final class ExchangeEngine {
             reason = RejectReason.MISSING_ROLE;
         }
         if (reason == RejectReason.NONE) {
-            if (templateId == SessionNoteDecoder.TEMPLATE_ID) {
-                notes.apply(session, buffer, offset);
+            if (SessionNotes.include(templateId)) {
+                notes.apply(venue, session, templateId, buffer, offset);
             } else if (KeyedCommands.isKeyed(validator, buffer, offset)) {
                 keyed.dispatch(session, validator, buffer, offset, transaction);
             } else {

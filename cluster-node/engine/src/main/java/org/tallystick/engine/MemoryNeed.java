@@ -3,12 +3,14 @@ package org.tallystick.engine;
 import org.tallystick.codecs.MessageLimits;
 import org.tallystick.engine.book.Levels;
 import org.tallystick.engine.book.OrderTerms;
+import org.tallystick.engine.book.TradedValues;
 import org.tallystick.engine.index.DueHeap;
 import org.tallystick.engine.index.RecentTrades;
 import org.tallystick.engine.ledger.Balances;
 import org.tallystick.engine.ledger.PaymentReferences;
 import org.tallystick.engine.ledger.Positions;
 import org.tallystick.engine.session.RingBudget;
+import org.tallystick.engine.session.SessionMemos;
 import org.tallystick.engine.session.Sessions;
 
 /**
@@ -43,6 +45,10 @@ public final class MemoryNeed {
     // For each order: rows in chunks.
     private static final long TERMS_BYTES = OrderTerms.ROW_LENGTH;
     private static final long TEXT_ID_BYTES = 64;
+
+    /** A row, its copy for a snapshot, and its place while that is sorted. */
+    private static final long TRADED_VALUE_BYTES = (2 * TradedValues.COLUMNS + 1) * Long.BYTES;
+
     private static final long DUE_ENTRY_BYTES = 24;
     private static final long TRIE_NODE_BYTES = 292;
     private static final long TRIE_CHUNK_NODES = 1 << 16;
@@ -117,6 +123,8 @@ public final class MemoryNeed {
                 + ofSessions(genesis.maxSessions(), genesis.ringBytesPerSession(), genesis.ringBytesTotal())
                 + ofSessions(Sessions.ROOM_FOR_OPERATORS, RingBudget.MIN_CAPACITY, Long.MAX_VALUE)
                 + ofConnections(genesis.maxConnections(), genesis.maxSessions())
+                + SessionMemos.MAX_BYTES
+                + (long) genesis.maxSessions() * (SessionMemos.MAX_FIRST_LENGTH + SessionMemos.OVERHEAD_BYTES)
                 + ofControls(genesis)
                 + ofClearing(genesis)
                 + ofReferences(2L * MessageLimits.MAX_REFERENCE_RANGES, genesis.maxParticipants())
@@ -189,7 +197,7 @@ public final class MemoryNeed {
                 + WORK_LIST_BYTES
                 + SNAPSHOT_BYTES
                 + GROWTH_BYTES;
-        long rows = TERMS_BYTES + TEXT_ID_BYTES;
+        long rows = TERMS_BYTES + TEXT_ID_BYTES + TRADED_VALUE_BYTES;
         long levels = count + Math.min(Levels.MOST_WITH_IDLE, count * (LEVELS_OF_A_LEAF - 1));
         long trieNodes = 2 * count + Math.min(4 * count, TRIE_CHUNK_NODES);
         return powerOfTwo(count) * arrays

@@ -44,6 +44,7 @@ import org.tallystick.codecs.entry.RequestNumberEncoder;
 import org.tallystick.codecs.entry.RetransmitRequestEncoder;
 import org.tallystick.codecs.entry.SequenceEncoder;
 import org.tallystick.codecs.entry.SequenceFillEncoder;
+import org.tallystick.codecs.entry.SessionMemoEncoder;
 import org.tallystick.codecs.entry.SessionNoteEncoder;
 import org.tallystick.codecs.entry.SessionRemovalRequestEncoder;
 import org.tallystick.codecs.entry.TerminateEncoder;
@@ -390,6 +391,17 @@ final class EngineFixture {
         SessionNoteEncoder message = new SessionNoteEncoder().wrapAndApplyHeader(buffer, 0, header);
         fill(message.header());
         message.mark(mark).numbers(numbers).restart((short) (isRestart ? 1 : 0)).partsCount(0);
+        return send(message.encodedLength());
+    }
+
+    EngineFixture memo(int slot, long carryFrom, String... parts) {
+        SessionMemoEncoder message = new SessionMemoEncoder().wrapAndApplyHeader(buffer, 0, header);
+        fill(message.header());
+        SessionMemoEncoder.PartsEncoder group =
+                message.carryFrom(carryFrom).memoSlot(slot).partsCount(parts.length);
+        for (String part : parts) {
+            group.next().part(part);
+        }
         return send(message.encodedLength());
     }
 

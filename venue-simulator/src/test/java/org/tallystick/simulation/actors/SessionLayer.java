@@ -52,6 +52,16 @@ public final class SessionLayer extends Generators {
                 MONTHLY,
                 turn -> turn.trade(session ->
                         session.note(turn.dice.below(3), turn.dice.oneIn(3), 1, new byte[turn.dice.below(100)])));
+        add(
+                "SessionMemo",
+                MONTHLY,
+                turn -> turn.trade(session -> {
+                    session.note(0, false, 1, new byte[0]);
+                    session.memo(
+                            turn.dice.below(3),
+                            new byte[turn.dice.below(200)],
+                            turn.dice.oneIn(3) ? 1 : ExchangeSession.ABSENT);
+                }));
         add("SessionRemovalRequest", MONTHLY, turn -> {
             Client client = turn.client();
             client.session.terminate();

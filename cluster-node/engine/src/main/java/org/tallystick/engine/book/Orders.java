@@ -74,6 +74,7 @@ public final class Orders {
     private int[] links = new int[LEAST_ORDERS * 2];
 
     private final OrderTerms terms;
+    private final TradedValues tradedValues = new TradedValues(this::orderId);
 
     private int capacity = LEAST_ORDERS;
     private int firstUnused;
@@ -230,6 +231,10 @@ public final class Orders {
 
     public OrderTerms terms() {
         return terms;
+    }
+
+    public TradedValues tradedValues() {
+        return tradedValues;
     }
 
     public boolean hasTerms(int order) {

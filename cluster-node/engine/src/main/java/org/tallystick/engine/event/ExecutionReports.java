@@ -10,6 +10,7 @@ import org.tallystick.codecs.Rules;
 import org.tallystick.codecs.TaggedTerms;
 import org.tallystick.codecs.entry.ExecutionReportEncoder;
 import org.tallystick.codecs.entry.MessageHeaderEncoder;
+import org.tallystick.codecs.entry.TradedValueEncoder;
 import org.tallystick.codecs.types.AggressorSide;
 import org.tallystick.codecs.types.CancelReason;
 import org.tallystick.codecs.types.ExecType;
@@ -21,6 +22,7 @@ import org.tallystick.engine.Transaction;
 import org.tallystick.engine.book.OrderText;
 import org.tallystick.engine.book.Orders;
 import org.tallystick.engine.book.SpecialTerms;
+import org.tallystick.engine.book.TradedValues;
 import org.tallystick.engine.request.LimitBreach;
 import org.tallystick.engine.request.NewOrder;
 import org.tallystick.engine.request.OrderChange;
@@ -38,6 +40,8 @@ abstract class ExecutionReports implements EventSink {
 
     /** The block of schema version 1. */
     private static final int TERMS_LENGTH = ExecutionReportEncoder.refusalEncodingOffset();
+
+    private static final int VALUE_LENGTH = HEADER_LENGTH + TradedValueEncoder.BLOCK_LENGTH;
 
     final ReportSink sink;
     Transaction transaction;
@@ -57,6 +61,8 @@ abstract class ExecutionReports implements EventSink {
 
     private final UnsafeBuffer view = new UnsafeBuffer(0, 0);
     private final ExecutionReportEncoder encoder = new ExecutionReportEncoder();
+    private final TradedValueEncoder value = new TradedValueEncoder();
+    private final MessageHeaderEncoder valueHeader = new MessageHeaderEncoder();
     private Rules rules = new Rules(0);
     private int mutedSessionId;
 
@@ -147,7 +153,7 @@ abstract class ExecutionReports implements EventSink {
         LimitBreach breach = LimitBreach.comesWith(reason) ? request.breach : null;
         SpecialTerms repeated = breach == null ? TermsCodec.repeated(request, rules) : request.terms;
         int version = breach == null ? TermsCodec.versionOf(repeated) : TaggedTerms.VERSION;
-        int block = claim(ring, request.sessionId, repeated, version);
+        int block = claim(ring, request.sessionId, Orders.NONE, repeated, version);
         ExecutionReportEncoder report = wrap(ring, block)
                 .execType(ExecType.REJECTED)
                 .ordStatus(OrdStatus.REJECTED)
@@ -300,6 +306,9 @@ abstract class ExecutionReports implements EventSink {
         if (ring == null || !isExtended && defers(ring, sessionId, order)) {
             return;
         }
+        if (ring.numbers() != null && ring.numbers().hasMemos) {
+            orders.tradedValues().add(order, price, quantity, orders.cumQty(order) == quantity);
+        }
         int block = begin(ring, sessionId, order, ExecType.TRADE.value(), statusOf(order), isExtended);
         byte[] bytes = ring.bytes();
         putLong(bytes, block + ExecutionReportEncoder.tradeIdEncodingOffset(), tradeId);
@@ -329,7 +338,7 @@ abstract class ExecutionReports implements EventSink {
         if (wantsTerms || orders.hasTerms(order)) {
             return beginExtended(ring, sessionId, order, execType, status);
         }
-        int block = claim(ring, sessionId, null, 0);
+        int block = claim(ring, sessionId, order, null, 0);
         putOrder(ring.bytes(), block, order, execType, status);
         return block;
     }
@@ -358,7 +367,7 @@ abstract class ExecutionReports implements EventSink {
 
     private int beginExtended(ReportRing ring, int sessionId, int order, byte execType, byte status) {
         SpecialTerms of = orders.hasTerms(order) ? terms.of(order) : noTerms;
-        int block = claim(ring, sessionId, of, fee != NO_LONG ? TaggedTerms.VERSION : TermsCodec.versionOf(of));
+        int block = claim(ring, sessionId, order, of, fee != NO_LONG ? TaggedTerms.VERSION : TermsCodec.versionOf(of));
         byte[] bytes = ring.bytes();
         putOrder(bytes, block, order, execType, status);
         if (fee != NO_LONG && !orders.hasTerms(order)) {
@@ -372,26 +381,40 @@ abstract class ExecutionReports implements EventSink {
     }
 
     /** Takes the place of the next report, and writes its headers and, as absent, what only some reports have. */
-    private int claim(ReportRing ring, int sessionId, SpecialTerms of, int version) {
+    private int claim(ReportRing ring, int sessionId, int order, SpecialTerms of, int version) {
         boolean hasGroup = version == TaggedTerms.VERSION;
         int blockLength = hasGroup
                 ? ExecutionReportEncoder.BLOCK_LENGTH
                 : version == 0 ? PlainReports.BLOCK_LENGTH : TERMS_LENGTH;
         long reportSeq = ring.nextSeq();
         int length = HEADER_LENGTH + blockLength + (hasGroup ? TermsCodec.groupLength(of) : 0);
-        int at = ring.numbers() == null ? ring.claim(length) : claimNumbered(ring, sessionId, length, true);
+        int at = ring.numbers() == null ? ring.claim(length) : claimWithValue(ring, sessionId, order, length);
         byte[] bytes = ring.bytes();
         int block = PlainReports.begin(bytes, at, blockLength, version);
         putReportHeader(bytes, block, sessionId, reportSeq);
         return block;
     }
 
+    /** As {@link #claimNumbered}, with the traded value of the order if that is known. */
+    private int claimWithValue(ReportRing ring, int sessionId, int order, int length) {
+        boolean hasValue = ring.numbers().hasMemos
+                && order != Orders.NONE
+                && orders.tradedValues().has(order);
+        return claimNumbered(ring, sessionId, length, true, hasValue ? order : Orders.NONE);
+    }
+
     /** Takes the place of a report and of the trailer behind it, and writes the trailer. */
-    final int claimNumbered(ReportRing ring, int sessionId, int length, boolean isExecutionReport) {
+    final int claimNumbered(ReportRing ring, int sessionId, int length, boolean isExecutionReport, int valuedOrder) {
         long clientSeq = sessionId == transaction.sessionId ? transaction.clientSeq : NO_LONG;
         int trailerLength = ring.numbers().trailerLength(clientSeq, isExecutionReport);
-        int at = ring.claim(length + trailerLength);
+        int at = ring.claim(length + trailerLength + (valuedOrder == Orders.NONE ? 0 : VALUE_LENGTH));
         ring.numbers().writeTrailer(ring.bytes(), at + length, trailerLength, events.eventSeq());
+        if (valuedOrder != Orders.NONE) {
+            view.wrap(ring.bytes());
+            value.wrapAndApplyHeader(view, at + length + trailerLength, valueHeader)
+                    .valueLow(orders.tradedValues().get(valuedOrder, TradedValues.LOW))
+                    .valueHigh(orders.tradedValues().get(valuedOrder, TradedValues.HIGH));
+        }
         return at;
     }
 

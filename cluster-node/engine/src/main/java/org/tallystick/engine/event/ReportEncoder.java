@@ -231,7 +231,9 @@ public final class ReportEncoder extends ExecutionReports {
         if (ring != null) {
             putReportHeader(buffer.byteArray(), BLOCK, sessionId, ring.nextSeq());
             int length = HEADER_LENGTH + report.encodedLength();
-            int at = ring.numbers() == null ? ring.claim(length) : claimNumbered(ring, sessionId, length, false);
+            int at = ring.numbers() == null
+                    ? ring.claim(length)
+                    : claimNumbered(ring, sessionId, length, false, Orders.NONE);
             buffer.getBytes(0, ring.bytes(), at, length);
             sink.onReport(sessionId);
         }

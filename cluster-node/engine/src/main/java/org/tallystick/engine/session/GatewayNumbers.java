@@ -24,6 +24,9 @@ public final class GatewayNumbers {
     public long restartEventSeq;
     public long mark;
 
+    /** Whether the session has had a memo. Its orders then keep their traded value, and its reports state it. */
+    public boolean hasMemos;
+
     /** Whether the reports take no numbers now, as those of a list. False between two commands. */
     public boolean isPaused;
 

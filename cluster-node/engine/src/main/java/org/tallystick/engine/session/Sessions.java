@@ -31,6 +31,7 @@ public final class Sessions {
     private final CancelWindows windows;
     private final RingBudget budget;
     private final Generations generations = new Generations();
+    private final SessionMemos memos = new SessionMemos();
 
     /** Takes the reports of sessions that were removed, such as that of a trade bust. Nobody reads it. */
     private final ReportRing discarded =
@@ -352,8 +353,13 @@ public final class Sessions {
         if (session.hasConnection() || session.hasCancelWindow()) {
             throw new IllegalStateException("session " + session.id() + " is in use");
         }
+        memos.remove(session);
         table.remove(session);
         events.sessionRemoved(session);
+    }
+
+    public SessionMemos memos() {
+        return memos;
     }
 
     /** A participant's sessions, by id. */

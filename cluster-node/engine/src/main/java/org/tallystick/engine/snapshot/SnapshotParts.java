@@ -37,7 +37,8 @@ final class SnapshotParts {
                 new ClockResetRecords(venue.sessions().clock(), connections.tokens()),
                 new FrameJoiningRecords(venue.sessions()),
                 new ChangeRecords(venue, connections),
-                new RestoreRecords(venue));
+                new RestoreRecords(venue),
+                new MemoRecords(venue, orders, market));
     }
 
     /** Hands over a record whose header was written in front of it. */
