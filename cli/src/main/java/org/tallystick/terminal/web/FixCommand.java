@@ -2,11 +2,11 @@ package org.tallystick.terminal.web;
 
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -18,6 +18,7 @@ import org.tallystick.gateway.fix.FixConfig;
 import org.tallystick.gateway.fix.FixGateway;
 import org.tallystick.gateway.fix.message.FixDictionary;
 import org.tallystick.gateway.fix.message.FixFields;
+import org.tallystick.gateway.fix.session.ScheduleOptions;
 import org.tallystick.terminal.console.ClusterWait;
 import org.tallystick.terminal.console.ConnectionOptions;
 import org.tallystick.terminal.console.ExitCodes;
@@ -30,7 +31,7 @@ import picocli.CommandLine.Option;
 /** {@code tally fix}: runs one FIX gateway until Ctrl-C. */
 @Command(
         name = "fix",
-        subcommands = {FixCommand.DictionaryCommand.class, FixOrderCommand.class},
+        subcommands = {FixCommand.DictionaryCommand.class, FixOrderCommand.class, FixSettingsCommand.class},
         description = {
             "Serves FIX 4.4: orders, market data and drop copies. docs/fix.md has the rules of engagement.",
             "Any gateway takes over any session with its sequence numbers, so each may be killed at any moment.",
@@ -66,6 +67,14 @@ public final class FixCommand extends TallyCommand {
                     "Every message, without passwords; 'none' for no log. Default: fix/messages-PORT.log in --data.")
     private Path messageLog;
 
+    @Option(
+            names = "--schedule",
+            paramLabel = "[NAME=]SCHEDULE",
+            description =
+                    "Resets sequence numbers daily or weekly, such as 00:00, '08:00-17:30 Europe/London' or 'Sun 17:00-Fri 17:00';"
+                            + " 'none' ends that. For a participant or SenderCompID, or else for all; repeatable. Default: each session keeps its own.")
+    private List<String> schedules = new ArrayList<>();
+
     @Mixin
     private MetricsPages pages;
 
@@ -98,6 +107,7 @@ public final class FixCommand extends TallyCommand {
 
     /** Rejects wrong options without starting anything, and returns where it would listen. The context may be null. */
     public InetSocketAddress checkOptions(SSLContext tls) {
+        checked("", () -> ScheduleOptions.parse(schedules));
         InetSocketAddress address = new InetSocketAddress(server.host(), server.port(FixConfig.PORT));
         return checked("", () -> FixConfig.checked(address, tls != null || server.allowsPlain(), maxSessions));
     }
@@ -121,7 +131,8 @@ public final class FixCommand extends TallyCommand {
                     server.allowsPlain(),
                     maxSessions,
                     logFile,
-                    log);
+                    log,
+                    ScheduleOptions.parse(schedules));
             try (FixGateway gateway = FixGateway.launch(config);
                     TokenSync mover = folder == null
                             ? null
@@ -136,6 +147,8 @@ public final class FixCommand extends TallyCommand {
                 say(
                         "Log on       to %s, with a signature or a token from: tally gateway token new PARTICIPANT",
                         FixFields.COMP_ID);
+                schedules.forEach(
+                        schedule -> say("Schedule     %s; 'tally fix settings' prints a client's settings", schedule));
                 say("Message log  %s", logFile == null ? "none" : logFile);
 
                 say("Ctrl-C stops the gateway.");
@@ -156,29 +169,5 @@ public final class FixCommand extends TallyCommand {
         // Gateways that share a folder must not share a file.
         String name = port == 0 ? "process-" + ProcessHandle.current().pid() : Integer.toString(port);
         return folder == null ? null : folder.resolve("fix").resolve("messages-" + name + ".log");
-    }
-
-    /** A settings file for QuickFIX and QuickFIX/J. They send no password by themselves, except QuickFIX/J with LogonTag. */
-    static List<String> settings(InetSocketAddress address, String participant, String token, Path folder)
-            throws IOException {
-        Path dictionary = Files.writeString(folder.resolve("TALLYSTICK44.xml"), FixDictionary.xml());
-        return List.of(
-                "[DEFAULT]",
-                "ConnectionType=initiator",
-                "SocketConnectHost=" + address.getAddress().getHostAddress(),
-                "SocketConnectPort=" + address.getPort(),
-                "HeartBtInt=30",
-                "ReconnectInterval=1",
-                "StartTime=00:00:00",
-                "EndTime=00:00:00",
-                "NonStopSession=Y",
-                "FileStorePath=" + folder.resolve("quickfix"),
-                "DataDictionary=" + dictionary,
-                "[SESSION]",
-                "BeginString=FIX.4.4",
-                "SenderCompID=" + participant,
-                "TargetCompID=" + FixFields.COMP_ID,
-                "# QuickFIX/J sends this tag by itself. In other engines, set Password(554) in toAdmin.",
-                "LogonTag=554=" + token);
     }
 }

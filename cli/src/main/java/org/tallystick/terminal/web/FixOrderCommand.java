@@ -38,6 +38,7 @@ import quickfix.field.OrdType;
 import quickfix.field.OrderID;
 import quickfix.field.OrderQty;
 import quickfix.field.Password;
+import quickfix.field.PossResend;
 import quickfix.field.Price;
 import quickfix.field.ResetSeqNumFlag;
 import quickfix.field.SenderCompID;
@@ -45,6 +46,7 @@ import quickfix.field.SendingTime;
 import quickfix.field.Side;
 import quickfix.field.Symbol;
 import quickfix.field.TargetCompID;
+import quickfix.field.TestReqID;
 import quickfix.field.Text;
 import quickfix.field.TransactTime;
 
@@ -144,9 +146,16 @@ final class FixOrderCommand extends TallyCommand {
     private int report(Socket socket, Scanner in, String id) throws IOException, InvalidMessage, FieldNotFound {
         int exitCode = CommandFailure.OUTCOME_UNKNOWN;
         for (Message next = receive(in); next != null && !is(next, MsgType.LOGOUT); next = receive(in)) {
+            if (is(next, MsgType.TEST_REQUEST)) {
+                // Under a schedule, unconfirmed reports would come again at every logon.
+                Message heartbeat = new Message();
+                heartbeat.setString(TestReqID.FIELD, next.getString(TestReqID.FIELD));
+                send(socket, MsgType.HEARTBEAT, heartbeat);
+            }
             boolean isReport = is(next, MsgType.EXECUTION_REPORT)
                     && id.equals(next.getOptionalString(ClOrdID.FIELD).orElse(""));
-            if (!isReport && !is(next, MsgType.REJECT) && !is(next, MsgType.BUSINESS_MESSAGE_REJECT)) {
+            if (FixFields.isYes(next.getHeader(), PossResend.FIELD)
+                    || !isReport && !is(next, MsgType.REJECT) && !is(next, MsgType.BUSINESS_MESSAGE_REJECT)) {
                 continue;
             }
             if (exitCode == CommandFailure.OUTCOME_UNKNOWN) {

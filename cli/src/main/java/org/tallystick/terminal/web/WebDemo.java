@@ -25,6 +25,7 @@ import org.tallystick.gateway.binary.BinaryConfig;
 import org.tallystick.gateway.common.TokenStore;
 import org.tallystick.gateway.fix.FixConfig;
 import org.tallystick.gateway.fix.FixGateway;
+import org.tallystick.gateway.fix.session.SessionSchedule;
 import org.tallystick.node.Durability;
 import org.tallystick.terminal.console.ExitCodes;
 
@@ -35,6 +36,10 @@ public final class WebDemo implements Callable<Integer> {
 
     /** Then the demo starts afresh, which bounds its disk. The crowd alone needs some ten hours for them. */
     private static final long MAX_EVENTS = 2_000_000;
+
+    // Only the session of the printed settings has a schedule, so other clients need none.
+    private static final String FIX_SESSION = "ALICE.daily";
+    private static final String FIX_SCHEDULE = "00:00";
 
     private static final List<String> TRADER = List.of("trade");
 
@@ -117,7 +122,13 @@ public final class WebDemo implements Callable<Integer> {
 
     private static List<String> withFix(List<String> lines, FixGateway fix, String token, Path folder)
             throws IOException {
-        List<String> settings = FixCommand.settings(fix.address(), "ALICE", token, folder);
+        List<String> settings = FixSettingsCommand.settings(
+                FixSettingsCommand.hosts(List.of(fix.address().getAddress().getHostAddress() + ":"
+                        + fix.address().getPort())),
+                FIX_SESSION,
+                SessionSchedule.parse(FIX_SCHEDULE),
+                token,
+                folder);
         Path file = Files.write(folder.resolve("quickfix.cfg"), settings);
         List<String> all = new ArrayList<>(lines);
         all.addAll(
@@ -141,8 +152,9 @@ public final class WebDemo implements Callable<Integer> {
                             .seal(seal.folder())
                             .log(this::tell)
                             .build());
-                    FixGateway fix = FixGateway.launch(
-                            FixConfig.of(admin, DemoCrowd.OPERATOR, folder, fixPort, null, this::tell))) {
+                    FixGateway fix =
+                            FixGateway.launch(FixConfig.of(admin, DemoCrowd.OPERATOR, folder, fixPort, null, this::tell)
+                                    .withSchedules(FIX_SESSION + "=" + FIX_SCHEDULE))) {
                 port = gateway.address().getPort();
                 fixPort = fix.address().getPort();
                 crowd.register(binary.key);

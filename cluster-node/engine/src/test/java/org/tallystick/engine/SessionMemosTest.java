@@ -35,7 +35,7 @@ class SessionMemosTest {
     }
 
     private void order(long clOrdId, Side side, long price, long quantity) {
-        log.order(side == Side.BUY ? 1 : 2, 1, clOrdId, side, price, quantity, TimeInForce.DAY);
+        log.order(clOrdId, side, price, quantity, TimeInForce.DAY);
     }
 
     /** The traded values behind the reports of buys. */

@@ -3,10 +3,12 @@ package org.tallystick.gateway.fix;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.function.Consumer;
 import javax.net.ssl.SSLContext;
 import org.tallystick.client.access.ExchangeEndpoint;
 import org.tallystick.gateway.common.Tls;
+import org.tallystick.gateway.fix.session.ScheduleOptions;
 
 /**
  * How a FIX gateway runs.
@@ -27,7 +29,8 @@ public record FixConfig(
         boolean allowsPlain,
         int maxSessions,
         Path messageLog,
-        Consumer<String> log) {
+        Consumer<String> log,
+        ScheduleOptions schedules) {
     public static final int PORT = 9878;
     public static final int MAX_SESSIONS = 2048;
 
@@ -60,6 +63,31 @@ public record FixConfig(
             Path messageLog,
             Consumer<String> log) {
         InetSocketAddress address = new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
-        return new FixConfig(exchange, principal, tokenFolder, address, null, false, MAX_SESSIONS, messageLog, log);
+        return new FixConfig(
+                exchange,
+                principal,
+                tokenFolder,
+                address,
+                null,
+                false,
+                MAX_SESSIONS,
+                messageLog,
+                log,
+                ScheduleOptions.UNSET);
+    }
+
+    /** The same with these values of {@code --schedule}. */
+    public FixConfig withSchedules(String... options) {
+        return new FixConfig(
+                exchange,
+                principal,
+                tokenFolder,
+                address,
+                tls,
+                allowsPlain,
+                maxSessions,
+                messageLog,
+                log,
+                ScheduleOptions.parse(List.of(options)));
     }
 }

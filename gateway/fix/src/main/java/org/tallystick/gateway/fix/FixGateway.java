@@ -19,6 +19,7 @@ import org.tallystick.client.access.ExchangeEndpoint;
 import org.tallystick.client.access.SessionLease;
 import org.tallystick.client.access.TokenTable;
 import org.tallystick.codecs.MessageLimits;
+import org.tallystick.codecs.Rules;
 import org.tallystick.codecs.entry.ListEndDecoder;
 import org.tallystick.codecs.internal.WakingIdle;
 import org.tallystick.codecs.types.RejectReason;
@@ -116,6 +117,11 @@ public final class FixGateway implements AutoCloseable {
         if (bounds.isCompletedExceptionally()) {
             throw new IllegalStateException(ParticipantViews.failureOf(bounds));
         }
+        if (!config.schedules().byName().isEmpty()
+                && !new Rules(bounds.join().rulesVersion()).has(Rules.Feature.MEMOS)) {
+            throw new IllegalStateException(
+                    "--schedule needs version 4 of the rules; see tally cluster upgrade --help");
+        }
         lists.removeIdleSessions(MessageLimits.FIX_GATEWAY_SESSION);
         // Against an empty table, every file of the folder would look new to the log.
         long reading = lists.tokenReading.next();
@@ -136,6 +142,7 @@ public final class FixGateway implements AutoCloseable {
                 own(new MessageLog(config.messageLog(), FixConfig.MESSAGE_LOG_BYTES, config.log())),
                 new FixMetrics(),
                 System::currentTimeMillis,
+                config.schedules(),
                 new GuardedLog(config.log()));
         acceptor = own(new FixAcceptor(config.address(), config.tls(), () -> LockSupport.unpark(thread)));
         address = acceptor.address();

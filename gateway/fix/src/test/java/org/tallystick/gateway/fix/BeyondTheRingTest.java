@@ -46,7 +46,7 @@ class BeyondTheRingTest {
         venue.close();
     }
 
-    private static GenesisParameters withSmallRing(GenesisParameters usual) {
+    static GenesisParameters withSmallRing(GenesisParameters usual) {
         return new GenesisParameters(
                 usual.clusterId(),
                 usual.shard(),

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import java.io.IOException;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -41,6 +42,9 @@ public final class RawFixClient implements AutoCloseable {
 
     /** The highest number that it has read. */
     public long lastIn;
+
+    /** How far its clock is ahead. */
+    public Duration clockError = Duration.ZERO;
 
     private Socket socket;
     private FixFrames frames;
@@ -96,7 +100,8 @@ public final class RawFixClient implements AutoCloseable {
     }
 
     public String header(String type, long number) {
-        return "35=" + type + "|49=" + compId + "|56=TALLYSTICK|34=" + number + "|52=" + now() + "|";
+        return "35=" + type + "|49=" + compId + "|56=TALLYSTICK|34=" + number + "|52="
+                + TIME.format(Instant.now().plus(clockError)) + "|";
     }
 
     /** Puts BeginString and BodyLength before these fields, and the CheckSum behind. */

@@ -61,6 +61,7 @@ public final class OneSessionGateway implements AutoCloseable {
                 new MessageLog(null, 0, warning -> {}),
                 new FixMetrics(),
                 clock,
+                ScheduleOptions.UNSET,
                 warning -> {});
         bounds = lists.readBounds();
     }

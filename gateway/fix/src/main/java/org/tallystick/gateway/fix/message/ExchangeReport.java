@@ -1,5 +1,6 @@
 package org.tallystick.gateway.fix.message;
 
+import java.nio.charset.StandardCharsets;
 import java.util.concurrent.TimeUnit;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -13,9 +14,12 @@ import org.tallystick.codecs.entry.ReportHeaderDecoder;
 import org.tallystick.codecs.entry.ReportNumberDecoder;
 import org.tallystick.codecs.entry.RequestEchoDecoder;
 import org.tallystick.codecs.entry.TradeBustReportDecoder;
+import org.tallystick.codecs.entry.TradedValueDecoder;
 import org.tallystick.codecs.schema.WireMessage;
 import org.tallystick.codecs.schema.WireSchema;
+import org.tallystick.codecs.types.CancelReason;
 import org.tallystick.codecs.types.ExecType;
+import org.tallystick.codecs.types.OrdStatus;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.codecs.types.Side;
 
@@ -27,7 +31,6 @@ import org.tallystick.codecs.types.Side;
  */
 public final class ExchangeReport implements Outgoing {
     private static final int HEADER = MessageHeaderDecoder.ENCODED_LENGTH;
-    private static final int NUMBER_LENGTH = HEADER + ReportNumberDecoder.BLOCK_LENGTH;
 
     /** The memory that a report takes beside its bytes, with what a session keeps for it. */
     private static final int OVERHEAD_BYTES = 320;
@@ -41,6 +44,12 @@ public final class ExchangeReport implements Outgoing {
     private final int echoOffset;
 
     private ReportLabels labels;
+    private FillSum fills;
+    private FixRoute requestRoute;
+    private FixRoute orderRoute;
+
+    /** Of a bust: the last report of its order before it. A search of the history may supply it. */
+    private volatile ExchangeReport bustedOrder;
 
     /** What a report with prices and quantities is about. */
     public record Subject(int instrumentId, int accountId) {}
@@ -57,14 +66,29 @@ public final class ExchangeReport implements Outgoing {
     public static ExchangeReport ofSession(DirectBuffer report) {
         UnsafeBuffer bytes = copy(report, 0, report.capacity());
         WireMessage message = messageAt(bytes, 0);
-        int end = message == null ? bytes.capacity() : message.length(bytes, 0);
-        if (end == bytes.capacity()) {
-            return new ExchangeReport(bytes, 0, 0, 0);
+        int at = message == null ? bytes.capacity() : message.length(bytes, 0);
+        MessageHeaderDecoder header = new MessageHeaderDecoder();
+        ReportNumberDecoder number = null;
+        FillSum fills = null;
+        int echo = 0;
+        while (at < bytes.capacity()) {
+            switch (header.wrap(bytes, at).templateId()) {
+                case ReportNumberDecoder.TEMPLATE_ID ->
+                    number = new ReportNumberDecoder().wrapAndApplyHeader(bytes, at, header);
+                case RequestEchoDecoder.TEMPLATE_ID -> echo = at + HEADER;
+                case TradedValueDecoder.TEMPLATE_ID ->
+                    fills = FillSum.of(new TradedValueDecoder().wrapAndApplyHeader(bytes, at, header));
+                default -> {
+                    // A later release may add trailers.
+                }
+            }
+            at += HEADER + header.blockLength();
         }
-        ReportNumberDecoder trailer =
-                new ReportNumberDecoder().wrap(bytes, end + HEADER, ReportNumberDecoder.BLOCK_LENGTH, 0);
-        int echo = end + NUMBER_LENGTH < bytes.capacity() ? end + NUMBER_LENGTH + HEADER : 0;
-        return new ExchangeReport(bytes, trailer.number(), trailer.eventSeq(), echo);
+        ExchangeReport copy = number == null
+                ? new ExchangeReport(bytes, 0, 0, 0)
+                : new ExchangeReport(bytes, number.number(), number.eventSeq(), echo);
+        copy.fills = fills;
+        return copy;
     }
 
     /** Copies a report of a drop copy, which has its SBE header before it. */
@@ -100,12 +124,21 @@ public final class ExchangeReport implements Outgoing {
         if (order != null) {
             return new Subject(order.instrumentId(), order.accountId());
         }
-        if (templateId == TradeBustReportDecoder.TEMPLATE_ID) {
-            TradeBustReportDecoder bust = as(new TradeBustReportDecoder());
+        TradeBustReportDecoder bust = bust();
+        if (bust != null) {
             return new Subject(bust.instrumentId(), bust.accountId());
         }
         LiquidationReportDecoder closed = liquidation();
         return closed == null ? null : new Subject(closed.instrumentId(), closed.accountId());
+    }
+
+    /** The exchange cancels the rest. In FIX, the order is replaced by one for its CumQty(14), and so is filled. */
+    static boolean isFilledByReplace(ExecutionReportDecoder order) {
+        return order.cancelReason() == CancelReason.REPLACED_BELOW_FILLED && order.cumQty() > 0;
+    }
+
+    static OrdStatus statusOf(ExecutionReportDecoder order) {
+        return isFilledByReplace(order) ? OrdStatus.FILLED : order.ordStatus();
     }
 
     boolean isRejection() {
@@ -124,6 +157,73 @@ public final class ExchangeReport implements Outgoing {
 
     public void label(ReportLabels found) {
         labels = found;
+    }
+
+    /** Of an execution report, once {@link FillSums} has seen it. */
+    public FillSum fills() {
+        return fills;
+    }
+
+    void fills(FillSum sum) {
+        fills = sum;
+    }
+
+    /** The execution report with the state of its order: itself, or the one before a bust. Null if there is none, or it is not known. */
+    public ExchangeReport orderState() {
+        return templateId == ExecutionReportDecoder.TEMPLATE_ID ? this : bustedOrder;
+    }
+
+    /** States the last report of a bust's order. */
+    public void orderState(ExchangeReport last) {
+        bustedOrder = last;
+    }
+
+    /** Whether its AvgPx(6) needs the history of its order. */
+    public boolean lacksFills() {
+        ExchangeReport state = orderState();
+        return state == null ? bust() != null : !state.fills.isKnown();
+    }
+
+    /** The order of an execution report or a bust; else not positive. */
+    public long orderId() {
+        if (bust() != null) {
+            return bust().orderId();
+        }
+        return execution() == null ? 0 : execution().orderId();
+    }
+
+    /** Whether it answers a request of its session, and does not just follow from one. */
+    public boolean isAnswer() {
+        if (header().clientSeq() == ReportHeaderDecoder.clientSeqNullValue()) {
+            return false;
+        }
+        return execution() == null
+                ? subject() == null
+                : switch (execution().execType()) {
+                    case NEW, REJECTED, REPLACED, ORDER_STATUS -> true;
+                    default -> isRequestedEnd();
+                };
+    }
+
+    /** Whether a cancel or a replace has ended the order of an execution report. */
+    boolean isRequestedEnd() {
+        CancelReason reason = execution().cancelReason();
+        return reason == CancelReason.REQUESTED || reason == CancelReason.REPLACED_BELOW_FILLED;
+    }
+
+    /** The route of the request that it answers, or else that of its order; null for none. */
+    public FixRoute route() {
+        return requestRoute == null ? orderRoute : requestRoute;
+    }
+
+    public FixRoute orderRoute() {
+        return orderRoute;
+    }
+
+    /** Each may be null. */
+    public void routes(FixRoute ofRequest, FixRoute ofOrder) {
+        requestRoute = ofRequest;
+        orderRoute = ofOrder;
     }
 
     public int templateId() {
@@ -164,8 +264,7 @@ public final class ExchangeReport implements Outgoing {
         }
         ExecutionReportDecoder order = execution();
         boolean isSellSide = order == null
-                ? templateId == TradeBustReportDecoder.TEMPLATE_ID
-                        && as(new TradeBustReportDecoder()).side() == Side.SELL
+                ? bust() != null && bust().side() == Side.SELL
                 : order.execType() == ExecType.TRADE && order.side() == Side.SELL;
         return 2 * eventSeq + (isSellSide ? 1 : 0);
     }
@@ -186,6 +285,21 @@ public final class ExchangeReport implements Outgoing {
     /** Null for a report of another kind. */
     public LiquidationReportDecoder liquidation() {
         return templateId == LiquidationReportDecoder.TEMPLATE_ID ? as(new LiquidationReportDecoder()) : null;
+    }
+
+    /** Null for a report of another kind. */
+    public TradeBustReportDecoder bust() {
+        return templateId == TradeBustReportDecoder.TEMPLATE_ID ? as(new TradeBustReportDecoder()) : null;
+    }
+
+    /** The text of a note's or a memo's report, without its padding. */
+    public String text() {
+        int begin = HEADER + WireMessage.blockLength(bytes, 0) + WireMessage.GROUP_HEADER_LENGTH;
+        int end = messageAt(bytes, 0).length(bytes, 0);
+        while (end > begin && bytes.getByte(end - 1) == 0) {
+            end--;
+        }
+        return new String(bytes.byteArray(), begin, end - begin, StandardCharsets.ISO_8859_1);
     }
 
     public <D extends MessageDecoderFlyweight> D as(D decoder) {

@@ -173,6 +173,11 @@ public final class FixBody implements Outgoing {
         }
     }
 
+    boolean has(int tag) {
+        return (SOH + new String(bytes, 0, length, StandardCharsets.ISO_8859_1))
+                .contains(SOH + Integer.toString(tag) + '=');
+    }
+
     public String type() {
         return type;
     }

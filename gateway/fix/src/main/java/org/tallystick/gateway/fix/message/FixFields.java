@@ -1,5 +1,6 @@
 package org.tallystick.gateway.fix.message;
 
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -7,6 +8,7 @@ import org.tallystick.codecs.DecimalText;
 import org.tallystick.codecs.schema.DataDictionary;
 import org.tallystick.codecs.schema.FieldDefinition;
 import quickfix.FieldMap;
+import quickfix.FieldNotFound;
 import quickfix.Message;
 import quickfix.field.MsgType;
 
@@ -103,6 +105,15 @@ public final class FixFields {
     public static long number(FieldMap fields, int tag) {
         String text = get(fields, tag);
         return text == null ? -1 : Math.max(-1, DecimalText.parse(text, 0));
+    }
+
+    /** The time of a tag, in milliseconds since 1970; 0 where it is missing. */
+    public static long timeMs(FieldMap fields, int tag) {
+        try {
+            return fields.getUtcTimeStamp(tag).toInstant(ZoneOffset.UTC).toEpochMilli();
+        } catch (FieldNotFound e) {
+            return 0;
+        }
     }
 
     /** FIX has a value that stands for no symbol. */

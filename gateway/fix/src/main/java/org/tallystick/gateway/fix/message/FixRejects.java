@@ -153,9 +153,7 @@ public final class FixRejects {
                                 known == null
                                         ? FixValues.ABSENT
                                         : known.execution().orderId(),
-                                known == null
-                                        ? OrdStatus.REJECTED
-                                        : known.execution().ordStatus())
+                                known == null ? OrdStatus.REJECTED : ExchangeReport.statusOf(known.execution()))
                         .add(CxlRejReason.FIELD, ofChange(refusal.reason()))
                         .add(Text.FIELD, text);
             }

@@ -80,15 +80,16 @@ public final class OrderCommands {
         return reference.accountId(participantId, FixFields.get(request, Account.FIELD));
     }
 
-    public long newOrder(Message request) {
+    /** The numeric client order id may be absent, here and for lists and quotes. */
+    public long newOrder(Message request, long clOrdId) {
         Tradable security = reference.security(request);
-        OrderBuilder builder = session.order(security.id()).account(account(request));
+        OrderBuilder builder = session.order(security.id()).id(clOrdId).account(account(request));
         NewOrders.read(request, security, reference.names.rules(), builder);
         return send(request, FixFields.CL_ORD_ID, builder::send);
     }
 
     /** Two orders are a pair, and three a bracket. */
-    public long newList(Message request) {
+    public long newList(Message request, long firstId) {
         List<Group> orders = request.getGroups(NoOrders.FIELD);
         if (orders.size() < PAIR
                 || orders.size() > BRACKET
@@ -106,6 +107,7 @@ public final class OrderCommands {
             builder = builder == null
                     ? session.order(security.id()).account(account)
                     : builder.linkedOrder(security.id());
+            builder.id(firstId == FixValues.ABSENT ? firstId : firstId + orders.indexOf(order));
             inherit(orders.get(0), security, builder);
             inherit(request, security, builder);
             NewOrders.read(order, security, reference.names.rules(), builder);
@@ -205,7 +207,7 @@ public final class OrderCommands {
         return send(request, FixFields.CL_ORD_ID, cancel::send);
     }
 
-    public long massQuote(Message request) {
+    public long massQuote(Message request, long firstId) {
         List<Group> sets = request.getGroups(NoQuoteSets.FIELD);
         List<Group> entries = sets.stream()
                 .flatMap(set -> set.getGroups(NoQuoteEntries.FIELD).stream())
@@ -218,7 +220,7 @@ public final class OrderCommands {
                     RejectReason.UNSUPPORTED,
                     "a quote is firm and lasts for the day: no QuoteType(537) 0, and no tag 62 or 367");
         }
-        return quote(request, entries);
+        return quote(request, entries, firstId);
     }
 
     /** A quote without sides takes the old one back. */
@@ -226,7 +228,7 @@ public final class OrderCommands {
         if (FixFields.number(request, QuoteCancelType.FIELD) != 1) {
             throw new RefusedRequestException(RejectReason.UNSUPPORTED, "QuoteCancelType(298) must be 1 or 4");
         }
-        return quote(request, request.getGroups(NoQuoteEntries.FIELD));
+        return quote(request, request.getGroups(NoQuoteEntries.FIELD), FixValues.ABSENT);
     }
 
     /**
@@ -267,7 +269,7 @@ public final class OrderCommands {
         };
     }
 
-    private long quote(Message request, List<Group> entries) {
+    private long quote(Message request, List<Group> entries, long firstId) {
         if (entries.isEmpty() || entries.size() > MessageLimits.MAX_QUOTES) {
             throw new RefusedRequestException(
                     RejectReason.BAD_GROUP, "a message has 1 to " + MessageLimits.MAX_QUOTES + " quote entries");
@@ -283,7 +285,7 @@ public final class OrderCommands {
                     size(request, entry, OfferPx.FIELD, OfferSize.FIELD, DefOfferSize.FIELD, security),
                     FixValues.price(entry, OfferPx.FIELD, security));
         }
-        return send(request, QuoteID.FIELD, quote::send);
+        return send(request, QuoteID.FIELD, quote.id(firstId)::send);
     }
 
     private static long size(

@@ -8,7 +8,6 @@ import org.agrona.collections.Long2ObjectHashMap;
 import org.tallystick.codecs.MessageLimits;
 import org.tallystick.codecs.entry.ExecutionReportDecoder;
 import org.tallystick.codecs.entry.RequestEchoDecoder;
-import org.tallystick.codecs.types.CancelReason;
 import org.tallystick.codecs.types.ExecType;
 import quickfix.FieldMap;
 import quickfix.field.MsgType;
@@ -29,9 +28,7 @@ public final class RecentOrders {
 
     /** The ClOrdID(11) of the request that has ended the order of this report; null for other reports. */
     static String cancelIdOf(ExchangeReport report) {
-        CancelReason reason = report.execution().cancelReason();
-        boolean isAskedFor = reason == CancelReason.REQUESTED || reason == CancelReason.REPLACED_BELOW_FILLED;
-        return isAskedFor && report.echo() != null ? report.echo().requestText() : null;
+        return report.isRequestedEnd() && report.echo() != null ? report.echo().requestText() : null;
     }
 
     public void add(ExchangeReport report) {
@@ -47,6 +44,9 @@ public final class RecentOrders {
                 // FIX names an order by the last ClOrdID(11) that was accepted for it. It must not hide another order.
                 byClOrdId.putIfAbsent(cancelIdOf(report), report);
             }
+        }
+        if (report.bust() != null && report.orderState() == null) {
+            report.orderState(find(report.orderId()));
         }
         RequestEchoDecoder echo = report.echo();
         if (echo != null && echo.requestKind() == MsgType.ORDER_MASS_CANCEL_REQUEST.charAt(0)) {

@@ -143,6 +143,7 @@ public final class ReportWriter {
         String execId =
                 order.execType() == ExecType.TRADE ? fillId(order.tradeId(), order.side()) : eventId(report.eventSeq());
         ExecType execType = order.execType() == ExecType.TRIGGERED ? ExecType.RESTATED : order.execType();
+        execType = ExchangeReport.isFilledByReplace(order) ? ExecType.REPLACED : execType;
         FixBody body = order(report, clOrdId, execId, execType).add(OrigClOrdID.FIELD, origClOrdId);
         boolean isEntry = execType == ExecType.NEW || execType == ExecType.REJECTED;
         body.add(ListID.FIELD, isEntry && MsgType.ORDER_LIST.equals(cause) ? id : null);
@@ -204,6 +205,7 @@ public final class ReportWriter {
         FixOrderType type = typeOf(order);
         boolean hasDecimals = security.id() != 0;
         OrderTermsDecoder terms = hasDecimals ? order.terms() : null;
+        long quantity = ExchangeReport.isFilledByReplace(order) ? order.cumQty() : order.orderQty();
         long price = hasDecimals ? order.price() : ABSENT;
         boolean hasPegPrice = order.ordType() == OrdType.PEGGED && terms != null && order.orderId() != ABSENT;
         FixBody body = new FixBody(MsgType.EXECUTION_REPORT)
@@ -211,7 +213,7 @@ public final class ReportWriter {
                 .add(FixFields.CL_ORD_ID, clOrdId)
                 .add(ExecID.FIELD, execId)
                 .add(FixFields.EXEC_TYPE, (char) execType.value())
-                .add(FixFields.ORD_STATUS, (char) order.ordStatus().value())
+                .add(FixFields.ORD_STATUS, (char) ExchangeReport.statusOf(order).value())
                 .add(Account.FIELD, reference.labelsOf(report).account())
                 .add(FixFields.SYMBOL, security.symbol())
                 .add(
@@ -219,7 +221,7 @@ public final class ReportWriter {
                         order.flags().shortSale()
                                 ? FixValues.SELL_SHORT.charAt(0)
                                 : (char) order.side().value())
-                .decimal(FixFields.ORDER_QTY, hasDecimals ? order.orderQty() : ABSENT, security.qtyDecimals())
+                .decimal(FixFields.ORDER_QTY, hasDecimals ? quantity : ABSENT, security.qtyDecimals())
                 .add(FixFields.ORD_TYPE, type.code)
                 .decimal(FixFields.PRICE, hasPegPrice ? terms.pegLimit() : price, security.priceDecimals())
                 .decimal(PeggedPrice.FIELD, hasPegPrice ? order.price() : ABSENT, security.priceDecimals())
@@ -228,8 +230,7 @@ public final class ReportWriter {
                 .add(FixFields.TRIGGER_ON_MARK, sendsExtraTags && order.flags().onMark() ? "Y" : null)
                 .decimal(LeavesQty.FIELD, order.leavesQty(), security.qtyDecimals())
                 .decimal(CumQty.FIELD, order.cumQty(), security.qtyDecimals())
-                // The exchange keeps no average, and every gateway must write the same report.
-                .add(AvgPx.FIELD, 0)
+                .add(AvgPx.FIELD, report.fills().average(order.cumQty(), security.priceDecimals()))
                 .time(TransactTime.FIELD, report.timeMs());
         return terms == null ? body : terms(body, order, security);
     }
@@ -350,7 +351,7 @@ public final class ReportWriter {
         OrdStatus status = OrdStatus.REJECTED;
         if (ended != null) {
             orderId = ended.execution().orderId();
-            status = ended.execution().ordStatus();
+            status = ExchangeReport.statusOf(ended.execution());
         } else if (echo != null && echo.orderId() != ABSENT) {
             orderId = echo.orderId();
             status = echo.ordStatus();
@@ -413,7 +414,7 @@ public final class ReportWriter {
                 .decimal(LastPx.FIELD, closed.price(), security.priceDecimals())
                 .add(LeavesQty.FIELD, 0)
                 .add(CumQty.FIELD, quantity)
-                .add(AvgPx.FIELD, 0)
+                .decimal(AvgPx.FIELD, closed.price(), security.priceDecimals())
                 .time(TransactTime.FIELD, report.timeMs())
                 .add(Text.FIELD, closed.cause() + ": the position is now " + left);
         return fee(
@@ -425,10 +426,10 @@ public final class ReportWriter {
 
     /** A bust leaves the order as it is, and its report does not say how that is. */
     private FixBody bust(ExchangeReport report) {
-        TradeBustReportDecoder bust = report.as(new TradeBustReportDecoder());
+        TradeBustReportDecoder bust = report.bust();
         Tradable security = reference.labelsOf(report).security();
         String fill = fillId(bust.tradeId(), bust.side());
-        ExchangeReport last = recent.find(bust.orderId());
+        ExchangeReport last = report.orderState();
         ExecutionReportDecoder order = last == null ? null : last.execution();
         return new FixBody(MsgType.EXECUTION_REPORT)
                 .add(OrderID.FIELD, bust.orderId())
@@ -438,7 +439,9 @@ public final class ReportWriter {
                 .add(FixFields.EXEC_TYPE, TRADE_CANCEL)
                 .add(
                         FixFields.ORD_STATUS,
-                        order == null ? CALCULATED : (char) order.ordStatus().value())
+                        order == null
+                                ? CALCULATED
+                                : (char) ExchangeReport.statusOf(order).value())
                 .add(Account.FIELD, reference.labelsOf(report).account())
                 .add(FixFields.SYMBOL, security.symbol())
                 .add(FixFields.SIDE, (char) bust.side().value())
@@ -447,7 +450,7 @@ public final class ReportWriter {
                 .add(SecondaryExecID.FIELD, bust.tradeId())
                 .decimal(LeavesQty.FIELD, order == null ? 0 : order.leavesQty(), security.qtyDecimals())
                 .decimal(CumQty.FIELD, order == null ? 0 : order.cumQty(), security.qtyDecimals())
-                .add(AvgPx.FIELD, 0)
+                .add(AvgPx.FIELD, order == null ? "0" : last.fills().average(order.cumQty(), security.priceDecimals()))
                 .time(TransactTime.FIELD, report.timeMs());
     }
 }

@@ -21,6 +21,7 @@ import org.tallystick.client.market.MarketFeed;
 import org.tallystick.client.market.OrderHistory;
 import org.tallystick.codecs.internal.Daemons;
 import org.tallystick.gateway.fix.message.ExchangeReport;
+import org.tallystick.gateway.fix.message.FillSums;
 import org.tallystick.gateway.fix.message.ReportLabels;
 
 /**
@@ -78,6 +79,7 @@ public final class ParticipantViews implements AutoCloseable {
     /** The last report of an order, named by its id if that is positive; null where there never was one. */
     public ExchangeReport lastReport(int participantId, String clOrdId, long orderId, long includedSeq) {
         List<ExchangeReport> last = new ArrayList<>();
+        FillSums sums = new FillSums();
         try {
             (orderId > 0 ? OrderHistory.byId(orderId) : OrderHistory.byText(clOrdId))
                     .participant(participantId)
@@ -85,6 +87,7 @@ public final class ParticipantViews implements AutoCloseable {
                     .read(config(), (id, report) -> {
                         last.clear();
                         last.add(ExchangeReport.ofDropCopy(report, 0));
+                        sums.follow(last.get(0));
                     });
         } catch (IOException e) {
             throw new IllegalStateException(e.getMessage(), e);

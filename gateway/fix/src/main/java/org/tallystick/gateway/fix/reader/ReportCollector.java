@@ -11,6 +11,7 @@ import org.tallystick.codecs.entry.MassCancelReportDecoder;
 import org.tallystick.codecs.entry.OrderCancelRejectDecoder;
 import org.tallystick.codecs.entry.TradeBustReportDecoder;
 import org.tallystick.gateway.fix.message.ExchangeReport;
+import org.tallystick.gateway.fix.message.FillSums;
 import org.tallystick.gateway.fix.message.ReportLabels;
 
 /** Turns what a participant's view tells into copies of the reports. */
@@ -21,7 +22,8 @@ record ReportCollector(MarketFeed feed, Consumer<ExchangeReport> taker) implemen
             throw new IllegalStateException("the gateway knows no feed process");
         }
         MarketFeed feed = new MarketFeed().viewOf(participantId).startAt(fromSeq);
-        feed.dropCopy().subscribeAll(new ReportCollector(feed, taker));
+        Consumer<ExchangeReport> sums = new FillSums()::follow;
+        feed.dropCopy().subscribeAll(new ReportCollector(feed, sums.andThen(taker)));
         return feed.connect(config);
     }
 

@@ -3,6 +3,7 @@ package org.tallystick.gateway.fix.session;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.tallystick.gateway.fix.message.FixBody;
 import org.tallystick.gateway.fix.message.FixFrames;
 import org.tallystick.gateway.fix.session.RequestStep.Answers;
@@ -29,25 +30,32 @@ final class FixInbox implements FixProtocol.Listener {
     private final String compId;
     private final RequestLine line;
     private final OutgoingSequence sequence;
+    private final SessionPeriod period;
     private final Consumer<String> end;
+    private final BooleanSupplier isOrderly;
 
     private boolean hasLogout;
     private boolean hasReadAll;
     private int garbled;
+    private long confirmations;
 
-    /** {@code end} hears why the session is to end. */
+    /** {@code end} hears why the session is to end. {@code isOrderly} tells whether the client has asked for that. */
     FixInbox(
             FixServices services,
             FixSocket socket,
             String compId,
             RequestLine line,
             OutgoingSequence sequence,
+            SessionPeriod period,
+            BooleanSupplier isOrderly,
             Consumer<String> end) {
+        this.isOrderly = isOrderly;
         this.services = services;
         this.socket = socket;
         this.compId = compId;
         this.line = line;
         this.sequence = sequence;
+        this.period = period;
         this.end = end;
     }
 
@@ -66,6 +74,7 @@ final class FixInbox implements FixProtocol.Listener {
                 bytes += text.length();
                 services.metrics().count(FixMetrics.Counted.MESSAGES_RECEIVED);
                 services.log().add(compId, MessageLog.IN, text);
+                period.onMessage(text);
                 protocol.onMessage(text);
                 line.onProcessed(protocol.nextIn() - 1L);
                 garbled = 0;
@@ -76,6 +85,35 @@ final class FixInbox implements FixProtocol.Listener {
             }
         }
         return count;
+    }
+
+    /** Sends the Logout of an orderly end. Under a schedule, the client is first asked to confirm all that it was sent. */
+    void logOut(FixBody logout) {
+        line.add(Answers.of(
+                Stream.concat(period.ask().stream(), Stream.of(logout)).toList()));
+    }
+
+    /** Reads a message after a Logout, when only that confirmation counts. Returns false if none has come. */
+    boolean readConfirmation(FixProtocol protocol) {
+        try {
+            String text = socket.read();
+            if (text == null) {
+                return false;
+            }
+            services.log().add(compId, MessageLog.IN, text);
+            long number = protocol.nextIn() + confirmations;
+            if (period.onMessage(text)
+                    && protocol.isLoggedOut()
+                    && text.contains(FixBody.SOH + "34=" + number + FixBody.SOH)) {
+                // Or the next logon would begin with a ResendRequest.
+                confirmations++;
+                line.add(Answers.of(List.of()));
+                line.onProcessed(number);
+            }
+        } catch (FixFrames.GarbledException e) {
+            onEvent("skips a garbled message: " + e.getMessage());
+        }
+        return true;
     }
 
     /** FIX passes over a garbled message. The next one shows the gap. */
@@ -109,13 +147,18 @@ final class FixInbox implements FixProtocol.Listener {
     public void onAnswer(FixBody answer, boolean isReset, long processed) {
         boolean isKept = MsgType.REJECT.equals(answer.type()) || MsgType.BUSINESS_MESSAGE_REJECT.equals(answer.type());
         hasLogout |= MsgType.LOGOUT.equals(answer.type());
-        line.add(isKept ? new Reply(answer) : new Answers(1, () -> List.of(answer), isReset));
+        if (hasLogout && isOrderly.getAsBoolean()) {
+            logOut(answer);
+        } else {
+            line.add(isKept ? new Reply(answer) : new Answers(1, () -> List.of(answer), isReset));
+        }
         line.onProcessed(processed);
     }
 
     @Override
     public void onResendRequest(long begin, long last) {
         sequence.resend(begin, last);
+        period.forgetQuestions();
     }
 
     @Override

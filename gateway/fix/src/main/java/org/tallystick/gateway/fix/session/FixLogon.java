@@ -6,7 +6,6 @@ import org.tallystick.codecs.MessageLimits;
 import org.tallystick.codecs.keys.KeyRole;
 import org.tallystick.codecs.types.CancelOnDisconnect;
 import org.tallystick.gateway.common.Credential;
-import org.tallystick.gateway.fix.message.FixBody;
 import org.tallystick.gateway.fix.message.FixFields;
 import quickfix.Message;
 import quickfix.field.EncryptMethod;
@@ -15,11 +14,7 @@ import quickfix.field.MsgSeqNum;
 import quickfix.field.NextExpectedMsgSeqNum;
 import quickfix.field.ResetSeqNumFlag;
 import quickfix.field.SenderCompID;
-import quickfix.field.SenderLocationID;
-import quickfix.field.SenderSubID;
-import quickfix.field.TargetCompID;
-import quickfix.field.TargetLocationID;
-import quickfix.field.TargetSubID;
+import quickfix.field.SendingTime;
 
 /**
  * A Logon whose credential is proved, and what it asks for.
@@ -136,15 +131,8 @@ record FixLogon(
                 && cancelMode != (isLoggedOut ? CancelOnDisconnect.DISCONNECT : CancelOnDisconnect.TERMINATE);
     }
 
-    /** The ids in the header of every answer. */
-    FixBody route() {
-        Message.Header from = message.getHeader();
-        return new FixBody("")
-                .add(SenderCompID.FIELD, FixFields.COMP_ID)
-                .add(TargetCompID.FIELD, compId)
-                .add(SenderSubID.FIELD, FixFields.echo(FixFields.get(from, TargetSubID.FIELD)))
-                .add(TargetSubID.FIELD, FixFields.echo(FixFields.get(from, SenderSubID.FIELD)))
-                .add(SenderLocationID.FIELD, FixFields.echo(FixFields.get(from, TargetLocationID.FIELD)))
-                .add(TargetLocationID.FIELD, FixFields.echo(FixFields.get(from, SenderLocationID.FIELD)));
+    /** By the client's clock. */
+    long sentMs() {
+        return FixFields.timeMs(message.getHeader(), SendingTime.FIELD);
     }
 }

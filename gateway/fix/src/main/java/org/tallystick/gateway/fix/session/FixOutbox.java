@@ -7,12 +7,14 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Consumer;
-import java.util.function.Function;
+import java.util.function.BiConsumer;
+import java.util.stream.Stream;
+import org.tallystick.client.ExchangeSession;
 import org.tallystick.gateway.fix.message.ExchangeReport;
 import org.tallystick.gateway.fix.message.FixBody;
+import org.tallystick.gateway.fix.message.FixFields;
+import org.tallystick.gateway.fix.message.FixRoute;
 import org.tallystick.gateway.fix.message.Outgoing;
-import org.tallystick.gateway.fix.message.ReportWriter;
 import org.tallystick.gateway.fix.reader.MissedReports;
 import org.tallystick.gateway.fix.reader.ParticipantViews;
 import org.tallystick.gateway.fix.socket.FixSocket;
@@ -24,7 +26,9 @@ import quickfix.field.NewSeqNo;
 import quickfix.field.OrigSendingTime;
 import quickfix.field.PossDupFlag;
 import quickfix.field.PossResend;
+import quickfix.field.SenderCompID;
 import quickfix.field.SendingTime;
+import quickfix.field.TargetCompID;
 
 /** Writes a session's messages as fast as its client reads: first those that it asks for again, then the new ones. */
 final class FixOutbox {
@@ -41,35 +45,32 @@ final class FixOutbox {
     private final FixSocket socket;
     private final FixLogon logon;
     private final int participantId;
-    private final FixBody route;
-    private final ReportWriter reports;
-    private final Function<List<MissedReports.Gap>, CompletableFuture<String>> history;
-    private final Consumer<String> onLoss;
+    private final FixBody compIds;
+    private final FixRoute route;
+    private final ReportDetails details;
+    private final ExchangeSession session;
+    private final BiConsumer<String, String> onLoss;
     private final Delivery live;
     private final Deque<Delivery> resends = new ArrayDeque<>();
     private long lastNumber;
     private long writtenNs = System.nanoTime();
 
-    /**
-     * Begins without messages.
-     *
-     * @param history fills gaps, and answers why reports may be missing, or null
-     * @param onLoss hears what the client should know of that
-     */
+    /** {@code onLoss} hears the headline and the text of a News when reports may be missing. */
     FixOutbox(
             FixServices services,
             FixSocket socket,
             FixLogon logon,
             int participantId,
-            ReportWriter reports,
-            Function<List<MissedReports.Gap>, CompletableFuture<String>> history,
-            Consumer<String> onLoss) {
+            ReportDetails details,
+            ExchangeSession session,
+            BiConsumer<String, String> onLoss) {
         this.services = services;
         this.socket = socket;
         this.logon = logon;
-        this.route = logon.route();
-        this.reports = reports;
-        this.history = history;
+        compIds = new FixBody("").add(SenderCompID.FIELD, FixFields.COMP_ID).add(TargetCompID.FIELD, logon.compId());
+        route = FixRoute.ofLogon(logon.message().getHeader());
+        this.details = details;
+        this.session = session;
         this.onLoss = onLoss;
         this.participantId = participantId;
         live = new Delivery(0, Long.MAX_VALUE, false);
@@ -93,6 +94,7 @@ final class FixOutbox {
         private long gapEnd;
         private final Map<MessageRun, MissedReports.Gap> gaps = new IdentityHashMap<>();
         private final LabelSearch labels = new LabelSearch(services, participantId);
+        private final FillSearch fills = details.fillSearches().get();
         private CompletableFuture<String> search;
 
         Delivery(long begin, long last, boolean isResend) {
@@ -108,7 +110,19 @@ final class FixOutbox {
 
         boolean isReady() {
             return hasMessages()
-                    && (!(runs.peek().at(nextNumber()) instanceof ExchangeReport report) || labels.isDone(report));
+                    && (!(runs.peek().at(nextNumber()) instanceof ExchangeReport report) || isComplete(report));
+        }
+
+        private boolean isComplete(ExchangeReport report) {
+            return details.routes().isDone(report) && fills.isDone(report, this::waiting, 0) && labels.isDone(report);
+        }
+
+        private Stream<ExchangeReport> waiting() {
+            return runs.stream()
+                    .filter(run -> run.messages() != null)
+                    .flatMap(run -> run.messages().stream())
+                    .filter(ExchangeReport.class::isInstance)
+                    .map(ExchangeReport.class::cast);
         }
 
         private long nextNumber() {
@@ -133,7 +147,9 @@ final class FixOutbox {
                         wanted.add(gaps.get(run));
                     }
                 }
-                search = history.apply(wanted);
+                MissedReports missed =
+                        new MissedReports(participantId, logon.isDropCopy() ? 0 : session.sessionId(), wanted);
+                search = services.views().submit(participantId, () -> missed.read(services.views()));
             }
             if (search.isCompletedExceptionally() && searchesAgain()) {
                 gaps.clear();
@@ -177,8 +193,10 @@ final class FixOutbox {
             gaps.clear();
             search = null;
             if (problem != null) {
-                onLoss.accept("Reports among the messages " + first + " to " + Math.min(last, missingEnd - 1)
-                        + " may be missing: " + problem + ".");
+                onLoss.accept(
+                        "Reports may be missing",
+                        "Reports among the messages " + first + " to " + Math.min(last, missingEnd - 1)
+                                + " may be missing: " + problem + ".");
             }
         }
 
@@ -188,7 +206,8 @@ final class FixOutbox {
             long number = nextNumber();
             long end = Math.min(run.end(), last == Long.MAX_VALUE ? last : last + 1);
             Outgoing message = run.at(number);
-            FixBody body = message instanceof ExchangeReport report ? reports.write(report) : (FixBody) message;
+            FixBody body =
+                    message instanceof ExchangeReport report ? details.writer().write(report) : (FixBody) message;
             next = message == null ? Math.min(end, run.firstMessage()) : number + 1;
             if (body == null) {
                 gapBegin = gapBegin == 0 ? number : gapBegin;
@@ -196,7 +215,8 @@ final class FixOutbox {
             } else {
                 endGap(nowMs);
                 long firstMs = message instanceof ExchangeReport report ? report.timeMs() : run.timeMs();
-                write(body, number, isResend ? Math.min(nowMs, firstMs) : -1, !run.isExact(), nowMs);
+                FixBody routed = message instanceof ExchangeReport report ? FixRoute.apply(report.route(), body) : body;
+                write(routed, number, isResend ? Math.min(nowMs, firstMs) : -1, !run.isExact(), nowMs);
             }
             lastNumber = isResend ? lastNumber : next - 1;
             if (next >= end) {
@@ -221,6 +241,7 @@ final class FixOutbox {
 
         void cancel() {
             labels.cancel();
+            fills.cancel();
             if (search != null) {
                 search.cancel(false);
             }
@@ -229,7 +250,8 @@ final class FixOutbox {
 
     /** {@code firstSentMs} is negative for a message that is sent for the first time. */
     private void write(FixBody body, long number, long firstSentMs, boolean mayBeKnown, long nowMs) {
-        FixBody header = new FixBody("").add(route).add(MsgSeqNum.FIELD, number).time(SendingTime.FIELD, nowMs);
+        FixBody header =
+                new FixBody("").add(compIds).add(MsgSeqNum.FIELD, number).time(SendingTime.FIELD, nowMs);
         if (firstSentMs >= 0) {
             header.add(PossDupFlag.FIELD, true).time(OrigSendingTime.FIELD, firstSentMs);
             services.metrics().count(FixMetrics.Counted.MESSAGES_RESENT);
@@ -237,7 +259,7 @@ final class FixOutbox {
         if (mayBeKnown) {
             header.add(PossResend.FIELD, true);
         }
-        byte[] message = body.frame(header);
+        byte[] message = FixRoute.apply(route, body).frame(header);
         services.metrics().count(FixMetrics.Counted.MESSAGES_SENT);
         services.log().add(logon.compId(), MessageLog.OUT, message);
         socket.write(message);
@@ -290,6 +312,10 @@ final class FixOutbox {
 
     boolean isEmpty() {
         return live.runs.isEmpty() && resends.isEmpty();
+    }
+
+    boolean hasNoResend() {
+        return resends.isEmpty();
     }
 
     boolean takesResend() {

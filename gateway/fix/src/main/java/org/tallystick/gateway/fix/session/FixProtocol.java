@@ -14,6 +14,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.tallystick.gateway.fix.message.FixBody;
 import org.tallystick.gateway.fix.message.FixFields;
+import org.tallystick.gateway.fix.message.FixRoute;
 import quickfix.ApplicationAdapter;
 import quickfix.DataDictionary;
 import quickfix.Field;
@@ -33,9 +34,6 @@ import quickfix.SessionStateListener;
 import quickfix.UnsupportedMessageType;
 import quickfix.field.ApplVerID;
 import quickfix.field.BeginSeqNo;
-import quickfix.field.DeliverToCompID;
-import quickfix.field.DeliverToLocationID;
-import quickfix.field.DeliverToSubID;
 import quickfix.field.EndSeqNo;
 import quickfix.field.GapFillFlag;
 import quickfix.field.HeartBtInt;
@@ -43,9 +41,6 @@ import quickfix.field.MsgSeqNum;
 import quickfix.field.MsgType;
 import quickfix.field.NewSeqNo;
 import quickfix.field.NextExpectedMsgSeqNum;
-import quickfix.field.OnBehalfOfCompID;
-import quickfix.field.OnBehalfOfLocationID;
-import quickfix.field.OnBehalfOfSubID;
 import quickfix.field.ResetSeqNumFlag;
 import quickfix.field.TestReqID;
 import quickfix.field.Text;
@@ -68,16 +63,6 @@ final class FixProtocol {
     private static final String DISCONNECTING = "Disconnecting: ";
     private static final int MOST_TEXT_LENGTH = 200;
     private static final Pattern NUMBER = Pattern.compile("\\x0134=([0-9]{1,10})\\x01");
-
-    /** What a Reject gives back of the way that its message came. */
-    private static final int[] ROUTE_TAGS = {
-        OnBehalfOfCompID.FIELD,
-        OnBehalfOfSubID.FIELD,
-        OnBehalfOfLocationID.FIELD,
-        DeliverToCompID.FIELD,
-        DeliverToSubID.FIELD,
-        DeliverToLocationID.FIELD
-    };
 
     private final DataDictionary dictionary;
     private final Listener listener;
@@ -219,8 +204,9 @@ final class FixProtocol {
         }
     }
 
-    /** Takes the Logon that opens the connection. */
-    void logOn(Message logon) {
+    /** Takes the Logon that opens the connection, with which a schedule may restart the numbers. */
+    void logOn(Message logon, boolean restarts) {
+        isReset = restarts;
         long number = FixFields.number(logon.getHeader(), MsgSeqNum.FIELD);
         if (logon.isSetField(NextExpectedMsgSeqNum.FIELD)) {
             statedNumber = number == nextIn() || FixFields.isYes(logon, ResetSeqNumFlag.FIELD) ? number + 1 : nextIn();
@@ -332,14 +318,12 @@ final class FixProtocol {
         @Override
         public void toApp(Message message, SessionID id) {
             FixBody answer = new FixBody(FixFields.typeOf(message));
-            for (int tag : ROUTE_TAGS) {
-                answer.add(tag, FixFields.echo(FixFields.get(message.getHeader(), tag)));
-            }
+
             for (Iterator<Field<?>> fields = message.iterator(); fields.hasNext(); ) {
                 Field<?> field = fields.next();
                 answer.add(field.getTag(), shortened(field.getObject().toString()));
             }
-            listener.onAnswer(answer, isReset, nextIn() - 1L);
+            listener.onAnswer(FixRoute.apply(FixRoute.ofAnswer(message.getHeader()), answer), isReset, nextIn() - 1L);
             isReset = false;
         }
 

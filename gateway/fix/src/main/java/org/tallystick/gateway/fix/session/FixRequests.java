@@ -1,5 +1,6 @@
 package org.tallystick.gateway.fix.session;
 
+import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -7,6 +8,7 @@ import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.tallystick.client.ExchangeSession;
 import org.tallystick.client.market.AccountPosition;
 import org.tallystick.client.order.Listing;
@@ -49,7 +51,9 @@ import quickfix.field.MsgType;
 import quickfix.field.NoOrders;
 import quickfix.field.OrdStatusReqID;
 import quickfix.field.OrigClOrdID;
+import quickfix.field.OrigSendingTime;
 import quickfix.field.PosReqType;
+import quickfix.field.PossDupFlag;
 import quickfix.field.PossResend;
 import quickfix.field.QuoteCancelType;
 import quickfix.field.SubscriptionRequestType;
@@ -61,6 +65,7 @@ final class FixRequests {
     private final ExchangeSession session;
     private final RecentOrders recent;
     private final ReportWriter reports;
+    private final ReportDetails details;
     private final Subscriptions subscriptions;
     private final ListedReference reference;
     private final OrderCommands commands;
@@ -75,6 +80,9 @@ final class FixRequests {
     /** When that report came. */
     private long reportedNs = System.nanoTime() - Subscriptions.FEED_LAG_NS;
 
+    /** When the period of the session's schedule began; 0 without one. */
+    private long periodStartMs;
+
     /** Null unless one is being listed. */
     private MassStatus massStatus;
 
@@ -86,13 +94,14 @@ final class FixRequests {
             FixLogon logon,
             ExchangeSession session,
             RecentOrders recent,
-            ReportWriter reports,
+            ReportDetails details,
             Subscriptions subscriptions) {
         this.services = services;
         this.logon = logon;
         this.session = session;
         this.recent = recent;
-        this.reports = reports;
+        this.details = details;
+        reports = details.writer();
         this.subscriptions = subscriptions;
         reference = services.lists().reference;
         participantId = reference.participantId(logon.credential().participant());
@@ -101,15 +110,24 @@ final class FixRequests {
 
     /** It and its steps may throw a {@link RefusedRequestException}. */
     RequestStep stepOf(Message request) {
+        checkPeriod(request.getHeader());
         String type = FixFields.typeOf(request);
         return switch (type) {
             case MsgType.ORDER_SINGLE ->
-                once(request, request, command(NewOrderExtendedDecoder.TEMPLATE_ID, () -> commands.newOrder(request)));
+                once(
+                        request,
+                        request,
+                        command(
+                                NewOrderExtendedDecoder.TEMPLATE_ID,
+                                () -> commands.newOrder(
+                                        request, details.routes().nextClOrdId())));
             case MsgType.ORDER_LIST ->
                 once(
                         request,
                         request.getGroups(NoOrders.FIELD).stream().findFirst().orElse(null),
-                        command(NewOrderPairDecoder.TEMPLATE_ID, () -> commands.newList(request)));
+                        command(
+                                NewOrderPairDecoder.TEMPLATE_ID,
+                                () -> commands.newList(request, details.routes().nextClOrdId())));
             case MsgType.ORDER_CANCEL_REQUEST ->
                 cancel(request, command(OrderCancelRequestDecoder.TEMPLATE_ID, () -> commands.cancel(request)));
             case MsgType.ORDER_CANCEL_REPLACE_REQUEST ->
@@ -120,7 +138,10 @@ final class FixRequests {
                 status(request, command(OrderStatusRequestDecoder.TEMPLATE_ID, () -> commands.status(request)));
             case MsgType.ORDER_MASS_CANCEL_REQUEST ->
                 command(MassCancelRequestDecoder.TEMPLATE_ID, () -> commands.massCancel(request));
-            case MsgType.MASS_QUOTE -> command(MassQuoteDecoder.TEMPLATE_ID, () -> commands.massQuote(request));
+            case MsgType.MASS_QUOTE ->
+                command(
+                        MassQuoteDecoder.TEMPLATE_ID,
+                        () -> commands.massQuote(request, details.routes().nextClOrdId()));
             case MsgType.QUOTE_CANCEL ->
                 quoteCancel(request, command(MassQuoteDecoder.TEMPLATE_ID, () -> commands.quoteCancel(request)));
             case MsgType.ORDER_MASS_STATUS_REQUEST -> massStatus(request);
@@ -165,6 +186,22 @@ final class FixRequests {
         }
         require(templateId);
         return new Command(sender);
+    }
+
+    void onPeriod(long startMs) {
+        periodStartMs = startMs;
+    }
+
+    /** A client that has missed a scheduled reset would answer the ResendRequest with all its orders of the day before. */
+    private void checkPeriod(FieldMap header) {
+        if (periodStartMs > 0
+                && FixFields.isYes(header, PossDupFlag.FIELD)
+                && FixFields.timeMs(header, OrigSendingTime.FIELD) < periodStartMs) {
+            throw new RefusedRequestException(
+                    RejectReason.BAD_VALUE,
+                    "OrigSendingTime(122) is before the scheduled reset at " + Instant.ofEpochMilli(periodStartMs)
+                            + ", so this request is not applied again");
+        }
     }
 
     private RequestStep cancel(Message request, RequestStep command) {
@@ -243,8 +280,9 @@ final class FixRequests {
             Function<ExchangeReport, RequestStep> next,
             Function<String, RequestStep> onFailure) {
         LabelSearch search = new LabelSearch(services, participantId);
+        FillSearch fills = details.fillSearches().get();
         return new Later(
-                () -> search.isDone(report),
+                () -> search.isDone(report) && fills.isDone(report, Stream::empty, eventSeq),
                 () -> reference.hasDecimals(report) || report.isOfUnknownSubject()
                         ? next.apply(report)
                         : onFailure.apply("the history lacks its delisted instrument"));
@@ -285,7 +323,8 @@ final class FixRequests {
                 status -> withNewReference(() -> {
                     // An order whose instrument or account has gone meanwhile is no longer live.
                     status.orders().removeIf(order -> !reference.label(order));
-                    return status.answer(id, recent, reports);
+                    return new Later(
+                            status.whenFilled(details.fillSearches().get()), () -> status.answer(id, recent, reports));
                 }));
     }
 

@@ -30,4 +30,5 @@ public record FixServices(
         MessageLog log,
         FixMetrics metrics,
         EpochClock clock,
+        ScheduleOptions schedules,
         Consumer<String> warnings) {}

@@ -4,15 +4,16 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.tallystick.client.ExchangeSession;
+import org.tallystick.codecs.entry.MemoReportDecoder;
 import org.tallystick.codecs.entry.NoteReportDecoder;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.codecs.types.TerminationReason;
 import org.tallystick.gateway.fix.message.ExchangeReport;
+import org.tallystick.gateway.fix.message.FillSums;
 import org.tallystick.gateway.fix.message.FixBody;
 import org.tallystick.gateway.fix.message.ListedReference;
 import org.tallystick.gateway.fix.message.Outgoing;
 import org.tallystick.gateway.fix.message.ReportWriter;
-import org.tallystick.gateway.fix.reader.MissedReports;
 import org.tallystick.gateway.fix.reader.Subscriptions;
 import org.tallystick.gateway.fix.session.RequestStep.Answers;
 import org.tallystick.gateway.fix.session.RequestStep.Reply;
@@ -31,10 +32,9 @@ final class FixSession {
     /** A short report takes over three times its bytes here, and a session keeps at least what its ring does. */
     private static final int MEMORY_PER_RING_BYTE = 4;
 
-    private static final long SLOW_NS = TimeUnit.SECONDS.toNanos(10);
-    private static final long SILENCE_NS = TimeUnit.SECONDS.toNanos(15);
     private static final long CLOSING_NS = TimeUnit.SECONDS.toNanos(5);
-    private static final long GONE_NS = TimeUnit.SECONDS.toNanos(1);
+    private static final long CONFIRMATION_NS = TimeUnit.SECONDS.toNanos(3);
+
     private static final long CREDENTIAL_NS = TimeUnit.SECONDS.toNanos(1);
 
     private enum State {
@@ -61,10 +61,18 @@ final class FixSession {
     private final FixOutbox outbox;
     private final OutgoingSequence sequence;
     private final FixInbox inbox;
+    private final MemoCache memos;
+    private final ReportRoutes routes;
+    private final SessionPeriod period;
+    private final FillSums fillSums = new FillSums();
+    private final Standstill reporting = new Standstill(15);
+    private final Standstill writing = new Standstill(10);
+    private final Standstill leaving = new Standstill(1);
 
     private State state = State.ATTACHING;
     private long stateNs = System.nanoTime();
     private boolean hasAsked;
+    private boolean hasLoggedOn;
 
     /** The report of the first note; null before it. */
     private ExchangeReport numbers;
@@ -75,16 +83,18 @@ final class FixSession {
     /** Why the session is to end, or null. */
     private String ending;
 
+    /** Whether the gateway ends it although the client has done no wrong. */
+    private boolean isOrderly;
+
+    /** Whether its period has ended, and the client has confirmed that. It counts as a Logout. */
+    private boolean isEndConfirmed;
+
     /** Whose session it has attached. That goes by a name, which may just have passed to another participant. */
     private CompletableFuture<Integer> owner;
 
     private long mostKeptBytes = Long.MAX_VALUE;
-    private long heardSeq;
-    private long heardNs = stateNs;
-    private long takenBytes;
-    private long takenNs = stateNs;
+
     private long checkedNs = stateNs;
-    private long connectedNs = stateNs;
 
     FixSession(FixServices services, FixSocket socket, FixLogon logon, int participantId) {
         this.services = services;
@@ -96,11 +106,16 @@ final class FixSession {
         attachment = new ExchangeAttachment(services.connection(), logon, this::onReport, this::onReportsLost);
         ReportWriter reports =
                 new ReportWriter(reference, kept.recent, logon.sendsExtraTags(), attachment.session::generationAt);
-        requests = new FixRequests(services, logon, attachment.session, kept.recent, reports, subscriptions);
-        line = new RequestLine(attachment.session, requests, services.lists());
-        outbox = new FixOutbox(services, socket, logon, participantId, reports, this::search, this::onHistoryLost);
+        memos = new MemoCache(attachment.session, services.lists());
+        routes = new ReportRoutes(attachment.session, memos, kept.recent, this::tell);
+        period = new SessionPeriod(services, logon, attachment.session, memos, kept);
+        ReportDetails details =
+                new ReportDetails(reports, routes, () -> new FillSearch(services, participantId, this::tell));
+        requests = new FixRequests(services, logon, attachment.session, kept.recent, details, subscriptions);
+        line = new RequestLine(attachment.session, requests, services.lists(), routes, period::restart);
+        outbox = new FixOutbox(services, socket, logon, participantId, details, attachment.session, this::tell);
         sequence = new OutgoingSequence(kept, outbox, logon.isDropCopy());
-        inbox = new FixInbox(services, socket, logon.compId(), line, sequence, this::end);
+        inbox = new FixInbox(services, socket, logon.compId(), line, sequence, period, this::isLoggedOut, this::end);
         event("logs on from " + socket + " with " + logon.credential().name());
     }
 
@@ -109,6 +124,8 @@ final class FixSession {
     }
 
     private void onReport(ExchangeReport report) {
+        fillSums.follow(report);
+        routes.onReport(report);
         requests.onReport(report);
         if (services.lists().isCurrent()) {
             services.lists().reference.label(report);
@@ -117,6 +134,9 @@ final class FixSession {
             List<? extends Outgoing> own = line.takeNote(report.header().clientSeq());
             numbers = numbers == null && own != null ? report : numbers;
             sequence.onNote(report, own);
+            period.onNumbered(report, own == null ? List.of() : own);
+        } else if (report.templateId() == MemoReportDecoder.TEMPLATE_ID) {
+            memos.onReport(report);
         } else if (report.number() > 0) {
             sequence.onReport(report);
         }
@@ -126,18 +146,16 @@ final class FixSession {
 
     private void onReportsLost() {
         requests.onReportsLost();
+        sequence.onReportsLost();
+        memos.onReportsLost();
+        routes.onReportsLost();
     }
 
-    private CompletableFuture<String> search(List<MissedReports.Gap> gaps) {
-        int sessionId = logon.isDropCopy() ? 0 : attachment.session.sessionId();
-        return services.views()
-                .submit(participantId, () -> new MissedReports(participantId, sessionId, gaps).read(services.views()));
-    }
-
-    private void onHistoryLost(String text) {
+    /** Tells the client and the operator what the gateway could not recover. */
+    private void tell(String headline, String text) {
         services.metrics().count(FixMetrics.Counted.RECOVERIES_FAILED);
         services.warnings().accept(logon.compId() + ": " + text);
-        line.add(new Reply(FixBody.news("Reports may be missing", text)));
+        line.add(new Reply(FixBody.news(headline, text)));
     }
 
     int work(long nowNs) {
@@ -156,7 +174,7 @@ final class FixSession {
         if (state != State.DETACHING) {
             work += line.work(nowNs);
         }
-        if (state == State.CLOSING && line.isIdle() && (outbox.isEmpty() || socket.isClosed())) {
+        if (state == State.CLOSING && isConfirmed(nowNs) && line.isIdle() && (outbox.isEmpty() || socket.isClosed())) {
             detach();
         }
         if (state != State.DETACHING) {
@@ -168,6 +186,19 @@ final class FixSession {
         return work;
     }
 
+    /** Whether the answer to the last TestRequest is stored, or will not come. */
+    private boolean isConfirmed(long nowNs) {
+        if (period.awaitsAnswer() && nowNs - stateNs < CONFIRMATION_NS) {
+            boolean isClosed = socket.isClosed();
+            if (inbox.readConfirmation(protocol) || !isClosed) {
+                isEndConfirmed = isOrderly && period.isOver() && !period.awaitsAnswer();
+                return false;
+            }
+        }
+        socket.discardInput();
+        return !hasLoggedOn || period.save();
+    }
+
     private int write(long nowNs) {
         return socket.isClosed() ? 0 : outbox.write(nowNs);
     }
@@ -175,9 +206,7 @@ final class FixSession {
     private void onExchangeLost() {
         Enum<?> reason = attachment.session.endReason();
         if (reason instanceof RejectReason && reason != RejectReason.STALE_ATTACH_ID) {
-            services.metrics().count(FixMetrics.Counted.LOGONS_REFUSED);
-            PendingLogon.tell(logon.compId(), "the exchange rejects the session: " + reason, socket, services);
-            detach();
+            refuse("the exchange rejects the session: " + reason);
         } else if (reason == TerminationReason.ACCESS_ENDED) {
             onAccessEnded();
         } else if (reason == TerminationReason.SUPERSEDED || reason == RejectReason.STALE_ATTACH_ID) {
@@ -212,40 +241,49 @@ final class FixSession {
             onAccessEnded();
             return 1;
         }
-        NoteReportDecoder note = numbers.as(new NoteReportDecoder());
-        enter(State.LOGGING_ON);
-        line.onProcessed(note.requestNumber());
-        int nextIn = (int) Math.min(FixProtocol.MOST_NUMBER, note.requestNumber()) + 1;
-        protocol = new FixProtocol(services.dictionary(), logon.compId(), nextIn, inbox);
-        if (logon.isDropCopy()) {
-            dropCopy = new DropCopySender(services, participantId, line, note.mark(), numbers.eventSeq());
+        StoredNumbers stored = new StoredNumbers(attachment.session, numbers.as(new NoteReportDecoder()), kept.next());
+        if (!period.open(stored.nextIn())) {
+            return 0;
         }
-        boolean isRestored = hasLostNumbers(note);
-        if (isRestored && !logon.resets()) {
-            end(restoreText() + ". Log on with ResetSeqNumFlag(141), and do not resend old orders");
-        } else if (logon.nextExpected() > kept.next()) {
-            end("NextExpectedMsgSeqNum(789) is too high; the next message has " + kept.next());
+        String closed = period.whyClosed();
+        if (closed == null) {
+            answerLogon(stored);
+        } else if (logon.resets()) {
+            refuse(closed);
         } else {
-            protocol.logOn(logon.message());
-            line.onProcessed(protocol.nextIn() - 1L);
-            if (isRestored) {
-                line.add(new Reply(FixBody.news(
-                        "The exchange was restored", restoreText() + ". Request your orders and positions")));
-            }
+            // An engine would count a Logout, and then skip the first message of the next period.
+            services.metrics().count(FixMetrics.Counted.LOGONS_REFUSED);
+            abort(closed);
         }
         return 1;
     }
 
-    /** Whether a restore may have lost some of the client's numbers, or its whole session. A ResendRequest would enter lost orders again. */
-    private boolean hasLostNumbers(NoteReportDecoder note) {
-        long generation = attachment.session.generation();
-        boolean isUnknown = note.requestNumber() == 0 && (logon.number() > 1 || logon.nextExpected() > kept.next());
-        return generation != attachment.session.generationAt(note.restartEventSeq()) || generation > 0 && isUnknown;
+    private void refuse(String why) {
+        services.metrics().count(FixMetrics.Counted.LOGONS_REFUSED);
+        PendingLogon.tell(logon.compId(), why, socket, services);
+        detach();
     }
 
-    private String restoreText() {
-        return "EXCHANGE_RESTORED: generation " + attachment.session.generation()
-                + " was restored from a backup, and later orders and fills are lost";
+    private void answerLogon(StoredNumbers stored) {
+        enter(State.LOGGING_ON);
+        line.onProcessed(stored.note().requestNumber());
+        requests.onPeriod(period.startMs());
+        protocol =
+                new FixProtocol(services.dictionary(), logon.compId(), period.restarts() ? 1 : stored.nextIn(), inbox);
+        if (logon.isDropCopy()) {
+            dropCopy = new DropCopySender(
+                    services, participantId, line, stored.note().mark(), numbers.eventSeq());
+        }
+        String rejection = stored.whyRejected(logon, period);
+        if (rejection != null) {
+            end(rejection);
+            return;
+        }
+        protocol.logOn(logon.message(), period.restarts());
+        line.onProcessed(protocol.nextIn() - 1L);
+        if (stored.mayBeLost(logon)) {
+            line.add(new Reply(stored.restoreNews()));
+        }
     }
 
     private int logOn() {
@@ -256,6 +294,7 @@ final class FixSession {
             return 0;
         }
         enter(State.ACTIVE);
+        hasLoggedOn = true;
         services.metrics().count(FixMetrics.Counted.LOGONS);
         if (logon.nextExpected() > 0 && logon.nextExpected() < sequence.firstNumber()) {
             sequence.resend(logon.nextExpected(), sequence.firstNumber());
@@ -279,8 +318,15 @@ final class FixSession {
     }
 
     private int push(long nowNs) {
+        period.save();
         if (!isKeepingUp() || !line.takesPush()) {
             return 0;
+        }
+        if (period.isQuestionDue(nowNs) && protocol.heartbeatSeconds() > 0 && outbox.hasNoResend()) {
+            if (line.push(period.ask(), ExchangeSession.ABSENT)) {
+                return 1;
+            }
+            period.forgetQuestions();
         }
         subscriptions.collect(nowNs);
         if (!subscriptions.waiting().isEmpty() && line.push(subscriptions.waiting(), ExchangeSession.ABSENT)) {
@@ -292,20 +338,14 @@ final class FixSession {
 
     /** Called about ten times a second. */
     void onTimer(long nowNs) {
-        if (line.isIdle() && state != State.ATTACHING || heardSeq != attachment.session.nextReportSeq()) {
-            heardSeq = attachment.session.nextReportSeq();
-            heardNs = nowNs;
-        }
-        if (socket.hasRoom() || takenBytes != socket.writtenBytes()) {
-            takenBytes = socket.writtenBytes();
-            takenNs = nowNs;
-        }
+        boolean isAwaited = !line.isIdle() || state == State.ATTACHING;
+        boolean isSilent = reporting.isTooLong(isAwaited, attachment.session.nextReportSeq(), nowNs);
+        boolean isSlow = writing.isTooLong(!socket.hasRoom(), socket.writtenBytes(), nowNs);
         if (state == State.CLOSING && nowNs - stateNs >= CLOSING_NS) {
             abort("its last messages were not written in time");
-        } else if (nowNs - heardNs >= SILENCE_NS && (!line.isWaiting() || attachment.session.unacknowledged() > 0)) {
+        } else if (isSilent && (!line.isWaiting() || attachment.session.unacknowledged() > 0)) {
             abort("the exchange does not answer");
-        } else if (nowNs - takenNs >= SLOW_NS
-                || outbox.newBytes() + subscriptions.waitingBytes() > MOST_BACKLOG_BYTES) {
+        } else if (isSlow || outbox.newBytes() + subscriptions.waitingBytes() > MOST_BACKLOG_BYTES) {
             closeSlow();
         } else if (state == State.ACTIVE) {
             watch(nowNs);
@@ -313,9 +353,7 @@ final class FixSession {
     }
 
     private void watch(long nowNs) {
-        if (!socket.isClosed()) {
-            connectedNs = nowNs;
-        } else if (nowNs - connectedNs >= GONE_NS) {
+        if (leaving.isTooLong(socket.isClosed(), 0, nowNs)) {
             // Under a throttle, what it has left behind could delay the cancel of its orders for minutes.
             line.dropUnsent();
             end("the client has disconnected");
@@ -338,6 +376,9 @@ final class FixSession {
         if (dropCopy != null && dropCopy.failure() != null) {
             end("the drop copy cannot be read: " + dropCopy.failure());
         }
+        if (period.isOver()) {
+            logOut(period.whyClosed());
+        }
         if (kept.next() > FixProtocol.MOST_NUMBER) {
             end("sequence numbers end at " + FixProtocol.MOST_NUMBER + "; log on with ResetSeqNumFlag(141)");
         }
@@ -348,6 +389,12 @@ final class FixSession {
         ending = ending == null ? why : ending;
     }
 
+    /** The same for a client that has done no wrong. */
+    void logOut(String why) {
+        isOrderly |= ending == null && state == State.ACTIVE;
+        end(why);
+    }
+
     private void close() {
         event("ends: " + (isLoggedOut() ? "the client has logged out" : ending));
         if (protocol == null) {
@@ -356,13 +403,20 @@ final class FixSession {
             return;
         }
         enter(State.CLOSING);
-        socket.discardInput();
+        if (!isOrderly && !isLoggedOut()) {
+            period.forgetQuestions();
+        }
         boolean dropsUnsent = line.isWaiting() && !isLoggedOut();
         if (dropsUnsent) {
             line.dropUnsent();
         }
         boolean needsLogout = (dropsUnsent || !inbox.hasLogout()) && !socket.isClosed();
-        line.add(Answers.of(needsLogout ? List.of(new FixBody(MsgType.LOGOUT).add(Text.FIELD, ending)) : List.of()));
+        FixBody logout = new FixBody(MsgType.LOGOUT).add(Text.FIELD, ending);
+        if (needsLogout && isOrderly) {
+            inbox.logOut(logout);
+        } else {
+            line.add(Answers.of(needsLogout ? List.of(logout) : List.of()));
+        }
     }
 
     /** A Logout would not reach it. It finds the reason among the messages that it asks for at its next logon. */
@@ -389,7 +443,7 @@ final class FixSession {
 
     private void detach() {
         enter(State.DETACHING);
-        attachment.end(isLoggedOut());
+        attachment.end(isLoggedOut() || isEndConfirmed);
         subscriptions.endAll();
         requests.close();
         outbox.close();

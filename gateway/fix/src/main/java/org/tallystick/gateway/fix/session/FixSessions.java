@@ -161,7 +161,7 @@ public final class FixSessions implements AutoCloseable {
     public void logOutAll(String why) {
         pending.forEach(connection -> connection.drop(why));
         pending.clear();
-        sessions.forEach(session -> session.end(why));
+        sessions.forEach(session -> session.logOut(why));
     }
 
     @Override

@@ -30,6 +30,11 @@ final class KeptMessages {
     /** The same for the reports since the numbers began with 1. */
     private long firstPosition;
 
+    /** The same for those that the last reset has carried over. */
+    private long carriedPosition = Long.MAX_VALUE;
+
+    private long lastMessage;
+
     /** The number of the next message; 0 before the first. */
     long next() {
         return next;
@@ -47,6 +52,7 @@ final class KeptMessages {
         position = run.toPosition();
         if (run.count() > 0) {
             runs.add(run);
+            lastMessage = run.hasMessages() ? run.end() - 1 : lastMessage;
             bytes += run.memoryBytes();
             forEachReport(run, recent::add);
         }
@@ -87,26 +93,73 @@ final class KeptMessages {
         firstPosition = least;
     }
 
+    void carryFrom(long least) {
+        carriedPosition = least;
+    }
+
+    long firstPosition() {
+        return Math.min(firstPosition, carriedPosition);
+    }
+
+    long position() {
+        return position;
+    }
+
+    /** The last number for which a resend has more than a gap fill; 0 if none is kept. */
+    long lastMessage() {
+        return lastMessage;
+    }
+
+    /** The first such number after another, or {@link #next}. */
+    long firstMessageAfter(long number) {
+        return between(number + 1, next).stream()
+                .filter(MessageRun::hasMessages)
+                .mapToLong(run -> Math.max(number + 1, run.first()))
+                .findFirst()
+                .orElse(next);
+    }
+
+    long oldestNumber() {
+        return oldest() == null ? next : oldest().first();
+    }
+
+    long oldestPosition() {
+        return oldest() == null ? position : oldest().fromPosition();
+    }
+
+    private MessageRun oldest() {
+        return outline.isEmpty() ? runs.peek() : outline.peek();
+    }
+
     /** The numbers begin anew. */
     void restart() {
         trim(0);
         next = 0;
+        lastMessage = 0;
+    }
+
+    /** The same with a run whose first number is a Logon's. Its others are those of the last messages before it. */
+    void restart(MessageRun run) {
+        long from = next - (run.count() - 1);
+        long shift = run.end() - next;
+        List<MessageRun> carried = between(Math.max(from, oldestNumber()), next);
+        boolean hasAll = from >= oldestNumber();
+        restart();
+        if (hasAll) {
+            long least = carried.isEmpty() ? run.fromPosition() : carried.get(0).fromPosition();
+            add(new MessageRun(1, 1, List.of(), least, least, true, run.timeMs()));
+        }
+        carried.forEach(old -> add(old.carried(from, shift)));
+        next = run.end();
+        position = run.toPosition();
     }
 
     /** The runs that have these numbers. The first may begin before them, and the last end after them. */
     List<MessageRun> between(long begin, long last) {
         List<MessageRun> found = new ArrayList<>();
-        MessageRun oldest = outline.isEmpty() ? runs.peek() : outline.peek();
-        long oldestNumber = oldest == null ? next : oldest.first();
+        long oldestNumber = oldestNumber();
         if (begin < oldestNumber) {
-            found.add(new MessageRun(
-                    begin,
-                    oldestNumber - begin,
-                    null,
-                    firstPosition,
-                    oldest == null ? position : oldest.fromPosition(),
-                    false,
-                    0));
+            found.add(new MessageRun(begin, oldestNumber - begin, null, firstPosition(), oldestPosition(), false, 0));
         }
         Stream.concat(outline.stream(), runs.stream())
                 .filter(run -> run.end() > begin && run.first() <= last)

@@ -1,9 +1,12 @@
 package org.tallystick.gateway.fix.session;
 
+import java.util.ArrayDeque;
 import java.util.Collection;
+import java.util.Deque;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import org.tallystick.client.ExchangeSession;
 import org.tallystick.client.order.Listing;
@@ -33,6 +36,9 @@ final class MassStatus {
     private long clientSeq;
 
     private boolean hasLoss;
+
+    /** The newest event that the list includes. */
+    private long eventSeq;
 
     MassStatus(ExchangeSession session, Listing listing, Predicate<ExecutionReportDecoder> isWanted) {
         this.session = session;
@@ -64,6 +70,7 @@ final class MassStatus {
                 && !hasLoss
                 && listing.advance(report.as(new ListEndDecoder()))) {
             clientSeq = 0;
+            eventSeq = report.as(new ListEndDecoder()).eventSeq();
         }
     }
 
@@ -75,6 +82,17 @@ final class MassStatus {
                     "more than " + MOST + " orders; ask by Symbol(55), Account(1) or Side(54)");
         }
         return orders.values();
+    }
+
+    /** Becomes true when the orders have all earlier fills that can be found. */
+    BooleanSupplier whenFilled(FillSearch search) {
+        Deque<ExchangeReport> left = new ArrayDeque<>(orders());
+        return () -> {
+            while (!left.isEmpty() && search.isDone(left.peek(), left::stream, eventSeq)) {
+                left.remove();
+            }
+            return left.isEmpty();
+        };
     }
 
     /** The messages are made late, so that none is older than a report which the client gets before it. */

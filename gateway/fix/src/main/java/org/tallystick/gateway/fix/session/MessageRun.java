@@ -41,6 +41,20 @@ record MessageRun(
         return new MessageRun(first, count, others, fromPosition, toPosition, isExact, timeMs);
     }
 
+    /** Its numbers from one on, moved by a reset. The client may have had its messages under their old numbers. */
+    MessageRun carried(long from, long shift) {
+        long left = end() - Math.max(first, from);
+        List<? extends Outgoing> rest = messages == null || messages.size() <= left
+                ? messages
+                : messages.subList(messages.size() - (int) left, messages.size());
+        return new MessageRun(end() - left + shift, left, rest, fromPosition, toPosition, false, timeMs);
+    }
+
+    /** Whether a resend has more for it than a gap fill. */
+    boolean hasMessages() {
+        return messages == null || !messages.isEmpty();
+    }
+
     /** With too few reports their numbers are not known, so a resend from within the run may repeat earlier ones. */
     MessageRun withFound(List<ExchangeReport> found, long begin) {
         boolean isSure = isExact && (begin <= first || found.size() == count);
@@ -57,7 +71,14 @@ record MessageRun(
     /** Joins two runs without messages. Null where they differ in kind, or a short resend would have to read too much. */
     MessageRun followedBy(MessageRun next) {
         return (messages == null) == (next.messages == null) && count + next.count <= MOST_JOINED
-                ? new MessageRun(first, count + next.count, messages, fromPosition, next.toPosition, isExact, timeMs)
+                ? new MessageRun(
+                        first,
+                        count + next.count,
+                        messages,
+                        fromPosition,
+                        next.toPosition,
+                        isExact && next.isExact,
+                        timeMs)
                 : null;
     }
 

@@ -1,6 +1,5 @@
 package org.tallystick.gateway.fix.session;
 
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.tallystick.codecs.entry.NoteReportDecoder;
 import org.tallystick.gateway.fix.message.ExchangeReport;
@@ -25,6 +24,9 @@ final class OutgoingSequence {
 
     private boolean isLoggedOut;
 
+    /** Whether the ring has dropped reports since the last that is kept. */
+    private boolean hasLoss;
+
     OutgoingSequence(KeptMessages kept, FixOutbox outbox, boolean isDropCopy) {
         this.kept = kept;
         this.outbox = outbox;
@@ -48,10 +50,7 @@ final class OutgoingSequence {
     /** {@code own} are the messages that wait for the note; null for a note of an earlier connection. */
     void onNote(ExchangeReport report, List<? extends Outgoing> own) {
         NoteReportDecoder note = report.as(new NoteReportDecoder());
-        if (note.restart() == 1) {
-            kept.restart();
-            outbox.cancelResends();
-        }
+
         kept.firstPosition(isDropCopy ? 0 : ExchangeReport.positionAfter(note.restartEventSeq()));
         mark = note.mark();
         // A drop copy's mark moves with each batch of reports, so the history can tell what the batch was.
@@ -59,33 +58,54 @@ final class OutgoingSequence {
         MessageRun run = new MessageRun(
                 report.number(),
                 note.numbers(),
-                isBatch ? own : textOf(note),
+                isBatch ? own : textOf(report, note),
                 isDropCopy ? note.previousMark() : report.position(),
                 isDropCopy ? mark : report.position(),
                 true,
                 report.timeMs());
+        if (note.restart() == 1) {
+            restart(run, own);
+            return;
+        }
         keep(run);
         if (own == null) {
             write(run);
         } else if (!own.isEmpty()) {
-            firstNumber = firstNumber == 0 ? run.first() : firstNumber;
-            write(run.with(own));
-            isLoggedOut |= own.get(0) instanceof FixBody body && MsgType.LOGOUT.equals(body.type());
+            writeOwn(run.with(own));
         }
     }
 
-    private static List<FixBody> textOf(NoteReportDecoder note) {
-        NoteReportDecoder.PartsDecoder parts = note.parts();
-        int length = NoteReportDecoder.PartsDecoder.partLength();
-        byte[] text = new byte[parts.count() * length];
-        for (int at = 0; parts.hasNext(); at += length) {
-            parts.next().getPart(text, at);
+    private void writeOwn(MessageRun run) {
+        firstNumber = firstNumber == 0 ? run.first() : firstNumber;
+        write(run);
+        isLoggedOut |= run.at(run.end() - 1) instanceof FixBody body && MsgType.LOGOUT.equals(body.type());
+    }
+
+    private void restart(MessageRun run, List<? extends Outgoing> own) {
+        if (hasLoss) {
+            // The last runs that are kept are not those that it carries.
+            kept.restart();
         }
-        FixBody body = FixBody.ofNote(new String(text, StandardCharsets.ISO_8859_1));
+        hasLoss = false;
+        kept.restart(run);
+        outbox.cancelResends();
+        if (own != null) {
+            writeOwn(new MessageRun(1, 1, own, run.fromPosition(), run.toPosition(), true, run.timeMs()));
+            kept.between(2, run.end()).forEach(this::write);
+        }
+    }
+
+    void onReportsLost() {
+        hasLoss = true;
+    }
+
+    private static List<FixBody> textOf(ExchangeReport report, NoteReportDecoder note) {
+        FixBody body = FixBody.ofNote(report.text());
         return body == null || note.numbers() != 1 ? List.of() : List.of(body);
     }
 
     private void keep(MessageRun run) {
+        hasLoss = false;
         if (run.first() < kept.next()) {
             // The ring has dropped the note of a reset while it was read.
             kept.restart();

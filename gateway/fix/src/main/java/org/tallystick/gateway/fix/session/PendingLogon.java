@@ -2,7 +2,6 @@ package org.tallystick.gateway.fix.session;
 
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
-import java.time.ZoneOffset;
 import java.util.Base64;
 import java.util.HexFormat;
 import java.util.concurrent.CompletableFuture;
@@ -196,15 +195,7 @@ final class PendingLogon {
     }
 
     private long clockErrorMs() {
-        try {
-            long sentMs = message.getHeader()
-                    .getUtcTimeStamp(SendingTime.FIELD)
-                    .toInstant(ZoneOffset.UTC)
-                    .toEpochMilli();
-            return Math.abs(System.currentTimeMillis() - sentMs);
-        } catch (FieldNotFound e) {
-            return Long.MAX_VALUE;
-        }
+        return Math.abs(System.currentTimeMillis() - FixFields.timeMs(message.getHeader(), SendingTime.FIELD));
     }
 
     private void verify() {

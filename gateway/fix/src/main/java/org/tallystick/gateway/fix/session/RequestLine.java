@@ -9,7 +9,9 @@ import java.util.function.Supplier;
 import org.tallystick.client.ExchangeSession;
 import org.tallystick.codecs.MessageLimits;
 import org.tallystick.codecs.types.RejectReason;
+import org.tallystick.gateway.fix.message.FixBody;
 import org.tallystick.gateway.fix.message.FixFields;
+import org.tallystick.gateway.fix.message.FixRoute;
 import org.tallystick.gateway.fix.message.Outgoing;
 import org.tallystick.gateway.fix.message.RefusedRequestException;
 import org.tallystick.gateway.fix.reader.ExchangeLists;
@@ -37,6 +39,8 @@ final class RequestLine {
     private final ExchangeSession session;
     private final FixRequests requests;
     private final ExchangeLists lists;
+    private final ReportRoutes routes;
+    private final LongSupplier restart;
     private final SharedReading reference;
     private final Deque<Entry> entries = new ArrayDeque<>();
     private final Deque<Note> notes = new ArrayDeque<>();
@@ -53,6 +57,7 @@ final class RequestLine {
         /** Null for what the session layer has decided. */
         private Message request;
 
+        private FixRoute route;
         private RequestStep step;
         private boolean isCancel;
         private long number;
@@ -65,7 +70,15 @@ final class RequestLine {
     /** A note on its way, and the messages that wait for its numbers. */
     private record Note(long clientSeq, Supplier<? extends List<? extends Outgoing>> messages) {}
 
-    RequestLine(ExchangeSession session, FixRequests requests, ExchangeLists lists) {
+    /** {@code restart} sends what resets the outgoing numbers and takes the first. */
+    RequestLine(
+            ExchangeSession session,
+            FixRequests requests,
+            ExchangeLists lists,
+            ReportRoutes routes,
+            LongSupplier restart) {
+        this.routes = routes;
+        this.restart = restart;
         this.session = session;
         this.requests = requests;
         this.lists = lists;
@@ -75,6 +88,7 @@ final class RequestLine {
     void add(Message request) {
         Entry entry = add(null, FixFields.number(request.getHeader(), MsgSeqNum.FIELD));
         entry.request = request;
+        entry.route = FixRoute.ofRequest(request.getHeader());
         entry.reading = reference.next();
         String type = FixFields.typeOf(request);
         entry.isCancel = MsgType.ORDER_CANCEL_REQUEST.equals(type) || MsgType.ORDER_MASS_CANCEL_REQUEST.equals(type);
@@ -160,20 +174,33 @@ final class RequestLine {
             return false;
         }
         if (entry.step instanceof Command command) {
-            return offer(command.sender()) > 0;
+            return offer(() -> routes.prepare(entry.request, entry.route)
+                            ? command.sender().getAsLong()
+                            : 0)
+                    > 0;
         }
         if (entry.step instanceof Reply reply) {
-            byte[] text = reply.message().toNote();
+            FixBody message = FixRoute.apply(entry.route, reply.message());
+            byte[] text = message.toNote();
             byte[] kept = text.length <= MessageLimits.MAX_NOTE_LENGTH ? text : NO_TEXT;
-            return note(entry.number, () -> session.note(1, false, entry.mark, kept), () -> List.of(reply.message()));
+            return note(entry.number, () -> session.note(1, false, entry.mark, kept), () -> List.of(message));
         }
         // One at a time, because a short request can have a long answer.
         return entry.step instanceof Answers answers
                 && notes.isEmpty()
                 && note(
                         entry.number,
-                        () -> session.note(answers.count(), answers.isReset(), entry.mark, NO_TEXT),
-                        answers.messages());
+                        answers.isReset() ? restart : () -> session.note(answers.count(), false, entry.mark, NO_TEXT),
+                        () -> routed(entry.route, answers));
+    }
+
+    private static List<FixBody> routed(FixRoute route, Answers answers) {
+        List<FixBody> messages = answers.messages().get();
+        return route == null
+                ? messages
+                : messages.stream()
+                        .map(message -> FixRoute.apply(route, message))
+                        .toList();
     }
 
     private long offer(LongSupplier sender) {

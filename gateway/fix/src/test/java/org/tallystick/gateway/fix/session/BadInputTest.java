@@ -67,7 +67,8 @@ class BadInputTest {
                 false,
                 config.maxSessions(),
                 null,
-                config.log()));
+                config.log(),
+                config.schedules()));
         silent = venue.client("ALICE.silent").connect(secure());
         neverReading = List.of(
                 neverRead(venue.client("ALICE.deaf").connect(plain)),

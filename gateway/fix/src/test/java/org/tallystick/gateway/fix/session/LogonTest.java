@@ -297,7 +297,8 @@ class LogonTest {
                 false,
                 1,
                 config.messageLog(),
-                config.log()));
+                config.log(),
+                config.schedules()));
         try (RawFixClient only = venue.client("ALICE.only").logOn(gateway);
                 RawFixClient more = venue.client("ALICE.more").connect(gateway)) {
             more.sendLogon();

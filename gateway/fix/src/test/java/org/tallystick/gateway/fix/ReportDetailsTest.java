@@ -1,0 +1,181 @@
+package org.tallystick.gateway.fix;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.tallystick.gateway.fix.RawFixClient.field;
+import static org.tallystick.gateway.fix.RawFixClient.now;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.tallystick.client.trading.Trader;
+import org.tallystick.codecs.schema.OperatorCommand;
+
+/** Average prices and routing tags are the same at every gateway, however old the order is. */
+@Tag("slow")
+class ReportDetailsTest extends SmallRingCase {
+    private static final String HUB = "50=ann|57=desk|142=LDN|143=NYC|115=FUND7|116=pm|144=ZRH|";
+    private static final String BACK = "57=ann|50=desk|143=LDN|142=NYC|128=FUND7|129=pm|145=ZRH|";
+
+    /** Buys 10 at 10.00 and 30 at 11.00 of an order for 100, and returns the first fill. */
+    private String buyInPart(RawFixClient buyer, String route, String back) throws IOException {
+        sell(10, "10");
+        sell(30, "11");
+        buyer.send("D", route + buy("a", 100, "12"));
+        buyer.expect(back + "150=0|6=0");
+        String first = buyer.expect(back + "14=10|6=10.00");
+        buyer.expect(back + "14=40|6=10.75");
+        return first;
+    }
+
+    /** Logs on at a gateway after the ring has dropped all reports. */
+    private static void failOver(RawFixClient client, FixGateway to) throws IOException {
+        for (int i = 0; i < 100; i++) {
+            client.send("1", "112=x");
+            client.expect("35=0");
+        }
+        client.logOut();
+        client.logOn(to);
+    }
+
+    private void bust(String fill) {
+        AtomicInteger instrument = new AtomicInteger();
+        venue.setUp(
+                market -> instrument.set(market.trader("BOB").instrument(symbol).id()));
+        venue.operate(session -> session.command(OperatorCommand.of("TradeBustRequest")
+                .set("instrumentId", instrument.get())
+                .set("tradeId", Long.parseLong(field(fill, 527)))));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldKeepBothThroughAFailoverAndABust(boolean hasFeed) throws IOException {
+        FixGateway next = hasFeed ? withFeed : withoutFeed;
+        try (RawFixClient buyer = buyer("").logOn(hasFeed ? withoutFeed : withFeed)) {
+            String first = buyInPart(buyer, HUB, BACK);
+            failOver(buyer, next);
+            sell(20, "12");
+            String third = buyer.expect(BACK + "14=60|6=11.1666666666667");
+            bust(third);
+            buyer.expect(BACK + "150=H|14=60|6=11.1666666666667");
+            buyer.send("H", "115=RISK|" + named("a"));
+            buyer.expect("128=RISK|150=I|6=11.1666666666667");
+            sell(40, "12");
+            buyer.expect(BACK + "39=2|6=11.50");
+            failOver(buyer, next);
+            bust(first);
+            buyer.expect(BACK + "150=H|39=2|14=100|6=11.50|11=a" + symbol);
+            assertEquals(List.of(), venue.warnings);
+        }
+    }
+
+    @Test
+    void shouldHaveBothInReportsFromTheHistory() throws IOException {
+        try (RawFixClient buyer = buyer("").logOn(withoutFeed)) {
+            buyInPart(buyer, HUB, BACK);
+            buyer.send("F", "41=a" + symbol + "|60=" + now() + "|" + named("c"));
+            buyer.expect(BACK + "150=4|6=10.75");
+            failOver(buyer, withFeed);
+            buyer.send("H", named("a"));
+            buyer.expect("150=I|39=4|6=10.75");
+            buyer.send("2", "7=2|16=0");
+            buyer.expect("35=4");
+            for (String average : List.of("0", "10.00", "10.75", "10.75")) {
+                buyer.expect(BACK + "43=Y|6=" + average);
+            }
+        }
+    }
+
+    @Test
+    void shouldKnowTheAverageOfAnOrderOfAnotherInterface() throws IOException {
+        sell(10, "10");
+        sell(30, "11");
+        venue.setUp(market -> {
+            Trader alice = market.trader("ALICE");
+            alice.await(alice.place(alice.order(symbol).buy(100).limit(1200)));
+        });
+        try (RawFixClient asker = buyer("").logOn(withoutFeed);
+                RawFixClient copy = buyer("drop").logOn(withFeed)) {
+            asker.send("AF", HUB + "584=all|585=1|55=" + symbol);
+            asker.expect(BACK + "150=I|14=40|6=10.75");
+            sell(10, "12");
+            sell(50, "12");
+            copy.expect("14=50|6=11.00");
+            copy.expect("14=100|6=11.50");
+        }
+    }
+
+    @Test
+    void shouldResendEachAnswerToItsOwnClient() throws IOException {
+        try (RawFixClient hub = buyer("").logOn(withoutFeed)) {
+            hub.send("F", "115=A|41=none|60=" + now() + "|" + named("c"));
+            hub.send("D", "115=B|" + buy("b", 1, "1.001"));
+            hub.send("q", "115=C|11=m|530=1|55=" + symbol + "|60=" + now());
+            hub.send("i", "115=D|117=q|296=1|302=1|304=1|295=1|299=1|55=" + symbol + "|132=5|134=1");
+            hub.send("D", buy("plain", 1, "1"));
+            List<String> answers = List.of("35=9|128=A", "150=8|128=B", "35=r|128=C", "35=b|128=D");
+            for (String answer : answers) {
+                hub.expect(answer);
+            }
+            assertNull(field(hub.expect("150=0"), 128));
+            hub.logOut();
+            hub.logOn(withFeed).send("2", "7=2|16=6");
+            for (String answer : answers) {
+                hub.expect(answer + "|43=Y");
+            }
+            assertNull(field(hub.expect("150=0"), 128));
+            sell(2, "1");
+            hub.expect("150=F|128=D");
+            assertNull(field(hub.expect("150=F"), 128));
+        }
+    }
+
+    @Test
+    void shouldAddTheSubIdsOfTheLogonUnlessTheOrderHasItsOwn() throws IOException {
+        try (RawFixClient firm = buyer("").connect(withFeed)) {
+            firm.send("A", "50=firm|142=LDN|98=0|108=0|554=" + firm.token);
+            firm.expect("35=A|57=firm|143=LDN");
+            firm.send("D", "50=ann|" + buy("a", 1, "1"));
+            firm.expect("150=0|57=ann|143=LDN");
+            firm.send("D", "50=ben|11=incomplete");
+            firm.expect("35=3|57=ben|143=LDN");
+        }
+    }
+
+    @Test
+    @Tag("campaign")
+    void shouldReuseOnlyTheRoutesOfEndedOrders() throws IOException {
+        try (RawFixClient hub = buyer("").logOn(withoutFeed)) {
+            for (int i = 0; i < 20_000; i++) {
+                boolean rests = i % 10 == 0;
+                hub.send("D", "115=C" + i + "|" + buy("o" + i, 1, "1") + (rests ? "" : "|59=3"));
+                hub.expect("150=0|128=C" + i);
+                if (!rests) {
+                    hub.expect("150=4|128=C" + i);
+                }
+            }
+            failOver(hub, withFeed);
+            for (int i = 0; i < 20_000; i += 10) {
+                sell(1, "1");
+                hub.expect("150=F|128=C" + i);
+            }
+        }
+    }
+
+    @Test
+    void shouldFillAnOrderThatIsReplacedDownToItsFills() throws IOException {
+        try (RawFixClient buyer = buyer("").logOn(withFeed)) {
+            buyInPart(buyer, "", "");
+            buyer.send("G", "41=a" + symbol + "|" + buy("b", 25, "12"));
+            buyer.expect("150=5|39=2|38=40|14=40|151=0|6=10.75|11=b" + symbol + "|41=a" + symbol);
+            buyer.send("H", named("b"));
+            buyer.expect("150=I|39=2|38=40");
+            buyer.send("F", "41=b" + symbol + "|60=" + now() + "|" + named("c"));
+            buyer.expect("35=9|39=2|102=0");
+        }
+    }
+}
