@@ -40,12 +40,14 @@ search() (
     # Where Jazzer leaves what it finds.
     mkdir -p "src/test/resources/${class}Inputs/${1#*#}"
     read -ra flags <<<"${FUZZ_JVM:--Xmx512m}"
+    # The hooks in regular expressions are slow, and would teach the search the very phrases that an error must not have.
     JAZZER_FUZZ=1 TALLYSTICK_WARM_UP=off "${JAVA_HOME:+$JAVA_HOME/bin/}java" -ea -XX:+UseSerialGC "${flags[@]}" \
         -XX:+EnableDynamicAgentLoading -XX:-OmitStackTraceInFastThrow -Dtallystick.root="$root" \
         --add-opens=java.base/{jdk.internal.misc,java.util.zip,sun.nio.ch}=ALL-UNNAMED \
         -Djunit.jupiter.execution.parallel.enabled=false -Djazzer.instrument='org.tallystick.**' \
         -cp "target/test-classes:target/classes:${FUZZ_CLASSPATH:-$(<target/fuzz.classpath)}" \
         com.code_intelligence.jazzer.Jazzer --target_class="${class//\//.}" --target_method="${1#*#}" \
+        --disabled_hooks=com.code_intelligence.jazzer.sanitizers.RegexRoadblocks -len_control=0 \
         -seed="$seed" -timeout="${FUZZ_TIMEOUT:-25}" -max_total_time="$seconds"
 )
 
