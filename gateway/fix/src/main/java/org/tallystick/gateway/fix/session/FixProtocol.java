@@ -7,8 +7,6 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.TreeMap;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.agrona.CloseHelper;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -32,7 +30,6 @@ import quickfix.Session;
 import quickfix.SessionID;
 import quickfix.SessionStateListener;
 import quickfix.UnsupportedMessageType;
-import quickfix.field.ApplVerID;
 import quickfix.field.BeginSeqNo;
 import quickfix.field.EndSeqNo;
 import quickfix.field.GapFillFlag;
@@ -54,7 +51,7 @@ final class FixProtocol {
     static final int MOST_NUMBER = 2_000_000_000;
 
     /** Why a message with the right length and checksum is garbled. */
-    static final String FORM = "a message begins with tags 8, 9 and 35, and has only tag=value fields";
+    static final String FORM = "a message begins with tags 8, 9 and 35";
 
     /** Of messages that come before their turn. Further ones are dropped, and the client sends them again. */
     private static final int MOST_EARLY_BYTES = 256 << 10;
@@ -62,7 +59,6 @@ final class FixProtocol {
     private static final Logger LOG = LoggerFactory.getLogger("quickfixj.errorEvent");
     private static final String DISCONNECTING = "Disconnecting: ";
     private static final int MOST_TEXT_LENGTH = 200;
-    private static final Pattern NUMBER = Pattern.compile("\\x0134=([0-9]{1,10})\\x01");
 
     private final DataDictionary dictionary;
     private final Listener listener;
@@ -149,9 +145,7 @@ final class FixProtocol {
     }
 
     private void take(String text) throws InvalidMessage {
-        Message message = new IncomingMessage();
-        message.fromString(text, dictionary, true, false);
-        mendHeader(message.getHeader(), text);
+        Message message = IncomingMessage.of(text, dictionary);
         long number = FixFields.number(message.getHeader(), MsgSeqNum.FIELD);
         if (number > nextIn() && number <= MOST_NUMBER && !isTakenOutOfTurn(message) && gapEnd >= nextIn()) {
             if (earlyBytes + text.length() <= MOST_EARLY_BYTES && early.putIfAbsent(number, text) == null) {
@@ -166,21 +160,15 @@ final class FixProtocol {
             onFurtherLogon(message);
         } else {
             next(message);
+            consume(message, number);
         }
     }
 
-    /** Both cases get a Reject, which QuickFIX/J would not come to. */
-    private static void mendHeader(Message.Header header, String text) {
-        // It stops parsing at the first field that is out of place.
-        if (!header.isSetField(MsgSeqNum.FIELD)) {
-            Matcher number = NUMBER.matcher(text);
-            if (number.find()) {
-                header.setString(MsgSeqNum.FIELD, number.group(1));
-            }
-        }
-        // FIX 4.4 has no such tag, yet QuickFIX/J would load the dictionary that it names.
-        if (header.isSetField(ApplVerID.FIELD)) {
-            header.setString(ApplVerID.FIELD, ApplVerID.FIX44);
+    /** QuickFIX/J leaves the number of a rejected gap fill open, and nobody would ask for the rest of its gap again. */
+    private void consume(Message message, long number) {
+        if (number == nextIn() && !hasEnded && FixFields.isYes(message, GapFillFlag.FIELD)) {
+            skipTo(nextIn() + 1);
+            gapEnd = 0;
         }
     }
 
@@ -221,12 +209,16 @@ final class FixProtocol {
 
     private void end(String why) {
         hasEnded = true;
-        listener.onEnd(why);
+        listener.onEnd(withoutTrace(why));
     }
 
     /** Hands a message to QuickFIX/J. */
     private void next(Message message) {
         present = FixFields.number(message.getHeader(), MsgSeqNum.FIELD);
+        if (present < 0 && message.getHeader().isSetField(MsgSeqNum.FIELD)) {
+            end("MsgSeqNum(34) must be a whole number; expecting " + nextIn());
+            return;
+        }
         if (Math.max(present, FixFields.number(message, NewSeqNo.FIELD)) > MOST_NUMBER) {
             end("sequence numbers end at " + MOST_NUMBER + "; log on with ResetSeqNumFlag(141)");
             return;
@@ -261,6 +253,11 @@ final class FixProtocol {
 
     void close() {
         CloseHelper.quietClose(session);
+    }
+
+    /** QuickFIX/J appends the exception of a conversion to its own words. */
+    private static String withoutTrace(String text) {
+        return text.split(":? ?java\\.[a-z]", 2)[0];
     }
 
     private static String shortened(String value) {
@@ -321,7 +318,8 @@ final class FixProtocol {
 
             for (Iterator<Field<?>> fields = message.iterator(); fields.hasNext(); ) {
                 Field<?> field = fields.next();
-                answer.add(field.getTag(), shortened(field.getObject().toString()));
+                String value = field.getObject().toString();
+                answer.add(field.getTag(), shortened(field.getTag() == Text.FIELD ? withoutTrace(value) : value));
             }
             listener.onAnswer(FixRoute.apply(FixRoute.ofAnswer(message.getHeader()), answer), isReset, nextIn() - 1L);
             isReset = false;

@@ -55,7 +55,7 @@ final class PendingLogon {
     private final FixServices services;
     private final LoginLimits limits;
     private CompletableFuture<Boolean> verdict = CompletableFuture.completedFuture(false);
-    private Message message;
+    private IncomingMessage message;
     private FixLogon logon;
     private boolean isRefused;
 
@@ -112,8 +112,7 @@ final class PendingLogon {
             }
             FixLogon.require(text.length() <= MOST_BYTES, "a Logon has " + MOST_BYTES + " bytes at most");
             services.log().add(socket.toString(), MessageLog.IN, text);
-            message = new Message();
-            message.fromString(text, services.dictionary(), true, false);
+            message = IncomingMessage.of(text, services.dictionary());
         } catch (FixFrames.GarbledException e) {
             throw new IllegalArgumentException("the first message is garbled: " + e.getMessage(), e);
         } catch (InvalidMessage | FieldException e) {
@@ -213,7 +212,7 @@ final class PendingLogon {
         String text = String.join(
                 "\n",
                 "tallystick-fix-1",
-                FixFields.get(header, SendingTime.FIELD),
+                message.statedTime(),
                 FixFields.get(header, MsgSeqNum.FIELD),
                 FixFields.get(header, SenderCompID.FIELD),
                 FixFields.get(message, ResetSeqNumFlag.FIELD, "N"));

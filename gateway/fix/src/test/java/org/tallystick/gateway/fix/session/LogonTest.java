@@ -97,7 +97,7 @@ class LogonTest {
     }
 
     static String signedLogon(RawFixClient client, SigningKey key, SigningKey signer) {
-        String header = client.header("A", client.nextOut++);
+        String header = client.header("A", client.nextOut++).replaceFirst("(\\|52=[^|]*)", "$1\\4567");
         String text = String.join("\n", "tallystick-fix-1", field(header, 52), field(header, 34), client.compId, "N");
         String signature = Base64.getEncoder().encodeToString(signer.sign(text.getBytes(StandardCharsets.US_ASCII)));
         return RawFixClient.frame(header + "98=0|108=0|553=" + key.fingerprint() + "|95=88|96=" + signature);
