@@ -21,6 +21,7 @@ import org.tallystick.client.clearing.Asset;
 import org.tallystick.client.clearing.ClearedInstrument;
 import org.tallystick.codecs.MessageLimits;
 import org.tallystick.codecs.Rules;
+import org.tallystick.codecs.clearing.ClearingTerms;
 import org.tallystick.codecs.entry.ListEndDecoder;
 import org.tallystick.codecs.entry.ListedAccountDecoder;
 import org.tallystick.codecs.entry.ListedAssetDecoder;
@@ -41,6 +42,7 @@ public final class NameDirectory {
     private final NameIndex<Account> accounts = new NameIndex<>(Account::id, it -> it.participantId + " " + it.name);
     private final Int2ObjectHashMap<Map<String, Account>> accountsOfOwners = new Int2ObjectHashMap<>();
     private final Int2IntHashMap quoteAssets = new Int2IntHashMap(0);
+    private final Int2ObjectHashMap<ClearingTerms> clearing = new Int2ObjectHashMap<>();
     private final IntHashSet unprotected = new IntHashSet();
     private final IntHashSet expired = new IntHashSet();
     private Rules rules = Rules.NEWEST;
@@ -152,11 +154,13 @@ public final class NameDirectory {
                 accounts().forEach(this::put);
             }
             case CLEARING -> {
+                clearing.clear();
                 unprotected.clear();
                 expired.clear();
                 quoteAssets.keySet().removeIf(id -> instruments.get(id) == null);
                 entries(pages, ListedClearingDecoder::new).forEach(it -> {
                     putQuoteAsset(it.instrumentId(), it.clearing().quoteAssetId());
+                    clearing.put(it.instrumentId(), ClearingTerms.read(it.clearing(), it.limit()));
                     if (it.expired() != 0) {
                         putExpired(it.instrumentId());
                     }
@@ -265,6 +269,11 @@ public final class NameDirectory {
     /** The asset of an instrument's prices and fees; null if it is not cleared. */
     public Asset quoteAsset(int instrumentId) {
         return assets.get(quoteAssets.get(instrumentId));
+    }
+
+    /** How an instrument is cleared, as the list {@code CLEARING} had it; null if it is not there. */
+    public ClearingTerms clearingTerms(int instrumentId) {
+        return clearing.get(instrumentId);
     }
 
     /** Whether an instrument is a derivative whose mark price no index protects. */

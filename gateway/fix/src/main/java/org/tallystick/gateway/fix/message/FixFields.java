@@ -7,6 +7,7 @@ import java.util.Set;
 import org.tallystick.codecs.DecimalText;
 import org.tallystick.codecs.schema.DataDictionary;
 import org.tallystick.codecs.schema.FieldDefinition;
+import quickfix.FieldException;
 import quickfix.FieldMap;
 import quickfix.FieldNotFound;
 import quickfix.Message;
@@ -111,7 +112,7 @@ public final class FixFields {
     public static long timeMs(FieldMap fields, int tag) {
         try {
             return fields.getUtcTimeStamp(tag).toInstant(ZoneOffset.UTC).toEpochMilli();
-        } catch (FieldNotFound e) {
+        } catch (FieldNotFound | FieldException e) {
             return 0;
         }
     }

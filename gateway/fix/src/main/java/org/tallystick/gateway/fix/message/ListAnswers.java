@@ -68,6 +68,7 @@ public final class ListAnswers {
         String symbol = type == SecurityListRequestType.SYMBOL ? FixFields.get(request, FixFields.SYMBOL) : null;
         List<Tradable> all = reference.securities().stream()
                 .filter(each -> symbol == null || symbol.equals(each.symbol()))
+                .filter(each -> TagCheck.selects(request, reference, each))
                 .toList();
         if (all.isEmpty()) {
             return List.of(securityList(

@@ -3,6 +3,7 @@ package org.tallystick.gateway.fix.message;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.Map;
+import org.agrona.collections.Int2ObjectHashMap;
 import org.tallystick.client.trading.NameDirectory;
 import org.tallystick.client.trading.Tradable;
 import org.tallystick.codecs.types.RejectReason;
@@ -14,6 +15,8 @@ public final class ListedReference {
     private static final Tradable UNKNOWN = Tradable.named(0, FixFields.NO_SYMBOL);
 
     public final NameDirectory names = new NameDirectory();
+
+    private final Int2ObjectHashMap<InstrumentFacts> facts = new Int2ObjectHashMap<>();
 
     /** Ends the refusal of an unknown symbol, which another shard may have. */
     private final String place;
@@ -47,6 +50,15 @@ public final class ListedReference {
                     RejectReason.UNKNOWN_INSTRUMENT, "no instrument has the symbol " + FixFields.echo(symbol) + place);
         }
         return security;
+    }
+
+    InstrumentFacts factsOf(Tradable security) {
+        return facts.computeIfAbsent(security.id(), id -> new InstrumentFacts(security, names));
+    }
+
+    /** Forgets what it has derived from the last reading of the instruments. */
+    public void onInstrumentsRead() {
+        facts.clear();
     }
 
     /** 0 for a name that is not listed. */

@@ -12,19 +12,7 @@ import org.tallystick.codecs.types.Side;
 import org.tallystick.codecs.types.TimeInForce;
 import org.tallystick.codecs.types.TrailUnit;
 import quickfix.FieldMap;
-import quickfix.field.CashOrderQty;
-import quickfix.field.DiscretionInst;
-import quickfix.field.DiscretionOffsetValue;
-import quickfix.field.EffectiveTime;
 import quickfix.field.ExpireDate;
-import quickfix.field.MaxShow;
-import quickfix.field.NoAllocs;
-import quickfix.field.NoTradingSessions;
-import quickfix.field.OrderPercent;
-import quickfix.field.PegLimitType;
-import quickfix.field.PegMoveType;
-import quickfix.field.PegRoundDirection;
-import quickfix.field.TargetStrategy;
 
 /** Reads one new order of FIX into the builder of a session. The exchange judges whether its terms go together. */
 final class NewOrders {
@@ -41,28 +29,9 @@ final class NewOrders {
     /** Not held, work, held, OK to cross, do not reduce, reinstate on a halt and strict limit ask for nothing that an order lacks here. */
     static final List<String> WITHOUT_EFFECT = List.of("1", "2", "5", "B", "F", "J", "b");
 
-    /** Tags of FIX 4.4 that would change how an order trades. To pass them over would enter another order than was meant. */
-    static final int[] UNSUPPORTED_TAGS = {
-        CashOrderQty.FIELD, OrderPercent.FIELD, EffectiveTime.FIELD, MaxShow.FIELD, NoTradingSessions.FIELD,
-        DiscretionInst.FIELD, DiscretionOffsetValue.FIELD, TargetStrategy.FIELD, NoAllocs.FIELD, PegMoveType.FIELD,
-        PegLimitType.FIELD, PegRoundDirection.FIELD
-    };
-
-    /** Of those tags, the ones where 0 asks for nothing: no cash quantity, no entries, a floating peg. */
-    static final List<Integer> HARMLESS_AT_ZERO =
-            List.of(CashOrderQty.FIELD, NoTradingSessions.FIELD, NoAllocs.FIELD, PegMoveType.FIELD, PegLimitType.FIELD);
-
     private static final Pattern ZERO = Pattern.compile("0*\\.?0*");
 
     private NewOrders() {}
-
-    static void checkSupported(FieldMap order) {
-        for (int tag : UNSUPPORTED_TAGS) {
-            if (order.isSetField(tag) && !(HARMLESS_AT_ZERO.contains(tag) && isZero(order, tag))) {
-                throw new RefusedRequestException(RejectReason.UNSUPPORTED, "the exchange does not support tag " + tag);
-            }
-        }
-    }
 
     private static boolean isZero(FieldMap order, int tag) {
         return order.isSetField(tag) && ZERO.matcher(FixFields.get(order, tag)).matches();
@@ -85,7 +54,6 @@ final class NewOrders {
     }
 
     static void read(FieldMap order, Tradable security, Rules rules, OrderBuilder builder) {
-        checkSupported(order);
         if (!order.isSetField(FixFields.ORDER_QTY)) {
             throw new RefusedRequestException(RejectReason.MISSING_FIELD, "OrderQty(38) is needed");
         }

@@ -40,10 +40,7 @@ import quickfix.field.OrderID;
 import quickfix.field.OrigClOrdID;
 import quickfix.field.QuoteCancelType;
 import quickfix.field.QuoteID;
-import quickfix.field.QuoteSetValidUntilTime;
-import quickfix.field.QuoteType;
 import quickfix.field.TotNoOrders;
-import quickfix.field.ValidUntilTime;
 
 /**
  * Sends the one command that a request of order entry stands for, with the request's MsgSeqNum(34). Its methods return what
@@ -83,6 +80,7 @@ public final class OrderCommands {
     /** The numeric client order id may be absent, here and for lists and quotes. */
     public long newOrder(Message request, long clOrdId) {
         Tradable security = reference.security(request);
+        TagCheck.require(request, reference);
         OrderBuilder builder = session.order(security.id()).id(clOrdId).account(account(request));
         NewOrders.read(request, security, reference.names.rules(), builder);
         return send(request, FixFields.CL_ORD_ID, builder::send);
@@ -97,6 +95,7 @@ public final class OrderCommands {
             throw new RefusedRequestException(
                     RejectReason.BAD_GROUP, "a list has 2 orders (a pair) or 3 (a bracket), all in one message");
         }
+        TagCheck.require(request, reference);
         int account = account(orders.get(0));
         OrderBuilder builder = null;
         for (Group order : orders) {
@@ -133,7 +132,7 @@ public final class OrderCommands {
 
     public long replace(Message request) {
         Tradable security = security(request, OrigClOrdID.FIELD);
-        NewOrders.checkSupported(request);
+        TagCheck.require(request, reference);
         ExecutionReportDecoder known = known(request, OrigClOrdID.FIELD);
         long stop = NewOrders.isFiller(request, FixFields.STOP_PX, security)
                 ? FixValues.ABSENT
@@ -196,6 +195,7 @@ public final class OrderCommands {
             throw new RefusedRequestException(RejectReason.UNSUPPORTED, "MassCancelRequestType(530) must be 1 or 7");
         }
         long number = FixFields.number(request.getHeader(), MsgSeqNum.FIELD);
+        TagCheck.require(request, reference);
         MassCancelBuilder cancel = session.cancelWhere().id(number).side(FixValues.side(request));
         if ("1".equals(type)) {
             cancel.instrument(reference.security(request).id());
@@ -212,14 +212,7 @@ public final class OrderCommands {
         List<Group> entries = sets.stream()
                 .flatMap(set -> set.getGroups(NoQuoteEntries.FIELD).stream())
                 .toList();
-        // To pass these over would let a quote trade when its sender believes that it cannot.
-        if (FixFields.number(request, QuoteType.FIELD) == QuoteType.INDICATIVE
-                || sets.stream().anyMatch(set -> set.isSetField(QuoteSetValidUntilTime.FIELD))
-                || entries.stream().anyMatch(entry -> entry.isSetField(ValidUntilTime.FIELD))) {
-            throw new RefusedRequestException(
-                    RejectReason.UNSUPPORTED,
-                    "a quote is firm and lasts for the day: no QuoteType(537) 0, and no tag 62 or 367");
-        }
+        TagCheck.require(request, reference);
         return quote(request, entries, firstId);
     }
 

@@ -158,7 +158,10 @@ public final class ExchangeLists {
 
     /** Assets are read after the instruments, or the first fills of a new one could lack their fees. */
     private CompletableFuture<?> readInstruments() {
-        return reference.names.read(ListReader.of(client), ListKind.INSTRUMENTS, ListKind.CLEARING, ListKind.ASSETS);
+        return reference
+                .names
+                .read(ListReader.of(client), ListKind.INSTRUMENTS, ListKind.CLEARING, ListKind.ASSETS)
+                .thenRun(reference::onInstrumentsRead);
     }
 
     /** The revision is read again at the end, so that a logon notices a closure during the reading. */

@@ -20,6 +20,7 @@ import org.tallystick.gateway.fix.message.FixFields;
 import org.tallystick.gateway.fix.message.FixRejects;
 import org.tallystick.gateway.fix.message.ListedReference;
 import org.tallystick.gateway.fix.message.RefusedRequestException;
+import org.tallystick.gateway.fix.message.TagCheck;
 import quickfix.Message;
 import quickfix.field.AggregatedBook;
 import quickfix.field.LastPx;
@@ -136,6 +137,7 @@ public final class Subscriptions {
         if (UNSUBSCRIBE.equals(FixFields.get(request, SubscriptionRequestType.FIELD))) {
             return List.of();
         }
+        TagCheck.require(request, reference);
         return request.isSetField(NoRelatedSym.FIELD)
                 ? request.getGroups(NoRelatedSym.FIELD).stream()
                         .map(reference::security)

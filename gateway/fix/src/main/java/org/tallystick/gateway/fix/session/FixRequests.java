@@ -35,6 +35,7 @@ import org.tallystick.gateway.fix.message.OrderCommands;
 import org.tallystick.gateway.fix.message.RecentOrders;
 import org.tallystick.gateway.fix.message.RefusedRequestException;
 import org.tallystick.gateway.fix.message.ReportWriter;
+import org.tallystick.gateway.fix.message.TagCheck;
 import org.tallystick.gateway.fix.reader.ParticipantViews;
 import org.tallystick.gateway.fix.reader.SharedReading;
 import org.tallystick.gateway.fix.reader.Subscriptions;
@@ -217,6 +218,7 @@ final class FixRequests {
     }
 
     private RequestStep quoteCancel(Message request, RequestStep bySymbols) {
+        TagCheck.require(request, reference);
         if (FixFields.number(request, QuoteCancelType.FIELD) != QuoteCancelType.CANCEL_ALL_QUOTES) {
             return bySymbols;
         }
@@ -312,6 +314,7 @@ final class FixRequests {
                 && type != MassStatusReqType.STATUS_FOR_ALL_ORDERS) {
             throw new RefusedRequestException(RejectReason.UNSUPPORTED, "MassStatusReqType(585) must be 1 or 7");
         }
+        TagCheck.require(request, reference);
         Side side = FixValues.side(request);
         String id = FixFields.echo(FixFields.get(request, MassStatusReqID.FIELD));
         return list(
@@ -365,6 +368,10 @@ final class FixRequests {
                         request,
                         all.stream()
                                 .filter(each -> reference.owns(participantId, each.accountId()))
+                                .filter(each -> TagCheck.selects(
+                                        request,
+                                        reference,
+                                        reference.security(each.book().instrumentId())))
                                 .filter(each -> (accountId == 0 || each.accountId() == accountId)
                                         && (instrumentId == 0 || each.book().instrumentId() == instrumentId))
                                 .toList(),

@@ -1,6 +1,7 @@
 package org.tallystick.gateway.fix.dialog;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.tallystick.gateway.fix.RawFixClient.field;
 
 import java.io.IOException;
@@ -24,6 +25,76 @@ class FixOrderChecksTest extends FixDialogs {
             firm.send(type, id + "|55=$S|60=$T|" + before + sides[0])
                     .expect(sides[1] + (sides[1].contains("35=3") ? "" : "|" + id));
         }
+        firm.expectNoMore();
+    }
+
+    @Test
+    void refusesTagsThatMeanAnotherOrder() throws IOException {
+        venue.definePerpetual("XBT-PERP", firmName);
+        venue.setUp(market -> market.instrument("EUR/USD").instrument("ESH7"));
+        String refused = """
+                $S 167=OPT 167=FUT 167=FOR 167=PS 65=WI 461=OCXXXX 460=4 200=203003 541=20300315 201=0 202=50 231=100
+                $S 48=ABC|22=5 48=XYZ|22=8 63=6 64=22000101 854=1 423=9 236=5 121=Y 775=1 232=1|233=MINQTY 849=5
+                $S 432=22000101|59=1 120=JPY|15=USD
+                EUR/USD 15=JPY 15=USD 120=JPY 167=CS 193=22000101
+                ESH7 200=202706
+                XBT-PERP 167=CS 200=202703 15=JPY 231=5""";
+        for (String line : refused.lines().toList()) {
+            String[] words = line.split(" ");
+            for (int i = 1; i < words.length; i++) {
+                String answer = firm.order("11=no|" + BUY + "|55=" + words[0] + "|" + words[i])
+                        .expect("150=8");
+                assertTrue(answer.contains("tag " + words[i].split("=")[0]), answer);
+            }
+        }
+        firm.order(
+                        "11=a|" + BUY
+                                + "|167=CS|461=ESVUFR|460=5|48=US0378331005|22=4|15=USD|120=USD|63=0|231=1.0|854=0|423=2|202=0|114=N|21=1")
+                .expect("150=0");
+        firm.order("11=b|" + BUY + "|55=EUR/USD|15=EUR|167=FOR|460=4").expect("150=0");
+        firm.order("11=c|" + BUY + "|55=ESH7|167=FUT|200=202703|854=1").expect("150=0");
+        firm.order("11=d|" + BUY + "|55=XBT-PERP|167=FUT|15=USD|231=1").expect("150=0");
+
+        firm.replace("11=r|41=a|" + BUY + "|167=OPT").expect("35=9|39=0|58=UNKNOWN_INSTRUMENT: tag 167*");
+        firm.send("E", "66=l|394=3|68=2|73=2|11=e|67=1|55=$S|" + BUY + "|11=f|67=2|55=$S|65=WI|" + BUY)
+                .expect("35=j|380=2");
+        firm.send("i", "117=q|296=1|302=1|304=1|295=1|299=1|55=$S|201=1|132=1|134=1")
+                .expect("35=b|297=5|300=1");
+        firm.send("q", "11=m|530=7|55=[N/A]|167=FUT|60=$T").expect("35=r|531=0");
+        firm.send("q", "11=m|530=1|55=$S|336=NIGHT|60=$T").expect("35=r|531=0");
+        firm.send("Z", "117=z|298=4|336=NIGHT").expect("35=b|297=5");
+        firm.send("AF", "584=s|585=7|311=ABC").expect("35=j");
+        firm.send("V", "262=v|263=0|264=0|267=1|269=0|146=1|55=$S|167=OPT").expect("35=Y|281=0");
+        firm.send("x", "320=x|559=4|167=FOR").expect("35=y|146=1|55=EUR/USD");
+        firm.cancel("11=x|41=a|54=1|167=OPT").expect("150=4");
+    }
+
+    @Test
+    void readsTimesWithAnyDecimals() throws IOException {
+        for (int digits = 1; digits < 15; digits++) {
+            String decimals = ".5" + "0".repeat(digits - 1);
+            String past = "20200101-00:00:00" + decimals;
+            firm.send(
+                            "D",
+                            "43=Y|122=" + past + "|627=1|628=HUB|629=" + past + "|11=t" + digits + "|55=$S|" + BUY
+                                    + "|60=" + past + "|59=6|126=22000101-00:00:00" + decimals)
+                    .expect("150=0|126=22000101-00:00:00.500");
+        }
+    }
+
+    @Test
+    void aMalformedFieldConsumesItsNumber() throws IOException {
+        answers("D", BUY + "|", """
+                354=40|355=abc -> 35=3|371=354
+                354=6|355=abc|59=3 -> 35=3|371=354
+                354=x|355=abc -> 35=3|371=354
+                355=abc -> 35=3|371=354
+                453=x -> 35=3|371=453|373=6
+                58=a|b -> 35=3|373=0
+                354=3|355=a|c -> 150=0
+                """);
+        firm.send("0", "43=Y|122=20200101-00:00:00|212=99|213=x").expect("35=3|371=212");
+        firm.send("4", "123=Y|36=x").expect("35=3|371=36");
         firm.expectNoMore();
     }
 

@@ -49,7 +49,12 @@ class FixMessagesPageTest {
                                 words(type),
                                 order(type, Side.BUY),
                                 order(type, Side.SELL))));
-        page = withRows(page, "| rejected tags |", Stream.of(row(refusedTags(false), refusedTags(true))));
+        page = withRows(
+                page,
+                "| accepted | tags |",
+                Stream.of(TagRule.values())
+                        .filter(rule -> rule != TagRule.USED)
+                        .map(rule -> row(condition(rule), tags(rule))));
         page = withRows(
                 page,
                 "| phase |",
@@ -92,11 +97,42 @@ class FixMessagesPageTest {
                 isExtra ? "on request" : "yes");
     }
 
-    private String refusedTags(boolean isHarmlessAtZero) {
-        return IntStream.of(NewOrders.UNSUPPORTED_TAGS)
-                .filter(tag -> NewOrders.HARMLESS_AT_ZERO.contains(tag) == isHarmlessAtZero)
-                .mapToObj(tag -> dictionary.getFieldName(tag) + "(" + tag + ")")
+    private String tags(TagRule rule) {
+        return rule.entries.stream()
+                .map(entry -> {
+                    String[] parts = entry.split(":");
+                    String tag = parts[parts.length - 1];
+                    return (rule.entries.size() > 20
+                                    ? tag
+                                    : dictionary.getFieldName(Integer.parseInt(tag)) + "(" + tag + ")")
+                            + (parts.length > 1 ? " in `" + parts[0] + "`" : "");
+                })
                 .collect(Collectors.joining(", "));
+    }
+
+    private static String condition(TagRule rule) {
+        return switch (rule) {
+            case DESCRIPTION -> "beside a symbol: descriptions of the instrument and its underlying";
+            case SECURITY_ID ->
+                "the symbol or the instrument's id. An id of another source, such as an ISIN, is not checked, unless it is another instrument's symbol";
+            case SECURITY_TYPE ->
+                "`CS` for spot other than two currencies, `FOR` for a pair, `FUT` for a derivative or a symbol like `ESH7`, `MLEG` for a spread; `NONE`";
+            case CFI_CODE, PRODUCT -> "if it fits such a type";
+            case MATURITY -> "if a future's symbol shows it, as `H7`, `H27`, `MAR27` or `2703`";
+            case MULTIPLIER -> "the instrument's multiplier, or 0";
+            case QUANTITY_TYPE -> "0 if the multiplier is 1; 1 for a derivative";
+            case UNDERLYING -> "the symbol or base asset; any for a derivative";
+            case CURRENCY -> "the quote or base asset; any if the instrument has none";
+            case DEALT_CURRENCY -> "likewise, but only the first of two currencies: `EUR` for `EUR/USD`";
+            case SETTLEMENT_CURRENCY -> "the quote asset, or either of a pair; without one, the value of Currency(15)";
+            case OTHER_INSTRUMENT -> "if declared";
+            case OTHER_INSTRUMENT_UNLESS_ZERO -> "if declared, or 0";
+            case TODAY -> "today, in any time zone";
+            case EXPIRY_DATE -> "not with 59=1; in a day order, only today";
+            case UNSUPPORTED ->
+                "never: discretion, strategies, yields, financing, trading sessions, start and quote expiry times";
+            default -> rule.isAlwaysAccepted() ? "always, and ignored" : "as " + String.join(" or ", rule.neutral);
+        };
     }
 
     private static String order(FixOrderType type, Side side) {

@@ -1,0 +1,144 @@
+package org.tallystick.gateway.fix.message;
+
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.Iterator;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.agrona.collections.Int2ObjectHashMap;
+import org.tallystick.client.trading.Tradable;
+import org.tallystick.codecs.types.RejectReason;
+import quickfix.Field;
+import quickfix.FieldMap;
+import quickfix.Group;
+import quickfix.Message;
+import quickfix.field.MsgType;
+
+/** Refuses a request with a tag that asks for something else than the gateway would do, by the table of {@link TagRule}. */
+public final class TagCheck {
+    /** Only the tags that need a look. A cancel or status request names its order, so nothing else can change it. */
+    private static final Map<String, Int2ObjectHashMap<TagRule>> RULES = Stream.of("D E G q i Z AF AN x V e".split(" "))
+            .collect(Collectors.toMap(type -> type, TagCheck::conditionalRules));
+
+    private final ListedReference reference;
+    private final String type;
+    private final Int2ObjectHashMap<TagRule> rules;
+    /** The instrument that a filter is tried on; null where a contradiction is refused. */
+    private final Tradable candidate;
+
+    private TagCheck(Message request, ListedReference reference, Tradable candidate) {
+        this.reference = reference;
+        this.candidate = candidate;
+        type = FixFields.typeOf(request);
+        rules = RULES.get(type);
+    }
+
+    private static Int2ObjectHashMap<TagRule> conditionalRules(String type) {
+        Int2ObjectHashMap<TagRule> rules = new Int2ObjectHashMap<>();
+        TagRule.of(type).forEach((tag, rule) -> {
+            if (!rule.isAlwaysAccepted()) {
+                rules.put(tag, rule);
+            }
+        });
+        return rules;
+    }
+
+    /** Throws a {@link RefusedRequestException} that names the first such tag. */
+    public static void require(Message request, ListedReference reference) {
+        selects(request, reference, null);
+    }
+
+    /** For a request for a list: whether its tags describe this instrument. It still refuses unsupported tags. */
+    public static boolean selects(Message request, ListedReference reference, Tradable security) {
+        TagCheck check = new TagCheck(request, reference, security);
+        return check.passes(request.getHeader(), request) && check.passes(request, request);
+    }
+
+    /** {@code named} is the entry or message whose Symbol(55) these fields describe. */
+    private boolean passes(FieldMap fields, FieldMap named) {
+        for (Iterator<Field<?>> all = fields.iterator(); all.hasNext(); ) {
+            int tag = all.next().getTag();
+            TagRule rule = rules.get(tag);
+            if (rule != null && !passes(rule, fields, tag, named)) {
+                return false;
+            }
+        }
+        for (Iterator<Integer> counts = fields.groupKeyIterator(); counts.hasNext(); ) {
+            for (Group entry : fields.getGroups(counts.next())) {
+                if (!passes(entry, entry.isSetField(FixFields.SYMBOL) ? entry : named)) {
+                    return false;
+                }
+            }
+        }
+        return true;
+    }
+
+    private boolean passes(TagRule rule, FieldMap fields, int tag, FieldMap named) {
+        String value = FixFields.get(fields, tag);
+        if (rule == TagRule.UNSUPPORTED) {
+            throw unsupported(tag, "");
+        } else if (rule == TagRule.TODAY) {
+            if (!isToday(value)) {
+                throw unsupported(tag, ", except with today's date: a trade settles at once");
+            }
+        } else if (rule == TagRule.EXPIRY_DATE) {
+            String timeInForce = FixFields.get(fields, FixFields.TIME_IN_FORCE, "0");
+            if ("1".equals(timeInForce) || "0".equals(timeInForce) && !isToday(value)) {
+                throw unsupported(tag, " without TimeInForce(59) 6");
+            }
+        } else if (rule.neutral.isEmpty()) {
+            return describes(rule, fields, tag, named);
+        } else if (rule.neutral.stream().noneMatch(each -> InstrumentFacts.areEqual(value, each))) {
+            throw unsupported(tag, ", except with the value " + String.join(" or ", rule.neutral));
+        }
+        return true;
+    }
+
+    private boolean describes(TagRule rule, FieldMap fields, int tag, FieldMap named) {
+        boolean isNamed = FixFields.hasSymbol(named);
+        if (candidate != null) {
+            return reference.factsOf(candidate).agrees(rule, fields, tag, isNamed);
+        }
+        if (!isNamed) {
+            // Other requests are refused for the lack of a symbol.
+            boolean isForAll = MsgType.ORDER_MASS_CANCEL_REQUEST.equals(type)
+                    || MsgType.ORDER_MASS_STATUS_REQUEST.equals(type)
+                    || MsgType.QUOTE_CANCEL.equals(type);
+            if (isForAll
+                    && !reference.names.instruments().all().stream()
+                            .allMatch(each -> reference.factsOf(each).agrees(rule, fields, tag, false))) {
+                throw unsupported(tag, " as a filter; ask by Symbol(55)");
+            }
+            return true;
+        }
+        // A replace may have the symbol from before a rename.
+        Tradable security = MsgType.ORDER_CANCEL_REPLACE_REQUEST.equals(type)
+                ? reference.names.instruments().get(FixFields.get(named, FixFields.SYMBOL))
+                : reference.security(named);
+        if (security != null && !reference.factsOf(security).agrees(rule, fields, tag, true)) {
+            throw new RefusedRequestException(
+                    RejectReason.UNKNOWN_INSTRUMENT,
+                    "tag " + tag + " is " + FixFields.echo(FixFields.get(fields, tag))
+                            + ", which does not agree with the definition of " + security.symbol()
+                            + (rule == TagRule.DEALT_CURRENCY
+                                    ? "; a currency pair is dealt in its first currency"
+                                    : ""));
+        }
+        return true;
+    }
+
+    /** In any time zone, since the date is the client's local one. */
+    private static boolean isToday(String date) {
+        return IntStream.of(-12, 0, 14)
+                .mapToObj(hours -> LocalDate.now(ZoneOffset.ofHours(hours)))
+                .anyMatch(day -> DateTimeFormatter.BASIC_ISO_DATE.format(day).equals(date));
+    }
+
+    private static RefusedRequestException unsupported(int tag, String condition) {
+        return new RefusedRequestException(
+                RejectReason.UNSUPPORTED, "the exchange does not support tag " + tag + condition);
+    }
+}
