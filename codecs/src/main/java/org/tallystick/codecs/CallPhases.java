@@ -14,4 +14,14 @@ public final class CallPhases {
                 || phase == TradingPhase.VOLATILITY_AUCTION
                 || phase == TradingPhase.REOPENING_AUCTION;
     }
+
+    /**
+     * Whether a phase uncrosses at its scheduled end, under {@link Rules.Feature#SCHEDULED_ENDS}. Pre-open collects orders for
+     * the call phase that follows it, also across a break.
+     */
+    public static boolean uncrosses(TradingPhase phase, TradingPhase next, TradingPhase afterNext) {
+        return phase == TradingPhase.PRE_OPEN
+                ? !include(next == TradingPhase.HALTED ? afterNext : next)
+                : include(phase);
+    }
 }

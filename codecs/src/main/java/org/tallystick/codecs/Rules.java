@@ -39,6 +39,8 @@ public record Rules(int version) {
         SOLVENCY(4),
         /** The reference of a payment is kept after its answer is forgotten. */
         LASTING_REFERENCES(4),
+        /** An auction uncrosses at its scheduled end whatever follows, and a day may begin as the one before it closes. */
+        SCHEDULED_ENDS(4),
         /** Plain commands may travel as rows, whose events may share a frame. */
         ROWS(4),
         /** A session keeps texts for its gateway, and the value that each of its orders has traded. */

@@ -95,6 +95,34 @@ class ScheduleTest {
     }
 
     @Test
+    void shouldUncrossBeforeABreakAndBeginADayOnceTheOrdersOfTheLastHaveExpired() {
+        log.maxWorkPerStep = 4;
+        log.rulesVersion = 4;
+        Step close = new Step(MIDNIGHT_NS + 3 * HOUR_NS, 30, CLOSED);
+        Step opening = new Step(close.timeNs() + 30 * SECOND_NS + 1, Owner.NO_ID, CONTINUOUS);
+        log.open()
+                .calendar(
+                        CALENDAR, ABSENT, List.of(at(1, CLOSING_AUCTION), at(2, TradingPhase.HALTED), close, opening));
+        follow(INSTRUMENT);
+        log.timeNs = MIDNIGHT_NS + HOUR_NS;
+        for (int id = 1; id <= 6; id++) {
+            log.order(id, Side.BUY, 1_000, 1, TimeInForce.DAY);
+        }
+        scenario.skip();
+
+        log.timeNs += HOUR_NS;
+        log.timer();
+        assertEquals(List.of("AuctionUncrossed", "PhaseChanged HALTED"), events());
+
+        log.timeNs = close.timeNs();
+        log.timer().timer().timer().order(7, Side.SELL, 1_000, 1, TimeInForce.DAY);
+        assertEquals(
+                "PhaseChanged CLOSED, " + "OrderExpired, ".repeat(6) + "PhaseChanged CONTINUOUS, OrderAccepted",
+                String.join(", ", events()));
+        scenario.assertSameFromAnySnapshot();
+    }
+
+    @Test
     void shouldNotTradeInAnInstrumentWhoseCloseWaitsForTheNextStep() {
         log.maxWorkPerStep = 2;
         open(List.of(at(18, CLOSED)));

@@ -140,8 +140,12 @@ public final class MarketOperator extends Generators {
             long openNs = fromNs + day * 12 * gapNs;
             steps.add(new ScheduledStep(openNs, TradingPhase.CONTINUOUS, turn.dice.of(0, 20)));
             steps.add(new ScheduledStep(openNs + 9 * gapNs, TradingPhase.CLOSING_AUCTION, 0));
-            steps.add(new ScheduledStep(openNs + 10 * gapNs, TradingPhase.CLOSED, turn.dice.of(0, 20)));
-            steps.add(new ScheduledStep(openNs + 11 * gapNs, TradingPhase.OPENING_AUCTION, 0));
+            // Day 1 has a break after its auction, and day 2 meets the next one.
+            int randomEnd = turn.dice.of(0, 20);
+            long endNs = openNs + 10 * gapNs;
+            long pauseNs = day == 2 ? TimeUnit.SECONDS.toNanos(randomEnd) + 1 : gapNs;
+            steps.add(new ScheduledStep(endNs, day == 1 ? TradingPhase.HALTED : TradingPhase.CLOSED, randomEnd));
+            steps.add(new ScheduledStep(endNs + pauseNs, TradingPhase.OPENING_AUCTION, 0));
         }
         String name = calendar(turn);
         turn.ask(session -> session.calendar(name, fromNs, steps));

@@ -9,6 +9,7 @@ import org.tallystick.codecs.entry.ClockResetRequestDecoder;
 import org.tallystick.codecs.entry.LimitRequestDecoder;
 import org.tallystick.codecs.entry.ScheduleRequestDecoder;
 import org.tallystick.codecs.entry.StepRequestDecoder;
+import org.tallystick.codecs.events.AuctionUncrossedDecoder;
 import org.tallystick.codecs.events.MarkSetDecoder;
 import org.tallystick.codecs.events.MessageHeaderDecoder;
 import org.tallystick.codecs.events.OrderChangeRejectedDecoder;
@@ -46,11 +47,19 @@ final class TimedEffects {
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final PhaseChangedDecoder changed = new PhaseChangedDecoder();
     private final MarkSetDecoder mark = new MarkSetDecoder();
+    private final AuctionUncrossedDecoder uncrossed = new AuctionUncrossedDecoder();
+
+    /** The instrument that has uncrossed since the last phase change of that transaction, or 0. */
+    private int uncrossedId;
 
     void onEvent(EventFrame event) {
-
         if (event.templateId() == PhaseChangedDecoder.TEMPLATE_ID) {
             onPhase(event);
+            uncrossedId = 0;
+        } else if (event.templateId() == AuctionUncrossedDecoder.TEMPLATE_ID) {
+            uncrossedId = uncrossed
+                    .wrapAndApplyHeader(event.buffer(), event.offset(), header)
+                    .instrumentId();
         } else if (event.templateId() == MarkSetDecoder.TEMPLATE_ID) {
             if (mark.wrapAndApplyHeader(event.buffer(), event.offset(), header).markKind() == MarkKind.TIMED) {
                 OperatorCommand computed = OperatorCommand.of("MarkRequest").set("instrumentId", mark.instrumentId());
@@ -73,8 +82,7 @@ final class TimedEffects {
         // An order starts a volatility auction in the play too.
         if (reason != PhaseReason.NULL_VAL && reason != PhaseReason.PRICE_BAND) {
             TradingPhase phase = changed.phase();
-            boolean endsCall = CallPhases.include(changed.previousPhase())
-                    && (phase == TradingPhase.CONTINUOUS || phase == TradingPhase.CLOSED);
+            boolean endsCall = CallPhases.include(changed.previousPhase()) && uncrossedId == changed.instrumentId();
             commands.add(OperatorCommand.of(endsCall ? "AuctionEndRequest" : "TradingPhaseRequest")
                     .set("instrumentId", changed.instrumentId())
                     .set("phase", phase.value()));
@@ -99,6 +107,7 @@ final class TimedEffects {
 
     void clear() {
         commands.clear();
+        uncrossedId = 0;
         isThrottled = false;
         isStale = false;
     }

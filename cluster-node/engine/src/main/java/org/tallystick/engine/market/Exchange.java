@@ -142,11 +142,13 @@ public final class Exchange {
         newOrders.rules = new Rules(rulesVersion);
         live.follow(newOrders.rules, owners);
         effects.follow(newOrders.rules);
+        timetable.rules = newOrders.rules;
         selfTrades.owners(newOrders.rules.has(Rules.Feature.SELF_TRADE_PREVENTION) ? owners : null);
     }
 
     /** Makes a market that now {@linkplain #follow follows} newer rules keep them. It takes the place of {@link #advance} and a request. */
     public void upgradeFrom(Rules before, long nowNs) {
+        instruments.forEach(timetable::update);
         if (ledger.keepsCover() && !before.has(Rules.Feature.SOLVENCY)) {
             instruments.forEach(runs::countStresses);
             expire(nowNs);

@@ -3,6 +3,7 @@ package org.tallystick.engine.market;
 import static org.tallystick.engine.request.NewOrder.ABSENT;
 
 import org.tallystick.codecs.CallPhases;
+import org.tallystick.codecs.Rules;
 import org.tallystick.codecs.types.PhaseReason;
 import org.tallystick.codecs.types.TradingPhase;
 import org.tallystick.engine.request.NextPhase;
@@ -87,9 +88,39 @@ public final class Schedule {
         return step.timeNs() == movedStepNs ? movedToNs : step.timeNs();
     }
 
-    NextPhase findNext(boolean isInCall) {
+    /** Steps have distinct times. So a day that begins at a close is stated for the first instant after it, and is due with it. */
+    private long dueNs(Step step, Rules rules) {
+        Step before = calendar.upTo(step.timeNs() - 1);
+        boolean followsClose = rules.has(Rules.Feature.SCHEDULED_ENDS)
+                && before != null
+                && before.phase() == TradingPhase.CLOSED
+                && Step.after(before.timeNs(), before.randomEndSeconds()) == step.timeNs() - 1;
+        return followsClose && step.timeNs() != movedStepNs ? before.timeNs() : timeOf(step);
+    }
+
+    /** Whether the next step ends the present phase with an uncross. */
+    boolean uncrosses(TradingPhase present, Step step, Rules rules) {
+        TradingPhase phase = step.phase();
+        if (!rules.has(Rules.Feature.SCHEDULED_ENDS)) {
+            return CallPhases.include(present) && (phase == TradingPhase.CONTINUOUS || phase == TradingPhase.CLOSED);
+        }
+        // An auction that the calendar did not begin merges into the calendar's next one.
+        if (CallPhases.include(phase) && (present != takenPhase || present == phase && !repeatsPhase(step))) {
+            return false;
+        }
+        Step after = calendar.after(step.timeNs());
+        return CallPhases.uncrosses(present, phase, after == null ? TradingPhase.NULL_VAL : after.phase());
+    }
+
+    /** Tells a second auction from the present one with a new start. A load within a random end discards the step before. */
+    private boolean repeatsPhase(Step step) {
+        Step before = calendar.upTo(step.timeNs() - 1);
+        return before == null ? step.randomEndSeconds() > 0 : before.phase() == step.phase();
+    }
+
+    NextPhase findNext(TradingPhase present, Rules rules) {
         Step step = nextStep();
-        long stepNs = step == null ? Long.MAX_VALUE : timeOf(step);
+        long stepNs = step == null ? Long.MAX_VALUE : dueNs(step, rules);
         if (endsAuction() && auctionEndNs <= stepNs) {
             return new NextPhase(
                     auctionEndNs,
@@ -100,7 +131,8 @@ public final class Schedule {
         if (step == null) {
             return NextPhase.NONE;
         }
-        boolean endsCall = isInCall && !CallPhases.include(step.phase());
+        boolean endsCall =
+                CallPhases.include(present) && !CallPhases.include(step.phase()) || uncrosses(present, step, rules);
         long latestNs = endsCall ? Step.after(stepNs, step.randomEndSeconds()) : stepNs;
         return new NextPhase(stepNs, latestNs, step.phase(), PhaseReason.SCHEDULE);
     }

@@ -77,9 +77,10 @@ final class ScheduledSteps {
         Schedule schedule = instrument.schedule();
         if (schedule.next.reason() == PhaseReason.SCHEDULE) {
             Step step = schedule.nextStep();
+            boolean endsCall = schedule.uncrosses(instrument.phase(), step, timetable.rules);
             schedule.pass(step);
             schedule.takenPhase = step.phase();
-            follow(instrument, step.phase());
+            follow(instrument, step.phase(), endsCall);
         } else {
             endAuction(instrument);
         }
@@ -88,16 +89,15 @@ final class ScheduledSteps {
         left -= 1 + events.eventSeq() - before;
     }
 
-    private void follow(Instrument instrument, TradingPhase phase) {
+    private void follow(Instrument instrument, TradingPhase phase, boolean endsCall) {
         Schedule schedule = instrument.schedule();
         boolean opens = phase == TradingPhase.CONTINUOUS;
         if (schedule.isHeld) {
             if (phase == TradingPhase.CLOSED) {
                 work.expire(instrument);
             }
-        } else if (phase != instrument.phase() && !(opens && schedule.endsAuction())) {
-            if (instrument.isCall() && (opens || phase == TradingPhase.CLOSED)
-                    || opens && instrument.book().isCrossedOrLocked()) {
+        } else if ((endsCall || phase != instrument.phase()) && !(opens && schedule.endsAuction())) {
+            if (endsCall || opens && instrument.book().isCrossedOrLocked()) {
                 phases.uncrossBefore(instrument, phase);
             }
             phases.enter(instrument, phase, PhaseReason.SCHEDULE);

@@ -1,6 +1,7 @@
 package org.tallystick.engine.market;
 
 import java.util.BitSet;
+import org.tallystick.codecs.Rules;
 import org.tallystick.engine.index.DueHeap;
 import org.tallystick.engine.request.EngineClock;
 import org.tallystick.engine.request.NextPhase;
@@ -9,6 +10,8 @@ import org.tallystick.engine.request.Step;
 /** Knows which instrument's {@link Schedule} is due next, and tells when a schedule changes. */
 final class Timetable {
     private static final long FIRING_NS = Step.SECOND_NS / 10;
+
+    Rules rules = new Rules(1);
 
     private final ListedInstruments instruments;
     private final EngineClock clock;
@@ -55,7 +58,7 @@ final class Timetable {
     boolean enlist(Instrument instrument) {
         int id = instrument.id();
         Schedule schedule = instrument.schedule();
-        NextPhase next = schedule.findNext(instrument.isCall());
+        NextPhase next = schedule.findNext(instrument.phase(), rules);
         schedule.next = next;
         due.remove(id);
         random.set(id, isTimerClock && next.latestNs() > next.timeNs());

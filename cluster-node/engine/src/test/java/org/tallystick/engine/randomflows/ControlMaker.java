@@ -314,6 +314,7 @@ final class ControlMaker {
                 .with("fromTime", sometimes(60, timeNs + BEAT_NS));
         List<Fields> steps = new ArrayList<>();
         boolean isOpen = dice.percent(50);
+        long closeNs = 0;
         for (int i = dice.between(0, 8); i > 0; i--) {
             timeNs += dice.percent(2) ? 0 : dice.between(1, isOpen ? 16 : 4) * BEAT_NS;
             TradingPhase phase = !isOpen && dice.percent(65)
@@ -321,10 +322,11 @@ final class ControlMaker {
                     : SCHEDULED.get(dice.weighted(10, 20, 20, 25, 20, 5));
             isOpen = phase == TradingPhase.CONTINUOUS;
             Fields step = Fields.of("steps")
-                    .with("stepTime", timeNs)
+                    .with("stepTime", closeNs > 0 && i % 2 == 0 ? closeNs + 1 : timeNs)
                     .with("phase", dice.percent(1) ? TradingPhase.VOLATILITY_AUCTION : phase)
                     .with("randomEndSeconds", sometimes(isOpen ? 60 : 25, dice.between(1, 2)));
             timeNs += step.number("randomEndSeconds", 0) * SECOND_NS;
+            closeNs = phase == TradingPhase.CLOSED ? timeNs : 0;
             steps.add(step);
         }
         if (dice.percent(4)) {

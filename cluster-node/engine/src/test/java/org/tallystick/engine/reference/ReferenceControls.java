@@ -123,7 +123,7 @@ record ReferenceControls(ReferenceMarket market, ReferenceQuotes quotes) {
             ReferenceTimetable timetable = instrument.timetable;
             if (instrument.protection.isOn() || timetable.calendar != null || timetable.auctionEnd != null) {
                 entries.add(timetable
-                        .shownIn(instrument.protection.listed(), instrument.phase)
+                        .shownIn(instrument.protection.listed(), instrument.phase, market.rulesVersion)
                         .with("calendar", timetable.calendar)
                         .with("calendarEnd", timetable.steps.isEmpty() ? null : timetable.steps.lastKey()));
             }

@@ -94,6 +94,7 @@ public final class ReferenceExchange {
         }
         beginTransaction(false);
         market.rulesVersion = version;
+        market.instruments.values().forEach(market.schedules::tellNext);
         expireDueOrders(false);
         market.marks.upgrade();
         new ReferenceSettling(market, false).settle();

@@ -117,8 +117,8 @@ final class ReferenceInstrument {
     }
 
     /** What the exchange will do to it by itself, or null. */
-    ReferenceStep nextStep() {
-        return timetable.next(phase);
+    ReferenceStep nextStep(int rulesVersion) {
+        return timetable.next(phase, rulesVersion);
     }
 
     int restingOrders() {

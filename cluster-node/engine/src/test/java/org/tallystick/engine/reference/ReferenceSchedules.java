@@ -132,7 +132,7 @@ final class ReferenceSchedules {
         takeOverdue();
         if (byTimer && !market.terms.flowClock()) {
             for (ReferenceInstrument instrument : market.instruments.values()) {
-                ReferenceStep step = instrument.nextStep();
+                ReferenceStep step = instrument.nextStep(market.rulesVersion);
                 if (step != null
                         && step.timeNs() <= market.nowNs
                         && mayStep(instrument)
@@ -169,7 +169,7 @@ final class ReferenceSchedules {
 
     private void takeAndSettle(ReferenceInstrument instrument) {
         int before = market.events.size();
-        take(instrument, instrument.nextStep());
+        take(instrument, instrument.nextStep(market.rulesVersion));
         tellNext(instrument);
         new ReferenceSettling(market, false).settle();
         List<Event> caused = market.events.subList(before, market.events.size());
@@ -184,7 +184,7 @@ final class ReferenceSchedules {
     /** Tells the next step or end of an auction, if it has changed. */
     void tellNext(ReferenceInstrument instrument) {
         ReferenceTimetable timetable = instrument.timetable;
-        Fields next = timetable.shownIn(Fields.of("NextPhaseSet"), instrument.phase);
+        Fields next = timetable.shownIn(Fields.of("NextPhaseSet"), instrument.phase, market.rulesVersion);
         if (!next.equals(timetable.told)) {
             timetable.told = next;
             market.tell(next.with("instrumentId", instrument.id));
@@ -199,7 +199,7 @@ final class ReferenceSchedules {
     }
 
     private long dueNs(ReferenceInstrument instrument) {
-        ReferenceStep step = instrument.nextStep();
+        ReferenceStep step = instrument.nextStep(market.rulesVersion);
         if (step == null) {
             return Long.MAX_VALUE;
         }
@@ -215,6 +215,7 @@ final class ReferenceSchedules {
         if (timetable.isMoved()) {
             market.note(RareCase.MOVED_STEP_TAKEN);
         }
+        boolean endsAuction = timetable.endsAuction(instrument.phase, market.rulesVersion);
         timetable.passStep();
         TradingPhase phase = step.phase();
         timetable.scheduledPhase = phase;
@@ -226,8 +227,7 @@ final class ReferenceSchedules {
             }
         } else if (timetable.auctionEnd != null && opens) {
             market.note(RareCase.STEP_IN_TIMED_AUCTION);
-        } else if (instrument.isCall() && (opens || phase == TradingPhase.CLOSED)
-                || opens && instrument.isCrossedOrLocked()) {
+        } else if (endsAuction || opens && instrument.isCrossedOrLocked()) {
             market.phases.leaveCall(instrument, phase, step.reason());
         } else if (instrument.phase != phase) {
             market.phases.enter(instrument, phase, step.reason(), null);

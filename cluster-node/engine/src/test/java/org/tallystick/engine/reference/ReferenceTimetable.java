@@ -50,22 +50,52 @@ final class ReferenceTimetable {
     }
 
     /** The next step or end of an auction of an instrument in a phase, or null. */
-    ReferenceStep next(TradingPhase present) {
+    ReferenceStep next(TradingPhase present, int rulesVersion) {
         ReferenceStep step = calendarStep();
         if (step == null) {
             return auctionEnd;
         }
-        step = isMoved() ? step.at(movedToNs) : step;
+        ReferenceStep before = stepBefore();
+        if (isMoved()) {
+            step = step.at(movedToNs);
+        } else if (rulesVersion >= 4
+                && before != null
+                && before.phase() == TradingPhase.CLOSED
+                && before.latestNs() + 1 == step.timeNs()) {
+            step = step.at(before.timeNs());
+        }
         if (auctionEnd != null && auctionEnd.timeNs() <= step.timeNs()) {
             return auctionEnd.until(step.timeNs());
         }
         boolean endsCall = ReferenceInstrument.isCall(present) && !ReferenceInstrument.isCall(step.phase());
-        return endsCall ? step : step.until(step.timeNs());
+        return endsCall || endsAuction(present, rulesVersion) ? step : step.until(step.timeNs());
+    }
+
+    private ReferenceStep stepBefore() {
+        Map.Entry<Long, ReferenceStep> before = steps.floorEntry(doneUntilNs);
+        return before == null ? null : before.getValue();
+    }
+
+    /** Whether the calendar's next step uncrosses a call. */
+    boolean endsAuction(TradingPhase present, int rulesVersion) {
+        ReferenceStep step = calendarStep();
+        Map.Entry<Long, ReferenceStep> after = steps.higherEntry(step.timeNs());
+        boolean callFollows =
+                after != null && ReferenceInstrument.isCall(after.getValue().phase());
+        boolean isAuction = present != TradingPhase.PRE_OPEN;
+        boolean isAnother = step.phase() != present
+                || (stepBefore() == null ? step.randomNs() > 0 : stepBefore().phase() == present);
+        return ReferenceInstrument.isCall(present)
+                && switch (step.phase()) {
+                    case CONTINUOUS, CLOSED -> true;
+                    case HALTED -> rulesVersion >= 4 && (isAuction || !callFollows);
+                    default -> rulesVersion >= 4 && isAuction && present == scheduledPhase && isAnother;
+                };
     }
 
     /** Adds to a message what is told about the next phase. */
-    Fields shownIn(Fields message, TradingPhase present) {
-        ReferenceStep next = haltedByOperator ? null : next(present);
+    Fields shownIn(Fields message, TradingPhase present, int rulesVersion) {
+        ReferenceStep next = haltedByOperator ? null : next(present, rulesVersion);
         return next == null
                 ? message
                 : message.with("nextTime", next.timeNs())
