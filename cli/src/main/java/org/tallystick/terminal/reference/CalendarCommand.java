@@ -28,7 +28,6 @@ import org.tallystick.codecs.types.ListKind;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.terminal.console.CommandGroup;
 import org.tallystick.terminal.console.EngineTimeConverter;
-import org.tallystick.terminal.console.ExitCodes;
 import org.tallystick.terminal.desk.CommandFailure;
 import org.tallystick.terminal.desk.DeskCommand;
 import org.tallystick.terminal.desk.JsonFields;
@@ -123,13 +122,16 @@ public final class CalendarCommand extends CommandGroup {
             check(!Files.isDirectory(file), file + " is a directory, not a calendar file");
             try {
                 TradingCalendar calendar = TradingCalendar.read(file);
+                calendar.openHolidays().forEach(day -> warn(day.date() + " is open: " + day.reason() + "."));
                 return run(calendar, otherName == null ? calendar.name() : otherName);
             } catch (CalendarException e) {
                 return fail(
                         new JsonFields()
                                 .put("line", e.line() > 0 ? e.line() : null)
                                 .put("field", e.field()),
-                        new CommandFailure(RejectReason.BAD_VALUE, file + ", " + e.getMessage() + "."));
+                        new CommandFailure(
+                                RejectReason.BAD_VALUE,
+                                file + ", " + e.getMessage() + (e.getMessage().endsWith("?") ? "" : ".")));
             }
         }
 
@@ -155,7 +157,7 @@ public final class CalendarCommand extends CommandGroup {
     @Command(
             name = "check",
             description = {
-                "Checks a calendar file, and prints its next steps.",
+                "Checks a calendar file, and prints its next steps and its first week.",
                 "It needs no exchange. The first step gives the current phase."
             },
             footer = {
@@ -180,14 +182,22 @@ public final class CalendarCommand extends CommandGroup {
             List<ScheduledStep> steps = CalendarMessage.of(name, from, calendar.steps(from)).stream()
                     .flatMap(message -> message.steps().stream())
                     .toList();
-            List<ScheduledStep> first = steps.subList(0, Math.min(limit, steps.size()));
+            // A close that began the present day is not the current phase.
+            boolean isReopened = steps.size() > 1
+                    && !Instant.EPOCH.plusNanos(steps.get(1).timeNs() - 1).isAfter(from);
+            List<ScheduledStep> first =
+                    steps.stream().skip(isReopened ? 1 : 0).limit(limit).toList();
+            CalendarWeek week = new CalendarWeek(calendar.week(from));
             if (isJson()) {
-                return print(summaryJson(name, calendar.zone(), steps).put("steps", json(first)));
+                return print(summaryJson(name, calendar.zone(), steps)
+                        .put("steps", json(first))
+                        .put("week", week.json()));
             }
             print(summary(name, calendar.zone(), steps));
-            return first.isEmpty()
-                    ? ExitCodes.DONE
-                    : print(table(first, calendar.zone()), "", "time", "phase", "random delay");
+            if (!first.isEmpty()) {
+                print(table(first, calendar.zone()), "", "time", "phase", "random delay");
+            }
+            return print("\nthe first week, in " + calendar.zone() + ":\n" + week.text());
         }
     }
 

@@ -206,7 +206,11 @@ final class OperatorCommandsTest {
         Path examples = Path.of(System.getProperty("tallystick.root"), "docs", "calendars");
         String from = " --from 2026-12-23T20:00:00Z";
         Typed.alone("calendar check " + examples.resolve("equities.calendar") + from)
-                .says("Mon 2026-12-28 07:30:00 +01:00  pre-open");
+                .says(
+                        "Mon 2026-12-28 07:30:00 +01:00  pre-open",
+                        "Fri 2026-12-25  closed: a holiday in line 20",
+                        "Sun 2026-12-27  closed: not among the weekdays",
+                        "17:30-17:35  closing-auction  random 30s, then uncross, day orders expire");
         Typed.alone("calendar check " + examples.resolve("overnight.calendar") + from)
                 .says("Thu 2026-12-24 16:00:00 -06:00  closed");
 

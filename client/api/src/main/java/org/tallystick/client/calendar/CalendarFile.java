@@ -3,6 +3,8 @@ package org.tallystick.client.calendar;
 import java.time.DayOfWeek;
 import java.time.LocalDate;
 import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.HashMap;
@@ -32,6 +34,20 @@ final class CalendarFile {
     private static final Pattern SETTING = Pattern.compile("([^ :=]*) ?[:=]? ?(.*)");
     private static final Pattern PERIOD =
             Pattern.compile("(?i)([\\d:.]+) ?(?:-|to) ?([\\d:.]+)[ ,;]+(.+?)(?:[ ,;]+random(?: end)? ?(.*))?");
+    private static final Pattern OPTION = Pattern.compile("(?i)[ ,;]([a-z_-]+)(?: end)? ?\\d");
+
+    /** A date or a range of dates with its own phases. */
+    private record Dated(List<LocalDate> dates, TradingDay day) {
+        boolean surrounds(Dated other) {
+            return dates.size() > other.dates.size()
+                    && !dates.get(0).isAfter(other.dates.get(0))
+                    && !last().isBefore(other.last());
+        }
+
+        private LocalDate last() {
+            return dates.get(dates.size() - 1);
+        }
+    }
 
     String name;
     ZoneId zone;
@@ -42,7 +58,8 @@ final class CalendarFile {
     private Set<DayOfWeek> weekdays = EnumSet.range(DayOfWeek.MONDAY, DayOfWeek.FRIDAY);
     private TradingDay usual;
     private final Map<DayOfWeek, TradingDay> byWeekday = new EnumMap<>(DayOfWeek.class);
-    private final Map<LocalDate, TradingDay> byDate = new TreeMap<>();
+    private final List<Dated> dated = new ArrayList<>();
+    private final Map<LocalDate, Dated> byDate = new TreeMap<>();
     private final Map<LocalDate, Integer> holidayLines = new HashMap<>();
     private final Map<String, Integer> settingLines = new HashMap<>();
     private int namedDates;
@@ -66,15 +83,47 @@ final class CalendarFile {
         }
         closeDay();
         checkWhole();
+        assignDates();
     }
 
     /** The phases of a date, or null if it has no trading. */
     TradingDay day(LocalDate date) {
-        if (until != null && date.isAfter(until) || holidayLines.containsKey(date)) {
+        if (isOver(date)) {
             return null;
         }
-        DayOfWeek weekday = date.getDayOfWeek();
-        return byDate.getOrDefault(date, weekdays.contains(weekday) ? byWeekday.getOrDefault(weekday, usual) : null);
+        if (byDate.containsKey(date)) {
+            return byDate.get(date).day();
+        }
+        return isUsuallyOpen(date) ? byWeekday.getOrDefault(date.getDayOfWeek(), usual) : null;
+    }
+
+    /** Why a date has its phases, or none. */
+    String reason(LocalDate date) {
+        if (isOver(date)) {
+            return "after 'until' in line " + untilLine;
+        }
+        String closed = holidayLines.containsKey(date)
+                ? "a holiday in line " + holidayLines.get(date)
+                : "not among the weekdays";
+        TradingDay day = day(date);
+        return day == null
+                ? closed
+                : "the day in line " + day.line() + (isUsuallyOpen(date) ? "" : ", although " + closed);
+    }
+
+    /** In order. */
+    List<LocalDate> openHolidays() {
+        return byDate.keySet().stream()
+                .filter(date -> holidayLines.containsKey(date) && !isOver(date))
+                .toList();
+    }
+
+    private boolean isOver(LocalDate date) {
+        return until != null && date.isAfter(until);
+    }
+
+    private boolean isUsuallyOpen(LocalDate date) {
+        return weekdays.contains(date.getDayOfWeek()) && !holidayLines.containsKey(date);
     }
 
     /** Answers whether it begins the holidays. */
@@ -112,32 +161,35 @@ final class CalendarFile {
     }
 
     private void readHolidays(CalendarLine line, String value) {
-        dates(line, "holidays", value).forEach(date -> holidayLines.put(date, line.number()));
+        ranges(line, "holidays", value).stream()
+                .flatMap(List::stream)
+                .forEach(date -> holidayLines.put(date, line.number()));
     }
 
-    private List<LocalDate> dates(CalendarLine line, String field, String value) {
-        List<LocalDate> dates = line.dates(field, value, MAX_DATES - namedDates);
-        namedDates += dates.size();
-        return dates;
+    private List<List<LocalDate>> ranges(CalendarLine line, String field, String value) {
+        List<List<LocalDate>> ranges = line.ranges(field, value, MAX_DATES - namedDates);
+        namedDates += ranges.stream().mapToInt(List::size).sum();
+        return ranges;
     }
 
     private void beginDay(CalendarLine line, String which) {
         openDay = new TradingDay(line.number());
         if (which.isEmpty()) {
-            checkFirst(line, "the usual day", usual);
+            checkFirst(openDay, "the usual day", usual);
             usual = openDay;
         } else if (which.indexOf(':') >= 0) {
             throw line.problem("day", "each phase needs a line of its own, below this one");
         } else if (Character.isDigit(which.charAt(0))) {
-            dates(line, "day", which).forEach(date -> checkFirst(line, date.toString(), byDate.put(date, openDay)));
+            ranges(line, "day", which).forEach(dates -> dated.add(new Dated(dates, openDay)));
         } else {
-            line.weekdays(which).forEach(day -> checkFirst(line, nameOf(day), byWeekday.put(day, openDay)));
+            line.weekdays(which).forEach(day -> checkFirst(openDay, Words.nameOf(day), byWeekday.put(day, openDay)));
         }
     }
 
-    private static void checkFirst(CalendarLine line, String what, TradingDay earlier) {
+    private static void checkFirst(TradingDay day, String what, TradingDay earlier) {
         if (earlier != null) {
-            throw line.problem("day", what + " has its phases in line " + earlier.line() + " already");
+            throw new CalendarException(
+                    day.line(), "day", what + " has its phases in line " + earlier.line() + " already");
         }
     }
 
@@ -152,6 +204,13 @@ final class CalendarFile {
         }
         int from = line.time(parts.group(1)) % TradingDay.SECONDS_A_DAY;
         int to = line.time(parts.group(2));
+        Matcher option = OPTION.matcher(parts.group(3));
+        if (option.find()
+                && PHASES.stream()
+                        .map(Words::key)
+                        .anyMatch(Words.key(parts.group(3).substring(0, option.start()))::equals)) {
+            Words.oneOf(line.number(), "option", option.group(1), List.of("random"));
+        }
         String phase = Words.oneOf(line.number(), "phase", parts.group(3), PHASES);
         int random = parts.group(4) == null
                 ? 0
@@ -183,25 +242,30 @@ final class CalendarFile {
             TradingDay own = byWeekday.get(day);
             if (own != null && !weekdays.contains(day)) {
                 throw new CalendarException(
-                        own.line(), "day", nameOf(day) + " is not among the weekdays. Add it to 'weekdays:'");
+                        own.line(), "day", Words.nameOf(day) + " is not among the weekdays. Add it to 'weekdays:'");
             }
             if (own == null && usual == null && weekdays.contains(day)) {
                 throw new CalendarException(
                         0,
                         "day",
-                        "the file has no phases for " + nameOf(day)
+                        "the file has no phases for " + Words.nameOf(day)
                                 + ". Add a line 'day:', and below it lines like '09:00-17:30 continuous'");
             }
         }
-        byDate.forEach((date, day) -> {
-            if (holidayLines.containsKey(date)) {
-                throw new CalendarException(
-                        day.line(), "day", date + " is also a holiday, in line " + holidayLines.get(date));
-            }
-        });
     }
 
-    private static String nameOf(DayOfWeek day) {
-        return day.name().charAt(0) + day.name().substring(1).toLowerCase(Locale.ROOT);
+    /** A range passes over closed days, unless it has no others. A date or range within a longer range overrides that. */
+    private void assignDates() {
+        dated.sort(Comparator.comparingInt(range -> -range.dates().size()));
+        for (Dated range : dated) {
+            List<LocalDate> open =
+                    range.dates().stream().filter(this::isUsuallyOpen).toList();
+            for (LocalDate date : open.isEmpty() ? range.dates() : open) {
+                Dated other = byDate.put(date, range);
+                if (other != null && !other.surrounds(range)) {
+                    checkFirst(range.day(), date.toString(), other.day());
+                }
+            }
+        }
     }
 }

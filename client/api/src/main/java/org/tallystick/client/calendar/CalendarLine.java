@@ -43,7 +43,7 @@ record CalendarLine(int number, String text) {
             // Word processors put in other blanks and dashes, and some editors a mark at the beginning or the end.
             String text = raw.replaceFirst("(?s)#.*", "")
                     .replaceAll("[\\p{Cf}\\x1A]", "")
-                    .replaceAll("[\\p{Z}\\s]+", " ")
+                    .replaceAll("[\\p{Z}\\s\\x85]+", " ")
                     .replaceAll("[\\p{Pd}\\u2212]", "-")
                     .strip();
             if (!text.isEmpty()) {
@@ -76,10 +76,15 @@ record CalendarLine(int number, String text) {
     }
 
     CalendarException expected(String field, String found, String wanted) {
+        return expected(field, found, wanted, "");
+    }
+
+    private CalendarException expected(String field, String found, String wanted, String question) {
         return problem(
                 field,
                 "expected " + wanted + ", but found "
-                        + (found.isEmpty() ? "nothing" : CalendarException.quoted(found)));
+                        + (found.isEmpty() ? "nothing" : CalendarException.quoted(found))
+                        + (question.isEmpty() ? "" : ". " + question.strip()));
     }
 
     /** Seconds since midnight, up to a whole day. */
@@ -114,9 +119,10 @@ record CalendarLine(int number, String text) {
         return LocalDate.of(year, month, day);
     }
 
-    /** A list of dates and ranges of dates. */
-    List<LocalDate> dates(String field, String value, int most) {
-        List<LocalDate> dates = new ArrayList<>();
+    /** A list of dates and ranges of dates, each as its dates in order. */
+    List<List<LocalDate>> ranges(String field, String value, int most) {
+        List<List<LocalDate>> ranges = new ArrayList<>();
+        long count = 0;
         for (String item : items(value)) {
             String[] ends = item.split("(?i) ?\\.\\. ?| to | - ", 2);
             LocalDate first = date(field, ends[0]);
@@ -124,12 +130,13 @@ record CalendarLine(int number, String text) {
             if (last.isBefore(first)) {
                 throw problem(field, "the range from " + first + " to " + last + " ends before it begins");
             }
-            if (dates.size() + ChronoUnit.DAYS.between(first, last) >= most) {
+            count += ChronoUnit.DAYS.between(first, last) + 1;
+            if (count > most) {
                 throw problem(field, "a calendar may name " + CalendarFile.MAX_DATES + " dates in all");
             }
-            first.datesUntil(last.plusDays(1)).forEach(dates::add);
+            ranges.add(first.datesUntil(last.plusDays(1)).toList());
         }
-        return dates;
+        return ranges;
     }
 
     /** A list of weekdays and ranges, which may pass the end of the week. */
@@ -150,10 +157,15 @@ record CalendarLine(int number, String text) {
     }
 
     private DayOfWeek weekday(String word) {
+        List<String> names = Arrays.stream(DayOfWeek.values())
+                .map(Words::nameOf)
+                .map(name -> word.length() > 4 ? name : name.substring(0, 3))
+                .toList();
         return Arrays.stream(DayOfWeek.values())
                 .filter(day -> word.length() >= 2 && day.name().startsWith(word.toUpperCase(Locale.ROOT)))
                 .findFirst()
-                .orElseThrow(() -> expected("weekdays", word, "Mon, Tue, Wed, Thu, Fri, Sat or Sun"));
+                .orElseThrow(() -> expected(
+                        "weekdays", word, "Mon, Tue, Wed, Thu, Fri, Sat or Sun", Words.didYouMean(word, names)));
     }
 
     ZoneId zone(String value) {
@@ -177,11 +189,14 @@ record CalendarLine(int number, String text) {
     /** A number with a unit, as a multiple of the smallest unit. A unit may be plural. */
     int amount(String field, String value, Map<String, Integer> units, int most, String wanted) {
         Matcher amount = AMOUNT.matcher(value);
-        long size = amount.matches()
-                ? Long.parseLong(amount.group(1))
-                        * units.getOrDefault(
-                                amount.group(2).toLowerCase(Locale.ROOT).replaceFirst("(?<=...)s$", ""), 0)
-                : 0;
+        if (!amount.matches()) {
+            throw expected(field, value, wanted);
+        }
+        String unit = amount.group(2).toLowerCase(Locale.ROOT).replaceFirst("(?<=...)s$", "");
+        if (!units.containsKey(unit)) {
+            throw expected(field, value, wanted, Words.didYouMean(unit, units.keySet()));
+        }
+        long size = Long.parseLong(amount.group(1)) * units.get(unit);
         if (size < 1 || size > most) {
             throw expected(field, value, wanted);
         }

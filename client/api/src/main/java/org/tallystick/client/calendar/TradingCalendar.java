@@ -9,12 +9,14 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
+import java.time.ZonedDateTime;
 import java.time.temporal.ChronoUnit;
 import java.time.zone.ZoneOffsetTransition;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.tallystick.client.protection.ScheduledStep;
+import org.tallystick.codecs.CallPhases;
 import org.tallystick.codecs.MessageLimits;
 import org.tallystick.codecs.types.TradingPhase;
 
@@ -47,10 +49,12 @@ public final class TradingCalendar {
 
     private final String name;
     private final CalendarFile file;
+    private final boolean closesEachDay;
 
-    private TradingCalendar(String defaultName, CalendarFile file) {
+    private TradingCalendar(String defaultName, CalendarFile file, boolean closesEachDay) {
         this.name = file.name == null ? defaultName : file.name;
         this.file = file;
+        this.closesEachDay = closesEachDay;
     }
 
     /**
@@ -77,7 +81,7 @@ public final class TradingCalendar {
      */
     public static TradingCalendar parse(String defaultName, String text) {
         checkSize(text.length());
-        return new TradingCalendar(defaultName, new CalendarFile(text));
+        return new TradingCalendar(defaultName, new CalendarFile(text), true);
     }
 
     private static void checkSize(int length) {
@@ -87,6 +91,11 @@ public final class TradingCalendar {
                     "file",
                     "it is larger than " + CalendarLine.MAX_FILE_BYTES / 1024 + " KiB, so it is not a calendar");
         }
+    }
+
+    /** {@return the same without a close between days that meet, as a flow has it under version 3 of the rules} */
+    public TradingCalendar withJoinedDays() {
+        return new TradingCalendar(name, file, false);
     }
 
     /** {@return the name under which instruments follow it} */
@@ -110,7 +119,8 @@ public final class TradingCalendar {
     }
 
     /**
-     * {@return the steps as far ahead as the file says} See {@link #steps(Instant, Instant)}.
+     * {@return the steps as far ahead as the file says} See {@link #steps(Instant, Instant)}. If the present phase began with the
+     * close of the day before, that close comes first, so that a load replaces both.
      *
      * @param now the exchange's time
      * @throws CalendarException also if no step lies ahead
@@ -118,7 +128,8 @@ public final class TradingCalendar {
     public List<ScheduledStep> steps(Instant now) {
         int byDefault = file.until == null ? DEFAULT_DAYS_AHEAD : CalendarFile.MAX_DAYS_AHEAD;
         int days = file.daysAhead > 0 ? file.daysAhead : byDefault;
-        List<ScheduledStep> steps = steps(now, now.plus(Duration.ofDays(days)));
+        Instant to = now.plus(Duration.ofDays(days));
+        List<ScheduledStep> steps = steps(now, to);
         if (steps.isEmpty() || steps.get(steps.size() - 1).timeNs() <= ChronoUnit.NANOS.between(Instant.EPOCH, now)) {
             throw file.until != null
                             && file.until.isBefore(
@@ -129,13 +140,17 @@ public final class TradingCalendar {
                             "no trading is left up to " + file.until + ". Add the next holidays, and move this date")
                     : new CalendarException(0, "ahead", "there is no trading day in the next " + days + " days");
         }
-        return steps;
+        Instant first = Instant.EPOCH.plusNanos(steps.get(0).timeNs());
+        // Only a step that follows a close has a fraction of a second.
+        return first.getNano() == 0 ? steps : steps(first.minusNanos(1), to);
     }
 
     /**
      * {@return the steps of a range of time, in order} The first is the last one at or before {@code from}, which gives the phase
      * of that hour. Days are whole, so the last step closes the last day that begins at or before {@code to}. A local time that
      * exists twice means the first of the two instants. The setting {@code ahead} does not count here, but {@code until} does.
+     * Where two days meet, the first closes, and the step that begins the second is a nanosecond after the latest time of that
+     * close. The exchange takes both together.
      *
      * @param from between 1970 and 2250
      * @param to   the same
@@ -162,6 +177,79 @@ public final class TradingCalendar {
         return steps.stream().map(Stated::step).toList();
     }
 
+    /**
+     * {@return seven dates as the file states them} Before them comes the previous date, if its day is still running.
+     *
+     * @param from a time on the first of the seven
+     */
+    public List<CalendarDay> week(Instant from) {
+        LocalDate today = LocalDate.ofInstant(from, file.zone);
+        LocalDate yesterday = today.minusDays(1);
+        boolean isRunning = file.day(yesterday) != null && end(yesterday).isAfter(from);
+        return (isRunning ? yesterday : today)
+                .datesUntil(today.plusWeeks(1))
+                .map(this::day)
+                .toList();
+    }
+
+    /** {@return the holidays that trade because the file gives them their own phases, in order} */
+    public List<CalendarDay> openHolidays() {
+        return file.openHolidays().stream().map(this::day).toList();
+    }
+
+    private CalendarDay day(LocalDate date) {
+        List<TradingDay.Period> stated =
+                file.day(date) == null ? List.of() : file.day(date).periods();
+        List<CalendarDay.Period> periods = new ArrayList<>();
+        for (TradingDay.Period period : stated) {
+            TradingPhase next = phaseAt(date, periods.size() + 1);
+            periods.add(new CalendarDay.Period(
+                    zoned(date, period.start()),
+                    zoned(date, period.end()),
+                    period.phase(),
+                    period.randomEndSeconds(),
+                    CallPhases.uncrosses(period.phase(), next, phaseAt(date, periods.size() + 2)),
+                    next == TradingPhase.CLOSED && period.phase() != next));
+        }
+        return new CalendarDay(date, file.reason(date), List.copyOf(periods));
+    }
+
+    /** The index may reach beyond the day's last phase. */
+    private TradingPhase phaseAt(LocalDate date, int index) {
+        List<TradingDay.Period> periods = file.day(date).periods();
+        if (index < periods.size()) {
+            return periods.get(index).phase();
+        }
+        return meetsNext(date) && !closesBeforeNext(date)
+                ? phaseAt(date.plusDays(1), index - periods.size())
+                : TradingPhase.CLOSED;
+    }
+
+    private boolean meetsNext(LocalDate date) {
+        LocalDate next = date.plusDays(1);
+        return file.day(date) != null && file.day(next) != null && end(date).equals(start(next));
+    }
+
+    /** Of two days that meet: whether they need a close between them that the file does not state. */
+    private boolean closesBeforeNext(LocalDate date) {
+        return closesEachDay
+                && !file.day(date).closesItself()
+                && file.day(date.plusDays(1)).first().phase() != TradingPhase.CLOSED
+                && end(date).isAfter(Instant.EPOCH);
+    }
+
+    private Instant start(LocalDate date) {
+        return zoned(date, file.day(date).first().start()).toInstant();
+    }
+
+    private Instant end(LocalDate date) {
+        return zoned(date, file.day(date).last().end()).toInstant();
+    }
+
+    private ZonedDateTime zoned(LocalDate date, int seconds) {
+        return local(date, seconds).atZone(file.zone);
+    }
+
     private LocalDate lastBegun(Instant time) {
         LocalDate today = LocalDate.ofInstant(time, file.zone);
         return Stream.iterate(today, date -> date.minusDays(1))
@@ -172,28 +260,31 @@ public final class TradingCalendar {
     }
 
     private boolean hasBegun(LocalDate date, Instant time) {
-        TradingDay day = file.day(date);
-        return day != null
-                && !local(date, day.periods().get(0).start())
-                        .atZone(file.zone)
-                        .toInstant()
-                        .isAfter(time);
+        return file.day(date) != null && !start(date).isAfter(time);
     }
 
     private void addDay(List<Stated> steps, LocalDate date, Instant from) {
         TradingDay day = file.day(date);
-        TradingDay.Period first = day.periods().get(0);
+        LocalDate before = date.minusDays(1);
+        Instant time = instant(date, day.first().start(), day.first().line(), from);
         int random = 0;
-        // A day that begins as the one before it ends leaves no time to close.
-        if (!steps.isEmpty() && last(steps).time().equals(instant(date, first.start(), first.line(), from))) {
-            random = steps.remove(steps.size() - 1).randomEndSeconds();
+        if (meetsNext(before)) {
+            TradingDay.Period ended = file.day(before).last();
+            if (!steps.isEmpty()) {
+                steps.remove(steps.size() - 1);
+            }
+            if (closesBeforeNext(before)) {
+                add(steps, new Stated(time, TradingPhase.CLOSED, ended.randomEndSeconds(), ended.line()), from);
+                time = time.plusSeconds(ended.randomEndSeconds()).plusNanos(1);
+            } else {
+                random = ended.randomEndSeconds();
+            }
         }
-        for (TradingDay.Period period : day.periods()) {
-            add(
-                    steps,
-                    new Stated(
-                            instant(date, period.start(), period.line(), from), period.phase(), random, period.line()),
-                    from);
+        List<TradingDay.Period> periods = day.periods();
+        for (int i = 0; i < periods.size(); i++) {
+            TradingDay.Period period = periods.get(i);
+            Instant start = i == 0 ? time : instant(date, period.start(), period.line(), from);
+            add(steps, new Stated(start, period.phase(), random, period.line()), from);
             random = period.randomEndSeconds();
         }
         TradingDay.Period end = day.last();
@@ -240,7 +331,7 @@ public final class TradingCalendar {
     }
 
     private String text(Instant time) {
-        return LocalDateTime.ofInstant(time, file.zone).toString().replace('T', ' ');
+        return LocalDateTime.ofInstant(time, file.zone).withNano(0).toString().replace('T', ' ');
     }
 
     private static LocalDateTime local(LocalDate date, int seconds) {

@@ -33,6 +33,19 @@ final class TradingDay {
         return periods;
     }
 
+    Period first() {
+        return periods.get(0);
+    }
+
+    /** Whether it states its own close, and after that at most prepares the opening of the next day. */
+    boolean closesItself() {
+        return periods.stream()
+                        .map(Period::phase)
+                        .filter(phase -> phase != TradingPhase.PRE_OPEN && phase != TradingPhase.OPENING_AUCTION)
+                        .reduce(TradingPhase.NULL_VAL, (earlier, later) -> later)
+                == TradingPhase.CLOSED;
+    }
+
     Period last() {
         return periods.get(periods.size() - 1);
     }
@@ -78,7 +91,9 @@ final class TradingDay {
                     "a random end of " + before.randomEndSeconds() + " s overlaps the end of " + period + " of line "
                             + period.line());
         }
-        if (before.randomEndSeconds() > 0 && CallPhases.include(period.phase())) {
+        if (before.randomEndSeconds() > 0
+                && before.phase() == TradingPhase.PRE_OPEN
+                && CallPhases.include(period.phase())) {
             throw new CalendarException(
                     before.line(), "random", "the auction continues with " + period + ", so put the random end there");
         }

@@ -1,8 +1,10 @@
 package org.tallystick.client.calendar;
 
+import java.time.DayOfWeek;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
 
@@ -10,12 +12,36 @@ import java.util.stream.Collectors;
 final class Words {
     private static final int MOST_SUGGESTED = 3;
     private static final int LONGEST_COMPARED = 40;
+    private static final int SHORTEST_PART = 4;
+
+    /** What other calendars call our words. */
+    private static final Map<String, String> OTHER_NAMES = Map.of(
+            "tz",
+            "zone",
+            "weekmask",
+            "weekdays",
+            "tradingdays",
+            "weekdays",
+            "open",
+            "continuous",
+            "trading",
+            "continuous",
+            "break",
+            "halted",
+            "lunch",
+            "halted",
+            "pause",
+            "halted");
 
     private Words() {}
 
     /** {@code PRE_OPEN} as {@code pre-open}. */
     static String of(Enum<?> value) {
         return value.name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+
+    static String nameOf(DayOfWeek day) {
+        return day.name().charAt(0) + of(day).substring(1);
     }
 
     /** What is compared of a word: neither its case nor how its parts are joined. */
@@ -40,16 +66,20 @@ final class Words {
         if (text.length() > LONGEST_COMPARED) {
             return "";
         }
-        ToIntFunction<String> distance = name -> distance(lastPart(text), lastPart(name));
+        String word = OTHER_NAMES.getOrDefault(key(text), lastPart(text));
+        ToIntFunction<String> distance = name -> distance(word, lastPart(name));
         int least = names.stream().mapToInt(distance).min().orElseThrow();
-        if (least > lastPart(text).length() / 3) {
-            return "";
-        }
-        return names.stream()
-                .filter(name -> distance.applyAsInt(name) == least)
+        boolean isMisspelt = least <= word.length() / 3;
+        String near = names.stream()
+                .filter(name -> isMisspelt ? distance.applyAsInt(name) == least : isPartOfOther(word, lastPart(name)))
                 .sorted()
                 .limit(MOST_SUGGESTED)
-                .collect(Collectors.joining(" or ", "Did you mean ", "? "));
+                .collect(Collectors.joining(" or "));
+        return near.isEmpty() ? "" : "Did you mean " + near + "? ";
+    }
+
+    private static boolean isPartOfOther(String one, String other) {
+        return Math.min(one.length(), other.length()) >= SHORTEST_PART && (one.contains(other) || other.contains(one));
     }
 
     private static String lastPart(String name) {

@@ -72,19 +72,67 @@ class TradingCalendarTest {
     }
 
     @Test
-    void shouldCrossMidnightAndNotCloseBetweenDaysThatTouch() {
+    void shouldCrossMidnightAndCloseBetweenDaysThatMeet() {
         assertEquals(
                 List.of(
-                        "2027-03-04T22:00:00Z CONTINUOUS 5",
+                        "2027-03-04T22:00:00Z CLOSED 5",
+                        "2027-03-04T22:00:05.000000001Z CONTINUOUS 0",
                         "2027-03-05T21:55:00Z CLOSING_AUCTION 0",
-                        "2027-03-05T22:00:00Z CONTINUOUS 5",
+                        "2027-03-05T22:00:00Z CLOSED 5",
+                        "2027-03-05T22:00:05.000000001Z CONTINUOUS 0",
                         "2027-03-06T21:55:00Z CLOSING_AUCTION 0",
                         "2027-03-06T22:00:00Z CLOSED 5"),
                 steps(
                                 "zone: UTC\nday:\n22:00-21:55 continuous\n21:55-22:00 closing-auction random 5s",
                                 "2027-03-04T21:59:00Z",
                                 "2027-03-07T00:00:00Z")
-                        .subList(1, 6));
+                        .subList(1, 8));
+    }
+
+    @Test
+    void shouldStateTheSameStepsWheneverItIsLoaded() {
+        String text = "zone: UTC\nday:\n00:00-24:00 continuous";
+        String to = "2027-03-04T12:00:00Z";
+        List<String> earlier = steps(text, "2027-03-01T12:00:00Z", to);
+        assertEquals(earlier.subList(1, earlier.size()), steps(text, "2027-03-02T00:00:00Z", to));
+        assertEquals(earlier.subList(2, earlier.size()), steps(text, "2027-03-02T12:00:00Z", to));
+        assertEquals(
+                new ScheduledStep(EngineTime.parse("2027-03-02T00:00:00Z"), TradingPhase.CLOSED, 0),
+                TradingCalendar.parse("c", text)
+                        .steps(Instant.parse("2027-03-02T12:00:00Z"))
+                        .get(0));
+    }
+
+    @Test
+    void shouldKeepTheOrdersOfAnOpeningThatFollowsTheDaysOwnClose() {
+        assertEquals(
+                List.of("2027-03-02T16:45:00Z PRE_OPEN 0", "2027-03-02T17:00:00Z CONTINUOUS 0"),
+                steps(
+                                "zone: UTC\nday:\n17:00-16:00 continuous\n16:00-16:45 closed\n16:45-17:00 pre-open",
+                                "2027-03-02T16:50:00Z",
+                                "2027-03-03T00:00:00Z")
+                        .subList(0, 2));
+    }
+
+    /** The closing hours from Monday to Sunday. Wednesday is a holiday, and Thursday a half day. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            2027-03-02..2027-12-31             | 17 18 - 12 18 - -
+            2027-03-05..2027-03-06             | 17 17 - 12 18 - -
+            2027-03-06..2027-03-07             | 17 17 - 12 17 18 18
+            2027-03-03                         | 17 17 18 12 17 - -
+            2027-03-07, 2027-03-01..2027-03-31 | 18 18 - 12 18 - 18
+            """)
+    void shouldOpenClosedDaysOnlyWhereTheyAreMeant(String dates, String closes) {
+        String text = "zone: UTC\nday:\n09:00-17:00 continuous\nday 2027-03-04:\n09:00-12:00 continuous\nday " + dates
+                + ":\n09:00-18:00 continuous\nholidays: 2027-03-03";
+        assertEquals(
+                List.of(closes.split(" ")),
+                TradingCalendar.parse("c", text).week(NOW).stream()
+                        .map(day -> day.periods().isEmpty()
+                                ? "-"
+                                : String.valueOf(day.periods().get(0).end().getHour()))
+                        .toList());
     }
 
     @Test
@@ -127,13 +175,18 @@ class TradingCalendarTest {
             GOOD / day 2027-03-02: / ahead: 1 day | line 4, day: no phases follow
             GOOD / day: / 10:00-11:00 halted | line 4, day: the usual day has its phases in line 2
             GOOD / day Sat: / 10:00-11:00 halted | line 4, day: Saturday is not among the weekdays
-            GOOD / day 2027-03-02: / 10:00-11:00 halted / holidays: 2027-03-02 | line 4, day: 2027-03-02 is also a holiday, in line 6
+            GOOD / day 2027-03-01..2027-03-03: / 10:00-11:00 halted / day 2027-03-03..2027-03-04: / 10:00-12:00 halted | line 6, day: 2027-03-03 has its phases in line 4
+            GOOD / timezone: UTC | line 4, setting: 'timezone' is not a valid setting. Did you mean zone?
+            GOOD / 17:00-18:00 auction | line 4, phase: 'auction' is not a valid phase. Did you mean closing-auction or opening-auction?
+            GOOD / 17:00-18:00 lunch | line 4, phase: 'lunch' is not a valid phase. Did you mean halted?
+            GOOD / 17:00-18:00 pre-open randon 5s | line 4, option: 'randon' is not a valid option. Did you mean random?
+            GOOD / ahead: 3 monhts | line 4, ahead: expected 1 day to 10 years, like 90 days, but found '3 monhts'. Did you mean month?
             GOOD / holidyas: 2027-03-02 | line 4, setting: 'holidyas' is not a valid setting. Did you mean holidays?
             GOOD / holidays: 01/02/2027 | line 4, holidays: expected a date as year-month-day
             GOOD / holidays: 2027-02-29 | line 4, holidays: there is no date 2027-02-29
             GOOD / holidays: 2027-03-05..2027-03-02 | line 4, holidays: the range from 2027-03-05 to 2027-03-02 ends before
             GOOD / holidays: 2027-01-01..2127-01-01 | line 4, holidays: a calendar may name 10000 dates
-            GOOD / weekdays: Mon-Fry | line 4, weekdays: expected Mon, Tue
+            GOOD / weekdays: Mon-Fry | line 4, weekdays: expected Mon, Tue, Wed, Thu, Fri, Sat or Sun, but found 'Fry'. Did you mean Fri?
             GOOD / ahead: 11 years | line 4, ahead: expected 1 day to 10 years
             GOOD / until: 2027-02-01 | line 4, until: no trading is left up to 2027-02-01
             GOOD / zone: UTC | line 4, zone: it is set in line 1 already

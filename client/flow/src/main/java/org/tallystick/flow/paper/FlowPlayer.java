@@ -89,6 +89,7 @@ public final class FlowPlayer implements AutoCloseable {
     private void begin() throws IOException {
         FlowRules.check(flow.instruments, flow.rulesVersion);
         implied = flow.implied == null ? new ImpliedRows(flow.instruments, FlowProtection.NONE) : flow.implied;
+        implied.under(flow.rulesVersion);
         if (clock == ClockMode.LOG) {
             implied.keepReserve();
         }

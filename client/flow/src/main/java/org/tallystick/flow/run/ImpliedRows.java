@@ -10,6 +10,7 @@ import org.tallystick.client.calendar.CalendarMessage;
 import org.tallystick.client.calendar.TradingCalendar;
 import org.tallystick.client.protection.ScheduledStep;
 import org.tallystick.codecs.MessageLimits;
+import org.tallystick.codecs.Rules;
 import org.tallystick.codecs.entry.SharesRequestEncoder;
 import org.tallystick.codecs.schema.OperatorCommand;
 import org.tallystick.flow.FlowAction;
@@ -33,7 +34,7 @@ public final class ImpliedRows {
 
     private final Instruments instruments;
     private final FlowProtection protection;
-    private final TradingCalendar calendar;
+    private TradingCalendar calendar;
     private String calendarName = FlowGenesis.OPERATOR;
     private long reserveEndsAtRow = ROWS_WITHIN_SHARES;
     private long loadAtNs;
@@ -59,6 +60,14 @@ public final class ImpliedRows {
     void after(String participant, long openOrders) {
         calendarName = participant;
         reserveEndsAtRow -= openOrders;
+    }
+
+    /** Makes them those of an exchange with this version of the rules. */
+    public ImpliedRows under(int rulesVersion) {
+        if (calendar != null && !new Rules(rulesVersion).has(Rules.Feature.SCHEDULED_ENDS)) {
+            calendar = calendar.withJoinedDays();
+        }
+        return this;
     }
 
     /** For a flow that must leave the shares as they are. */

@@ -3,7 +3,6 @@ package org.tallystick.flow.run;
 import java.util.List;
 import org.tallystick.client.order.MassCancelBuilder;
 import org.tallystick.client.order.QuoteBuilder;
-import org.tallystick.client.protection.ScheduledStep;
 import org.tallystick.codecs.schema.CommandParameter;
 import org.tallystick.codecs.schema.OperatorCommand;
 import org.tallystick.codecs.types.RejectReason;
@@ -89,18 +88,6 @@ final class RowCommands {
                     conditions.clOrdIds().stream().mapToLong(Long::longValue).toArray());
         }
         return request.send();
-    }
-
-    static long calendar(FlowRow last, RowSender to) {
-        List<RowDetail.Step> rows =
-                last.message().stream().map(row -> (RowDetail.Step) row.detail).toList();
-        List<ScheduledStep> steps = rows.stream()
-                .filter(step -> step.phase() != null)
-                .map(step -> new ScheduledStep(
-                        to.exchangeTime(step.timeNs()), step.phase(), (int) Math.max(0, step.randomEndSeconds())))
-                .toList();
-        return to.session.calendar(
-                rows.get(0).calendar(), to.exchangeTime(rows.get(0).fromNs()), steps);
     }
 
     /** Importers and generators state phases and uncrosses in the row's own fields. */

@@ -58,6 +58,7 @@ final class RowFeed extends DefiningSender<IOException> {
         this.ledger = ledger;
         this.implied = implied;
         this.rulesVersion = rulesVersion;
+        implied.under(rulesVersion);
         if (rulesVersion < FlowRules.PROTECTED) {
             implied.keepReserve();
         }

@@ -28,6 +28,7 @@ public class RowSender {
 
     final ExchangeCommands session;
     final FlowNumbers numbers;
+    private final CalendarRows calendarRows = new CalendarRows();
 
     /** Whether commands carry the times of their rows. */
     boolean isTimed = true;
@@ -239,7 +240,7 @@ public class RowSender {
             case PHASE, UNCROSS, COMMAND -> RowCommands.command(row, this);
             case QUOTE -> RowCommands.quote(row, this);
             case CANCEL_ALL -> RowCommands.cancelAll(row, this);
-            case CALENDAR -> RowCommands.calendar(row, this);
+            case CALENDAR -> calendarRows.send(row, this);
             case TERMS -> session.marginTerms(instrument, ((RowDetail.Terms) row.detail).terms());
             // A question changes nothing, but its transaction does what is due.
             case WAIT -> session.indicative(instrument);

@@ -65,7 +65,7 @@ final class GoldenStory implements EventHandler {
             market = exchange.replica();
             isTold = true;
             while (next(reader, row, rows)) {
-                if (row.number == 1 && !followCalendar(flow, instruments, row, exchange)) {
+                if (row.number == 1 && !followCalendar(flow, instruments, row, exchange, rulesVersion)) {
                     break;
                 }
                 lines.add("# " + rows.get((int) row.number - 1));
@@ -110,7 +110,8 @@ final class GoldenStory implements EventHandler {
     }
 
     /** Lets the instruments follow {@code name.calendar}, if the case has one. False if that file is refused. */
-    private boolean followCalendar(Path flow, Instruments instruments, FlowRow first, FlowMarket exchange) {
+    private boolean followCalendar(
+            Path flow, Instruments instruments, FlowRow first, FlowMarket exchange, int rulesVersion) {
         Path file = Path.of(flow.toString().replace(".flow.csv", ".calendar"));
         if (!Files.exists(file)) {
             return true;
@@ -118,6 +119,7 @@ final class GoldenStory implements EventHandler {
         lines.add("# --calendar " + file.getFileName());
         try {
             new ImpliedRows(instruments, new FlowProtection(file, false))
+                    .under(rulesVersion)
                     .before(first)
                     .forEach(exchange::run);
             return true;
