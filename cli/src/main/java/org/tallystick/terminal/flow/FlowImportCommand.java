@@ -5,7 +5,9 @@ import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.time.LocalDate;
 import java.time.ZoneId;
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.tallystick.flow.FlowFormatException;
@@ -15,6 +17,7 @@ import org.tallystick.flow.imports.FileCheck;
 import org.tallystick.flow.imports.FlowImport;
 import org.tallystick.flow.imports.FlowImport.Verification;
 import org.tallystick.flow.imports.ImportCounts;
+import org.tallystick.flow.imports.ImportTerms;
 import org.tallystick.flow.imports.Importer;
 import org.tallystick.flow.imports.ItchImporter;
 import org.tallystick.flow.imports.LobsterImporter;
@@ -45,6 +48,8 @@ import picocli.CommandLine.Parameters;
         },
         exitCodeList = {"0:done", "1:a file could not be read or written, or too few executions were reproduced"})
 public final class FlowImportCommand extends TallyCommand {
+    private static final int INSTRUMENTS_SHOWN = 20;
+
     /** Formats of recorded market data. */
     enum Format {
         /** LOBSTER message and orderbook files. */
@@ -116,7 +121,7 @@ public final class FlowImportCommand extends TallyCommand {
     @Option(
             names = "--trades",
             paramLabel = "FILE",
-            description = "sse, szse: the table of trades, where the orders have one of their own.")
+            description = "sse, szse, tardis, binance: the trades, where they have a file of their own.")
     private Path trades;
 
     @Option(
@@ -149,6 +154,30 @@ public final class FlowImportCommand extends TallyCommand {
     private BigDecimal qtyUnit;
 
     @Option(
+            names = {"--tick", "--tick-size"},
+            paramLabel = "[SYMBOL=]STEP",
+            description = "The step of prices, of all instruments or of one; can be repeated; default: inferred.")
+    private List<String> ticks = new ArrayList<>();
+
+    @Option(
+            names = {"--lot", "--lot-size"},
+            paramLabel = "[SYMBOL=]STEP",
+            description = "The step of quantities, likewise; default: inferred.")
+    private List<String> lots = new ArrayList<>();
+
+    @Option(
+            names = "--multiplier",
+            paramLabel = "[SYMBOL=]NUMBER",
+            description = "The contract size, such as 50, likewise; default: 1.")
+    private List<String> multipliers = new ArrayList<>();
+
+    @Option(
+            names = "--currency",
+            paramLabel = "[SYMBOL=]CODE",
+            description = "The currency of prices, such as USD, likewise; default: none.")
+    private List<String> currencies = new ArrayList<>();
+
+    @Option(
             names = "--verify",
             description = "Run the flow through the engine and say how many of the recorded executions were reproduced;"
                     + " fails below 100 %%.")
@@ -171,7 +200,13 @@ public final class FlowImportCommand extends TallyCommand {
         FlowImport.Summary summary;
         try (Progress progress = progress("importing", "bytes")) {
             FlowRun.Listener listener = (stage, done, total) -> progress.onProgress(stage, "bytes", done, total);
-            FlowImport job = checked("", () -> new FlowImport(importer(), file, out, listener));
+            FlowImport job = checked(
+                    "",
+                    () -> new FlowImport(
+                            importer().withTerms(ImportTerms.parse(ticks, lots, multipliers, currencies)),
+                            file,
+                            out,
+                            listener));
             summary = verify || least != null ? job.runAndVerify() : job.run();
         } catch (FlowFormatException e) {
             throw new IOException(otherKind().orElse(e.getMessage()), e);
@@ -199,7 +234,9 @@ public final class FlowImportCommand extends TallyCommand {
         check(
                 orderbook == null || format == Format.lobster || format == Format.coinbase || format == Format.binance,
                 "--orderbook belongs to --format lobster and coinbase, and to binance");
-        check(trades == null || isChina, "--trades belongs to --format sse or szse");
+        check(
+                trades == null || isChina || format == Format.tardis || format == Format.binance,
+                "--trades belongs to --format sse or szse, and to tardis and binance");
         return switch (format) {
             case lobster -> new LobsterImporter(file, orderbook, symbol(), date(), zone);
             case itch -> new ItchImporter(file, symbols, date(), zone);
@@ -219,7 +256,7 @@ public final class FlowImportCommand extends TallyCommand {
     }
 
     private Importer crypto(CryptoFormat crypto) {
-        return new CryptoImporter(crypto, file, orderbook, symbols, qtyUnit);
+        return new CryptoImporter(crypto, file, orderbook, symbols, qtyUnit).withTrades(trades);
     }
 
     private String symbol() {
@@ -246,6 +283,7 @@ public final class FlowImportCommand extends TallyCommand {
         ImportCounts counts = summary.counts();
         say("%s: %,d rows", summary.flow(), counts.rows());
         say("%s: %,d instruments", summary.instruments(), summary.instrumentCount());
+        report(counts.instrumentTerms);
         say(
                 "%,d messages: %,d mapped, %,d skipped; %.1f s",
                 counts.messages(), counts.mapped(), counts.skipped(), summary.wallNs() / 1e9);
@@ -268,6 +306,28 @@ public final class FlowImportCommand extends TallyCommand {
         counts.remarks.forEach(remark -> say("%s", remark));
         if (summary.verification() != null) {
             report(summary.verification());
+        }
+    }
+
+    private void report(List<ImportCounts.Terms> instruments) {
+        instruments.stream()
+                .limit(INSTRUMENTS_SHOWN)
+                .forEach(terms -> say(
+                        "  %s: tick %s (%s), lot %s (%s), multiplier %s%s",
+                        terms.symbol(),
+                        terms.tick(),
+                        terms.tickOrigin(),
+                        terms.lot(),
+                        terms.lotOrigin(),
+                        terms.multiplier(),
+                        terms.currency().isEmpty() ? "" : ", currency " + terms.currency()));
+        if (instruments.size() > INSTRUMENTS_SHOWN) {
+            say("  and %,d more", instruments.size() - INSTRUMENTS_SHOWN);
+        }
+        if (instruments.stream()
+                .anyMatch(terms -> terms.tickOrigin().equals("assumed")
+                        || terms.lotOrigin().equals("assumed"))) {
+            say("  assumed: too few different values to infer it; set it with --tick or --lot");
         }
     }
 

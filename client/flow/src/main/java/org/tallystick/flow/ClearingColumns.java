@@ -76,8 +76,9 @@ public final class ClearingColumns {
                     isDerivative ? derivative(spec, ClearingKind.valueOf(kind)) : spot(spec),
                     whole(PRICE_AGE, 0, Integer.MAX_VALUE, ABSENT));
         }
+        BigDecimal size = statedMultiplier();
         for (String header : ALL_HEADERS) {
-            if (!rows.isMissing(column(header))) {
+            if (!rows.isMissing(column(header)) && (size == null || column(header) != multiplier)) {
                 passedOver.add(header);
             }
         }
@@ -85,7 +86,7 @@ public final class ClearingColumns {
             return spec.cleared(spot(spec));
         } catch (FlowFormatException e) {
             firstFault = firstFault == null ? e : firstFault;
-            return spec;
+            return size == null ? spec : spec.valued(size, spec.currency());
         }
     }
 
@@ -202,6 +203,15 @@ public final class ClearingColumns {
     }
 
     private BigDecimal multiplier() throws FlowFormatException {
+        BigDecimal stated = statedMultiplier();
+        if (stated == null) {
+            throw rows.unexpected(multiplier, "a positive decimal number of at most 18 digits");
+        }
+        return stated;
+    }
+
+    /** Null if the field has something else. */
+    private BigDecimal statedMultiplier() {
         if (rows.isMissing(multiplier)) {
             return BigDecimal.ONE;
         }
@@ -211,7 +221,7 @@ public final class ClearingColumns {
                 return BigDecimal.valueOf(digits, decimals);
             }
         }
-        throw rows.unexpected(multiplier, "a positive decimal number of at most 18 digits");
+        return null;
     }
 
     private List<Tier> tiers(int decimals) throws FlowFormatException {

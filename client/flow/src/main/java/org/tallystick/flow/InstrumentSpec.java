@@ -1,5 +1,6 @@
 package org.tallystick.flow;
 
+import java.math.BigDecimal;
 import java.util.Objects;
 import org.tallystick.codecs.DecimalText;
 import org.tallystick.codecs.clearing.ClearingTerms;
@@ -22,6 +23,8 @@ import org.tallystick.codecs.types.InstrumentKind;
  * @param clearing null unless its trades move money. The ids of its assets are their indexes in {@link Instruments} plus 1
  * @param isAsset whether it is an asset, of which only the symbol and {@code qtyDecimals} count
  * @param maxPriceAgeMs of a derivative: the age above which its prices are stale, or {@link ClearingTerms#ABSENT}
+ * @param multiplier what a quantity of 1 gains if the price rises by 1; that of {@code clearing} where there is one
+ * @param currency of its prices, may be empty. It is a label: only {@code clearing} moves money
  */
 public record InstrumentSpec(
         String symbol,
@@ -36,7 +39,9 @@ public record InstrumentSpec(
         long priceBandPct,
         ClearingTerms clearing,
         boolean isAsset,
-        int maxPriceAgeMs) {
+        int maxPriceAgeMs,
+        BigDecimal multiplier,
+        String currency) {
 
     public static final int BAND_DECIMALS = 2;
 
@@ -56,6 +61,43 @@ public record InstrumentSpec(
                         || maxPriceAgeMs >= 0 && clearing != null && clearing.isDerivative(),
                 "maxPriceAgeMs",
                 maxPriceAgeMs);
+        Objects.requireNonNull(currency);
+        multiplier = (clearing == null ? multiplier : clearing.multiplier()).stripTrailingZeros();
+        multiplier = multiplier.setScale(Math.max(0, multiplier.scale()));
+        check(clearing != null || multiplier.signum() > 0, "multiplier", multiplier.longValue());
+    }
+
+    /** One without a multiplier and a currency of its own. */
+    public InstrumentSpec(
+            String symbol,
+            String name,
+            InstrumentKind kind,
+            int priceDecimals,
+            long tickSize,
+            int qtyDecimals,
+            long lotSize,
+            long minQty,
+            long maxQty,
+            long priceBandPct,
+            ClearingTerms clearing,
+            boolean isAsset,
+            int maxPriceAgeMs) {
+        this(
+                symbol,
+                name,
+                kind,
+                priceDecimals,
+                tickSize,
+                qtyDecimals,
+                lotSize,
+                minQty,
+                maxQty,
+                priceBandPct,
+                clearing,
+                isAsset,
+                maxPriceAgeMs,
+                BigDecimal.ONE,
+                "");
     }
 
     /** One without a price age. */
@@ -156,7 +198,9 @@ public record InstrumentSpec(
                 priceBandPct,
                 terms,
                 isAsset,
-                priceAgeMs);
+                priceAgeMs,
+                clearing == null ? multiplier : BigDecimal.ONE,
+                currency);
     }
 
     /** The same instrument with other sizes. */
@@ -174,7 +218,29 @@ public record InstrumentSpec(
                 priceBandPct,
                 clearing,
                 isAsset,
-                maxPriceAgeMs);
+                maxPriceAgeMs,
+                multiplier,
+                currency);
+    }
+
+    /** The same instrument with a currency and, unless it is cleared, a multiplier. */
+    public InstrumentSpec valued(BigDecimal newMultiplier, String newCurrency) {
+        return new InstrumentSpec(
+                symbol,
+                name,
+                kind,
+                priceDecimals,
+                tickSize,
+                qtyDecimals,
+                lotSize,
+                minQty,
+                maxQty,
+                priceBandPct,
+                clearing,
+                isAsset,
+                maxPriceAgeMs,
+                newMultiplier,
+                newCurrency);
     }
 
     /** Whether its prices become stale with age. */

@@ -1,6 +1,7 @@
 package org.tallystick.flow;
 
 import java.io.IOException;
+import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -25,7 +26,8 @@ public final class InstrumentsFile {
     public static final List<String> REQUIRED =
             List.of("symbol", "price_decimals", "tick_size", "qty_decimals", "lot_size");
 
-    private static final List<String> OPTIONAL = List.of("name", "kind", "min_qty", "max_qty", "price_band_pct");
+    private static final List<String> OPTIONAL =
+            List.of("name", "kind", "min_qty", "max_qty", "price_band_pct", "currency");
     static final List<String> COLUMNS = Stream.of(REQUIRED, OPTIONAL, ClearingColumns.ALL_HEADERS)
             .flatMap(List::stream)
             .toList();
@@ -45,6 +47,7 @@ public final class InstrumentsFile {
     private static final int MIN_QTY = 7;
     private static final int MAX_QTY = 8;
     private static final int PRICE_BAND_PCT = 9;
+    private static final int CURRENCY = 10;
 
     private InstrumentsFile() {}
 
@@ -138,7 +141,11 @@ public final class InstrumentsFile {
 
     private static InstrumentSpec asset(CsvRows rows, String symbol) throws FlowFormatException {
         for (int column = PRICE_DECIMALS; column < COLUMNS.size(); column++) {
-            if (column != QTY_DECIMALS && column != NAME && column != KIND && !rows.isMissing(column)) {
+            if (column != QTY_DECIMALS
+                    && column != NAME
+                    && column != KIND
+                    && column != CURRENCY
+                    && !rows.isMissing(column)) {
                 throw rows.unexpected(column, "empty: an asset has only symbol and qty_decimals");
             }
         }
@@ -160,18 +167,19 @@ public final class InstrumentsFile {
             throw rows.unexpected(MAX_QTY, "such that a multiple of lot_size lies between min_qty and it");
         }
         return new InstrumentSpec(
-                symbol,
-                rows.userText(NAME),
-                "SPREAD".equals(kind) ? InstrumentKind.SPREAD : InstrumentKind.SPOT,
-                priceDecimals,
-                positive(rows, TICK_SIZE, priceDecimals),
-                qtyDecimals,
-                lotSize,
-                minQty,
-                maxQty,
-                rows.isMissing(PRICE_BAND_PCT)
-                        ? FlowRow.ABSENT
-                        : positive(rows, PRICE_BAND_PCT, InstrumentSpec.BAND_DECIMALS));
+                        symbol,
+                        rows.userText(NAME),
+                        "SPREAD".equals(kind) ? InstrumentKind.SPREAD : InstrumentKind.SPOT,
+                        priceDecimals,
+                        positive(rows, TICK_SIZE, priceDecimals),
+                        qtyDecimals,
+                        lotSize,
+                        minQty,
+                        maxQty,
+                        rows.isMissing(PRICE_BAND_PCT)
+                                ? FlowRow.ABSENT
+                                : positive(rows, PRICE_BAND_PCT, InstrumentSpec.BAND_DECIMALS))
+                .valued(BigDecimal.ONE, rows.isMissing(CURRENCY) ? "" : rows.userText(CURRENCY));
     }
 
     private static int decimals(CsvRows rows, int column) throws FlowFormatException {
@@ -207,6 +215,9 @@ public final class InstrumentsFile {
         List<String> fields = new ArrayList<>(ownFields(spec));
         fields.addAll(ClearingColumns.fields(spec.clearing(), id -> instruments.get(id - 1)));
         fields.add(TermsColumns.text(spec.maxPriceAgeMs(), ClearingTerms.ABSENT));
+        if (!BigDecimal.ONE.equals(spec.multiplier())) {
+            fields.set(COLUMNS.indexOf("multiplier"), spec.multiplier().toPlainString());
+        }
         if (spec.isAsset()) {
             List.of(PRICE_DECIMALS, TICK_SIZE, LOT_SIZE).forEach(column -> fields.set(column, ""));
         }
@@ -229,6 +240,7 @@ public final class InstrumentsFile {
                 hasMaxQty ? DecimalText.toString(spec.maxQty(), qtyDecimals) : "",
                 spec.priceBandPct() == FlowRow.ABSENT
                         ? ""
-                        : DecimalText.toString(spec.priceBandPct(), InstrumentSpec.BAND_DECIMALS));
+                        : DecimalText.toString(spec.priceBandPct(), InstrumentSpec.BAND_DECIMALS),
+                CsvText.field(spec.currency()));
     }
 }

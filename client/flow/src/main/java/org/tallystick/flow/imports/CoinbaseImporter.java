@@ -18,6 +18,7 @@ import org.tallystick.flow.FlowFormatException;
 import org.tallystick.flow.imports.CoinbaseMessage.Field;
 import org.tallystick.flow.imports.CoinbaseMessage.Type;
 import org.tallystick.flow.imports.crypto.StreamRepairs.Book;
+import org.tallystick.flow.imports.internal.PassedOver;
 import org.tallystick.flow.run.FlowRun;
 
 /**
@@ -94,13 +95,16 @@ public final class CoinbaseImporter extends Importer {
     }
 
     private void eachMessage(Path path, String stage, FlowRun.Listener progress, Step step) throws IOException {
+        PassedOver passed = new PassedOver(path);
         try (CoinbaseLog log = new CoinbaseLog(path)) {
             for (place = 1; log.next(); place++) {
+                log.message.addUnknownKeys(passed);
                 step.take(log);
                 if (place % MESSAGES_A_STEP == 0) {
                     progress.onProgress(stage, log.lines.bytesRead(), log.lines.fileLength());
                 }
             }
+            passed.addTo(market.counts);
             remarksOfLog = log.lines.remarks();
             firstOwnLine = log.lines.firstOwnLine();
         }
@@ -129,6 +133,9 @@ public final class CoinbaseImporter extends Importer {
         if (orderbook != null && !isLogOfBooks) {
             CoinbaseProduct product = theProduct();
             CoinbaseMessage book = CoinbaseLog.readBook(orderbook);
+            PassedOver passed = new PassedOver(orderbook);
+            book.addUnknownKeys(passed);
+            passed.addTo(market.counts);
             product.repairs.beginWith(book, sequenceOfBook(book));
             product.needDecimalsOf(book);
         }

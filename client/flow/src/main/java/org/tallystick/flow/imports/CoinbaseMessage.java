@@ -18,6 +18,7 @@ import java.util.concurrent.TimeUnit;
 import org.tallystick.codecs.DecimalText;
 import org.tallystick.codecs.types.Side;
 import org.tallystick.flow.FlowFormatException;
+import org.tallystick.flow.imports.internal.PassedOver;
 
 /**
  * One message of Coinbase's {@code full} channel, or of its compact form, the {@code level3} channel. The fields are text
@@ -88,11 +89,22 @@ final class CoinbaseMessage {
     /** An order of an order book, as text. */
     record Resting(Side side, String price, String size, String id) {}
 
+    private record Key(String name, int depth) {}
+
     static final long NO_SEQUENCE = -1;
 
     /** Fields in which a recorder keeps a message as text. */
     private static final Set<String> WRAPPERS = Set.of("data", "message", "msg", "payload", "raw");
 
+    /** The keys of the channel and of an order book, used or not. */
+    private static final Set<String> KEYS =
+            PassedOver.names("type product_id sequence time order_id maker_order_id side reason price new_price size"
+                    + " remaining_size old_size new_size bids asks taker_order_id trade_id order_type client_oid client-oid"
+                    + " funds old_funds new_funds old_price cancel_reason user_id profile_id taker_user_id maker_user_id"
+                    + " taker_profile_id maker_profile_id taker_fee_rate maker_fee_rate timestamp stop_type stop_price"
+                    + " limit_price private auction_mode auction");
+
+    private static final int MAX_UNKNOWN_KEYS = 100;
     private static final int UUID_LENGTH = 36;
     /** Length of a time up to its minute, {@code 2023-03-28T23:24:}. */
     private static final int MINUTE_LENGTH = 17;
@@ -108,6 +120,8 @@ final class CoinbaseMessage {
     final List<Resting> book = new ArrayList<>();
     /** Fields of the compact messages in their order. */
     private final Map<Type, List<String>> schema = new EnumMap<>(Type.class);
+
+    private final List<Key> unknownKeys = new ArrayList<>();
 
     private Type type = Type.OTHER;
     private boolean hasSides;
@@ -133,6 +147,7 @@ final class CoinbaseMessage {
         Arrays.fill(values, null);
         Arrays.fill(depths, 0);
         book.clear();
+        unknownKeys.clear();
         hasSides = false;
         readFrom(json, 1);
         Type stated = Type.of(text(Field.TYPE));
@@ -147,10 +162,11 @@ final class CoinbaseMessage {
         }
         while (depth >= outerDepth) {
             switch (json.nextToken()) {
-                case START_OBJECT -> depth++;
+                case START_OBJECT -> note(json.currentName(), depth++);
                 case END_OBJECT -> depth--;
                 case START_ARRAY -> {
                     String name = json.currentName();
+                    note(name, depth);
                     json.nextToken();
                     readList(json, name, depth + 1);
                 }
@@ -185,10 +201,27 @@ final class CoinbaseMessage {
         return copy;
     }
 
+    private void note(String name, int depth) {
+        if (!KEYS.contains(name) && unknownKeys.size() < MAX_UNKNOWN_KEYS) {
+            unknownKeys.add(new Key(name, depth));
+        }
+    }
+
+    /** Reports the unknown keys of the message itself. Those of a wrapper are the recorder's own. */
+    void addUnknownKeys(PassedOver passed) {
+        int depth = depths[(has(Field.SEQUENCE) ? Field.SEQUENCE : Field.TYPE).ordinal()];
+        for (int i = 0; i < unknownKeys.size() && type != Type.OTHER; i++) {
+            if (unknownKeys.get(i).depth == depth) {
+                passed.key(unknownKeys.get(i).name, KEYS);
+            }
+        }
+    }
+
     private void put(String name, JsonParser json, int depth) throws IOException {
         Field field = Field.BY_NAME.get(name);
-        if (field != null
-                && depth >= depths[field.ordinal()]
+        if (field == null) {
+            note(name, depth);
+        } else if (depth >= depths[field.ordinal()]
                 && json.currentToken() != JsonToken.VALUE_NULL
                 && json.getTextLength() > 0) {
             values[field.ordinal()] = json.getText();

@@ -46,6 +46,7 @@ final class CoinbaseProduct {
         this.isWanted = isWanted;
         this.market = market;
         this.numbers = numbers;
+        need(market.terms().priceDecimals(symbol), market.terms().qtyDecimals(symbol));
     }
 
     /** Makes room for the decimals of a message or a book. */

@@ -77,20 +77,28 @@ public final class FlowImport {
     private Summary write(Path log) throws IOException {
         long beganNs = System.nanoTime();
         try (CsvFile executions = log == null ? null : new CsvFile(log, String.join(",", importer.executionColumns()));
-                ImportedMarket market = new ImportedMarket(flow, executions)) {
+                ImportedMarket market = new ImportedMarket(flow, executions, importer.terms)) {
             importer.read(market, listener);
             if (market.counts.rows() == 0) {
                 throw new FlowFormatException(
-                        source.toString(), FlowFormatException.NO_ROW, "no order in it of what was asked for");
+                        source.toString(),
+                        FlowFormatException.NO_ROW,
+                        "no order in it of what was asked for"
+                                + (market.counts.unknownNames.isEmpty()
+                                        ? ""
+                                        : "; unknown columns or keys: "
+                                                + JsonLines.shown(String.join(", ", market.counts.unknownNames))));
             }
             InstrumentsFile.write(instruments, market.instrumentsWithKinds());
             return new Summary(
                     flow.toString(),
                     instruments.toString(),
-                    market.instruments.count(),
+                    market.instruments.defined.count(),
                     market.counts,
                     null,
                     System.nanoTime() - beganNs);
+        } catch (ImportedInstruments.MismatchException e) {
+            throw new IOException(source + ": " + e.getMessage(), e);
         }
     }
 

@@ -62,6 +62,12 @@ public final class ImportCounts {
     /** What the importer chose or found, beyond the counts, in a line each. */
     public final List<String> remarks = new ArrayList<>();
 
+    /** What the instruments file says of each instrument. */
+    public final List<Terms> instrumentTerms = new ArrayList<>();
+
+    /** Columns and keys that the format does not have; each also has a remark. */
+    public final List<String> unknownNames = new ArrayList<>();
+
     private final long[][] messages = new long[TYPES][Outcome.values().length];
     private final long[] rows = new long[FlowAction.values().length];
 
@@ -69,6 +75,19 @@ public final class ImportCounts {
 
     /** Messages of one type, which is a letter or digit, with one outcome. */
     public record Line(String type, Outcome outcome, long count) {}
+
+    /**
+     * The terms of an instrument as text. An origin is {@code given}, {@code inferred}, {@code standard} for the format's
+     * own, or {@code assumed} where the recording has too few different numbers.
+     */
+    public record Terms(
+            String symbol,
+            String tick,
+            String tickOrigin,
+            String lot,
+            String lotOrigin,
+            String multiplier,
+            String currency) {}
 
     public void message(int type, Outcome outcome) {
         messages[type & TYPES - 1][outcome.ordinal()]++;

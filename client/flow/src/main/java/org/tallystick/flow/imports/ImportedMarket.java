@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.agrona.collections.LongHashSet;
 import org.tallystick.codecs.DecimalText;
-import org.tallystick.codecs.types.InstrumentKind;
 import org.tallystick.codecs.types.Side;
 import org.tallystick.codecs.types.TimeInForce;
 import org.tallystick.codecs.types.TradingPhase;
@@ -37,7 +36,7 @@ public final class ImportedMarket implements AutoCloseable {
     private static final long NS_A_DAY = TimeUnit.DAYS.toNanos(1);
     private static final long END_OF_1970_NS = TimeUnit.DAYS.toNanos(365);
 
-    final Instruments instruments = new Instruments(List.of());
+    final ImportedInstruments instruments;
     private final List<RecordedBook> books = new ArrayList<>();
     private final LongHashSet idsInUse = new LongHashSet();
     public final ImportCounts counts = new ImportCounts();
@@ -50,8 +49,9 @@ public final class ImportedMarket implements AutoCloseable {
     private long rowTimeNs;
 
     /** Begins a flow; the executions that it has go to a file of their own, or nowhere if that is null. */
-    ImportedMarket(Path flow, CsvFile executions) throws IOException {
-        this.writer = FlowWriter.create(flow, instruments, FlowColumn.TIF);
+    ImportedMarket(Path flow, CsvFile executions, ImportTerms terms) throws IOException {
+        this.instruments = new ImportedInstruments(terms, counts);
+        this.writer = FlowWriter.create(flow, instruments.defined, FlowColumn.TIF);
         this.executions = executions;
     }
 
@@ -60,48 +60,48 @@ public final class ImportedMarket implements AutoCloseable {
         timeNs = time;
     }
 
-    /** Defines an instrument that trades in single units of its decimals, and returns its index. */
+    /** Defines an instrument with whole quantities, and returns its index. */
     public int define(String symbol, int priceDecimals) {
         return define(new InstrumentSpec(symbol, priceDecimals, 1, 0, 1));
     }
 
     /**
      * Defines an instrument and returns its index. A symbol that the exchange would refuse, or that is taken, is replaced
-     * and becomes the instrument's name.
+     * and becomes the instrument's name. A tick or lot of 1 is inferred.
      */
     public int define(InstrumentSpec spec) {
         books.add(new RecordedBook());
-        String symbol = FlowSymbols.of(spec.symbol(), taken -> instruments.find(taken) >= 0);
-        if (symbol.equals(spec.symbol())) {
-            return instruments.add(spec);
-        }
-        String recorded = FlowSymbols.shown(spec.symbol());
-        counts.renamed(recorded, symbol);
-        return instruments.add(with(spec, symbol, recorded, spec.kind()));
+        return instruments.define(spec, Grid.FEW, Grid.FEW);
     }
 
-    /** The instruments as the engine has to know them: prices of zero and below need the kind {@code SPREAD}. */
+    /** Defines a stock, which trades in single shares, and in cents unless many prices show another tick. */
+    public int defineStock(String symbol, int priceDecimals) {
+        books.add(new RecordedBook());
+        return instruments.define(new InstrumentSpec(symbol, priceDecimals, 1, 0, 1), Grid.MANY, Grid.NEVER);
+    }
+
+    /** What is known of the instruments beyond the recording. */
+    public ImportTerms terms() {
+        return instruments.terms;
+    }
+
+    /** The least distance from a recorded price that is certain to be on the tick, whatever prices follow. */
+    public long priceStep(int instrument, long price) {
+        return instruments.prices(instrument).divisorWith(price);
+    }
+
+    /** The tick as far as the prices so far show it. */
+    public long tick(int instrument) {
+        return instruments.prices(instrument).step();
+    }
+
+    /** Whether a price is off a tick that was given, or that many prices have shown. */
+    public boolean isOffTick(int instrument, long price) {
+        return instruments.prices(instrument).excludes(price);
+    }
+
     Instruments instrumentsWithKinds() {
-        Instruments all = new Instruments(List.of());
-        for (int i = 0; i < books.size(); i++) {
-            InstrumentSpec spec = instruments.get(i);
-            all.add(books.get(i).isSpread ? with(spec, spec.symbol(), spec.name(), InstrumentKind.SPREAD) : spec);
-        }
-        return all;
-    }
-
-    private static InstrumentSpec with(InstrumentSpec spec, String symbol, String name, InstrumentKind kind) {
-        return new InstrumentSpec(
-                symbol,
-                name,
-                kind,
-                spec.priceDecimals(),
-                spec.tickSize(),
-                spec.qtyDecimals(),
-                spec.lotSize(),
-                spec.minQty(),
-                spec.maxQty(),
-                spec.priceBandPct());
+        return instruments.conclude(instrument -> books.get(instrument).isSpread);
     }
 
     /** Side of an order, null if it is not in the book. */
@@ -394,7 +394,7 @@ public final class ImportedMarket implements AutoCloseable {
         counts.executions++;
         counts.executionsOfUnknownOrders += isKnown ? 0 : 1;
         if (executions != null) {
-            InstrumentSpec spec = instruments.get(instrument);
+            InstrumentSpec spec = instruments.defined.get(instrument);
             executions
                     .number(rowTimeNs)
                     .userText(spec.symbol())
@@ -499,6 +499,7 @@ public final class ImportedMarket implements AutoCloseable {
         row.clOrdId = clOrdId;
         row.price = price;
         row.qty = qty;
+        instruments.add(row);
         write();
     }
 

@@ -9,6 +9,7 @@ import java.time.DateTimeException;
 import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -34,7 +35,15 @@ public abstract class Importer {
     private static final Pattern ITCH_NAME = Pattern.compile("(\\d{2})(\\d{2})(\\d{4})\\D.*");
     private static final Pattern OTHER_ITCH_NAME = Pattern.compile("(20\\d{2})(\\d{2})(\\d{2})\\D.*");
 
+    ImportTerms terms = ImportTerms.NONE;
+
     protected Importer() {}
+
+    /** Sets ticks, lots, multipliers and currencies, and returns this importer. */
+    public Importer withTerms(ImportTerms known) {
+        terms = Objects.requireNonNull(known);
+        return this;
+    }
 
     /** Lets everything that was recorded happen to a market. */
     protected abstract void read(ImportedMarket market, FlowRun.Listener progress) throws IOException;
@@ -79,7 +88,7 @@ public abstract class Importer {
 
     /** Tells the decimals of the first instruments, where the importer has chosen them. */
     protected static void remarkDecimals(ImportedMarket market) {
-        List<InstrumentSpec> defined = market.instruments.all();
+        List<InstrumentSpec> defined = market.instruments.defined.all();
         market.counts.remarks.add("decimals of prices and quantities, as many as the log needs: "
                 + defined.stream()
                         .limit(MAX_SYMBOLS_SAID)

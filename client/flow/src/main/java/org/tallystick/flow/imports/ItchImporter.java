@@ -152,7 +152,7 @@ public final class ItchImporter extends Importer {
             return Outcome.OTHER_SYMBOL;
         }
         if (stock.instrument == Stock.NOT_DEFINED) {
-            stock.instrument = market.define(stock.symbol, PRICE_DECIMALS);
+            stock.instrument = market.defineStock(stock.symbol, PRICE_DECIMALS);
             if (stock.phase != null) {
                 market.phase(stock.instrument, stock.phase);
             }

@@ -36,8 +36,8 @@ final class LobsterBook implements AutoCloseable {
 
     /** Makes the book ready for a message. */
     void before(LobsterMessages message) throws FlowFormatException {
-        isToShow = levels.next();
-        if (message.rows().row() == 1) {
+        isToShow = levels.next(message);
+        if (message.count() == 1) {
             levels.undo(message);
             show(message);
         } else if (message.type == LobsterMessages.HALT) {

@@ -34,12 +34,12 @@ public final class LobsterImporter extends Importer {
 
     @Override
     protected void read(ImportedMarket market, FlowRun.Listener progress) throws IOException {
-        market.define(symbol, PRICE_DECIMALS);
+        market.defineStock(symbol, PRICE_DECIMALS);
         try (LobsterMessages message = new LobsterMessages(messages);
                 LobsterBook book = orderbook == null ? null : new LobsterBook(market, messages, orderbook)) {
             while (message.next()) {
                 market.at(midnightNs + message.timeNs);
-                if (message.rows().row() == 1) {
+                if (message.count() == 1) {
                     market.phase(INSTRUMENT, TradingPhase.CONTINUOUS);
                 }
                 if (book != null) {
@@ -51,7 +51,8 @@ public final class LobsterImporter extends Importer {
                 }
                 report(progress, message.rows());
             }
-            if (message.rows().row() == 0) {
+            message.passed.addTo(market.counts);
+            if (message.count() == 0) {
                 throw message.rows().fault("no message in it");
             }
         }

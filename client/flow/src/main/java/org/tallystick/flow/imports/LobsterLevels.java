@@ -7,6 +7,7 @@ import java.util.List;
 import org.tallystick.codecs.types.Side;
 import org.tallystick.flow.CsvRows;
 import org.tallystick.flow.FlowFormatException;
+import org.tallystick.flow.imports.internal.PassedOver;
 
 /**
  * Reads a LOBSTER orderbook file: row i has the best N levels of both sides after message i, each as {@code ask price, ask
@@ -141,14 +142,22 @@ final class LobsterLevels implements AutoCloseable {
         return names;
     }
 
-    /** Reads the levels after the next message; false at the end of the file. */
-    boolean next() throws FlowFormatException {
-        if (!rows.next()) {
-            return false;
+    /**
+     * Reads the levels after a message; false at the end of the file. A filler among the messages may have a row here or
+     * not. If it has, that row is one of zeros or changes nothing.
+     */
+    boolean next(LobsterMessages message) throws FlowFormatException {
+        while (rows.next()) {
+            boolean mayBeFiller = rows.row() < message.rows().row();
+            if (!mayBeFiller || !PassedOver.saysNothing(rows, 0, 1, 2, 3)) {
+                read(asks, 0);
+                read(bids, 2);
+                if (!mayBeFiller || !message.isOfOrder() || asks.lastChange >= 0 || bids.lastChange >= 0) {
+                    return true;
+                }
+            }
         }
-        read(asks, 0);
-        read(bids, 2);
-        return true;
+        return false;
     }
 
     ShownSide side(Side side) {

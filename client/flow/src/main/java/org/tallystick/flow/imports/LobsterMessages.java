@@ -9,6 +9,7 @@ import org.tallystick.codecs.DecimalText;
 import org.tallystick.codecs.types.Side;
 import org.tallystick.flow.CsvRows;
 import org.tallystick.flow.FlowFormatException;
+import org.tallystick.flow.imports.internal.PassedOver;
 
 /** Reads a LOBSTER message file, one event a line: {@code time,type,order id,size,price,direction}. */
 final class LobsterMessages implements AutoCloseable {
@@ -34,6 +35,9 @@ final class LobsterMessages implements AutoCloseable {
 
     private static final int TIME_DECIMALS = 9;
 
+    private static final int[] CONTENT = {TYPE, ORDER_ID, SIZE, PRICE};
+
+    final PassedOver passed;
     private final CsvRows rows;
 
     /** Nanoseconds since midnight. */
@@ -48,6 +52,7 @@ final class LobsterMessages implements AutoCloseable {
     Side side;
 
     LobsterMessages(Path file) throws IOException {
+        passed = new PassedOver(file);
         rows = CsvRows.open(file);
         try {
             rows.withoutHeader(fields -> fields == MORE_COLUMNS.size() ? MORE_COLUMNS : COLUMNS);
@@ -62,9 +67,14 @@ final class LobsterMessages implements AutoCloseable {
         return rows;
     }
 
+    /** How many messages have been read. */
+    long count() {
+        return rows.row() - passed.fillers();
+    }
+
     /** Reads the next message; false at the end of the file. */
     boolean next() throws FlowFormatException {
-        if (!rows.next()) {
+        if (!passed.next(rows, CONTENT)) {
             return false;
         }
         timeNs = time();

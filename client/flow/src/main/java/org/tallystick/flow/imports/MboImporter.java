@@ -13,6 +13,7 @@ import org.tallystick.codecs.types.Side;
 import org.tallystick.codecs.types.TradingPhase;
 import org.tallystick.flow.FlowFormatException;
 import org.tallystick.flow.FlowRow;
+import org.tallystick.flow.imports.internal.PassedOver;
 import org.tallystick.flow.imports.mbo.OrderMessage;
 import org.tallystick.flow.imports.mbo.VenueEvents;
 import org.tallystick.flow.run.FlowRun;
@@ -95,7 +96,8 @@ public final class MboImporter extends Importer {
     protected void read(ImportedMarket into, FlowRun.Listener progress) throws IOException {
         market = into;
         events = new VenueEvents(into);
-        try (MboSource opened = DbnReader.isDbn(file) ? new DbnReader(file) : new MboTable(file, format)) {
+        PassedOver passed = new PassedOver(file);
+        try (MboSource opened = DbnReader.isDbn(file) ? new DbnReader(file) : new MboTable(file, format, passed)) {
             source = opened;
             while (source.next(record)) {
                 apply();
@@ -105,6 +107,7 @@ public final class MboImporter extends Importer {
             }
         }
         events.end();
+        passed.addTo(market.counts);
     }
 
     private void apply() throws IOException {

@@ -5,10 +5,12 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import org.tallystick.codecs.DecimalText;
 import org.tallystick.flow.CsvRows;
 import org.tallystick.flow.FlowFormatException;
 import org.tallystick.flow.imports.MboImporter.PriceFormat;
+import org.tallystick.flow.imports.internal.PassedOver;
 
 /** Market by order as a CSV table. Columns are found by name; others are passed over. */
 final class MboTable implements MboSource {
@@ -47,15 +49,21 @@ final class MboTable implements MboSource {
 
     private static final int MAX_FLAGS = (1 << Byte.SIZE) - 1;
 
+    private static final Set<String> UNUSED = PassedOver.names("rtype channel_id ts_in_delta sequence ts_out length");
+    private static final int[] CONTENT = {ORDER_ID, PRICE, SIZE, ACTION};
+
+    private final PassedOver passed;
     private final CsvRows rows;
     private PriceFormat format;
 
-    MboTable(Path file, PriceFormat format) throws IOException {
+    MboTable(Path file, PriceFormat format, PassedOver passed) throws IOException {
+        this.passed = passed;
         this.format = format;
         this.rows = CsvRows.open(file);
         boolean isDone = false;
         try {
             rows.readHeaderWith(COLUMNS, REQUIRED);
+            passed.columns(rows, COLUMNS, UNUSED);
             isDone = true;
         } finally {
             if (!isDone) {
@@ -66,7 +74,7 @@ final class MboTable implements MboSource {
 
     @Override
     public boolean next(MboRecord record) throws IOException {
-        if (!rows.next()) {
+        if (!passed.next(rows, CONTENT)) {
             return false;
         }
         record.type = letter(ACTION, "ACMTFRN", ACTIONS, "an action: A, C, M, T, F, R or N");

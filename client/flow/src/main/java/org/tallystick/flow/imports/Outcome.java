@@ -15,7 +15,9 @@ public enum Outcome {
     NO_QUANTITY("no quantity"),
     NO_PRICE("no price"),
     OLD("older than a message or order book before it"),
-    UNKNOWN_TYPE("unknown type");
+    UNKNOWN_TYPE("unknown type"),
+    FILLER("filler row of zeros and blanks"),
+    REPEATED("trade that another message has reported");
 
     private final String text;
 

@@ -44,7 +44,7 @@ final class ImportedMarketRandomTest {
         random = new Random(seed);
         final Path flow = folder.resolve("flow.csv");
         final List<String> recorded;
-        try (ImportedMarket recording = new ImportedMarket(flow, null)) {
+        try (ImportedMarket recording = new ImportedMarket(flow, null, ImportTerms.NONE)) {
             market = recording;
             for (int i = 0; i < INSTRUMENTS; i++) {
                 market.define("I" + i, 0);

@@ -29,7 +29,7 @@ final class ImportedMarketTest {
 
     @BeforeEach
     void begin() throws IOException {
-        market = new ImportedMarket(folder.resolve("flow.csv"), null);
+        market = new ImportedMarket(folder.resolve("flow.csv"), null, ImportTerms.NONE);
         abc = market.define("ABC", 2);
     }
 

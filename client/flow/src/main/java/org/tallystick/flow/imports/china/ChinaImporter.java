@@ -164,7 +164,7 @@ public final class ChinaImporter extends Importer {
 
     private void read(Path path, TickSource source, Set<String> wanted, FlowRun.Listener progress) throws IOException {
         try (source) {
-            while (source.rows().next()) {
+            while (source.next()) {
                 String symbol = source.symbol();
                 if (symbol != null && (wanted.isEmpty() || wanted.contains(symbol))) {
                     ticks.computeIfAbsent(symbol, key -> new ArrayList<>()).add(source.tick());
@@ -174,6 +174,7 @@ public final class ChinaImporter extends Importer {
                 }
                 report(progress, source.rows());
             }
+            source.addPassedOver(market.counts);
         }
     }
 
@@ -212,8 +213,9 @@ public final class ChinaImporter extends Importer {
 
     private Deque<TradingDay> days(String symbol, List<RecordedTick> recorded, boolean isWind)
             throws FlowFormatException {
-        int decimals = decimals(recorded);
-        int instrument = market.define(symbol, decimals);
+        int decimals = Math.max(
+                decimals(recorded), Math.min(market.terms().priceDecimals(symbol), RecordedTick.PRICE_DECIMALS));
+        int instrument = market.defineStock(symbol, decimals);
         Map<Long, List<RecordedTick>> byDay = recorded.stream()
                 .collect(Collectors.groupingBy(
                         tick -> TradingDay.dayOf(tick.timeNs), TreeMap::new, Collectors.toCollection(ArrayList::new)));

@@ -9,15 +9,19 @@ import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.tallystick.codecs.DecimalText;
 import org.tallystick.codecs.types.Side;
 import org.tallystick.codecs.types.TradingPhase;
 import org.tallystick.flow.CsvRows;
 import org.tallystick.flow.FlowFormatException;
+import org.tallystick.flow.imports.ImportCounts;
 import org.tallystick.flow.imports.Importer;
 import org.tallystick.flow.imports.china.RecordedTick.Kind;
+import org.tallystick.flow.imports.internal.PassedOver;
 
 /** Reads one table of tick-by-tick data of Shanghai or Shenzhen. */
 final class TickFile implements TickSource {
@@ -31,6 +35,22 @@ final class TickFile implements TickSource {
             Pattern.compile("(20\\d\\d)[-/.]?(\\d\\d|\\d(?=\\D))[-/.]?(\\d\\d|(?<=\\D)\\d)([ T]00:00:00)?");
     private static final String TIME_EXPECTED = "a time like 09:30:00.010, 93000010 or 20230207093000010";
 
+    private static final int[] CONTENT = Stream.of(
+                    TickColumn.QTY,
+                    TickColumn.PRICE,
+                    TickColumn.TYPE,
+                    TickColumn.SIDE,
+                    TickColumn.ORDER,
+                    TickColumn.BUYER,
+                    TickColumn.SELLER)
+            .mapToInt(TickColumn::ordinal)
+            .toArray();
+    private static final Set<String> UNUSED =
+            PassedOver.names("Channel ChannelNo OrderChannel TradeChannel TradeChan OrderIndex TradeIndex DataStatus"
+                    + " TradeMoney TradeAmount MDStreamID SecurityIDSource SendingTime LocalTime SeqNo");
+
+    private final PassedOver passed;
+    private final List<String> columns;
     private final TickTable table;
     private final String onlySymbol;
     private final LocalDate date;
@@ -46,10 +66,22 @@ final class TickFile implements TickSource {
         this.table = table;
         this.onlySymbol = onlySymbol;
         this.date = date;
-        List<String> columns = table.columns(file);
+        this.passed = new PassedOver(file);
+        this.columns = table.columns(file);
         this.rows = CsvRows.open(file);
         rows.readHeaderWith(columns, List.of());
         rows.expectThreeDecimals();
+    }
+
+    @Override
+    public boolean next() throws FlowFormatException {
+        return passed.next(rows, CONTENT);
+    }
+
+    @Override
+    public void addPassedOver(ImportCounts counts) {
+        passed.columns(rows, columns, UNUSED);
+        passed.addTo(counts);
     }
 
     @Override

@@ -3,10 +3,17 @@ package org.tallystick.flow.imports.china;
 import java.io.IOException;
 import org.tallystick.flow.CsvRows;
 import org.tallystick.flow.FlowFormatException;
+import org.tallystick.flow.imports.ImportCounts;
 
 /** A table of tick-by-tick data, whose methods speak of its current row. */
 interface TickSource extends AutoCloseable {
     CsvRows rows();
+
+    /** Goes to the next row that is no filler; false at the end. */
+    boolean next() throws FlowFormatException;
+
+    /** Reports the fillers and the unknown columns. */
+    void addPassedOver(ImportCounts counts);
 
     /** The instrument; null if it is one of another exchange. */
     String symbol() throws FlowFormatException;

@@ -162,7 +162,7 @@ public enum TickTable {
     /** Reads a file of this table as that of any instrument and day, and returns the number of its rows. */
     public long check(Path file) throws IOException {
         try (TickFile source = new TickFile(file, this, "SYMBOL", LocalDate.of(2000, 1, 1))) {
-            while (source.rows.next()) {
+            while (source.next()) {
                 source.symbol();
                 source.tick();
             }

@@ -7,12 +7,15 @@ import java.time.LocalTime;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import org.agrona.CloseHelper;
 import org.tallystick.codecs.types.Side;
 import org.tallystick.flow.CsvRows;
 import org.tallystick.flow.FlowFormatException;
+import org.tallystick.flow.imports.ImportCounts;
 import org.tallystick.flow.imports.Importer;
 import org.tallystick.flow.imports.china.RecordedTick.Kind;
+import org.tallystick.flow.imports.internal.PassedOver;
 
 /** Reads a table of orders or of trades in the layout of the vendor Wind, which is the same for both exchanges. */
 public final class WindFile implements TickSource {
@@ -35,6 +38,12 @@ public final class WindFile implements TickSource {
     private static final LocalTime CONTINUOUS = LocalTime.of(9, 30);
     private static final LocalTime CLOSE = LocalTime.of(15, 0);
 
+    private static final int[] OF_ORDER = {QTY, PRICE, NUMBER, TYPE, SIDE};
+    private static final int[] OF_TRADE = {QTY, PRICE, SELLER, BUYER, TYPE, SIDE};
+    // The exchange's code, Wind's number of an order, and a side that trades leave blank.
+    private static final Set<String> UNUSED = PassedOver.names("交易所代码 委托编号 委托代码");
+
+    private final PassedOver passed;
     private final CsvRows rows;
     private final boolean isTrades;
     private final ChinaExchange exchange;
@@ -42,6 +51,7 @@ public final class WindFile implements TickSource {
     WindFile(Path file, boolean isTrades, ChinaExchange exchange) throws IOException {
         this.isTrades = isTrades;
         this.exchange = exchange;
+        this.passed = new PassedOver(file);
         this.rows = CsvRows.open(file);
         try {
             rows.readHeaderWith(isTrades ? TRADES : ORDERS, isTrades ? TRADES : ORDERS);
@@ -61,7 +71,7 @@ public final class WindFile implements TickSource {
         /** Reads a file of this table, and returns the number of its rows. */
         public long check(Path file) throws IOException {
             try (WindFile source = new WindFile(file, isTrades, exchange)) {
-                while (source.rows.next()) {
+                while (source.next()) {
                     if (source.symbol() != null) {
                         source.tick();
                     }
@@ -91,7 +101,7 @@ public final class WindFile implements TickSource {
             return Optional.empty();
         }
         try (WindFile source = new WindFile(file, isTrades, null)) {
-            return Optional.of(new Table(isTrades, source.rows.next() ? exchangeOf(source.rows.text(CODE)) : null));
+            return Optional.of(new Table(isTrades, source.next() ? exchangeOf(source.rows.text(CODE)) : null));
         }
     }
 
@@ -105,6 +115,17 @@ public final class WindFile implements TickSource {
     /** The exchange's own symbol: 000001 for 000001.SZ. */
     static String withoutExchange(String code) {
         return TickFile.withZeros(exchangeOf(code) == null ? code : code.substring(0, code.lastIndexOf('.')));
+    }
+
+    @Override
+    public boolean next() throws FlowFormatException {
+        return passed.next(rows, isTrades ? OF_TRADE : OF_ORDER);
+    }
+
+    @Override
+    public void addPassedOver(ImportCounts counts) {
+        passed.columns(rows, isTrades ? TRADES : ORDERS, UNUSED);
+        passed.addTo(counts);
     }
 
     @Override

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.tallystick.codecs.DecimalText;
 import org.tallystick.codecs.MessageLimits;
 import org.tallystick.flow.FlowFormatException;
@@ -20,7 +21,7 @@ import org.tallystick.flow.imports.Outcome;
 import org.tallystick.flow.run.FlowRun;
 
 /**
- * Reads price levels of Tardis and Binance, and orders of Bitstamp. The files are read twice: first for the decimals that
+ * Reads price levels and trades of Tardis and Binance, and orders of Bitstamp. The files are read twice: first for the decimals that
  * their prices and quantities need, then for the books.
  */
 public final class CryptoImporter extends Importer {
@@ -37,6 +38,8 @@ public final class CryptoImporter extends Importer {
     private final BigDecimal qtyUnit;
     private final Map<String, Decimals> needs = new HashMap<>();
     private final Map<String, Integer> instruments = new HashMap<>();
+    private final ExchangeSuffix suffix = new ExchangeSuffix();
+    private Path trades;
     private int qtyShift;
     private long count;
     private ImportedMarket market;
@@ -45,6 +48,8 @@ public final class CryptoImporter extends Importer {
     private static final class Decimals {
         int price;
         int qty;
+        boolean hasBook;
+        boolean hasTrades;
     }
 
     /** Makes a flow of the records of one format. Prices and quantities are in the smallest units of the instrument. */
@@ -74,6 +79,15 @@ public final class CryptoImporter extends Importer {
         this.qtyShift = qtyUnit == null ? 0 : decimalsOfUnit(qtyUnit);
     }
 
+    /** Takes the trades of price levels from a file of their own, unless that is null. Returns this importer. */
+    public CryptoImporter withTrades(Path tradesFile) {
+        if (tradesFile != null && format == CryptoFormat.BITSTAMP) {
+            throw new IllegalArgumentException("a file of trades goes with price levels, not with " + format);
+        }
+        trades = tradesFile;
+        return this;
+    }
+
     @Override
     protected void read(ImportedMarket into, FlowRun.Listener progress) throws IOException {
         market = into;
@@ -81,7 +95,16 @@ public final class CryptoImporter extends Importer {
         if (snapshots != null) {
             checkRegular(snapshots);
         }
+        if (trades != null) {
+            checkRegular(trades);
+        }
         eachRecord("scanning", progress, this::scan);
+        needs.values().removeIf(need -> !need.hasBook);
+        boolean hasTrades = needs.values().stream().anyMatch(need -> need.hasTrades);
+        if (trades != null && !hasTrades && !needs.isEmpty()) {
+            throw new FlowFormatException(
+                    trades.toString(), FlowFormatException.NO_ROW, "no trade in it of the imported symbols");
+        }
         boolean isWhole = needs.values().stream().allMatch(need -> need.qty == 0);
         if (format == CryptoFormat.BITSTAMP && qtyUnit == null && isWhole && !isLog(file)) {
             qtyShift = SATOSHI_DECIMALS;
@@ -91,11 +114,16 @@ public final class CryptoImporter extends Importer {
             market.counts.remarks.add(
                     "volumes are whole numbers, read as units of 0.00000001; --qty-unit says otherwise");
         }
-        Mapper mapper = format == CryptoFormat.BITSTAMP ? new BitstampOrders(market) : new PriceLevels(market);
-        List<String> remarks = eachRecord("importing", progress, (record, source) -> map(record, source, mapper));
+        needs.forEach((symbol, need) -> {
+            need.price = Math.max(need.price, market.terms().priceDecimals(symbol));
+            need.qty = Math.max(need.qty, market.terms().qtyDecimals(symbol));
+        });
+        Mapper mapper =
+                format == CryptoFormat.BITSTAMP ? new BitstampOrders(market) : new PriceLevels(market, hasTrades);
+        List<VenueSource> sources = eachRecord("importing", progress, (record, source) -> map(record, source, mapper));
         mapper.finish();
         remarkDecimals(market);
-        market.counts.remarks.addAll(remarks);
+        sources.forEach(source -> source.addPassedOver(market.counts));
     }
 
     private boolean isLog(Path path) throws IOException {
@@ -105,7 +133,11 @@ public final class CryptoImporter extends Importer {
     }
 
     private VenueSource open(Path path, String symbol) throws IOException {
-        return isLog(path) ? new VenueLog(path, format, symbol) : new VenueTable(path, format, symbol);
+        return isLog(path) ? new VenueLog(path, format, symbol) : new VenueTable(path, format, symbol, suffix);
+    }
+
+    private VenueSource openTrades(String symbol) throws IOException {
+        return isLog(trades) ? new VenueLog(trades, format, symbol) : new TradeTable(trades, format, symbol, suffix);
     }
 
     /** The name of what has none: the one that was asked for, else the first that the file says, else the venue's. */
@@ -117,24 +149,31 @@ public final class CryptoImporter extends Importer {
         try (VenueSource source = open(file, format.name())) {
             boolean isUnnamed = true;
             for (int i = 0; isUnnamed && i < MESSAGES_A_STEP * 4 && source.next(record); i++) {
-                isUnnamed = format.name().equals(record.symbol);
+                isUnnamed = record.kind.isTrade() || format.name().equals(record.symbol);
             }
             return isUnnamed ? format.name() : record.symbol;
         }
     }
 
-    /** Reads the file, with each snapshot of the other one in front of the updates that follow it. */
-    private List<String> eachRecord(String stage, FlowRun.Listener progress, Step step) throws IOException {
+    /** Reads the file, with each snapshot and trade of the other ones in front of the updates that follow it. */
+    private List<VenueSource> eachRecord(String stage, FlowRun.Listener progress, Step step) throws IOException {
         String symbol = onlySymbol();
         VenueRecord record = new VenueRecord();
         VenueRecord level = new VenueRecord();
+        VenueRecord trade = new VenueRecord();
         try (VenueSource source = open(file, symbol);
-                VenueSource books = snapshots == null ? null : open(snapshots, symbol)) {
-            boolean hasLevel = books != null && books.next(level);
-            while (source.next(record)) {
-                for (; hasLevel && isBefore(level, record); hasLevel = books.next(level)) {
+                VenueSource books = snapshots == null ? null : open(snapshots, symbol);
+                VenueSource tape = trades == null ? null : openTrades(symbol)) {
+            boolean hasRecord = nextOfFile(source, record);
+            boolean hasLevel = next(books, level, false);
+            boolean hasTrade = next(tape, trade, true);
+            for (; hasRecord; hasRecord = nextOfFile(source, record)) {
+                for (; hasLevel && isBefore(level, record); hasLevel = next(books, level, false)) {
                     level.timeNs = level.timeNs == 0 ? record.timeNs : level.timeNs;
                     step.take(level, books);
+                }
+                for (; hasTrade && trade.timeNs < record.timeNs; hasTrade = next(tape, trade, true)) {
+                    step.take(trade, tape);
                 }
                 step.take(record, source);
                 count++;
@@ -142,16 +181,34 @@ public final class CryptoImporter extends Importer {
                     progress.onProgress(stage, source.bytesRead(), source.fileLength());
                 }
             }
-            for (; hasLevel; hasLevel = books.next(level)) {
+            for (; hasLevel; hasLevel = next(books, level, false)) {
                 step.take(level, books);
             }
-            return source.remarks();
+            for (; hasTrade; hasTrade = next(tape, trade, true)) {
+                step.take(trade, tape);
+            }
+            return Stream.of(source, books, tape).filter(Objects::nonNull).toList();
         }
+    }
+
+    /** A file of trades takes the place of those in the log, or they would count twice. */
+    private boolean nextOfFile(VenueSource source, VenueRecord record) throws IOException {
+        return trades == null ? source.next(record) : next(source, record, false);
+    }
+
+    /** Goes to the next trade, or to the next record that is none. The source may be null. */
+    private static boolean next(VenueSource source, VenueRecord record, boolean isTrade) throws IOException {
+        while (source != null && source.next(record)) {
+            if (record.kind.isTrade() == isTrade) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private static boolean isBefore(VenueRecord level, VenueRecord update) {
         boolean isNumbered = level.id >= 0 && update.id >= 0 && level.symbol.equals(update.symbol);
-        return isNumbered ? level.id <= update.id : level.timeNs <= update.timeNs;
+        return !update.kind.isTrade() && (isNumbered ? level.id <= update.id : level.timeNs <= update.timeNs);
     }
 
     private boolean isWanted(String symbol) {
@@ -163,6 +220,8 @@ public final class CryptoImporter extends Importer {
             return;
         }
         Decimals need = needs.computeIfAbsent(record.symbol, symbol -> new Decimals());
+        need.hasTrades |= record.kind.isTrade();
+        need.hasBook |= !record.kind.isTrade();
         need.price = Math.max(need.price, tidy(record.price).scale());
         need.qty = Math.max(need.qty, tidy(record.qty).scale() + qtyShift);
         if (Math.max(need.price, need.qty) > DecimalText.MAX_DECIMALS) {

@@ -1,120 +1,121 @@
 package org.tallystick.flow.imports.crypto;
 
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
-import org.agrona.collections.Long2LongHashMap;
-import org.agrona.collections.LongHashSet;
-import org.tallystick.codecs.types.Side;
+import java.util.PriorityQueue;
+import java.util.Queue;
+import java.util.concurrent.TimeUnit;
 import org.tallystick.flow.imports.ImportedMarket;
-import org.tallystick.flow.imports.Outcome;
 import org.tallystick.flow.imports.crypto.VenueRecord.Kind;
 
-/** Makes one order of each price level. That gives the recorded depth, but neither the queues nor the trades. */
+/**
+ * Puts recorded price levels and trades in sequence. Venues publish them in separate streams, so both wait a while, and
+ * each trade goes in front of the first update that can include it.
+ */
 final class PriceLevels implements CryptoImporter.Mapper {
-    static final String APPROXIMATION =
+    private static final String APPROXIMATION =
             "an approximation: the file has price levels, and the flow has one order for each;"
-                    + " places in the queue are not real, and the flow makes no trades";
+                    + " places in the queue are not real";
 
-    private static final long NO_ORDER = 0;
+    private static final long WAIT_NS = TimeUnit.SECONDS.toNanos(5);
+    private static final int MAX_WAITING = 100_000;
 
     private final ImportedMarket market;
-    private final List<Book> books = new ArrayList<>();
+    private final boolean hasTrades;
+    private final List<LevelBook> books = new ArrayList<>();
+    private final Queue<Waiting> levels = new ArrayDeque<>();
+    private final Queue<Waiting> trades = new PriorityQueue<>(Comparator.comparingLong(Waiting::venueNs)
+            .thenComparing(trade -> trade.event.kind())
+            .thenComparingLong(Waiting::arrival));
 
-    /** The orders that the current snapshot has named. */
-    private final LongHashSet named = new LongHashSet();
+    /** The first level of the message that is being mapped, or null. */
+    private LevelEvent message;
 
-    /** The book whose snapshot is being read, or null. */
-    private Book inSnapshot;
-
-    private long snapshot;
+    private long venueNs;
+    private long arrivals;
     private long lastOrder;
 
-    private static final class Book {
-        final int instrument;
-        /** By price, which is negative for asks. */
-        final Long2LongHashMap orders = new Long2LongHashMap(NO_ORDER);
+    private record Waiting(LevelEvent event, long venueNs, long arrival) {}
 
-        long lastId = VenueRecord.NO_NUMBER;
-
-        Book(int instrument) {
-            this.instrument = instrument;
-        }
-    }
-
-    PriceLevels(ImportedMarket market) {
+    PriceLevels(ImportedMarket market, boolean hasTrades) {
         this.market = market;
-        market.counts.remarks.add(APPROXIMATION);
+        this.hasTrades = hasTrades;
+        market.counts.remarks.add(APPROXIMATION + (hasTrades ? "" : ", and the flow makes no trades"));
     }
 
     @Override
     public void take(VenueRecord record, int instrument, long price, long qty) {
         if (instrument == books.size()) {
-            books.add(new Book(instrument));
+            books.add(new LevelBook(market, instrument, () -> ++lastOrder));
         }
-        Book book = books.get(instrument);
-        boolean isSnapshot = record.kind == Kind.SNAPSHOT;
-        if (!isSnapshot || !book.equals(inSnapshot) || record.message != snapshot) {
-            endSnapshot();
-        }
-        if (!isSnapshot && record.id >= 0 && record.id < book.lastId) {
-            market.counts.message(record.kind.letter(), Outcome.OLD);
+        LevelEvent event = new LevelEvent(record, instrument, price, qty);
+        if (!hasTrades) {
+            mapLevel(event);
             return;
         }
-        if (isSnapshot) {
-            inSnapshot = book;
-            snapshot = record.message;
-        } else if (book.lastId >= 0 && record.previousId > book.lastId) {
-            market.counts.sequenceGaps++;
+        venueNs = record.hasLocalTime ? venueNs : record.timeNs;
+        (record.kind.isTrade() ? trades : levels).add(new Waiting(event, venueNs, arrivals++));
+        while (levels.size() + trades.size() > MAX_WAITING
+                || !levels.isEmpty() && venueNs - levels.peek().venueNs > WAIT_NS) {
+            mapNext();
         }
-        book.lastId = record.id;
-        market.at(record.timeNs);
-        market.counts.message(record.kind.letter(), set(book, record.side, price, qty));
     }
 
-    private Outcome set(Book book, Side side, long price, long qty) {
-        long level = side == Side.BUY ? price : -price;
-        if (qty == 0) {
-            long order = book.orders.remove(level);
-            return market.cancel(book.instrument, order) == Outcome.MAPPED ? Outcome.MAPPED : Outcome.NO_EFFECT;
+    private void mapNext() {
+        Waiting level = levels.peek();
+        Waiting trade = trades.peek();
+        if (level == null || trade != null && isBefore(trade, level)) {
+            endMessage();
+            LevelEvent event = trades.remove().event;
+            market.counts.message(
+                    event.kind().letter(), books.get(event.instrument()).trade(event));
+        } else {
+            mapLevel(levels.remove().event);
         }
-        if (price == 0) {
-            return Outcome.NO_PRICE;
-        }
-        // A message may name a new level ahead of the removal of those that it crosses.
-        while (StaleOrders.isCrossing(market, book.instrument, side, price)) {
-            Side other = side == Side.BUY ? Side.SELL : Side.BUY;
-            set(book, other, market.bestPrice(book.instrument, other), 0);
-        }
-        long order = book.orders.get(level);
-        if (order == NO_ORDER) {
-            order = ++lastOrder;
-            book.orders.put(level, order);
-        }
-        if (inSnapshot != null) {
-            named.add(order);
-        }
-        return market.modify(book.instrument, order, side, price, qty);
     }
 
-    /** Ends a snapshot: the levels that it did not name are gone. */
-    private void endSnapshot() {
-        Book book = inSnapshot;
-        if (book == null) {
-            return;
+    /** An update of the same time is the trade's effect. Of a snapshot, only the sequence of the file tells. */
+    private boolean isBefore(Waiting trade, Waiting level) {
+        boolean isFirst = trade.venueNs == level.venueNs
+                ? level.event.kind() == Kind.UPDATE || trade.arrival < level.arrival
+                : trade.venueNs < level.venueNs;
+        return isFirst && !level.event.isOfSameMessage(message);
+    }
+
+    private void mapLevel(LevelEvent event) {
+        LevelBook book = books.get(event.instrument());
+        if (!event.isOfSameMessage(message)) {
+            endMessage();
+            message = event;
+            book.begin(event);
         }
-        inSnapshot = null;
-        book.orders.keySet().stream()
-                .filter(level -> !named.contains(book.orders.get((long) level)))
-                .sorted()
-                .toList()
-                .forEach(level -> set(book, level > 0 ? Side.BUY : Side.SELL, Math.abs(level), 0));
-        named.clear();
+        market.counts.message(
+                event.kind().letter(), event.kind() == Kind.SNAPSHOT ? book.list(event) : book.update(event));
+    }
+
+    private void endMessage() {
+        if (message != null) {
+            books.get(message.instrument()).end(message);
+            message = null;
+        }
     }
 
     @Override
     public void finish() {
-        endSnapshot();
+        while (!levels.isEmpty() || !trades.isEmpty()) {
+            mapNext();
+        }
+        endMessage();
+        books.forEach(LevelBook::restore);
         market.counts.remark(
                 "gaps in the numbers of the updates, so that levels may be wrong", market.counts.sequenceGaps);
+        market.counts.remark(
+                "snapshots behind newer updates, which were kept",
+                books.stream().mapToLong(book -> book.lateSnapshots).sum());
+        market.counts.remark(
+                "trades of more than their level showed, which was raised first",
+                books.stream().mapToLong(book -> book.raisedLevels).sum());
     }
 }

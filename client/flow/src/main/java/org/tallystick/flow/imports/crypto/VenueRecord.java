@@ -13,9 +13,17 @@ final class VenueRecord {
         SNAPSHOT,
         /** The new total of a level. */
         UPDATE,
+        /** A trade beside price levels. Its side is that of the resting order, or null. */
+        TRADE,
+        /** The trades of one aggressor at one price. */
+        AGGREGATE,
         NEW,
         CHANGED,
         DELETED;
+
+        boolean isTrade() {
+            return this == TRADE || this == AGGREGATE;
+        }
 
         char letter() {
             return Character.toLowerCase(name().charAt(0));
@@ -31,12 +39,15 @@ final class VenueRecord {
     /** Of the level, or what is left of the order. */
     BigDecimal qty;
 
-    /** Id of the order, or number of the update; {@link #NO_NUMBER} if the venue has none. */
+    /** Id of the order, or number of the update or of the last trade; {@link #NO_NUMBER} if the venue has none. */
     long id = NO_NUMBER;
 
-    /** Number of the update before; {@link #NO_NUMBER} if the venue does not say it. */
+    /** Number of the update or trade before; {@link #NO_NUMBER} if the venue does not say it. */
     long previousId = NO_NUMBER;
 
     /** The same for all levels of one snapshot. */
     long message;
+
+    /** Whether the time is that of the recorder's clock, which cannot be compared with the venue's. */
+    boolean hasLocalTime;
 }

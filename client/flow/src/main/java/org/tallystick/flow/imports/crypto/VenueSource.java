@@ -1,8 +1,8 @@
 package org.tallystick.flow.imports.crypto;
 
 import java.io.IOException;
-import java.util.List;
 import org.tallystick.flow.FlowFormatException;
+import org.tallystick.flow.imports.ImportCounts;
 
 /** A table or a log, which gives its records one by one. */
 interface VenueSource extends AutoCloseable {
@@ -12,8 +12,8 @@ interface VenueSource extends AutoCloseable {
     /** A fault of the current record. */
     FlowFormatException fault(String problem);
 
-    /** What was passed over, for people. */
-    List<String> remarks();
+    /** Reports what was passed over. */
+    void addPassedOver(ImportCounts counts);
 
     long bytesRead();
 

@@ -7,13 +7,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeSet;
 import org.agrona.CloseHelper;
 import org.tallystick.codecs.types.Side;
 import org.tallystick.flow.CsvRows;
 import org.tallystick.flow.FlowFormatException;
+import org.tallystick.flow.imports.ImportCounts;
 import org.tallystick.flow.imports.Importer;
 import org.tallystick.flow.imports.crypto.VenueRecord.Kind;
+import org.tallystick.flow.imports.internal.PassedOver;
 
 /** A table of one of the {@link CryptoFormat}s. Columns are found by name; others are passed over. */
 final class VenueTable implements VenueSource {
@@ -46,18 +49,28 @@ final class VenueTable implements VenueSource {
             CryptoFormat.BITSTAMP,
             Map.of("created", Kind.NEW, "changed", Kind.CHANGED, "modified", Kind.CHANGED, "deleted", Kind.DELETED));
 
+    private static final Set<String> UNUSED = PassedOver.names("first_update_id trans_id exchange.timestamp");
+    private static final int[] OF_LEVEL = {PRICE, QTY, SIDE};
+    private static final int[] OF_BOOK = {TIME, FIRST_LEVEL, FIRST_LEVEL + 2};
+
+    private final PassedOver passed;
+    private final ExchangeSuffix suffix;
     private final CryptoFormat format;
     private final String onlySymbol;
     private final CsvRows rows;
+    private final boolean hasSymbol;
+    private final boolean hasExchange;
+    private final boolean hasId;
 
     /** Of both sides in a row that has a whole book; 0 in other tables. */
     private int levels;
 
     private int level;
-    private String firstExchange;
 
     /** Opens a table; {@code onlySymbol} names the instrument if no column does. */
-    VenueTable(Path file, CryptoFormat format, String onlySymbol) throws IOException {
+    VenueTable(Path file, CryptoFormat format, String onlySymbol, ExchangeSuffix suffix) throws IOException {
+        this.passed = new PassedOver(file);
+        this.suffix = suffix;
         this.format = format;
         this.onlySymbol = onlySymbol;
         boolean isWide = format == CryptoFormat.TARDIS
@@ -77,6 +90,11 @@ final class VenueTable implements VenueSource {
             throw e;
         }
         rows.expectThreeDecimals();
+        passed.columns(
+                rows, columns.stream().filter(name -> !name.startsWith("no_")).toList(), UNUSED);
+        hasSymbol = rows.has(SYMBOL);
+        hasExchange = rows.has(EXCHANGE);
+        hasId = rows.has(ID);
         while (isWide && levels < 2 * MAX_LEVELS && rows.has(FIRST_LEVEL + 2 * levels)) {
             levels++;
         }
@@ -88,16 +106,16 @@ final class VenueTable implements VenueSource {
         if (levels > 0) {
             return nextOfBook(record);
         }
-        if (!rows.next()) {
+        if (!passed.next(rows, OF_LEVEL)) {
             return false;
         }
         readPlace(record);
         record.kind = word(KIND, KINDS.get(format));
         record.side = word(SIDE, SIDES);
-        record.price = number(PRICE);
-        record.qty = number(QTY);
+        record.price = number(rows, PRICE);
+        record.qty = number(rows, QTY);
         record.id = rows.wholeNumber(ID);
-        if (record.id < 0 && rows.has(ID)) {
+        if (record.id < 0 && hasId) {
             throw rows.unexpected(ID, "a whole number");
         }
         record.previousId = rows.wholeNumber(PREVIOUS_ID);
@@ -112,7 +130,7 @@ final class VenueTable implements VenueSource {
         do {
             level++;
             if (level >= levels) {
-                if (!rows.next()) {
+                if (!passed.next(rows, OF_BOOK)) {
                     return false;
                 }
                 level = 0;
@@ -124,8 +142,8 @@ final class VenueTable implements VenueSource {
         record.message = rows.row();
         record.side = level % 2 == 0 ? Side.SELL : Side.BUY;
         // An empty first level still begins the snapshot, or the book before would stay.
-        record.price = rows.isEmpty(column) ? BigDecimal.ZERO : number(column);
-        record.qty = rows.isEmpty(column) ? BigDecimal.ZERO : number(column + 1);
+        record.price = rows.isEmpty(column) ? BigDecimal.ZERO : number(rows, column);
+        record.qty = rows.isEmpty(column) ? BigDecimal.ZERO : number(rows, column + 1);
         return true;
     }
 
@@ -135,14 +153,12 @@ final class VenueTable implements VenueSource {
     }
 
     private void readPlace(VenueRecord record) throws FlowFormatException {
-        record.symbol = rows.has(SYMBOL) ? rows.text(SYMBOL) : onlySymbol;
+        record.symbol = hasSymbol ? rows.text(SYMBOL) : onlySymbol;
         if (!Importer.isRecordedSymbol(record.symbol)) {
             throw rows.unexpected(SYMBOL, Importer.SYMBOL_EXPECTED);
         }
-        if (rows.has(EXCHANGE)) {
-            String exchange = rows.text(EXCHANGE);
-            firstExchange = firstExchange == null ? exchange : firstExchange;
-            record.symbol += exchange.equalsIgnoreCase(firstExchange) ? "" : "@" + exchange;
+        if (hasExchange) {
+            record.symbol += suffix.of(rows.text(EXCHANGE));
         }
         record.timeNs = rows.time(TIME);
         if (record.timeNs < 0) {
@@ -158,7 +174,7 @@ final class VenueTable implements VenueSource {
         return value;
     }
 
-    private BigDecimal number(int column) throws FlowFormatException {
+    static BigDecimal number(CsvRows rows, int column) throws FlowFormatException {
         BigDecimal number = rows.number(column);
         if (number == null || number.signum() < 0) {
             throw rows.unexpected(column, "a decimal number of 0 or more");
@@ -172,8 +188,8 @@ final class VenueTable implements VenueSource {
     }
 
     @Override
-    public List<String> remarks() {
-        return List.of();
+    public void addPassedOver(ImportCounts counts) {
+        passed.addTo(counts);
     }
 
     @Override

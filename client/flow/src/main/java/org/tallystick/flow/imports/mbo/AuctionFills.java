@@ -86,10 +86,24 @@ final class AuctionFills {
     }
 
     /** An unseen order needs a limit that puts it before the orders that stay at the auction's price. */
+    private long limit(Side side) {
+        long step = book.market.priceStep(book.instrument, price);
+        if (side == Side.BUY) {
+            return price > Long.MAX_VALUE - step ? price : price + step;
+        }
+        if (step != price) {
+            return price < Long.MIN_VALUE + step ? price : price - step;
+        }
+        // A limit of 0 would make the instrument a spread, and a guess at the tick may make that too fine.
+        long tick = book.market.tick(book.instrument);
+        boolean isBehind = Arrays.stream(book.market.ordersAt(book.instrument, side, price))
+                .anyMatch(id -> filled.getOrDefault(id, 0L) < book.qty(id));
+        return isBehind && tick < price ? price - tick : price;
+    }
+
     private void enter(OrderMessage fill, Side side) {
-        long limit = side == Side.BUY ? price + 1 : price == 1 ? price : price - 1;
         if (side != null && fill.price == price) {
-            book.market.add(book.instrument, fill.id, side, limit, fill.size);
+            book.market.add(book.instrument, fill.id, side, limit(side), fill.size);
         }
         if (book.side(fill.id) == null) {
             book.done(fill, book.market.executeUnknown());

@@ -1,0 +1,130 @@
+package org.tallystick.flow.imports.crypto;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.agrona.CloseHelper;
+import org.tallystick.codecs.types.Side;
+import org.tallystick.flow.CsvRows;
+import org.tallystick.flow.FlowFormatException;
+import org.tallystick.flow.imports.ImportCounts;
+import org.tallystick.flow.imports.crypto.VenueRecord.Kind;
+import org.tallystick.flow.imports.internal.PassedOver;
+import org.tallystick.flow.imports.kinds.OtherData;
+
+/** A table of trades that goes with price levels: Tardis's {@code trades}, or Binance's trades or aggregates. */
+final class TradeTable implements VenueSource {
+    private static final List<String> TARDIS = names("price amount timestamp side symbol id exchange local_timestamp");
+    private static final List<String> TRADES = names("id price qty quote_qty time is_buyer_maker is_best_match symbol");
+    private static final List<String> AGGREGATES = names(
+            "agg_trade_id price quantity first_trade_id last_trade_id transact_time is_buyer_maker is_best_match symbol");
+
+    /** Binance's spot files have no header. The group is there in one of aggregates. */
+    private static final Pattern BARE = Pattern.compile("(?i)(?:[\\d.]+,){5}(\\d+,)?(?:true|false)");
+
+    private final PassedOver passed;
+    private final CsvRows rows;
+    private final String onlySymbol;
+    private final ExchangeSuffix suffix;
+    private final List<String> columns;
+    private final int price;
+    private final int time;
+    private final int symbol;
+    private final int exchange;
+
+    /** Opens a table; {@code onlySymbol} names the instrument if no column does. */
+    TradeTable(Path file, CryptoFormat format, String onlySymbol, ExchangeSuffix suffix) throws IOException {
+        this.onlySymbol = onlySymbol;
+        this.suffix = suffix;
+        this.passed = new PassedOver(file);
+        Matcher bare = BARE.matcher(OtherData.beginning(file));
+        boolean isBare = format == CryptoFormat.BINANCE && bare.lookingAt();
+        boolean isAggregate = isBare
+                ? bare.group(1) != null
+                : CsvRows.formOf(file, List.of("price", "transact_time")).isPresent();
+        columns = format == CryptoFormat.TARDIS ? TARDIS : isAggregate ? AGGREGATES : TRADES;
+        // In each layout, the quantity follows the price and the side follows the time.
+        price = columns.indexOf("price");
+        time = columns.indexOf(format == CryptoFormat.TARDIS ? "side" : "is_buyer_maker") - 1;
+        rows = CsvRows.open(file);
+        try {
+            if (isBare) {
+                rows.withoutHeader(fields -> columns.subList(0, fields > time + 2 ? time + 3 : time + 2));
+            } else {
+                rows.readHeaderWith(
+                        columns,
+                        Stream.of(price, price + 1, time, time + 1)
+                                .map(columns::get)
+                                .toList());
+            }
+        } catch (FlowFormatException e) {
+            CloseHelper.quietClose(rows);
+            throw e;
+        }
+        rows.expectThreeDecimals();
+        symbol = isBare ? -1 : find("symbol");
+        exchange = find("exchange");
+    }
+
+    private static List<String> names(String words) {
+        return List.of(words.split(" "));
+    }
+
+    private int find(String name) {
+        return rows.has(columns.indexOf(name)) ? columns.indexOf(name) : -1;
+    }
+
+    @Override
+    public boolean next(VenueRecord record) throws IOException {
+        if (!passed.next(rows, price, price + 1)) {
+            return false;
+        }
+        record.kind = Kind.TRADE;
+        record.symbol =
+                (symbol < 0 ? onlySymbol : rows.text(symbol)) + (exchange < 0 ? "" : suffix.of(rows.text(exchange)));
+        record.timeNs = rows.time(time);
+        if (record.timeNs < 0) {
+            throw rows.unexpected(time, "a time");
+        }
+        record.price = VenueTable.number(rows, price);
+        record.qty = VenueTable.number(rows, price + 1);
+        record.side = switch (rows.text(time + 1).strip().toLowerCase(Locale.ROOT)) {
+            case "sell", "true", "1" -> Side.BUY;
+            case "buy", "false", "0" -> Side.SELL;
+            case "unknown", "" -> null;
+            default ->
+                throw rows.unexpected(time + 1, TARDIS.equals(columns) ? "buy, sell or unknown" : "true or false");
+        };
+        return true;
+    }
+
+    @Override
+    public FlowFormatException fault(String problem) {
+        return rows.rowFault(problem);
+    }
+
+    @Override
+    public void addPassedOver(ImportCounts counts) {
+        passed.columns(rows, columns, List.of("base_qty"));
+        passed.addTo(counts);
+    }
+
+    @Override
+    public long bytesRead() {
+        return rows.bytesRead();
+    }
+
+    @Override
+    public long fileLength() {
+        return rows.fileLength();
+    }
+
+    @Override
+    public void close() throws IOException {
+        rows.close();
+    }
+}
