@@ -14,6 +14,7 @@ import org.tallystick.flow.imports.internal.PassedOver;
  * size, bid price, bid size}. Where a side has fewer levels, sizes of 0 fill the row.
  */
 final class LobsterLevels implements AutoCloseable {
+    private static final long CHECKSUM_BASE = 1_000_000_007;
     private static final int COLUMNS_A_LEVEL = 4;
 
     /** The price that fills a row where there are no more asks. */
@@ -22,6 +23,9 @@ final class LobsterLevels implements AutoCloseable {
     private final CsvRows rows;
     private final ShownSide asks;
     private final ShownSide bids;
+
+    /** Of the last row as it was recorded. */
+    private long checksum;
 
     /** The levels of one side, from the best on. */
     static final class ShownSide {
@@ -150,9 +154,11 @@ final class LobsterLevels implements AutoCloseable {
         while (rows.next()) {
             boolean mayBeFiller = rows.row() < message.rows().row();
             if (!mayBeFiller || !PassedOver.saysNothing(rows, 0, 1, 2, 3)) {
+                long before = checksum;
+                checksum = 0;
                 read(asks, 0);
                 read(bids, 2);
-                if (!mayBeFiller || !message.isOfOrder() || asks.lastChange >= 0 || bids.lastChange >= 0) {
+                if (!mayBeFiller || !message.isOfOrder() || checksum != before) {
                     return true;
                 }
             }
@@ -186,6 +192,7 @@ final class LobsterLevels implements AutoCloseable {
                     throw rows.unexpected(column, "a price above zero that is worse than the one before");
                 }
                 shown.add(price, size);
+                checksum = (checksum * CHECKSUM_BASE + price) * CHECKSUM_BASE + size;
             }
         }
         if (shown.count != shown.countBefore) {

@@ -8,10 +8,12 @@ import java.time.LocalDate;
 import java.util.Arrays;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.tallystick.flow.Scratch;
 import org.tallystick.flow.imports.china.ChinaExchange;
 import org.tallystick.flow.imports.china.ChinaImporter;
+import org.tallystick.testing.Fuzzing;
 
 /** Any bytes as tables of Shanghai and Shenzhen. {@code scripts/fuzz.sh} searches on. */
 class ChinaImporterFuzzTest {
@@ -47,6 +49,11 @@ class ChinaImporterFuzzTest {
                         5,1,0,1,0,100,4,09:32:00.000
                         """).map(text -> text.getBytes(StandardCharsets.UTF_8));
         return Stream.concat(others, Stream.of(wind));
+    }
+
+    @Test
+    void shouldImportOrRefuseChangedSamples() {
+        Fuzzing.mutate(ImportersFuzzTest.ROUNDS, tables(), this::shouldImportOrRefuseAnyTables);
     }
 
     @MethodSource("tables")

@@ -40,6 +40,8 @@ final class CmeHourImportTest {
         new EngineRunner(new FlowRun(flow, InstrumentsFile.beside(flow), folder.resolve("run"), 0), silent).run();
 
         assertEquals(new Verification(6264, 6264, 0, 0, 0, 0, null), verification);
+        assertEquals(
+                25, InstrumentsFile.read(InstrumentsFile.beside(flow)).get(0).tickSize());
         Map<String, Long> untilOpening = Files.readAllLines(folder.resolve("run/trades.csv")).stream()
                 .skip(1)
                 .map(line -> line.split(","))

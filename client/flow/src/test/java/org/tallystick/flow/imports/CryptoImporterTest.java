@@ -43,7 +43,7 @@ final class CryptoImporterTest {
             reconnected
             1704067201000000 {"stream":"coinusdt@depth","data":{"e":"depthUpdate","E":1704067201000,"s":"COINUSDT",\
             "U":7,"u":9,"b":[["100","0"]],"a":[["101","2"]]}}
-            {"e":"trade","E":1704067201001,"s":"COINUSDT","p":"100","q":"1"}
+            {"e":"markPriceUpdate","E":1704067201001,"s":"COINUSDT","p":"100"}
             """;
 
     static final String BITSTAMP = """

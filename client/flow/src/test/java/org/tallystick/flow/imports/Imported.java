@@ -16,10 +16,20 @@ record Imported(FlowImport.Summary summary, List<String> rows, String instrument
     static Imported verified(
             final Path folder, final String name, final byte[] bytes, final Function<Path, Importer> importer)
             throws IOException {
+        return of(folder, name, bytes, importer, true);
+    }
+
+    /** Imports a text without running it. */
+    static Imported of(Path folder, String text, Function<Path, Importer> importer) throws IOException {
+        return of(folder, "data", bytes(text), importer, false);
+    }
+
+    private static Imported of(Path folder, String name, byte[] bytes, Function<Path, Importer> importer, boolean isRun)
+            throws IOException {
         final Path source = write(folder.resolve(name), bytes);
         final Path flow = folder.resolve("flow.csv");
-        final FlowImport.Summary summary =
-                new FlowImport(importer.apply(source), source, flow, (stage, done, total) -> {}).runAndVerify();
+        final FlowImport job = new FlowImport(importer.apply(source), source, flow, (stage, done, total) -> {});
+        final FlowImport.Summary summary = isRun ? job.runAndVerify() : job.run();
         final List<String> rows = new ArrayList<>(Files.readAllLines(flow));
         rows.remove(0);
         return new Imported(summary, rows, Files.readString(folder.resolve("flow.instruments.csv")));

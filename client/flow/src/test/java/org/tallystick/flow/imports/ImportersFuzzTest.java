@@ -14,27 +14,48 @@ import java.nio.file.Path;
 import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 import java.util.zip.GZIPOutputStream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.tallystick.flow.FlowReader;
 import org.tallystick.flow.FlowRow;
+import org.tallystick.flow.InstrumentSpec;
 import org.tallystick.flow.Instruments;
 import org.tallystick.flow.InstrumentsFile;
 import org.tallystick.flow.Scratch;
 import org.tallystick.flow.imports.MboImporter.PriceFormat;
 import org.tallystick.flow.imports.crypto.CryptoFormat;
 import org.tallystick.flow.imports.crypto.CryptoImporter;
+import org.tallystick.testing.Fuzzing;
 
 /** Any bytes as recorded market data. {@code scripts/fuzz.sh} searches on. */
 class ImportersFuzzTest {
+    static final int ROUNDS = 30;
+
     private static final LocalDate DATE = LocalDate.of(2019, 1, 30);
     private static final ZoneId ZONE = ZoneId.of("America/New_York");
     /** Between the message file and the orderbook file. */
     private static final byte SEPARATOR = '#';
+
+    @Test
+    void shouldImportOrRefuseChangedSamples() {
+        Fuzzing.mutate(ROUNDS, lobster(), this::shouldImportOrRefuseAnyLobsterFile);
+        Fuzzing.mutate(ROUNDS, itch(), this::shouldImportOrRefuseAnyItchFile);
+        Fuzzing.mutate(ROUNDS, mbo(), this::shouldImportOrRefuseAnyMboFile);
+        Fuzzing.mutate(ROUNDS, dbn(), this::shouldImportOrRefuseAnyDbnFile);
+        Fuzzing.mutate(ROUNDS, coinbase(), this::shouldImportOrRefuseAnyCoinbaseLog);
+    }
+
+    @Test
+    void shouldImportOrRefuseChangedCryptoSamples() {
+        Fuzzing.mutate(ROUNDS, crypto(), this::shouldImportOrRefuseAnyFileOfACryptoVenue);
+        Fuzzing.mutate(ROUNDS, trades(), this::shouldImportOrRefuseAnyTradesOfPriceLevels);
+    }
 
     static Stream<byte[]> lobster() {
         return Stream.of("""
@@ -108,10 +129,20 @@ class ImportersFuzzTest {
                 9,2,1,7,C,B,1.50,4,1,0,ABC
                 9,2023-02-07T14:30:00.000000005Z,1,7,M,B,1.25,6,1,0,ABC
                 9,3,1,7,M,A,1.75,5,2,0,
+                0,0,0,0, , ,0,0,0,0,
+                9,3,1,7,A,A,1.25,2,3,128,ABC
+                9,4,1,7,T,N,1.25,3,0,0,ABC
+                9,4,1,7,F,N,1.25,3,1,0,ABC
+                9,4,1,7,F,N,1.25,2,3,0,ABC
+                9,4,1,7,F,N,1.25,1,4,128,ABC
                 9,4,1,7,N,N,,0,0,0,ABC
                 9,5,1,7,R,N,,0,0,0,ABC
                 """;
-        return Stream.of(rows, rows.replace("1.50", "1500000000").replace("1.75", "1750000000"))
+        return Stream.of(
+                        rows,
+                        rows.replace("1.25", "1250000000")
+                                .replace("1.50", "1500000000")
+                                .replace("1.75", "1750000000"))
                 .map(text -> text.getBytes(StandardCharsets.UTF_8));
     }
 
@@ -189,6 +220,7 @@ class ImportersFuzzTest {
                         CryptoImporterTest.TARDIS_BOOKS,
                         CryptoImporterTest.BINANCE + (char) SEPARATOR + CryptoImporterTest.BINANCE,
                         CryptoImporterTest.BINANCE_LOG,
+                        PriceLevelsTest.LOG,
                         CryptoImporterTest.BITSTAMP,
                         CryptoImporterTest.BITSTAMP_LOG)
                 .map(text -> text.getBytes(StandardCharsets.UTF_8));
@@ -208,6 +240,30 @@ class ImportersFuzzTest {
             final Path books = format == CryptoFormat.BINANCE ? snapshots : null;
             importOrRefuse(new CryptoImporter(format, source, books, Set.of(), null), source);
         }
+    }
+
+    static Stream<byte[]> trades() {
+        return Stream.of(
+                        PriceLevelsTest.TRADES,
+                        PriceLevelsTest.LOG,
+                        "7,100,3,1,2,1767607200005,True,True\n",
+                        "exchange,symbol,timestamp,id,side,price,amount\nvenue,COIN,1704067200500000,a,buy,100.5,31\n")
+                .map(Imported::bytes);
+    }
+
+    @MethodSource("trades")
+    @FuzzTest
+    void shouldImportOrRefuseAnyTradesOfPriceLevels(final byte[] bytes) throws IOException {
+        final Path trades = Fuzzing.file("tape", bytes);
+        final ImportTerms terms = ImportTerms.parse(List.of("0.25"), List.of("0.5"), List.of("50"), List.of("USD"));
+        final Path log = Fuzzing.file("log", Imported.bytes(PriceLevelsTest.LOG));
+        final Path table = Fuzzing.file("table", Imported.bytes(CryptoImporterTest.TARDIS));
+        importOrRefuse(new CryptoImporter(CryptoFormat.BINANCE, log, null, Set.of(), null).withTrades(trades), log);
+        importOrRefuse(
+                new CryptoImporter(CryptoFormat.TARDIS, table, null, Set.of(), null)
+                        .withTrades(trades)
+                        .withTerms(terms),
+                table);
     }
 
     /** A file of each kind, also compressed and in UTF-16. */
@@ -238,7 +294,7 @@ class ImportersFuzzTest {
             FileCheck.of(file, null, (stage, done, total) -> {});
         } catch (final IOException e) {
             assertTrue(e.getMessage().startsWith(file.toString()), e.getMessage());
-            assertFalse(e.getMessage().contains("\n"), e.getMessage());
+            Fuzzing.assertNamesCause(e, file);
         }
     }
 
@@ -249,7 +305,7 @@ class ImportersFuzzTest {
         try {
             summary = new FlowImport(importer, source, flow, (stage, done, total) -> {}).run();
         } catch (final IOException e) {
-            assertFalse(e.getMessage().contains("\n"), e.getMessage());
+            Fuzzing.assertNamesCause(e, source.getParent());
             assertTrue(e.getMessage().startsWith(source.getParent().toString()), e.getMessage());
             assertFalse(Files.exists(flow), e.getMessage());
             return;
@@ -260,6 +316,9 @@ class ImportersFuzzTest {
         try (FlowReader reader = FlowReader.open(flow, instruments)) {
             while (reader.read(row)) {
                 assertTrue(row.timeNs >= 0);
+                final InstrumentSpec spec = instruments.get(row.instrument);
+                assertTrue(row.price == FlowRow.ABSENT || row.price % spec.tickSize() == 0, "on the tick");
+                assertTrue(row.qty == FlowRow.ABSENT || row.qty % spec.lotSize() == 0, "in whole lots");
             }
             assertEquals(summary.counts().rows(), reader.rowsRead());
         }

@@ -81,7 +81,7 @@ final class ItchImporterTest {
         assertEquals(AAPL, imported.deeds());
         assertTrue(imported.rows().get(1).startsWith("1548858600007000000,"), imported.rows()::toString);
         assertEquals(
-                "symbol,price_decimals,tick_size,qty_decimals,lot_size\nAAPL,4,0.0001,0,1\n", imported.instruments());
+                "symbol,price_decimals,tick_size,qty_decimals,lot_size\nAAPL,4,0.0100,0,1\n", imported.instruments());
         final ImportCounts counts = imported.summary().counts();
         assertEquals(22, counts.messages());
         assertEquals(1, imported.count("P", Outcome.HIDDEN));

@@ -72,7 +72,7 @@ final class LobsterImporterTest {
         // Midnight in New York, in summer, is four hours behind midnight in UTC.
         assertTrue(imported.rows().get(1).startsWith("1340285400004241176,"), imported.rows()::toString);
         assertEquals(
-                "symbol,price_decimals,tick_size,qty_decimals,lot_size\nAAPL,4,0.0001,0,1\n", imported.instruments());
+                "symbol,price_decimals,tick_size,qty_decimals,lot_size\nAAPL,4,0.0100,0,1\n", imported.instruments());
         assertEquals(1, imported.count("5", Outcome.HIDDEN));
         assertEquals(1, imported.count("6", Outcome.CROSS));
         assertEquals(14, imported.summary().counts().messages());
