@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDate;
 import java.time.ZoneId;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -417,13 +418,18 @@ public final class FileCheck {
     private Finding imported(Recorded recorded) throws IOException {
         Path understood = scratch.resolve("flow.csv");
         long rows = 0;
+        List<String> unknown = new ArrayList<>();
         try {
-            rows = recorded.importer() == null
-                    ? recorded.alone().check(file)
-                    : new FlowImport(recorded.importer(), file, understood, progress)
-                            .run()
-                            .counts()
-                            .rows();
+            if (recorded.importer() == null) {
+                rows = recorded.alone().check(file);
+            } else {
+                ImportCounts counts = new FlowImport(recorded.importer(), file, understood, progress)
+                        .run()
+                        .counts();
+                rows = counts.rows();
+                counts.unknownNames.forEach((name, nearest) -> unknown.add(
+                        JsonLines.shown(name) + (nearest.isEmpty() ? "" : " (did you mean " + nearest + "?)")));
+            }
         } catch (FlowFormatException e) {
             problem(e.getMessage());
         }
@@ -431,7 +437,7 @@ public final class FileCheck {
                 recorded.kind(),
                 recorded.format(),
                 recorded.form(),
-                List.of(),
+                unknown,
                 rows == 0 || recorded.importer() == null ? List.of() : firstLines(understood),
                 rows,
                 0,

@@ -87,7 +87,8 @@ public final class FlowImport {
                                 + (market.counts.unknownNames.isEmpty()
                                         ? ""
                                         : "; unknown columns or keys: "
-                                                + JsonLines.shown(String.join(", ", market.counts.unknownNames))));
+                                                + JsonLines.shown(
+                                                        String.join(", ", market.counts.unknownNames.keySet()))));
             }
             InstrumentsFile.write(instruments, market.instrumentsWithKinds());
             return new Summary(

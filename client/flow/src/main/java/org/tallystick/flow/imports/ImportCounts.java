@@ -65,8 +65,8 @@ public final class ImportCounts {
     /** What the instruments file says of each instrument. */
     public final List<Terms> instrumentTerms = new ArrayList<>();
 
-    /** Columns and keys that the format does not have; each also has a remark. */
-    public final List<String> unknownNames = new ArrayList<>();
+    /** Columns and keys that the format does not have, each with the nearest known one or an empty text. */
+    public final Map<String, String> unknownNames = new LinkedHashMap<>();
 
     private final long[][] messages = new long[TYPES][Outcome.values().length];
     private final long[] rows = new long[FlowAction.values().length];

@@ -24,8 +24,10 @@ public final class PassedOver {
             Pattern.compile("[\\x00 0.,-]*|nan|null|none|n/?a", Pattern.CASE_INSENSITIVE);
 
     private final String file;
-    private final Map<String, String> remarks = new LinkedHashMap<>();
+    private final Map<String, Unknown> remarks = new LinkedHashMap<>();
     private long fillers;
+
+    private record Unknown(String nearest, String warning) {}
 
     public PassedOver(Path file) {
         this.file = String.valueOf(file.getFileName());
@@ -91,8 +93,10 @@ public final class PassedOver {
         if (remarks.size() < MAX_NAMES && !remarks.containsKey(name)) {
             remarks.put(
                     name,
-                    "warning: " + file + ": unknown " + what + " \"" + JsonLines.shown(name) + "\" is ignored"
-                            + Spelling.hint(name, known));
+                    new Unknown(
+                            Spelling.nearest(name, known).orElse(""),
+                            "warning: " + file + ": unknown " + what + " \"" + JsonLines.shown(name) + "\" is ignored"
+                                    + Spelling.hint(name, known)));
         }
     }
 
@@ -102,9 +106,8 @@ public final class PassedOver {
             counts.message('-', Outcome.FILLER);
         }
         remarks.forEach((name, remark) -> {
-            if (!counts.unknownNames.contains(name)) {
-                counts.unknownNames.add(name);
-                counts.remarks.add(remark);
+            if (counts.unknownNames.putIfAbsent(name, remark.nearest) == null) {
+                counts.remarks.add(remark.warning);
             }
         });
     }
