@@ -100,6 +100,23 @@
         <field name="engineTime" id="1" type="TimeNs"/>
     </sbe:message>
 
+    <sbe:message name="DayState" id="11" sinceVersion="3" description="In a snapshot, after a book's recent trades, if those do not cover the UTC day of its last trade: that day's totals. Its DayRanks follow">
+        <field name="day" id="1" type="int64" description="Days since 1970"/>
+        <field name="firstTradeId" id="2" type="OrderId"/>
+        <field name="previousTradeId" id="3" type="int64" description="The last trade before that day; 0 for none"/>
+        <field name="previousClose" id="4" type="OptionalPrice" description="Its price"/>
+        <field name="tradedQty" id="7" type="WideQuantity"/>
+        <field name="tradedNotional" id="8" type="WideAmount"/>
+        <field name="instrumentId" id="48" type="Id"/>
+    </sbe:message>
+    <sbe:message name="DayRank" id="12" sinceVersion="3" description="One of a day's first trades, lowest prices or highest prices, the best first. The later ones stand in after a bust">
+        <field name="rank" id="1" type="int64" description="The trade's id, the price, or the negated price"/>
+        <field name="price" id="31" type="Price"/>
+        <field name="trades" id="2" type="Count" description="0 ends a list that is cut off: nothing is known from this rank on"/>
+        <field name="instrumentId" id="48" type="Id"/>
+        <field name="ranking" id="3" type="uint8" description="0 first, 1 lowest, 2 highest"/>
+    </sbe:message>
+
     <!-- The TCP connection of a reader with a key. These messages have no SBE header. -->
     <sbe:message name="ReaderPrefix" id="20" description="Precedes each frame">
         <field name="length" id="1" type="int32" description="Bytes after this prefix"/>

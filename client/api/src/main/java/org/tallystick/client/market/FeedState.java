@@ -410,7 +410,7 @@ final class FeedState implements EventHandler {
         ReplicaOrder sell = market.order(trade.sell().orderId());
         market.onEvent(TradeDecoder.TEMPLATE_ID, buffer, offset);
         ReplicaBook book = market.book(trade.instrumentId());
-        book.recent.add(trade.tradeId(), timeNs, trade.price(), trade.quantity(), trade.aggressor());
+        book.keep(trade.tradeId(), timeNs, trade.price(), trade.quantity(), trade.aggressor());
         book.recent.name(trade.buy().accountId(), trade.sell().accountId());
         applyFill(buy, trade.quantity());
         applyFill(sell, -trade.quantity());

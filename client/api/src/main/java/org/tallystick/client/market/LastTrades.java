@@ -63,17 +63,39 @@ final class LastTrades {
     List<LastTrade> all() {
         List<LastTrade> trades = new ArrayList<>();
         for (int i = 0; i < count; i++) {
-            int at = (next + MOST - count + i) % MOST * ROW;
-            trades.add(new LastTrade(
-                    rows[at + TRADE_ID],
-                    rows[at + TIME],
-                    rows[at + PRICE],
-                    Math.abs(rows[at + QUANTITY]),
-                    AggressorSide.get((byte) rows[at + AGGRESSOR]),
-                    (int) (rows[at + ACCOUNTS] >> Integer.SIZE),
-                    (int) rows[at + ACCOUNTS],
-                    rows[at + QUANTITY] < 0));
+            trades.add(get(i));
         }
         return trades;
+    }
+
+    boolean isFull() {
+        return count == MOST;
+    }
+
+    /** The newest with a lower id that is not busted, or null. */
+    LastTrade lastBefore(long tradeId) {
+        for (int i = count - 1; i >= 0; i--) {
+            if (rows[rowOf(i) + TRADE_ID] < tradeId && rows[rowOf(i) + QUANTITY] > 0) {
+                return get(i);
+            }
+        }
+        return null;
+    }
+
+    private int rowOf(int index) {
+        return (next + MOST - count + index) % MOST * ROW;
+    }
+
+    private LastTrade get(int index) {
+        int at = rowOf(index);
+        return new LastTrade(
+                rows[at + TRADE_ID],
+                rows[at + TIME],
+                rows[at + PRICE],
+                Math.abs(rows[at + QUANTITY]),
+                AggressorSide.get((byte) rows[at + AGGRESSOR]),
+                (int) (rows[at + ACCOUNTS] >> Integer.SIZE),
+                (int) rows[at + ACCOUNTS],
+                rows[at + QUANTITY] < 0);
     }
 }

@@ -15,6 +15,8 @@ import org.tallystick.codecs.events.TradeDecoder;
 import org.tallystick.codecs.feed.BandsEncoder;
 import org.tallystick.codecs.feed.BookChecksumEncoder;
 import org.tallystick.codecs.feed.BookStateEncoder;
+import org.tallystick.codecs.feed.DayRankEncoder;
+import org.tallystick.codecs.feed.DayStateEncoder;
 import org.tallystick.codecs.feed.EntryChangedEncoder;
 import org.tallystick.codecs.feed.EventTimeEncoder;
 import org.tallystick.codecs.feed.FeedPacketEncoder;
@@ -206,10 +208,29 @@ final class PublicItems {
             recent.engineTime(last.timeNs()).instrumentId(book.instrumentId).aggressor(last.aggressor());
             recent.busted((short) (last.isBusted() ? 1 : 0));
         }
+        day(book);
         if (book.isProtected()) {
             bands(book);
         }
         checksum(book);
+    }
+
+    /** What the recent trades do not tell of a book's day. */
+    void day(ReplicaBook book) {
+        if (book.recent.isFull() && book.day().isWorthSaving()) {
+            DayTrades day = book.day();
+            day.write(add(new DayStateEncoder()).instrumentId(book.instrumentId));
+            DayRankEncoder item = new DayRankEncoder();
+            for (PriceRanking ranking : day.rankings) {
+                short number = (short) day.rankings.indexOf(ranking);
+                ranking.forEach((rank, price, trades) -> add(item)
+                        .rank(rank)
+                        .price(price)
+                        .trades(trades)
+                        .instrumentId(book.instrumentId)
+                        .ranking(number));
+            }
+        }
     }
 
     /** Whether a packet is still to be made. Without items there is one, which is empty. */

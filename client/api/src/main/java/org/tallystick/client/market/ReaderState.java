@@ -17,6 +17,7 @@ import java.util.function.Consumer;
 import java.util.zip.CRC32;
 import java.util.zip.CheckedOutputStream;
 import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
 import org.tallystick.client.EventStreamConfig;
 import org.tallystick.client.transport.FeedQuestion;
 import org.tallystick.client.transport.ReaderLink;
@@ -71,6 +72,8 @@ public final class ReaderState {
         restored.packets.packetSeq = in.getLong();
         restored.packets.timeNs = in.getLong();
         restored.kept.read(in);
+        new ViewUpdates(restored.state)
+                .applyItems(new UnsafeBuffer(saved), in.position(), saved.length - Integer.BYTES);
         // Only these events have the version of the rules in a state that an older release saved after an upgrade.
         restored.kept.replay((seq, topic, templateId, buffer, offset, length) -> {
             if (templateId == RulesUpgradedDecoder.TEMPLATE_ID) {
@@ -238,6 +241,10 @@ public final class ReaderState {
             out.writeLong(packets.packetSeq);
             out.writeLong(packets.timeNs);
             kept.write(out);
+            // They come last, where older releases do not look.
+            PublicItems days = new PublicItems();
+            state.market.books().forEach(days::day);
+            out.write(days.between(0, days.length()).byteArray(), 0, days.length());
             out.flush();
             out.writeInt((int) crc.getValue());
         } catch (IOException e) {

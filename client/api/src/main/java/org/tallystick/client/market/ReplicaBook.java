@@ -12,6 +12,7 @@ import org.tallystick.codecs.PriceProtection;
 import org.tallystick.codecs.events.InstrumentAmendedDecoder;
 import org.tallystick.codecs.events.InstrumentDefinedDecoder;
 import org.tallystick.codecs.events.ProtectionSetDecoder;
+import org.tallystick.codecs.types.AggressorSide;
 import org.tallystick.codecs.types.InstrumentKind;
 import org.tallystick.codecs.types.Side;
 import org.tallystick.codecs.types.TradingPhase;
@@ -52,6 +53,8 @@ public final class ReplicaBook {
     boolean isInJournal;
     boolean isDelisted;
     private boolean hasSettings;
+    /** Null until it is needed, so that a state can load the last trades first. */
+    private DayTrades day;
 
     /** @param ordered whether levels are kept in order all the time, as depth needs */
     ReplicaBook(InstrumentDefinedDecoder event, boolean ordered, BookChanges journal) {
@@ -138,8 +141,28 @@ public final class ReplicaBook {
         }
     }
 
+    DayTrades day() {
+        if (day == null) {
+            day = new DayTrades(recent);
+        }
+        return day;
+    }
+
+    /** Adds a trade that has just happened to the last trades, and to its day. */
+    void keep(long tradeId, long timeNs, long price, long quantity, AggressorSide aggressor) {
+        day().add(tradeId, timeNs, price, quantity);
+        recent.add(tradeId, timeNs, price, quantity, aggressor);
+    }
+
+    /** Adds one of the last trades of a state or a snapshot. A listener may have asked for the day before it. */
+    void load(long tradeId, long timeNs, long price, long quantity, AggressorSide aggressor) {
+        day = null;
+        recent.add(tradeId, timeNs, price, quantity, aggressor);
+    }
+
     /** The last price and the reference prices stay, as they do at the exchange. */
     void busted(long tradeId, long price, long quantity) {
+        day().bust(tradeId, price, quantity);
         recent.bust(tradeId);
         trades--;
         tradedNotional.addProduct(price, -quantity);
@@ -184,6 +207,7 @@ public final class ReplicaBook {
         resting().forEach(this::remove);
         waiting.clear();
         recent.clear();
+        day = null;
         protect(PriceProtection.Settings.NONE);
         protection.references(PriceProtection.ABSENT, PriceProtection.ABSENT);
         nextPhase = null;
@@ -367,6 +391,17 @@ public final class ReplicaBook {
     /** {@return a new list of its last 256 trades, the oldest first; only a {@link MarketFeed} keeps them} */
     public List<LastTrade> lastTrades() {
         return recent.all();
+    }
+
+    /**
+     * The statistics of the present day. Only a {@link MarketFeed} keeps them. One that began with a saved feed or a view knows
+     * that day only if the last 256 trades covered it; the public feed has no such limit.
+     *
+     * @param timeNs as {@link MarketFeed#timeNs} has it
+     * @return those of the UTC day of that time
+     */
+    public DayStatistics dayStatistics(long timeNs) {
+        return day().statistics(timeNs, phase == TradingPhase.CLOSED);
     }
 
     /** {@return a number that rises whenever a level changes} */

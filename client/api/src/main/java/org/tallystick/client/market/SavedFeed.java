@@ -302,7 +302,7 @@ final class SavedFeed {
         get(in, book.tradedQty, book.tradedNotional);
         for (int left = isFirstFormat ? 0 : in.getInt(); left > 0; left--) {
             long tradeId = in.getLong();
-            book.recent.add(tradeId, in.getLong(), in.getLong(), in.getLong(), AggressorSide.get(in.get()));
+            book.load(tradeId, in.getLong(), in.getLong(), in.getLong(), AggressorSide.get(in.get()));
             book.recent.name(in.getInt(), in.getInt());
             if (in.get() != 0) {
                 book.recent.bust(tradeId);

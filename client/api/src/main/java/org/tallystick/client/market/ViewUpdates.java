@@ -19,6 +19,8 @@ import org.tallystick.codecs.events.MessageHeaderDecoder;
 import org.tallystick.codecs.events.ParticipantDefinedDecoder;
 import org.tallystick.codecs.feed.BookChecksumDecoder;
 import org.tallystick.codecs.feed.BookStateDecoder;
+import org.tallystick.codecs.feed.DayRankDecoder;
+import org.tallystick.codecs.feed.DayStateDecoder;
 import org.tallystick.codecs.feed.EntryChangedDecoder;
 import org.tallystick.codecs.feed.EventTimeDecoder;
 import org.tallystick.codecs.feed.NewerEventDecoder;
@@ -275,7 +277,7 @@ final class ViewUpdates {
         state.subscribers.onCommit(state.seq, state.timeNs);
     }
 
-    private boolean applyItems(DirectBuffer items, int offset, int end) {
+    boolean applyItems(DirectBuffer items, int offset, int end) {
         boolean isRight = true;
         boolean isSubstitute = false;
         int at = offset;
@@ -313,6 +315,19 @@ final class ViewUpdates {
             case PublicBustDecoder.TEMPLATE_ID -> onBust(new PublicBustDecoder().wrap(items, body, length, 0));
             case BookStateDecoder.TEMPLATE_ID -> onBook(new BookStateDecoder().wrap(items, body, length, 0));
             case RecentTradeDecoder.TEMPLATE_ID -> onRecent(new RecentTradeDecoder().wrap(items, body, length, 0));
+            case DayStateDecoder.TEMPLATE_ID -> {
+                DayStateDecoder day = new DayStateDecoder().wrap(items, body, length, 0);
+                state.market.book(day.instrumentId()).day().read(day);
+            }
+            case DayRankDecoder.TEMPLATE_ID -> {
+                DayRankDecoder rank = new DayRankDecoder().wrap(items, body, length, 0);
+                state.market
+                        .book(rank.instrumentId())
+                        .day()
+                        .rankings
+                        .get(rank.ranking())
+                        .add(rank.rank(), rank.price(), rank.trades());
+            }
             case EventTimeDecoder.TEMPLATE_ID -> {
                 state.timeNs =
                         new EventTimeDecoder().wrap(items, body, length, 0).engineTime();
@@ -331,7 +346,7 @@ final class ViewUpdates {
     private void onTrade(PublicTradeDecoder item) {
         ReplicaBook book = state.market.book(item.instrumentId());
         book.traded(item.price(), item.quantity(), item.aggressor() == AggressorSide.NONE);
-        book.recent.add(item.tradeId(), state.timeNs, item.price(), item.quantity(), item.aggressor());
+        book.keep(item.tradeId(), state.timeNs, item.price(), item.quantity(), item.aggressor());
         state.subscribers.onTrade(book, item.tradeId(), item.price(), item.quantity(), item.aggressor());
     }
 
@@ -354,7 +369,7 @@ final class ViewUpdates {
 
     private void onRecent(RecentTradeDecoder item) {
         ReplicaBook book = state.market.book(item.instrumentId());
-        book.recent.add(item.tradeId(), item.engineTime(), item.price(), item.quantity(), item.aggressor());
+        book.load(item.tradeId(), item.engineTime(), item.price(), item.quantity(), item.aggressor());
         if (item.busted() != 0) {
             book.recent.bust(item.tradeId());
         }

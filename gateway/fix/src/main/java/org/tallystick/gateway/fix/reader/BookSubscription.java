@@ -3,6 +3,7 @@ package org.tallystick.gateway.fix.reader;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.tallystick.client.market.LastTrade;
@@ -42,8 +43,10 @@ final class BookSubscription implements MarketListener {
     private final Request request;
     private final PublicMarket market;
     private final Subscriptions owner;
+    private final List<String> statisticTypes;
     private List<Level> bids = List.of();
     private List<Level> offers = List.of();
+    private Map<String, MarketStatistic> statistics = Map.of();
     private FixBody entries = new FixBody("");
     private int count;
 
@@ -60,6 +63,8 @@ final class BookSubscription implements MarketListener {
         this.book = book;
         this.market = market;
         this.owner = owner;
+        statisticTypes =
+                MarketStatistic.TYPES.stream().filter(request.types::contains).toList();
     }
 
     /** The levels that it keeps at most. */
@@ -86,10 +91,12 @@ final class BookSubscription implements MarketListener {
                     last.quantity(),
                     TimeUnit.NANOSECONDS.toMillis(last.timeNs()));
         }
+        statistics = market.statistics(book, statisticTypes);
+        statistics.forEach((type, value) -> value.describe(all.add(MDEntryType.FIELD, type)));
         return new FixBody(MsgType.MARKET_DATA_SNAPSHOT_FULL_REFRESH)
                 .add(MDReqID.FIELD, request.id)
                 .add(FixFields.SYMBOL, book.symbol())
-                .add(NoMDEntries.FIELD, bids.size() + offers.size() + (last == null ? 0 : 1))
+                .add(NoMDEntries.FIELD, bids.size() + offers.size() + statistics.size() + (last == null ? 0 : 1))
                 .add(all);
     }
 
@@ -125,15 +132,29 @@ final class BookSubscription implements MarketListener {
         }
         List<Level> newBids = levels(BID);
         List<Level> newOffers = levels(OFFER);
+        Map<String, MarketStatistic> newStatistics = market.statistics(book, statisticTypes);
         if (request.isIncremental) {
             compare(BID, bids, newBids);
             compare(OFFER, offers, newOffers);
+            statisticTypes.forEach(type -> compare(type, statistics.get(type), newStatistics.get(type)));
+            statistics = newStatistics;
             bids = newBids;
             offers = newOffers;
             endMessage();
-        } else if (count > 0 || !newBids.equals(bids) || !newOffers.equals(offers)) {
+        } else if (count > 0
+                || !newBids.equals(bids)
+                || !newOffers.equals(offers)
+                || !newStatistics.equals(statistics)) {
             count = 0;
             owner.push(snapshot());
+        }
+    }
+
+    private void compare(String type, MarketStatistic before, MarketStatistic after) {
+        if (after == null && before != null) {
+            entry(DELETE, type, null);
+        } else if (after != null && !after.equals(before)) {
+            after.describe(entry(before == null ? NEW : CHANGE, type, null));
         }
     }
 
@@ -208,10 +229,10 @@ final class BookSubscription implements MarketListener {
     }
 
     private void trade(char action, long tradeId, long price, long quantity) {
+        owner.onChange(this);
         if (!request.types.contains(TRADE)) {
             return;
         }
-        owner.onChange(this);
         if (!request.isIncremental) {
             count = 1;
             return;

@@ -3,13 +3,18 @@ package org.tallystick.gateway.fix.reader;
 import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import org.agrona.CloseHelper;
 import org.agrona.collections.Int2ObjectHashMap;
 import org.tallystick.client.ContradictingNodesException;
 import org.tallystick.client.access.ExchangeEndpoint;
+import org.tallystick.client.clearing.ClearedInstrument;
+import org.tallystick.client.clearing.LedgerListener;
+import org.tallystick.client.market.DayStatistics;
 import org.tallystick.client.market.MarketFeed;
 import org.tallystick.client.market.MarketListener;
 import org.tallystick.client.market.ReplicaBook;
@@ -23,6 +28,7 @@ public final class PublicMarket implements AutoCloseable {
     private final Int2ObjectHashMap<Set<MarketListener>> followers = new Int2ObjectHashMap<>();
     private MarketFeed feed;
     private long staleSinceNs;
+    private long day;
 
     public PublicMarket(ExchangeEndpoint exchange) {
         this.exchange = exchange;
@@ -49,6 +55,18 @@ public final class PublicMarket implements AutoCloseable {
 
     long timeMs() {
         return TimeUnit.NANOSECONDS.toMillis(feed.timeNs());
+    }
+
+    /** Those of these entry types that the instrument has now. */
+    Map<String, MarketStatistic> statistics(ReplicaBook book, List<String> types) {
+        if (types.isEmpty()) {
+            return Map.of();
+        }
+        Map<String, MarketStatistic> found = new TreeMap<>();
+        DayStatistics today = book.dayStatistics(feed.timeNs());
+        ClearedInstrument cleared = feed.ledger().instrument(book.instrumentId());
+        types.forEach(type -> found.computeIfAbsent(type, any -> MarketStatistic.of(type, book, today, cleared)));
+        return found;
     }
 
     void follow(ReplicaBook book, MarketListener follower) {
@@ -80,10 +98,41 @@ public final class PublicMarket implements AutoCloseable {
     }
 
     private void connect() {
-        feed = new MarketFeed().subscribe(new Changes()).connect(exchange.publicFeedConfig());
+        Changes changes = new Changes();
+        feed = new MarketFeed().subscribe(changes).connect(exchange.publicFeedConfig());
+        feed.ledger().subscribe(changes);
     }
 
-    private final class Changes implements MarketListener {
+    /** Whatever may change a statistic counts as a change of the book. */
+    private final class Changes implements MarketListener, LedgerListener {
+        @Override
+        public void onAccount(int accountId) {}
+
+        @Override
+        public void onInstrument(int instrumentId) {
+            if (followers.containsKey(instrumentId) && feed.ledger().instrument(instrumentId) != null) {
+                onBook(feed.market().book(instrumentId));
+            }
+        }
+
+        @Override
+        public void onIndicative(ReplicaBook book) {
+            onBook(book);
+        }
+
+        @Override
+        public void onCommit(long seq, long timeNs) {
+            if (TimeUnit.NANOSECONDS.toDays(timeNs) != day) {
+                day = TimeUnit.NANOSECONDS.toDays(timeNs);
+                onCaughtUp();
+            }
+        }
+
+        @Override
+        public void onCaughtUp() {
+            feed.market().books().forEach(this::onBook);
+        }
+
         @Override
         public void onBook(ReplicaBook book) {
             of(book).forEach(follower -> follower.onBook(book));
@@ -92,6 +141,7 @@ public final class PublicMarket implements AutoCloseable {
         @Override
         public void onPhase(ReplicaBook book, TradingPhase previous) {
             of(book).forEach(follower -> follower.onPhase(book, previous));
+            onBook(book);
         }
 
         @Override

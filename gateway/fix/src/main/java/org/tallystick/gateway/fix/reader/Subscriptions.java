@@ -201,8 +201,8 @@ public final class Subscriptions {
         if (books.containsKey(id)) {
             return FixRejects.marketData(id, "1", "a subscription has this MDReqID(262)");
         }
-        if (request.types().isEmpty() || !TYPES.containsAll(request.types())) {
-            return FixRejects.marketData(id, "8", "MDEntryType(269) must be 0, 1 or 2");
+        if (request.types().stream().noneMatch(type -> TYPES.contains(type) || MarketStatistic.TYPES.contains(type))) {
+            return FixRejects.marketData(id, "8", "MDEntryType(269) must include one of 0 to 9, A and B");
         }
         if ("N".equals(FixFields.get(message, AggregatedBook.FIELD))) {
             return FixRejects.marketData(id, "7", "the book comes by price level");

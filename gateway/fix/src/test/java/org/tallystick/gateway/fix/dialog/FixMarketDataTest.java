@@ -4,10 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import static org.tallystick.gateway.fix.RawFixClient.field;
 
 import java.io.IOException;
 import java.math.BigDecimal;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -15,9 +18,12 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.tallystick.codecs.schema.OperatorCommand;
+import org.tallystick.codecs.types.TradingPhase;
 import org.tallystick.testing.Seeded;
 
 /** Books that a client builds from market data, against the orders that the exchange lists to their owner. */
@@ -124,11 +130,67 @@ class FixMarketDataTest extends FixDialogs {
     }
 
     @Test
+    void aGatewayThatStartsLateHasTheStatisticsOfTheDay() throws IOException {
+        LocalDate today = LocalDate.now(ZoneOffset.UTC);
+        tradeAt("10");
+        tradeAt("8");
+        tradeAt("12");
+        other.place("high", 1, 1, "90");
+        String mistake = field(firm.order("11=h|54=2|38=1|40=1").rest().get(1), 527);
+        other.order("11=all|54=1|38=297|111=1|40=2|44=11").rest();
+        firm.order("11=many|54=2|38=297|40=1").rest();
+        try (FixPeer late = FixPeer.of(venue.client(firmName + ".late").logOn(venue.start()), symbol)) {
+            late.order("11=sync|54=1|38=1|40=2|44=1").rest();
+            ClientStatistics seen = new ClientStatistics(late, today);
+            late.send("V", "262=s|263=1|264=1|267=7|269=4|269=5|269=7|269=8|269=9|269=B|269=C|146=1|55=$S");
+            seen.await("{4=10.00, 7=90.00, 8=8.00, 9=11.25249169, B=301}");
+            commandForInstrument(OperatorCommand.of("TradeBustRequest").set("tradeId", Long.parseLong(mistake)));
+            seen.await("{4=10.00, 7=12.00, 8=8.00, 9=10.99, B=300}");
+            venue.setUp(market -> market.phase(symbol, TradingPhase.CLOSED));
+            seen.await("{4=10.00, 5=11.00, 7=12.00, 8=8.00, 9=10.99, B=300}");
+        }
+    }
+
+    /** The statistics as a client keeps them. A test that runs across midnight is skipped. */
+    private record ClientStatistics(FixPeer peer, LocalDate day, Map<String, String> values) {
+        ClientStatistics(FixPeer peer, LocalDate day) {
+            this(peer, day, new TreeMap<>());
+        }
+
+        void await(String expected) throws IOException {
+            while (!expected.equals(values.toString())) {
+                Pattern.compile("\\|269=(.)(?:\\|55=[^|]*)?\\|27[01]=([^|]*)")
+                        .matcher(peer.read())
+                        .results()
+                        .forEach(entry -> values.put(entry.group(1), entry.group(2)));
+                assumeTrue(day.equals(LocalDate.now(ZoneOffset.UTC)));
+            }
+        }
+    }
+
+    @Test
+    void followsMarkIndexAndImbalance() throws IOException {
+        venue.definePerpetual("PERP");
+        ClientStatistics seen = new ClientStatistics(firm, LocalDate.now(ZoneOffset.UTC));
+        firm.send("V", "262=p|263=1|264=1|267=2|269=3|269=6|146=1|55=PERP");
+        seen.await("{6=100}");
+        venue.setUp(market -> market.treasury().index("PERP", BigDecimal.valueOf(101)));
+        seen.await("{3=101, 6=100}");
+
+        firm.send("V", "262=a|263=1|264=1|267=1|269=A|146=1|55=$S").expect("35=W|268=0");
+        venue.setUp(market -> market.phase(symbol, TradingPhase.CLOSING_AUCTION));
+        other.order("11=b|54=1|38=5|40=2|44=10|5701=1").order("11=s|54=2|38=2|40=2|44=10|5701=1");
+        firm.expect("35=X|279=0|269=A|270=10.00|271=3|277=P");
+        other.cancel("11=c|41=s|54=2");
+        firm.expect("35=X|279=2|269=A");
+    }
+
+    @Test
     void refusesWhatItCannotServe() throws IOException {
         firm.send("V", REQUEST + "262=a|264=1001").expect("35=Y|262=a|281=5");
         firm.send("V", REQUEST + "262=a|264=-1").expect("35=Y|281=5");
         firm.send("V", REQUEST + "262=a|264=0|266=N").expect("35=Y|281=7");
-        firm.send("V", REQUEST.replace("269=2", "269=B") + "262=a|264=0").expect("35=Y|281=8");
+        firm.send("V", "267=1|269=C|146=1|55=$S|263=1|262=a|264=0").expect("35=Y|281=8");
         firm.send("V", REQUEST.replace("263=1", "263=2") + "262=a|264=0").expect("35=Y|262=a|!281");
         firm.expectNoMore();
     }
