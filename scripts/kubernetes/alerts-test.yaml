@@ -209,6 +209,16 @@ tests:
     promql_expr_test:
       - {expr: 'count_over_time(ALERTS{alertstate="firing"}[20m])', eval_time: 20m, exp_samples: []}
 
+  - name: a FIX gateway keeps an old certificate
+    interval: 30s
+    input_series:
+      - {series: 'tallystick_fix_certificate_expiry_timestamp_seconds', values: 1000000x40}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 19m
+        exp_samples:
+          - {labels: '{alertname="TallystickFixCertificateExpires"}', value: 1}
+
   - name: binary gateways fill up, lose the leader, and keep old certificates
     interval: 30s
     input_series:

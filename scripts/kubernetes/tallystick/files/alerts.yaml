@@ -390,6 +390,11 @@ groups:
         expr: increase(tallystick_fix_recoveries_failed_total[15m]) > 0
         labels: {severity: warning}
         annotations: {summary: "A resend may have lacked reports. Check the feed processes."}
+      - alert: TallystickFixCertificateExpires
+        expr: tallystick_fix_certificate_expiry_timestamp_seconds - time() < 14 * 86400
+        for: 10m
+        labels: {severity: warning}
+        annotations: {summary: "The FIX gateway's certificate has expired, or does within 14 days. Replace its key store."}
   - name: tallystick-binary
     rules:
       - alert: TallystickBinaryCertificateExpires

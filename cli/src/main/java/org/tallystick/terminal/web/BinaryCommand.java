@@ -150,32 +150,16 @@ public final class BinaryCommand extends TallyCommand {
             pages.liveness(gateway::stall);
             say("Binary       %s", gateway.url());
             say("Ctrl-C stops the gateway.");
-            String told = "";
             while (!stop.await(1, TimeUnit.SECONDS)) {
                 // Throws what has stopped the gateway.
                 gateway.ended().getNow(null);
-                String news = certificate == null ? "" : newsOf(certificate);
-                if (!news.isEmpty() && !news.equals(told)) {
-                    log(news);
+                if (certificate != null) {
+                    certificate.watch(this::log);
                 }
-                told = news;
             }
             pages.notReady("it is stopping");
         } catch (CompletionException e) {
             throw new IllegalStateException(e.getCause().getMessage(), e);
-        }
-    }
-
-    private static String newsOf(ServerCertificate certificate) {
-        try {
-            boolean isNew = certificate.reload();
-            Instant expiry = certificate.certificate().getNotAfter().toInstant();
-            if (expiry.isBefore(Instant.now())) {
-                return "the certificate expired at " + expiry + ", so clients reject it";
-            }
-            return isNew ? "new connections get the new certificate, which expires at " + expiry : "";
-        } catch (IOException e) {
-            return "cannot reload the key store, so the old certificate stays: " + e.getMessage();
         }
     }
 

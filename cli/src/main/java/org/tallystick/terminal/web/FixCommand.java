@@ -10,9 +10,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import javax.net.ssl.SSLContext;
 import org.tallystick.embedded.RemoteExchange;
+import org.tallystick.gateway.common.ServerCertificate;
 import org.tallystick.gateway.common.TokenSync;
 import org.tallystick.gateway.fix.FixConfig;
 import org.tallystick.gateway.fix.FixGateway;
@@ -95,13 +97,13 @@ public final class FixCommand extends TallyCommand {
 
     @Override
     public Integer call() throws Exception {
-        SSLContext tls = server.tls();
-        InetSocketAddress address = checkOptions(tls);
+        ServerCertificate certificate = server.certificate();
+        InetSocketAddress address = checkOptions(certificate == null ? null : certificate.context());
         try (MetricsPages open = pages.open()) {
             if (open.isGiven()) {
                 say("Metrics      %s", open.url());
             }
-            return untilCtrlC(() -> stop.complete(null), STOP_TIMEOUT, () -> serve(address, tls));
+            return untilCtrlC(() -> stop.complete(null), STOP_TIMEOUT, () -> serve(address, certificate));
         }
     }
 
@@ -112,7 +114,8 @@ public final class FixCommand extends TallyCommand {
         return checked("", () -> FixConfig.checked(address, tls != null || server.allowsPlain(), maxSessions));
     }
 
-    private int serve(InetSocketAddress address, SSLContext tls) throws IOException {
+    private int serve(InetSocketAddress address, ServerCertificate certificate) throws IOException {
+        SSLContext tls = certificate == null ? null : certificate.context();
         // Somebody who names a stopped cluster of this machine has forgotten to start it. A supervisor has not.
         RemoteExchange.Builder way = pages.isGiven() ? connection.patientBuilder() : connection.builder();
         Consumer<String> log = news -> warn(Instant.now().truncatedTo(ChronoUnit.MILLIS) + " " + news);
@@ -152,7 +155,7 @@ public final class FixCommand extends TallyCommand {
                 say("Message log  %s", logFile == null ? "none" : logFile);
 
                 say("Ctrl-C stops the gateway.");
-                CompletableFuture.anyOf(stop, gateway.ended()).join();
+                awaitEnd(gateway, certificate);
                 pages.notReady("it is stopping");
             }
         } catch (CompletionException e) {
@@ -160,6 +163,17 @@ public final class FixCommand extends TallyCommand {
         }
         say("The gateway has stopped. Its sessions can continue at any other.");
         return ExitCodes.DONE;
+    }
+
+    private void awaitEnd(FixGateway gateway, ServerCertificate certificate) {
+        CompletableFuture<?> end = CompletableFuture.anyOf(stop, gateway.ended());
+        Thread waiter = Thread.currentThread();
+        end.whenComplete((result, failure) -> LockSupport.unpark(waiter));
+        while (certificate != null && !end.isDone() && !waiter.isInterrupted()) {
+            gateway.watch(certificate);
+            LockSupport.parkNanos(Duration.ofSeconds(1).toNanos());
+        }
+        end.join();
     }
 
     private Path logFile(Path folder, int port) {

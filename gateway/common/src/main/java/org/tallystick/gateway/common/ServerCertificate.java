@@ -15,8 +15,8 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
-import java.util.Collections;
 import java.util.List;
+import java.util.function.Consumer;
 import javax.net.ssl.SSLContext;
 import org.agrona.IoUtil;
 
@@ -36,6 +36,7 @@ public final class ServerCertificate {
     private final Path file;
     private final String password;
     private byte[] content;
+    private String told = "";
     private volatile SSLContext context;
     private volatile X509Certificate certificate;
 
@@ -105,7 +106,7 @@ public final class ServerCertificate {
         KeyStore store = Tls.load(file, password);
         SSLContext fresh = Tls.contextOf(store, file, password);
         fresh.getServerSessionContext().setSessionCacheSize(CACHED_SESSIONS);
-        X509Certificate leaf = leafOf(store);
+        X509Certificate leaf = Tls.leafOf(store, file);
         if (certificate != null && leaf.getNotAfter().toInstant().isBefore(Instant.now())) {
             throw new IOException("the certificate in " + file + " has expired");
         }
@@ -114,17 +115,26 @@ public final class ServerCertificate {
         return true;
     }
 
-    private X509Certificate leafOf(KeyStore store) throws IOException {
-        try {
-            for (String alias : Collections.list(store.aliases())) {
-                if (store.isKeyEntry(alias) && store.getCertificate(alias) instanceof X509Certificate leaf) {
-                    return leaf;
-                }
-            }
-        } catch (GeneralSecurityException e) {
-            throw Tls.unreadable(file, e);
+    /** Reloads the file, and tells the operator once of each renewal, failure or expiry. Call it every second or so. */
+    public synchronized void watch(Consumer<String> log) {
+        String news = news();
+        if (!news.isEmpty() && !news.equals(told)) {
+            log.accept(news);
         }
-        throw new IOException(file + " has no encrypted private key with a certificate");
+        told = news;
+    }
+
+    private String news() {
+        try {
+            boolean isNew = reload();
+            Instant expiry = certificate.getNotAfter().toInstant();
+            if (expiry.isBefore(Instant.now())) {
+                return "the certificate expired at " + expiry + ", so clients reject it";
+            }
+            return isNew ? "new connections get the new certificate, which expires at " + expiry : "";
+        } catch (IOException e) {
+            return "cannot reload the key store, so the old certificate stays: " + e.getMessage();
+        }
     }
 
     public SSLContext context() {

@@ -6,6 +6,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
+import java.security.cert.X509Certificate;
+import java.util.Collections;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 
@@ -15,7 +17,23 @@ public final class Tls {
 
     /** {@return a context with the key and certificate of a PKCS #12 file} */
     public static SSLContext readKeyStore(Path keyStore, String secret) throws IOException {
-        return contextOf(load(keyStore, secret), keyStore, secret);
+        KeyStore store = load(keyStore, secret);
+        leafOf(store, keyStore);
+        return contextOf(store, keyStore, secret);
+    }
+
+    /** The certificate of the private key. Without one, a server would start, and every handshake would fail. */
+    static X509Certificate leafOf(KeyStore store, Path file) throws IOException {
+        try {
+            for (String alias : Collections.list(store.aliases())) {
+                if (store.isKeyEntry(alias) && store.getCertificate(alias) instanceof X509Certificate leaf) {
+                    return leaf;
+                }
+            }
+        } catch (GeneralSecurityException e) {
+            throw unreadable(file, e);
+        }
+        throw new IOException(file + " has no encrypted private key with a certificate");
     }
 
     static KeyStore load(Path keyStore, String secret) throws IOException {

@@ -11,6 +11,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.IdleStrategy;
 import org.tallystick.client.ConnectionListener;
@@ -26,6 +27,7 @@ import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.gateway.common.GuardedLog;
 import org.tallystick.gateway.common.KeyLookup;
 import org.tallystick.gateway.common.Metrics;
+import org.tallystick.gateway.common.ServerCertificate;
 import org.tallystick.gateway.common.TokenStore;
 import org.tallystick.gateway.fix.message.FixDictionary;
 import org.tallystick.gateway.fix.reader.DropCopyReaders;
@@ -65,6 +67,7 @@ public final class FixGateway implements AutoCloseable {
     private FixSessions sessions;
     private long workedNs = System.nanoTime();
     private volatile boolean isRunning = true;
+    private volatile ServerCertificate certificate;
 
     // For the probes.
     private CompletableFuture<?> question = CompletableFuture.completedFuture(null);
@@ -267,6 +270,13 @@ public final class FixGateway implements AutoCloseable {
         parts.forEach(CloseHelper::quietClose);
     }
 
+    /** With TLS: reloads the key store for new connections, and reports its expiry. Call it every second or so. */
+    public void watch(ServerCertificate shown) {
+        shown.watch(config.log());
+        acceptor.renew(shown.context());
+        certificate = shown;
+    }
+
     public InetSocketAddress address() {
         return address;
     }
@@ -280,6 +290,12 @@ public final class FixGateway implements AutoCloseable {
                         "lag_seconds",
                         "Duration of the last probe's round trip through the log, finished or not.",
                         (isAnswerDue ? System.nanoTime() - askedNs : roundTripNs) / 1e9)
+                .addEach(
+                        "certificate_expiry_timestamp_seconds",
+                        "When the certificate expires.",
+                        Stream.ofNullable(certificate).toList(),
+                        each -> each.certificate().getNotAfter().toInstant().getEpochSecond(),
+                        each -> List.of())
                 .text();
     }
 

@@ -22,7 +22,8 @@ public final class FixSessions implements AutoCloseable {
     private static final int FEW_SESSIONS = 8;
 
     /** Of all messages that wait for clients; and as much for those that are kept for resends. */
-    private static final long MOST_BYTES = 256 << 20;
+    private static final long MOST_BYTES =
+            Math.min(256 << 20, Runtime.getRuntime().maxMemory() / 6);
 
     private final FixServices services;
     private final int maxSessions;

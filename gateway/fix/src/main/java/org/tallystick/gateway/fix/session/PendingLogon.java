@@ -309,7 +309,7 @@ final class PendingLogon {
 
     void onClosed() {
         if (!isRefused) {
-            drop("the client has disconnected");
+            drop(socket.endReason());
         }
     }
 

@@ -4,6 +4,8 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
 import org.apache.mina.core.buffer.IoBuffer;
@@ -17,11 +19,16 @@ import org.slf4j.LoggerFactory;
 /** Listens for clients. MINA's threads only move bytes and do TLS. */
 public final class FixAcceptor implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(FixAcceptor.class);
+    /** Those of TLS 1.3, and those of 1.2 with forward secrecy and authenticated encryption. */
+    private static final Pattern CIPHERS =
+            Pattern.compile("TLS_((EC)?DHE_(RSA|ECDSA)_WITH_)?(AES_..._GCM|CHACHA20)_.*");
+
     private static final int BACKLOG = 1024;
     private static final int MOST_READ_BYTES = 32 << 10;
 
     private final NioSocketAcceptor acceptor;
     private final Queue<FixSocket> accepted = new ConcurrentLinkedQueue<>();
+    private volatile SSLContext context;
 
     /** TLS may be null. {@code wake} is called after anything has happened. */
     public FixAcceptor(InetSocketAddress address, SSLContext tls, Runnable wake) throws IOException {
@@ -32,7 +39,10 @@ public final class FixAcceptor implements AutoCloseable {
         acceptor.getSessionConfig().setKeepAlive(true);
         acceptor.getSessionConfig().setMaxReadBufferSize(MOST_READ_BYTES);
         if (tls != null) {
-            acceptor.getFilterChain().addLast("tls", new SslFilter(tls));
+            // JSSE has no such switch for one server. It reads this one at the first handshake of the process.
+            System.setProperty("jdk.tls.rejectClientInitiatedRenegotiation", "true");
+            renew(tls);
+            acceptor.setFilterChainBuilder(chain -> chain.addLast("tls", filterOf(context)));
         }
         acceptor.setHandler(new Handler(wake));
         try {
@@ -44,6 +54,19 @@ public final class FixAcceptor implements AutoCloseable {
                     "cannot listen on " + address.getHostString() + ":" + address.getPort() + ": " + cause.getMessage(),
                     e);
         }
+    }
+
+    /** New connections get this certificate. */
+    public void renew(SSLContext tls) {
+        context = tls;
+    }
+
+    private static SslFilter filterOf(SSLContext tls) {
+        SslFilter filter = new SslFilter(tls);
+        filter.setEnabledCipherSuites(Stream.of(tls.getServerSocketFactory().getDefaultCipherSuites())
+                .filter(CIPHERS.asMatchPredicate())
+                .toArray(String[]::new));
+        return filter;
     }
 
     private final class Handler extends IoHandlerAdapter {
@@ -87,6 +110,7 @@ public final class FixAcceptor implements AutoCloseable {
             if (cause instanceof IOException && !(cause instanceof SSLException)) {
                 LOG.debug("lost the connection from {}", socketOf(io), cause);
             } else {
+                socketOf(io).onFailure(cause);
                 LOG.warn("closing the connection from {}", socketOf(io), cause);
             }
             io.closeNow();

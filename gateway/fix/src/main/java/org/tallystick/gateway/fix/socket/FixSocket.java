@@ -40,6 +40,7 @@ public final class FixSocket {
     private final Queue<Integer> writes = new ConcurrentLinkedQueue<>();
 
     private volatile boolean isClosed;
+    private volatile String endReason = "the client has disconnected";
     private volatile boolean isDiscarding;
     private volatile long readNs = openedNs;
     private IoBuffer output;
@@ -93,6 +94,16 @@ public final class FixSocket {
         if (io.isReadSuspended() && (isDiscarding || inputBytes.get() < MOST_INPUT_BYTES)) {
             io.resumeRead();
         }
+    }
+
+    void onFailure(Throwable failure) {
+        endReason = "the connection has failed: "
+                + (failure.getCause() == null ? failure : failure.getCause()).getMessage();
+    }
+
+    /** Why it has closed by itself. */
+    public String endReason() {
+        return endReason;
     }
 
     void onClosed() {

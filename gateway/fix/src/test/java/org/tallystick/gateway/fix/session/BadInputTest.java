@@ -9,7 +9,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.tallystick.gateway.fix.RawFixClient.field;
 
 import java.io.IOException;
+import java.io.OutputStream;
 import java.net.Socket;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
@@ -23,6 +25,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManagerFactory;
 import org.agrona.CloseHelper;
 import org.junit.jupiter.api.AfterAll;
@@ -33,6 +36,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
+import org.tallystick.gateway.common.Tls;
 import org.tallystick.gateway.fix.FixConfig;
 import org.tallystick.gateway.fix.FixFixture;
 import org.tallystick.gateway.fix.FixGateway;
@@ -153,6 +157,28 @@ class BadInputTest {
             back.expect("35=B|34=22|43=Y|58=the client did not read its messages fast enough");
         }
         assertTrue(secured.metrics().contains("\ntallystick_fix_slow_clients_total 1\n"));
+    }
+
+    @Test
+    void aWeakCipherIsRefused() throws IOException {
+        try (SSLSocket socket = (SSLSocket) secure()) {
+            socket.setEnabledCipherSuites(new String[] {"TLS_ECDHE_ECDSA_WITH_AES_128_CBC_SHA"});
+            assertThrows(IOException.class, socket::startHandshake);
+        }
+    }
+
+    @Test
+    void aKeyStoreNeedsAPrivateKey(@TempDir Path folder) throws IOException, GeneralSecurityException {
+        Path file = folder.resolve("empty.p12");
+        KeyStore store = KeyStore.getInstance("PKCS12");
+        store.load(null, null);
+        try (OutputStream out = Files.newOutputStream(file)) {
+            store.store(out, "secret".toCharArray());
+        }
+        assertEquals(
+                file + " has no encrypted private key with a certificate",
+                assertThrows(IOException.class, () -> Tls.readKeyStore(file, "secret"))
+                        .getMessage());
     }
 
     @Test
