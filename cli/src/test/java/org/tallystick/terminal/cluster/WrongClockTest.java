@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import static org.tallystick.terminal.console.ExitCodes.DONE;
 import static org.tallystick.terminal.console.ExitCodes.FAILED;
 import static picocli.CommandLine.ExitCode.USAGE;
@@ -18,7 +17,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -226,8 +224,7 @@ final class WrongClockTest {
     }
 
     private void prepare(int count, String... flags) throws IOException {
-        String library = System.getenv().getOrDefault("TALLYSTICK_FAKETIME", debianLibrary());
-        assumeTrue(library != null, "libfaketime is not installed, and TALLYSTICK_FAKETIME does not name it");
+
         LocalClusterConfig.Builder config = LocalClusterConfig.builder(TestPorts.clusterFolder(dir))
                 .nodes(count)
                 .durability(Durability.MEMORY)
@@ -237,28 +234,10 @@ final class WrongClockTest {
                 .setting("heartbeatTimeout", "1s")
                 .hosts(IntStream.range(0, count)
                         .mapToObj(id -> new NodeHost(
-                                "127.0.0.1",
-                                List.of(
-                                        "env",
-                                        "LD_PRELOAD=" + library,
-                                        "FAKETIME_TIMESTAMP_FILE=" + dir.resolve("clock-" + id),
-                                        "FAKETIME_CACHE_DURATION=1",
-                                        "FAKETIME_DONT_FAKE_MONOTONIC=1",
-                                        "FAKETIME_FORCE_MONOTONIC_FIX=0"),
-                                List.of(flags)))
+                                "127.0.0.1", FakeTime.following(dir.resolve("clock-" + id)), List.of(flags)))
                         .toList());
         nodes = new FolderOfNodes(dir, config);
         cluster = nodes.cluster;
-    }
-
-    private static String debianLibrary() throws IOException {
-        try (Stream<Path> folders = Files.list(Path.of("/usr/lib"))) {
-            return folders.map(folder -> folder.resolve("faketime/libfaketimeMT.so.1"))
-                    .filter(Files::exists)
-                    .map(Path::toString)
-                    .findFirst()
-                    .orElse(null);
-        }
     }
 
     private void start(String offset, Integer... ids) throws IOException {
