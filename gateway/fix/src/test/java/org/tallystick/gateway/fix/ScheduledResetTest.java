@@ -14,6 +14,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A session's day goes by its client's clock, so a test changes the day by setting that clock. Only one gateway is told the schedule. */
 @Tag("slow")
@@ -99,16 +101,17 @@ class ScheduledResetTest extends SmallRingCase {
         }
     }
 
-    @Test
-    void shouldCarryMoreFillsThanTheRingHoldsThroughTwoResets() throws IOException {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldCarryMoreFillsThanTheRingHoldsThroughTwoResets(boolean hasFeed) throws IOException {
         try (RawFixClient buyer = withOrder()) {
             buyer.connect(scheduled);
             for (int i = 0; i < 60; i++) {
                 sell(1, "10");
             }
-            nextDay(buyer, withoutFeed, 1);
+            nextDay(buyer, hasFeed ? withoutFeed : withFeed, 1);
             buyer.nextOut = 1;
-            buyer.logOn(withFeed, "141=Y");
+            buyer.logOn(hasFeed ? withFeed : withoutFeed, "141=Y");
             for (int filled = 2; filled <= 61; filled++) {
                 RawFixClient.check("97=Y|128=FUND|6=10.00|14=" + filled, nextMessage(buyer));
             }

@@ -3,6 +3,7 @@ package org.tallystick.gateway.fix.reader;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.function.Consumer;
 import org.tallystick.client.EventsPurgedException;
 import org.tallystick.client.market.MarketFeed;
 import org.tallystick.client.order.OrderBuilder;
@@ -23,6 +24,7 @@ public final class MissedReports {
     /** Most reports that are found for one gap. */
     public static final int MOST = 100_000;
 
+    private static final long WHOLE_STREAM = 0;
     private static final long FIRST_SPAN = 4096;
     private static final int SPAN_GROWTH = 8;
     private static final int SESSION_BITS = Long.numberOfTrailingZeros(OrderBuilder.givenId(1, 0));
@@ -65,8 +67,12 @@ public final class MissedReports {
         this.gaps = gaps;
     }
 
-    /** Fills the gaps, and answers why reports may be missing, or null. */
-    public String read(ParticipantViews views) {
+    /** Fills the gaps, and answers why reports may be missing, or null. The event stream takes long on an old exchange. */
+    public String read(ParticipantViews views, boolean mayReadStream) {
+        if (mayReadStream && views.config().feeds().isEmpty()) {
+            readFrom(views, WHOLE_STREAM, ParticipantViews.deadlineNs());
+            return whyIncomplete();
+        }
         Gap first = gaps.get(0);
         long floor = Math.max(1, ExchangeReport.eventSeqOf(first.from));
         long span = FIRST_SPAN + 4 * Math.min(first.numbers, MOST);
@@ -85,22 +91,28 @@ public final class MissedReports {
                 continue;
             }
             if (fromSeq == floor || first.isFull()) {
-                boolean isCut = gaps.stream().anyMatch(gap -> gap.isFull() && gap.numbers > MOST);
-                return isCut
-                        ? "a resend reaches " + MOST + " reports into the history"
-                        : first.isFull() ? null : problem;
+                return whyIncomplete();
             }
             span *= SPAN_GROWTH;
             fromSeq = Math.max(floor, ExchangeReport.eventSeqOf(first.to) - span);
         }
     }
 
+    private String whyIncomplete() {
+        boolean isCut = gaps.stream().anyMatch(gap -> gap.isFull() && gap.numbers > MOST);
+        return isCut
+                ? "a resend reaches " + MOST + " reports into the history"
+                : gaps.get(0).isFull() ? null : problem;
+    }
+
     private void readFrom(ParticipantViews views, long fromSeq, long deadlineNs) {
         gaps.forEach(gap -> gap.found.clear());
         Deque<Gap> left = new ArrayDeque<>(gaps);
         long lastSeq = ExchangeReport.eventSeqOf(gaps.get(gaps.size() - 1).to - 1);
-        try (MarketFeed feed =
-                ReportCollector.open(views.config(), participantId, fromSeq, report -> take(report, left))) {
+        Consumer<ExchangeReport> taker = report -> take(report, left);
+        try (MarketFeed feed = fromSeq == WHOLE_STREAM
+                ? ReportCollector.connect(new MarketFeed(), views.config(), participantId, taker)
+                : ReportCollector.open(views.config(), participantId, fromSeq, taker)) {
             // The first side of a trade may be told a poll before the second.
             views.await(feed, () -> feed.seq() > lastSeq || feed.isCaughtUp() && feed.seq() == lastSeq, deadlineNs);
         }

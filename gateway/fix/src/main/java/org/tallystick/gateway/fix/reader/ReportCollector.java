@@ -21,9 +21,14 @@ record ReportCollector(MarketFeed feed, Consumer<ExchangeReport> taker) implemen
         if (config.feeds().isEmpty()) {
             throw new IllegalStateException("the gateway knows no feed process");
         }
-        MarketFeed feed = new MarketFeed().viewOf(participantId).startAt(fromSeq);
+        return connect(new MarketFeed().viewOf(participantId).startAt(fromSeq), config, participantId, taker);
+    }
+
+    /** The same with any feed. One without a view reads the event stream from its beginning. */
+    static MarketFeed connect(
+            MarketFeed feed, EventStreamConfig config, int participantId, Consumer<ExchangeReport> taker) {
         Consumer<ExchangeReport> sums = new FillSums()::follow;
-        feed.dropCopy().subscribeAll(new ReportCollector(feed, sums.andThen(taker)));
+        feed.dropCopy().subscribe(participantId, new ReportCollector(feed, sums.andThen(taker)));
         return feed.connect(config);
     }
 

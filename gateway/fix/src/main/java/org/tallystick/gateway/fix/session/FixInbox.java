@@ -3,7 +3,6 @@ package org.tallystick.gateway.fix.session;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 import org.tallystick.gateway.fix.message.FixBody;
 import org.tallystick.gateway.fix.message.FixFrames;
 import org.tallystick.gateway.fix.session.RequestStep.Answers;
@@ -87,12 +86,6 @@ final class FixInbox implements FixProtocol.Listener {
         return count;
     }
 
-    /** Sends the Logout of an orderly end. Under a schedule, the client is first asked to confirm all that it was sent. */
-    void logOut(FixBody logout) {
-        line.add(Answers.of(
-                Stream.concat(period.ask().stream(), Stream.of(logout)).toList()));
-    }
-
     /** Reads a message after a Logout, when only that confirmation counts. Returns false if none has come. */
     boolean readConfirmation(FixProtocol protocol) {
         try {
@@ -148,7 +141,7 @@ final class FixInbox implements FixProtocol.Listener {
         boolean isKept = MsgType.REJECT.equals(answer.type()) || MsgType.BUSINESS_MESSAGE_REJECT.equals(answer.type());
         hasLogout |= MsgType.LOGOUT.equals(answer.type());
         if (hasLogout && isOrderly.getAsBoolean()) {
-            logOut(answer);
+            line.add(Answers.of(period.askBefore(List.of(answer))));
         } else {
             line.add(isKept ? new Reply(answer) : new Answers(1, () -> List.of(answer), isReset));
         }

@@ -149,7 +149,9 @@ final class FixOutbox {
                 }
                 MissedReports missed =
                         new MissedReports(participantId, logon.isDropCopy() ? 0 : session.sessionId(), wanted);
-                search = services.views().submit(participantId, () -> missed.read(services.views()));
+                // Under a schedule, a reset ends the chance to ask again.
+                boolean mayReadStream = details.period().startMs() > 0;
+                search = services.views().submit(participantId, () -> missed.read(services.views(), mayReadStream));
             }
             if (search.isCompletedExceptionally() && searchesAgain()) {
                 gaps.clear();

@@ -3,7 +3,6 @@ package org.tallystick.gateway.fix.session;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import org.tallystick.client.ExchangeSession;
 import org.tallystick.codecs.entry.MemoReportDecoder;
 import org.tallystick.codecs.entry.NoteReportDecoder;
 import org.tallystick.codecs.types.RejectReason;
@@ -83,7 +82,7 @@ final class FixSession {
     /** Why the session is to end, or null. */
     private String ending;
 
-    /** Whether the gateway ends it although the client has done no wrong. */
+    /** Whether the gateway ends it for no fault of the client. */
     private boolean isOrderly;
 
     /** Whether its period has ended, and the client has confirmed that. It counts as a Logout. */
@@ -110,7 +109,7 @@ final class FixSession {
         routes = new ReportRoutes(attachment.session, memos, kept.recent, this::tell);
         period = new SessionPeriod(services, logon, attachment.session, memos, kept);
         ReportDetails details =
-                new ReportDetails(reports, routes, () -> new FillSearch(services, participantId, this::tell));
+                new ReportDetails(reports, routes, period, () -> new FillSearch(services, participantId, this::tell));
         requests = new FixRequests(services, logon, attachment.session, kept.recent, details, subscriptions);
         line = new RequestLine(attachment.session, requests, services.lists(), routes, period::restart);
         outbox = new FixOutbox(services, socket, logon, participantId, details, attachment.session, this::tell);
@@ -228,7 +227,7 @@ final class FixSession {
 
     private int attach() {
         if (numbers == null) {
-            hasAsked = hasAsked || line.push(List.of(), ExchangeSession.ABSENT);
+            hasAsked = hasAsked || line.push(List.of());
             return 0;
         }
         owner = owner == null || owner.isCompletedExceptionally()
@@ -322,14 +321,11 @@ final class FixSession {
         if (!isKeepingUp() || !line.takesPush()) {
             return 0;
         }
-        if (period.isQuestionDue(nowNs) && protocol.heartbeatSeconds() > 0 && outbox.hasNoResend()) {
-            if (line.push(period.ask(), ExchangeSession.ABSENT)) {
-                return 1;
-            }
-            period.forgetQuestions();
+        if (protocol.heartbeatSeconds() > 0 && outbox.hasNoResend() && period.askIfDue(nowNs, line::push)) {
+            return 1;
         }
         subscriptions.collect(nowNs);
-        if (!subscriptions.waiting().isEmpty() && line.push(subscriptions.waiting(), ExchangeSession.ABSENT)) {
+        if (!subscriptions.waiting().isEmpty() && line.push(subscriptions.waiting())) {
             subscriptions.take();
             return 1;
         }
@@ -364,7 +360,7 @@ final class FixSession {
         long heartbeatNs = TimeUnit.SECONDS.toNanos(protocol.heartbeatSeconds());
         // Early by one tick, so that the client does not wait longer than the interval.
         if (heartbeatNs > 0 && nowNs - outbox.writtenNs() >= heartbeatNs - FixSessions.TICK_NS && socket.hasRoom()) {
-            line.push(List.of(new FixBody(MsgType.HEARTBEAT)), ExchangeSession.ABSENT);
+            line.push(List.of(new FixBody(MsgType.HEARTBEAT)));
         }
         if (nowNs - checkedNs >= CREDENTIAL_NS) {
             checkedNs = nowNs;
@@ -389,7 +385,7 @@ final class FixSession {
         ending = ending == null ? why : ending;
     }
 
-    /** The same for a client that has done no wrong. */
+    /** The same for no fault of the client. */
     void logOut(String why) {
         isOrderly |= ending == null && state == State.ACTIVE;
         end(why);
@@ -411,12 +407,8 @@ final class FixSession {
             line.dropUnsent();
         }
         boolean needsLogout = (dropsUnsent || !inbox.hasLogout()) && !socket.isClosed();
-        FixBody logout = new FixBody(MsgType.LOGOUT).add(Text.FIELD, ending);
-        if (needsLogout && isOrderly) {
-            inbox.logOut(logout);
-        } else {
-            line.add(Answers.of(needsLogout ? List.of(logout) : List.of()));
-        }
+        List<FixBody> logout = List.of(new FixBody(MsgType.LOGOUT).add(Text.FIELD, ending));
+        line.add(Answers.of(needsLogout ? isOrderly ? period.askBefore(logout) : logout : List.of()));
     }
 
     /** A Logout would not reach it. It finds the reason among the messages that it asks for at its next logon. */

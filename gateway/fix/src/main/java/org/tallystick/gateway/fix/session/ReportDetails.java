@@ -8,4 +8,5 @@ import org.tallystick.gateway.fix.message.ReportWriter;
  *
  * @param fillSearches makes a search for one line of reports
  */
-record ReportDetails(ReportWriter writer, ReportRoutes routes, Supplier<FillSearch> fillSearches) {}
+record ReportDetails(
+        ReportWriter writer, ReportRoutes routes, SessionPeriod period, Supplier<FillSearch> fillSearches) {}

@@ -213,6 +213,11 @@ final class RequestLine {
     }
 
     /** Asks for numbers for messages that answer no request; false where it must be tried again. */
+    boolean push(List<? extends Outgoing> messages) {
+        return push(messages, ExchangeSession.ABSENT);
+    }
+
+    /** The same with a new mark for the session. */
     boolean push(List<? extends Outgoing> messages, long mark) {
         return takesPush()
                 && note(

@@ -6,8 +6,10 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.tallystick.client.ExchangeSession;
 import org.tallystick.gateway.fix.message.ExchangeReport;
 import org.tallystick.gateway.fix.message.FixBody;
@@ -174,17 +176,22 @@ final class SessionPeriod {
         return !isUnsaved;
     }
 
-    /** Whether the client should be asked to confirm what it was sent. */
-    boolean isQuestionDue(long nowNs) {
-        return schedule != null
+    /** Asks the client to confirm what it was sent, if that is due and the sender takes the question. */
+    boolean askIfDue(long nowNs, Predicate<List<FixBody>> sender) {
+        boolean isDue = schedule != null
                 && nowNs - askedNs >= (questions.isEmpty() ? ASK_NS : ASK_AGAIN_NS)
                 && (kept.lastMessage() > confirmedNumber || kept.next() - confirmedNumber > MOST_UNCONFIRMED);
+        if (isDue && !sender.test(askBefore(List.of()))) {
+            questions.removeLast();
+            return false;
+        }
+        return isDue;
     }
 
-    /** The messages that ask the client: a TestRequest, or none without a schedule. */
-    List<FixBody> ask() {
+    /** Puts a TestRequest before these messages, if there is a schedule. */
+    List<FixBody> askBefore(List<FixBody> messages) {
         if (schedule == null) {
-            return List.of();
+            return messages;
         }
         askedNs = System.nanoTime();
         String id = "confirm-" + Long.toUnsignedString(askedNs, Character.MAX_RADIX);
@@ -195,7 +202,7 @@ final class SessionPeriod {
         if (questions.size() > MOST_QUESTIONS) {
             questions.remove();
         }
-        return List.of(question.message);
+        return Stream.concat(Stream.of(question.message), messages.stream()).toList();
     }
 
     /** A note of this connection has given these messages their numbers. */
