@@ -147,6 +147,18 @@ class ReportDetailsTest extends SmallRingCase {
     }
 
     @Test
+    void shouldSendMarketDataToItsSubscriber() throws IOException {
+        try (RawFixClient hub = buyer("").logOn(withFeed)) {
+            hub.send("V", HUB + "262=m|263=1|264=1|267=1|269=1|146=1|55=" + symbol);
+            hub.expect(BACK + "35=W");
+            hub.send("e", "115=B|324=s|263=0|55=" + symbol);
+            hub.expect("35=f|128=B");
+            sell(1, "10");
+            hub.expect(BACK + "35=X");
+        }
+    }
+
+    @Test
     @Tag("campaign")
     void shouldReuseOnlyTheRoutesOfEndedOrders() throws IOException {
         try (RawFixClient hub = buyer("").logOn(withoutFeed)) {

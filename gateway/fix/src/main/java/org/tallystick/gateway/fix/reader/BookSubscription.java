@@ -13,6 +13,7 @@ import org.tallystick.client.market.ReplicaLevel;
 import org.tallystick.codecs.types.AggressorSide;
 import org.tallystick.gateway.fix.message.FixBody;
 import org.tallystick.gateway.fix.message.FixFields;
+import org.tallystick.gateway.fix.message.FixRoute;
 import quickfix.field.MDEntryDate;
 import quickfix.field.MDEntryID;
 import quickfix.field.MDEntryPx;
@@ -54,7 +55,7 @@ final class BookSubscription implements MarketListener {
     private boolean isRenamed;
 
     /** What a MarketDataRequest asks for. */
-    record Request(String id, Set<String> types, int depth, boolean isIncremental) {}
+    record Request(String id, FixRoute route, Set<String> types, int depth, boolean isIncremental) {}
 
     private record Level(long price, long quantity, int orders) {}
 
@@ -65,6 +66,11 @@ final class BookSubscription implements MarketListener {
         this.owner = owner;
         statisticTypes =
                 MarketStatistic.TYPES.stream().filter(request.types::contains).toList();
+    }
+
+    /** Null for none. */
+    FixRoute route() {
+        return request.route;
     }
 
     /** The levels that it keeps at most. */
@@ -127,7 +133,7 @@ final class BookSubscription implements MarketListener {
             isRenamed = false;
             endMessage();
             count = 0;
-            owner.push(snapshot());
+            owner.push(route(), snapshot());
             return;
         }
         List<Level> newBids = levels(BID);
@@ -146,7 +152,7 @@ final class BookSubscription implements MarketListener {
                 || !newOffers.equals(offers)
                 || !newStatistics.equals(statistics)) {
             count = 0;
-            owner.push(snapshot());
+            owner.push(route(), snapshot());
         }
     }
 
@@ -188,10 +194,12 @@ final class BookSubscription implements MarketListener {
 
     private void endMessage() {
         if (count > 0 && request.isIncremental) {
-            owner.push(new FixBody(MsgType.MARKET_DATA_INCREMENTAL_REFRESH)
-                    .add(MDReqID.FIELD, request.id)
-                    .add(NoMDEntries.FIELD, count)
-                    .add(entries));
+            owner.push(
+                    route(),
+                    new FixBody(MsgType.MARKET_DATA_INCREMENTAL_REFRESH)
+                            .add(MDReqID.FIELD, request.id)
+                            .add(NoMDEntries.FIELD, count)
+                            .add(entries));
             entries = new FixBody("");
             count = 0;
         }
@@ -206,7 +214,7 @@ final class BookSubscription implements MarketListener {
     public void onAmended(ReplicaBook amended, String previousSymbol) {
         if (!previousSymbol.equals(book.symbol())) {
             endMessage();
-            owner.push(FixBody.news("Instrument renamed", previousSymbol + " is now " + book.symbol()));
+            owner.push(route(), FixBody.news("Instrument renamed", previousSymbol + " is now " + book.symbol()));
             isRenamed = true;
             owner.onChange(this);
         }

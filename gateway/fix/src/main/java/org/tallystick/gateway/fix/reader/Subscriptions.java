@@ -18,6 +18,7 @@ import org.tallystick.codecs.types.TradingPhase;
 import org.tallystick.gateway.fix.message.FixBody;
 import org.tallystick.gateway.fix.message.FixFields;
 import org.tallystick.gateway.fix.message.FixRejects;
+import org.tallystick.gateway.fix.message.FixRoute;
 import org.tallystick.gateway.fix.message.ListedReference;
 import org.tallystick.gateway.fix.message.RefusedRequestException;
 import org.tallystick.gateway.fix.message.TagCheck;
@@ -81,9 +82,11 @@ public final class Subscriptions {
 
     private final class StatusSubscription implements MarketListener {
         private final String id;
+        private final FixRoute route;
         private final ReplicaBook book;
 
-        StatusSubscription(String id, ReplicaBook book) {
+        StatusSubscription(String id, FixRoute route, ReplicaBook book) {
+            this.route = route;
             this.id = id;
             this.book = book;
         }
@@ -108,7 +111,7 @@ public final class Subscriptions {
         }
 
         private void tell(String text) {
-            push(status(id, book).add(UnsolicitedIndicator.FIELD, true).add(Text.FIELD, text));
+            push(route, status(id, book).add(UnsolicitedIndicator.FIELD, true).add(Text.FIELD, text));
         }
     }
 
@@ -166,9 +169,10 @@ public final class Subscriptions {
     public void onBookRequest(Message message) {
         String id = FixFields.echo(FixFields.get(message, MDReqID.FIELD));
         String kind = FixFields.get(message, SubscriptionRequestType.FIELD);
+        FixRoute route = FixRoute.ofRequest(message.getHeader());
         if (UNSUBSCRIBE.equals(kind)) {
             if (!endBooks(id)) {
-                push(FixRejects.marketData(id, null, "no subscription has this MDReqID(262)"));
+                push(route, FixRejects.marketData(id, null, "no subscription has this MDReqID(262)"));
             }
             return;
         }
@@ -177,18 +181,22 @@ public final class Subscriptions {
                 .map(entry -> FixFields.get(entry, MDEntryType.FIELD))
                 .collect(Collectors.toSet());
         BookSubscription.Request request = new BookSubscription.Request(
-                id, types, depth == 0 ? MOST_LEVELS : (int) depth, FixFields.number(message, MDUpdateType.FIELD) != 0);
+                id,
+                route,
+                types,
+                depth == 0 ? MOST_LEVELS : (int) depth,
+                FixFields.number(message, MDUpdateType.FIELD) != 0);
         List<Tradable> wanted = securities(message);
         FixBody refusal = depth < 0 || depth > MOST_LEVELS
                 ? FixRejects.marketData(id, "5", "MarketDepth(264) must be 0 to " + MOST_LEVELS)
                 : check(message, request, wanted);
         if (refusal != null) {
-            push(refusal);
+            push(route, refusal);
             return;
         }
         for (Tradable security : wanted) {
             BookSubscription subscription = new BookSubscription(request, market.book(security), market, this);
-            push(subscription.snapshot());
+            push(route, subscription.snapshot());
             if (SUBSCRIBE.equals(kind)) {
                 books.computeIfAbsent(id, same -> new ArrayList<>()).add(subscription);
                 market.follow(subscription.book, subscription);
@@ -233,6 +241,7 @@ public final class Subscriptions {
     public void onStatusRequest(Message message) {
         String id = FixFields.echo(FixFields.get(message, SecurityStatusReqID.FIELD));
         String kind = FixFields.get(message, SubscriptionRequestType.FIELD);
+        FixRoute route = FixRoute.ofRequest(message.getHeader());
         endStatus(id);
         if (UNSUBSCRIBE.equals(kind)) {
             return;
@@ -246,10 +255,10 @@ public final class Subscriptions {
                 throw new RefusedRequestException(
                         RejectReason.BOUND_REACHED, "a session follows " + MOST_INSTRUMENTS + " instruments at most");
             }
-            statuses.put(id, new StatusSubscription(id, book));
+            statuses.put(id, new StatusSubscription(id, route, book));
             market.follow(book, statuses.get(id));
         }
-        push(status(id, book));
+        push(route, status(id, book));
     }
 
     private boolean endBooks(String id) {
@@ -275,6 +284,7 @@ public final class Subscriptions {
         books.get(id).remove(subscription);
         String text = delisting(subscription.book);
         push(
+                subscription.route(),
                 books.remove(id, List.of())
                         ? FixRejects.marketData(id, "0", text)
                         : FixBody.news("Instrument delisted", text));
@@ -289,8 +299,8 @@ public final class Subscriptions {
     }
 
     /** Adds a message that needs a number, and is not kept for a resend. */
-    public void push(FixBody message) {
-        waiting.add(message);
+    void push(FixRoute route, FixBody message) {
+        waiting.add(FixRoute.apply(route, message));
         waitingBytes += message.length();
     }
 
@@ -306,8 +316,9 @@ public final class Subscriptions {
         long staleForNs = market.staleForNs(nowNs);
         if (staleForNs >= PATIENCE_NS) {
             for (String id : List.copyOf(books.keySet())) {
+                FixRoute route = books.get(id).get(0).route();
                 endBooks(id);
-                push(FixRejects.marketData(id, null, "the subscription has ended: " + STALE));
+                push(route, FixRejects.marketData(id, null, "the subscription has ended: " + STALE));
             }
         } else if (staleForNs == 0 && !changed.isEmpty()) {
             long beganNs = System.nanoTime();

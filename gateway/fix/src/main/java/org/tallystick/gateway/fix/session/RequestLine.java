@@ -3,6 +3,7 @@ package org.tallystick.gateway.fix.session;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -35,6 +36,8 @@ final class RequestLine {
     private static final long NO_NUMBER = -1;
     private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(90);
     private static final byte[] NO_TEXT = {};
+    private static final Set<String> SUBSCRIPTIONS =
+            Set.of(MsgType.MARKET_DATA_REQUEST, MsgType.SECURITY_STATUS_REQUEST);
 
     private final ExchangeSession session;
     private final FixRequests requests;
@@ -191,12 +194,14 @@ final class RequestLine {
                 && note(
                         entry.number,
                         answers.isReset() ? restart : () -> session.note(answers.count(), false, entry.mark, NO_TEXT),
-                        () -> routed(entry.route, answers));
+                        () -> routed(entry, answers));
     }
 
-    private static List<FixBody> routed(FixRoute route, Answers answers) {
+    /** The answer to a subscription comes with the updates of others, so each of those messages brings its own route. */
+    private static List<FixBody> routed(Entry entry, Answers answers) {
+        FixRoute route = entry.route;
         List<FixBody> messages = answers.messages().get();
-        return route == null
+        return route == null || SUBSCRIPTIONS.contains(FixFields.typeOf(entry.request))
                 ? messages
                 : messages.stream()
                         .map(message -> FixRoute.apply(route, message))
