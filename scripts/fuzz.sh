@@ -47,7 +47,7 @@ search() (
         -Djunit.jupiter.execution.parallel.enabled=false -Djazzer.instrument='org.tallystick.**' \
         -cp "target/test-classes:target/classes:${FUZZ_CLASSPATH:-$(<target/fuzz.classpath)}" \
         com.code_intelligence.jazzer.Jazzer --target_class="${class//\//.}" --target_method="${1#*#}" \
-        --disabled_hooks=com.code_intelligence.jazzer.sanitizers.RegexRoadblocks -len_control=0 \
+        --disabled_hooks=com.code_intelligence.jazzer.sanitizers.RegexRoadblocks \
         -seed="$seed" -timeout="${FUZZ_TIMEOUT:-25}" -max_total_time="$seconds"
 )
 

@@ -46,15 +46,17 @@ def test(tmp_path_factory):
     folder = tmp_path_factory.mktemp("flow")
     (folder / "instruments.csv").write_text(INSTRUMENTS)
     (folder / "day.csv").write_text(
-        "\n".join([FLOW[0] + ",reference", OLD_DEPOSIT, *(row + "," for row in FLOW[1:]), ""])
+        "\n".join([FLOW[0] + ",reference,account_name", OLD_DEPOSIT, *(row + "," for row in FLOW[1:]), ""])
     )
-    with Backtest(
-        folder / "day.csv",
-        cash={"USD": 10_000, "EUR": 100},
-        currency="USD",
-        start="2026-01-08",
-        options=[f"--port={free_port()}"],
-    ) as backtest:
+    with pytest.warns(UserWarning, match=r"account_name \(did you mean account\?\)"):
+        backtest = Backtest(
+            folder / "day.csv",
+            cash={"USD": 10_000, "EUR": 100},
+            currency="USD",
+            start="2026-01-08",
+            options=[f"--port={free_port()}"],
+        )
+    with backtest:
         yield backtest
 
 

@@ -1,6 +1,7 @@
 package org.tallystick.terminal.flow;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
@@ -288,5 +289,12 @@ final class FlowCheckCommandTest {
                 tally.execute("flow", "run", flow.toString(), "--mode=engine", "--out=" + folder.resolve("out")));
         assertHas(err.toString(), named);
         assertEquals(named.length, err.toString().lines().count(), err::toString);
+    }
+
+    @Test
+    void shouldNameANearMissOfARequiredColumn() throws IOException {
+        Files.writeString(flow, "symbol,price_decimals,tick,qty_decimals,lot_size\nA,0,1,0,1\n");
+        assertNotEquals(ExitCodes.DONE, tally.execute("flow", "check", flow.toString()));
+        assertHas(err.toString(), "column tick_size is missing (is it \"tick\"?)");
     }
 }

@@ -209,6 +209,10 @@ public final class FileCheck {
         if (recorded != null) {
             return imported(recorded);
         }
+        if (OtherData.of(file).isEmpty()) {
+            checkNearHeader(FlowColumn.headers(FlowColumn.REQUIRED));
+            checkNearHeader(InstrumentsFile.REQUIRED);
+        }
         throw new FlowFormatException(
                 file.toString(),
                 FlowFormatException.NO_ROW,
@@ -453,6 +457,19 @@ public final class FileCheck {
     private static List<String> firstLines(Path csv) throws IOException {
         try (Stream<String> lines = Files.lines(csv)) {
             return lines.limit(1L + FIRST_ROWS).toList();
+        }
+    }
+
+    /** Names what is wrong with a header that has all but two of these columns. */
+    private void checkNearHeader(List<String> required) throws IOException {
+        List<String> header = CsvRows.headerOf(file, required);
+        if (required.stream()
+                        .filter(column -> header.stream().noneMatch(name -> CsvRows.isSameName(name, column)))
+                        .count()
+                <= 2) {
+            try (CsvRows rows = CsvRows.open(file)) {
+                rows.readHeaderWith(required, required);
+            }
         }
     }
 }
