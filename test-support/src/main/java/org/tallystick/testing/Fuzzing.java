@@ -20,8 +20,7 @@ import org.junit.jupiter.api.function.ThrowingConsumer;
 
 /**
  * What fuzz targets share: a short seeded search for every build, scratch files, and what an error must say.
- * {@code ShardFileFuzzTest} is an example. This module depends on {@code client/api}, so a target for that module's
- * parsers, such as the calendar's, belongs in {@code client/embedded}.
+ * {@code ShardFileFuzzTest} is an example.
  */
 public final class Fuzzing {
     private static final Duration HANG = Duration.ofMinutes(2);

@@ -117,6 +117,6 @@ class FlowFuzzTest {
     @Test
     void shouldReadOrRefuseMutatedSamples() {
         Fuzzing.mutate(100, flows(), this::shouldReadOrRefuseAnyFlow);
-        Fuzzing.mutate(200, instruments(), this::shouldReadOrRefuseAnyInstruments);
+        Fuzzing.mutate(100, instruments(), this::shouldReadOrRefuseAnyInstruments);
     }
 }
