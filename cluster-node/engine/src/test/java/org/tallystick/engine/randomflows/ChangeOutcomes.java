@@ -10,8 +10,11 @@ import org.tallystick.engine.reference.RareCase;
 /** Says which outcomes the flows that change the venue must reach. */
 final class ChangeOutcomes {
     /** Only a long run is sure to reach these, so {@link RareFlowsTest} has them too. */
-    static final List<String> SELDOM =
-            List.of(ControlOutcomes.name(RareCase.DELISTED_FOR_AGE), "AmendRequest refused: FRACTIONAL_VALUE");
+    static final List<String> SELDOM = List.of(
+            ControlOutcomes.name(RareCase.DELISTED_FOR_AGE),
+            "AmendRequest refused: FRACTIONAL_VALUE",
+            "AccountClosureRequest refused: OPEN_ORDERS",
+            "AccountClosureRequest refused: WORK_PENDING");
 
     /** A command, and the reasons for which it is rejected. */
     private static final String REJECTED = """

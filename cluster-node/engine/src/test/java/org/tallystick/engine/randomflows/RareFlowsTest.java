@@ -281,6 +281,28 @@ class RareFlowsTest {
         assertEquals(new Event.Refused(RejectReason.FRACTIONAL_VALUE), events.get(0));
     }
 
+    @Test
+    void shouldNotCloseAnAccountWithOrdersOrWhileItsParticipantIsBeingKilled() {
+        Request closure = command("AccountClosureRequest", Fields.of("").with("accountId", 2));
+        List<Event> events = assertAlikeUnderNewestRules(OPEN, limit(2, Side.BUY, 5, 1), closure);
+        assertEquals(new Event.Refused(RejectReason.OPEN_ORDERS), events.get(0));
+
+        events = assertAlikeUnderNewestRules(
+                OPEN,
+                command(
+                        "AccountDefinition",
+                        Fields.of("")
+                                .with("accountId", 4)
+                                .with("participantId", VenueAccess.TRADER)
+                                .with("name", "SECOND")),
+                limit(2, Side.BUY, 5, 1),
+                limit(2, Side.BUY, 5, 1),
+                limit(2, Side.BUY, 5, 1),
+                command("KillRequest", Fields.of("").with("participantId", VenueAccess.TRADER)),
+                command("AccountClosureRequest", Fields.of("").with("accountId", 4)));
+        assertEquals(new Event.Refused(RejectReason.WORK_PENDING), events.get(0));
+    }
+
     /** Its tick is worth one dollar. */
     private static Request future(int id) {
         Fields tier =
