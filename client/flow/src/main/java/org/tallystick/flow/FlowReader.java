@@ -265,6 +265,11 @@ public final class FlowReader implements AutoCloseable {
         return form.contains("times") ? form : form + ", times in nanoseconds";
     }
 
+    /** Whether a flow can begin at a time: not if that looks like a date in another unit than nanoseconds. */
+    public static boolean canBeginAt(long firstTimeNs) {
+        return TimeText.unitOf(firstTimeNs) == TimeUnit.NANOSECONDS;
+    }
+
     /** Time of the last row that was read. */
     public long timeNs() {
         return timeNs;

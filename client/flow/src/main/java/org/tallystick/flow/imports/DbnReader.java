@@ -135,6 +135,8 @@ final class DbnReader implements MboSource {
                 if (!isKnown(type) && !metadata.isMixed) {
                     throw fault("type", type + " is not one that a file of market by order has");
                 }
+                // Its number must not pass for the action of an order.
+                record.type = type >= 'A' && type <= 'Z' ? '?' : type;
             }
         }
     }

@@ -80,15 +80,12 @@ public final class FlowImport {
                 ImportedMarket market = new ImportedMarket(flow, executions, importer.terms)) {
             importer.read(market, listener);
             if (market.counts.rows() == 0) {
+                String unknown = JsonLines.shown(String.join(", ", market.counts.unknownNames.keySet()));
                 throw new FlowFormatException(
                         source.toString(),
                         FlowFormatException.NO_ROW,
                         "no order in it of what was asked for"
-                                + (market.counts.unknownNames.isEmpty()
-                                        ? ""
-                                        : "; unknown columns or keys: "
-                                                + JsonLines.shown(
-                                                        String.join(", ", market.counts.unknownNames.keySet()))));
+                                + (unknown.isEmpty() ? "" : "; unknown columns or keys: \"" + unknown + '"'));
             }
             InstrumentsFile.write(instruments, market.instrumentsWithKinds());
             return new Summary(
@@ -98,7 +95,7 @@ public final class FlowImport {
                     market.counts,
                     null,
                     System.nanoTime() - beganNs);
-        } catch (ImportedInstruments.MismatchException e) {
+        } catch (MismatchException e) {
             throw new IOException(source + ": " + e.getMessage(), e);
         }
     }

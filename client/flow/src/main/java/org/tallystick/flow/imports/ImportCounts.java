@@ -1,6 +1,7 @@
 package org.tallystick.flow.imports;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumMap;
@@ -8,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.tallystick.flow.FlowAction;
+import org.tallystick.flow.FlowReader;
 
 /** Counts what an import reads and writes. */
 public final class ImportCounts {
@@ -101,6 +103,15 @@ public final class ImportCounts {
         } else if (symbolsRenamed == RENAMINGS_TOLD + 1) {
             remarks.add("renamed more symbols: the instruments file has each recorded one in its column name");
         }
+    }
+
+    void beginIn1970(long timeNs) {
+        if (rows() == 0 && !FlowReader.canBeginAt(timeNs)) {
+            throw new MismatchException(
+                    "its first time is " + Instant.ofEpochSecond(0, timeNs) + ", so it seems to be in the wrong unit");
+        }
+        remarks.add("the flow begins in 1970: its first time, " + timeNs
+                + ", is not a date since 2004 in any unit and was taken as nanoseconds");
     }
 
     /** Adds a remark with a count, unless that is 0. */

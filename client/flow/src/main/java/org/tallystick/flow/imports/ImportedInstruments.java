@@ -27,15 +27,6 @@ final class ImportedInstruments {
 
     private record Listing(String recorded, Grid prices, Grid quantities) {}
 
-    /** The recording contradicts the terms. */
-    static final class MismatchException extends RuntimeException {
-        private static final long serialVersionUID = 1;
-
-        MismatchException(String problem) {
-            super(problem);
-        }
-    }
-
     ImportedInstruments(ImportTerms terms, ImportCounts counts) {
         this.terms = terms;
         this.counts = counts;

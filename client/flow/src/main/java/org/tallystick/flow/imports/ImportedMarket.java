@@ -484,8 +484,7 @@ public final class ImportedMarket implements AutoCloseable {
 
     private void begin(FlowAction action, int instrument) {
         if (timeNs > 0 && timeNs < END_OF_1970_NS && rowTimeNs == 0) {
-            counts.remarks.add("the flow begins in 1970: its first time, " + timeNs
-                    + ", is not a date since 2004 in any unit and was taken as nanoseconds");
+            counts.beginIn1970(timeNs);
         }
         counts.timesMovedForward += timeNs < rowTimeNs ? 1 : 0;
         rowTimeNs = Math.max(rowTimeNs, timeNs);

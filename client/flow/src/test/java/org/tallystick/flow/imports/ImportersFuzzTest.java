@@ -157,6 +157,7 @@ class ImportersFuzzTest {
         final long price = 1_500_000_000;
         return Stream.of(1, 2, 3)
                 .map(version -> DbnFile.of(version, version == 3 ? DbnFile.NO_SCHEMA : 0)
+                        .other(version == 3 ? 'A' : 0x17, 80)
                         .symbolMapping(9, "ABC")
                         .status(1)
                         .order('A', 'B', price, 10, 1)
@@ -220,6 +221,7 @@ class ImportersFuzzTest {
                         CryptoImporterTest.TARDIS_BOOKS,
                         CryptoImporterTest.BINANCE + (char) SEPARATOR + CryptoImporterTest.BINANCE,
                         CryptoImporterTest.BINANCE_LOG,
+                        PriceLevelsTest.LOG.replace("1767607200000", "2147483648"),
                         PriceLevelsTest.LOG,
                         CryptoImporterTest.BITSTAMP,
                         CryptoImporterTest.BITSTAMP_LOG)
@@ -300,7 +302,7 @@ class ImportersFuzzTest {
 
     /** The input is refused in one line, with nothing left behind, or it becomes a flow that can be read to its end. */
     static void importOrRefuse(final Importer importer, final Path source) throws IOException {
-        final Path flow = Scratch.path("imported.csv");
+        final Path flow = Scratch.path(source.getFileName() + "-imported.csv");
         final FlowImport.Summary summary;
         try {
             summary = new FlowImport(importer, source, flow, (stage, done, total) -> {}).run();
