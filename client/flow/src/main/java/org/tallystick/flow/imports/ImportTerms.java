@@ -20,6 +20,7 @@ import org.tallystick.codecs.DecimalText;
  * @param multipliers what a quantity of 1 gains if the price rises by 1; 1 where there is none
  * @param currencies of the prices
  */
+@SuppressWarnings("PMD.DanglingJavadoc") // It misses compact constructors.
 public record ImportTerms(
         Map<String, BigDecimal> ticks,
         Map<String, BigDecimal> lots,

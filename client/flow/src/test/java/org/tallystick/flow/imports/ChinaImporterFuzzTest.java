@@ -10,7 +10,6 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.tallystick.flow.Scratch;
 import org.tallystick.flow.imports.china.ChinaExchange;
 import org.tallystick.flow.imports.china.ChinaImporter;
 import org.tallystick.testing.Fuzzing;
@@ -63,10 +62,10 @@ class ChinaImporterFuzzTest {
         while (orders < bytes.length && bytes[orders] != SEPARATOR) {
             orders++;
         }
-        final Path source = Scratch.file("orders", Arrays.copyOf(bytes, orders));
+        final Path source = Fuzzing.file("orders", Arrays.copyOf(bytes, orders));
         final Path trades = orders == bytes.length
                 ? null
-                : Scratch.file("trades", Arrays.copyOfRange(bytes, orders + 1, bytes.length));
+                : Fuzzing.file("trades", Arrays.copyOfRange(bytes, orders + 1, bytes.length));
         for (final ChinaExchange exchange : ChinaExchange.values()) {
             final Importer importer = new ChinaImporter(exchange, source, trades, Set.of(), LocalDate.of(2023, 2, 7));
             ImportersFuzzTest.importOrRefuse(importer, source);

@@ -27,7 +27,6 @@ import org.tallystick.flow.FlowRow;
 import org.tallystick.flow.InstrumentSpec;
 import org.tallystick.flow.Instruments;
 import org.tallystick.flow.InstrumentsFile;
-import org.tallystick.flow.Scratch;
 import org.tallystick.flow.imports.MboImporter.PriceFormat;
 import org.tallystick.flow.imports.crypto.CryptoFormat;
 import org.tallystick.flow.imports.crypto.CryptoImporter;
@@ -82,9 +81,9 @@ class ImportersFuzzTest {
             messages++;
         }
         final boolean hasOrderbook = messages < bytes.length;
-        final Path source = Scratch.file("lobster", Arrays.copyOf(bytes, messages));
+        final Path source = Fuzzing.file("lobster", Arrays.copyOf(bytes, messages));
         final Path orderbook =
-                hasOrderbook ? Scratch.file("orderbook", Arrays.copyOfRange(bytes, messages + 1, bytes.length)) : null;
+                hasOrderbook ? Fuzzing.file("orderbook", Arrays.copyOfRange(bytes, messages + 1, bytes.length)) : null;
         importOrRefuse(new LobsterImporter(source, orderbook, "AAPL", DATE, ZONE), source);
     }
 
@@ -115,7 +114,7 @@ class ImportersFuzzTest {
     @MethodSource("itch")
     @FuzzTest
     void shouldImportOrRefuseAnyItchFile(final byte[] bytes) throws IOException {
-        final Path source = Scratch.file("itch", bytes);
+        final Path source = Fuzzing.file("itch", bytes);
         importOrRefuse(new ItchImporter(source, Set.of(), DATE, ZONE), source);
     }
 
@@ -149,7 +148,7 @@ class ImportersFuzzTest {
     @MethodSource("mbo")
     @FuzzTest
     void shouldImportOrRefuseAnyMboFile(final byte[] bytes) throws IOException {
-        final Path source = Scratch.file("mbo", bytes);
+        final Path source = Fuzzing.file("mbo", bytes);
         importOrRefuse(new MboImporter(source, Set.of(), PriceFormat.AUTO, 9), source);
     }
 
@@ -173,7 +172,7 @@ class ImportersFuzzTest {
     @MethodSource("dbn")
     @FuzzTest
     void shouldImportOrRefuseAnyDbnFile(final byte[] bytes) throws IOException {
-        final Path source = Scratch.file("dbn", bytes);
+        final Path source = Fuzzing.file("dbn", bytes);
         importOrRefuse(new MboImporter(source, Set.of(), PriceFormat.AUTO, 9), source);
     }
 
@@ -209,9 +208,9 @@ class ImportersFuzzTest {
         while (log < bytes.length && bytes[log] != SEPARATOR) {
             log++;
         }
-        final Path source = Scratch.file("coinbase", Arrays.copyOf(bytes, log));
+        final Path source = Fuzzing.file("coinbase", Arrays.copyOf(bytes, log));
         final Path orderbook =
-                log < bytes.length ? Scratch.file("book", Arrays.copyOfRange(bytes, log + 1, bytes.length)) : null;
+                log < bytes.length ? Fuzzing.file("book", Arrays.copyOfRange(bytes, log + 1, bytes.length)) : null;
         importOrRefuse(new CoinbaseImporter(source, orderbook, Set.of()), source);
     }
 
@@ -235,9 +234,9 @@ class ImportersFuzzTest {
         while (end < bytes.length && bytes[end] != SEPARATOR) {
             end++;
         }
-        final Path source = Scratch.file("crypto", Arrays.copyOf(bytes, end));
+        final Path source = Fuzzing.file("crypto", Arrays.copyOf(bytes, end));
         final Path snapshots =
-                end < bytes.length ? Scratch.file("snap", Arrays.copyOfRange(bytes, end + 1, bytes.length)) : null;
+                end < bytes.length ? Fuzzing.file("snap", Arrays.copyOfRange(bytes, end + 1, bytes.length)) : null;
         for (final CryptoFormat format : CryptoFormat.values()) {
             final Path books = format == CryptoFormat.BINANCE ? snapshots : null;
             importOrRefuse(new CryptoImporter(format, source, books, Set.of(), null), source);
@@ -291,7 +290,7 @@ class ImportersFuzzTest {
     @MethodSource("files")
     @FuzzTest
     void shouldNameOrRefuseAnyFile(final byte[] bytes) throws IOException {
-        final Path file = Scratch.file("any", bytes);
+        final Path file = Fuzzing.file("any", bytes);
         try {
             FileCheck.of(file, null, (stage, done, total) -> {});
         } catch (final IOException e) {
@@ -302,7 +301,7 @@ class ImportersFuzzTest {
 
     /** The input is refused in one line, with nothing left behind, or it becomes a flow that can be read to its end. */
     static void importOrRefuse(final Importer importer, final Path source) throws IOException {
-        final Path flow = Scratch.path(source.getFileName() + "-imported.csv");
+        final Path flow = Fuzzing.path(source.getFileName() + "-imported.csv");
         final FlowImport.Summary summary;
         try {
             summary = new FlowImport(importer, source, flow, (stage, done, total) -> {}).run();

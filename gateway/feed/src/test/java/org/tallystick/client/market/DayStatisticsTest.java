@@ -27,6 +27,8 @@ class DayStatisticsTest {
 
     private ReaderState state = new ReaderState();
     private FrameReader frames = new FrameReader(state.feed().input());
+
+    @SuppressWarnings("PMD.LambdaCanBeMethodReference") // The reader is replaced.
     private final EngineSession session =
             new EngineSession((buffer, offset, length) -> frames.onFrame(buffer, offset, length));
 

@@ -72,15 +72,13 @@ public final class ExchangeReport implements Outgoing {
         FillSum fills = null;
         int echo = 0;
         while (at < bytes.capacity()) {
-            switch (header.wrap(bytes, at).templateId()) {
-                case ReportNumberDecoder.TEMPLATE_ID ->
-                    number = new ReportNumberDecoder().wrapAndApplyHeader(bytes, at, header);
-                case RequestEchoDecoder.TEMPLATE_ID -> echo = at + HEADER;
-                case TradedValueDecoder.TEMPLATE_ID ->
-                    fills = FillSum.of(new TradedValueDecoder().wrapAndApplyHeader(bytes, at, header));
-                default -> {
-                    // A later release may add trailers.
-                }
+            int trailer = header.wrap(bytes, at).templateId();
+            if (trailer == ReportNumberDecoder.TEMPLATE_ID) {
+                number = new ReportNumberDecoder().wrapAndApplyHeader(bytes, at, header);
+            } else if (trailer == RequestEchoDecoder.TEMPLATE_ID) {
+                echo = at + HEADER;
+            } else if (trailer == TradedValueDecoder.TEMPLATE_ID) {
+                fills = FillSum.of(new TradedValueDecoder().wrapAndApplyHeader(bytes, at, header));
             }
             at += HEADER + header.blockLength();
         }

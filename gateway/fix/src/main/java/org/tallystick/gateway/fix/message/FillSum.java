@@ -35,7 +35,7 @@ public record FillSum(Base base, BigInteger added) {
 
         /** Takes the sum of a report with the same CumQty(14), if that is known. */
         public void complete(FillSum found) {
-            if (found.isKnown()) {
+            if (value == null && found.isKnown()) {
                 value = found.total();
             }
         }
@@ -51,11 +51,11 @@ public record FillSum(Base base, BigInteger added) {
     }
 
     boolean isKnown() {
-        return base.value != null;
+        return base().value != null;
     }
 
     private BigInteger total() {
-        return base.value.add(added);
+        return base().value.add(added);
     }
 
     FillSum plus(long price, long quantity) {

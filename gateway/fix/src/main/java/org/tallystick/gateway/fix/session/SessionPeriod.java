@@ -197,7 +197,7 @@ final class SessionPeriod {
         String id = "confirm-" + Long.toUnsignedString(askedNs, Character.MAX_RADIX);
         Question question = new Question();
         question.message = new FixBody(MsgType.TEST_REQUEST).add(TestReqID.FIELD, id);
-        question.answer = FixBody.SOH + (TestReqID.FIELD + "=" + id) + FixBody.SOH;
+        question.answer = FixBody.SOH + Integer.toString(TestReqID.FIELD) + "=" + id + FixBody.SOH;
         questions.add(question);
         if (questions.size() > MOST_QUESTIONS) {
             questions.remove();
