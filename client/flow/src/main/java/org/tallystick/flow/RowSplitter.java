@@ -63,7 +63,7 @@ final class RowSplitter implements AutoCloseable {
         names = start.names();
         headerRows = names == null ? 0 : 1;
         nameLength = -1;
-        for (int field = 0; field < columnsOfFields.length && names != null; field++) {
+        for (int field = 0; names != null && field < Math.min(columnsOfFields.length, names.size()); field++) {
             if (columnsOfFields[field] < columns && !names.get(field).isEmpty()) {
                 namedColumn = columnsOfFields[field];
                 nameLength = names.get(field).getBytes(StandardCharsets.UTF_8).length;
