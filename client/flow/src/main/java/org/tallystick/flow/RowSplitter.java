@@ -62,8 +62,10 @@ final class RowSplitter implements AutoCloseable {
         nextLine = start.lines() + 1L;
         names = start.names();
         headerRows = names == null ? 0 : 1;
+        // A header that lacks columns cannot come again as a whole row.
+        names = names == null || names.size() < columnsOfFields.length ? null : names;
         nameLength = -1;
-        for (int field = 0; names != null && field < Math.min(columnsOfFields.length, names.size()); field++) {
+        for (int field = 0; field < columnsOfFields.length && names != null; field++) {
             if (columnsOfFields[field] < columns && !names.get(field).isEmpty()) {
                 namedColumn = columnsOfFields[field];
                 nameLength = names.get(field).getBytes(StandardCharsets.UTF_8).length;

@@ -2,6 +2,7 @@ package org.tallystick.gateway.fix;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.tallystick.gateway.fix.RawFixClient.field;
 import static org.tallystick.gateway.fix.RawFixClient.now;
 
@@ -155,6 +156,28 @@ class ReportDetailsTest extends SmallRingCase {
             hub.expect("35=f|128=B");
             sell(1, "10");
             hub.expect(BACK + "35=X");
+        }
+    }
+
+    @Test
+    void shouldFindBothWithoutMemosUnderOlderRules() throws IOException {
+        try (FixFixture old = new FixFixture(usual -> BeyondTheRingTest.withSmallRing(usual.rulesVersion(3)));
+                RawFixClient buyer = old.client("ALICE");
+                RawFixClient bob = old.client("BOB")) {
+            FixGateway gateway = old.start();
+            bob.logOn(gateway).order("s1", 2, "10", "10");
+            bob.expect("150=0");
+            buyer.logOn(gateway).send("D", HUB + "11=a|55=ABC|54=1|38=50|40=2|44=11|60=" + now());
+            buyer.expect("150=0");
+            buyer.expect("6=10.00");
+            buyer.logOut();
+            buyer.logOn(gateway);
+            bob.order("s2", 2, "30", "11");
+            buyer.expect(BACK + "6=10.75");
+            failOver(buyer, gateway);
+            bob.order("s3", 2, "10", "11");
+            buyer.expect("6=10.80");
+            assertThrows(IllegalStateException.class, () -> old.start(config -> config.withSchedules("00:00")));
         }
     }
 
