@@ -24,6 +24,8 @@ public final class OrderTerms {
     /** Length of a row in bytes. */
     public static final int ROW_LENGTH = (MARK + 1) * Long.BYTES;
 
+    final TradedValues tradedValues;
+
     private final Orders orders;
     private final SideTable table = new SideTable(MARK + 1);
     private final TextIds texts;
@@ -33,6 +35,7 @@ public final class OrderTerms {
 
     OrderTerms(Orders orders, long indexSeed) {
         this.orders = orders;
+        tradedValues = new TradedValues(orders::orderId);
         texts = new TextIds(orders, this, indexSeed);
     }
 

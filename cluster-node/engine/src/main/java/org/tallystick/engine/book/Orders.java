@@ -74,7 +74,6 @@ public final class Orders {
     private int[] links = new int[LEAST_ORDERS * 2];
 
     private final OrderTerms terms;
-    private final TradedValues tradedValues = new TradedValues(this::orderId);
 
     private int capacity = LEAST_ORDERS;
     private int firstUnused;
@@ -234,7 +233,7 @@ public final class Orders {
     }
 
     public TradedValues tradedValues() {
-        return tradedValues;
+        return terms.tradedValues;
     }
 
     public boolean hasTerms(int order) {
