@@ -67,12 +67,26 @@ final class PacketSequence {
         private final Parts snapshot = new Parts();
         private long snapshotSeq;
 
+        /** Whether further snapshots come unasked. */
+        private final boolean isRepeated;
+
+        private Snapshots(boolean isRepeated) {
+            this.isRepeated = isRepeated;
+        }
+
+        /** Over shared memory, each new subscription may begin with a snapshot that an earlier reader left unread. */
+        private boolean isOutdated() {
+            return isRepeated && snapshotSeq < newestSeq && !waiting.containsKey(snapshotSeq + 1);
+        }
+
         void onPacket(DirectBuffer buffer, int offset, int length) {
             if (isInStep || !read(buffer, offset, length) || packet.part() > 0 && packet.packetSeq() != snapshotSeq) {
                 return;
             }
             snapshotSeq = packet.packetSeq();
-            if (snapshot.add(packet, offset + length) && updates.continues(snapshotSeq, snapshot.items, snapshot.end)) {
+            if (snapshot.add(packet, offset + length)
+                    && updates.continues(snapshotSeq, snapshot.items, snapshot.end)
+                    && !isOutdated()) {
                 isInStep = updates.applySnapshot(snapshotSeq, packet.engineTime(), snapshot.items, snapshot.end);
                 nextSeq = snapshotSeq + 1;
                 advancedNs = clock.nanoTime();
@@ -92,7 +106,7 @@ final class PacketSequence {
     }
 
     Snapshots snapshots() {
-        return new Snapshots();
+        return new Snapshots(true);
     }
 
     /** Falls out of step if a gap lasts, or if nothing has come for long. */
@@ -174,7 +188,7 @@ final class PacketSequence {
         isInStep = false;
         waiting.clear();
         newestSeq = 0;
-        return snapshots();
+        return new Snapshots(false);
     }
 
     void fallOutOfStep() {

@@ -1,6 +1,7 @@
 package org.tallystick.gateway.fix.dialog;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -159,8 +160,10 @@ class FixMarketDataTest extends FixDialogs {
 
         void await(String expected) throws IOException {
             while (!expected.equals(values.toString())) {
+                String message = peer.read();
+                assertNotEquals("Y", field(message, 35), message);
                 Pattern.compile("\\|269=(.)(?:\\|55=[^|]*)?\\|27[01]=([^|]*)")
-                        .matcher(peer.read())
+                        .matcher(message)
                         .results()
                         .forEach(entry -> values.put(entry.group(1), entry.group(2)));
                 assumeTrue(day.equals(LocalDate.now(ZoneOffset.UTC)));

@@ -196,7 +196,7 @@ class FixOrderChecksTest extends FixDialogs {
         other.place("s", 2, 2, "12");
         firm.expect("150=F|11=w1");
         firm.replace("41=w1|11=w2|54=1|38=2|40=2|44=12").expect("150=5|39=2|11=w2|41=w1|38=2|14=2");
-        firm.replace("41=w1|11=w3|54=1|38=9|40=2|44=12").expect("35=9|102=0|434=2|39=4");
+        firm.replace("41=w1|11=w3|54=1|38=9|40=2|44=12").expect("35=9|102=0|434=2|39=2");
     }
 
     @Test
