@@ -30,6 +30,7 @@ import org.tallystick.node.status.OwnStatus;
 import org.tallystick.node.status.StatusServer;
 import org.tallystick.node.storage.DataFolder;
 import org.tallystick.node.storage.LogEntries;
+import org.tallystick.node.storage.Reseed;
 import org.tallystick.node.storage.Scrubber;
 import org.tallystick.node.storage.StorageConfig;
 
@@ -313,6 +314,10 @@ public final class ExchangeNode implements Agent {
             return false;
         }
         if (startTime == null) {
+            // The note goes a round after the election. Stopped in between, the node would start as an empty one again.
+            if (Reseed.hasStartedEmpty(config.folder())) {
+                return false;
+            }
             startTime = Duration.ofNanos(System.nanoTime() - beganNs);
             gate.onJoined();
             log.info("ready after " + startTime.toMillis() + " ms, durability " + config.durability());

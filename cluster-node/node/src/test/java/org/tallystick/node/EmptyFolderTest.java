@@ -24,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.node.local.TestPorts;
 import org.tallystick.node.storage.LogEntries;
 import org.tallystick.node.storage.Reseed;
+import org.tallystick.testing.Polling;
 import org.tallystick.testing.StoredNode;
 import org.tallystick.testing.StoredRecording;
 
@@ -115,6 +116,24 @@ class EmptyFolderTest {
         awaitAllHave(marked(0));
     }
 
+    /** The test drives the node itself, so it sees the folder in the very duty cycle that makes the node ready. */
+    @Test
+    @Tag("campaign")
+    void shouldNotBeReadyWhileItsFolderSaysThatItLacksTheLog() {
+        start(WhenEmpty.JOIN, 0, 1);
+        await(() -> marked(0) > 0 && marked(1) > 0);
+        ExchangeNode late = new ExchangeNode(config(WhenEmpty.JOIN, 2));
+        try {
+            late.onStart();
+            Polling.await(() -> Reseed.hasStartedEmpty(stored(2).path), late::doWork);
+            Polling.await(late::isReady, late::doWork);
+
+            assertFalse(Reseed.hasStartedEmpty(stored(2).path));
+        } finally {
+            late.onClose();
+        }
+    }
+
     @Test
     @Tag("campaign")
     void shouldLetAnOperatorGiveUpAMemberThatIsLostForGood() {
@@ -195,20 +214,23 @@ class EmptyFolderTest {
     }
 
     private void start(WhenEmpty whenEmpty, int... ids) {
+        for (int id : ids) {
+            nodes[id] = new RunningNode(config(whenEmpty, id)).launch();
+        }
+    }
+
+    private NodeConfig config(WhenEmpty whenEmpty, int memberId) {
         List<Member> members = IntStream.range(0, MEMBERS)
                 .mapToObj(id -> new Member("127.0.0.1", firstPort + 10 * id))
                 .toList();
-        for (int id : ids) {
-            nodes[id] = new RunningNode(NodeConfig.builder(stored(id).path)
-                            .durability(Durability.MEMORY)
-                            .threading(Threading.QUIET, List.of())
-                            .buffers(new NodeConfig.Buffers(8192, 1 << 20, 1 << 18, 1 << 22))
-                            .heartbeatTimeout(HEARTBEAT_TIMEOUT)
-                            .whenEmpty(whenEmpty)
-                            .member(id, members)
-                            .build())
-                    .launch();
-        }
+        return NodeConfig.builder(stored(memberId).path)
+                .durability(Durability.MEMORY)
+                .threading(Threading.QUIET, List.of())
+                .buffers(new NodeConfig.Buffers(8192, 1 << 20, 1 << 18, 1 << 22))
+                .heartbeatTimeout(HEARTBEAT_TIMEOUT)
+                .whenEmpty(whenEmpty)
+                .member(memberId, members)
+                .build();
     }
 
     private void stop(int... ids) {
