@@ -167,7 +167,11 @@ public final class ReportWriter {
 
     /** The state of an order as one of its reports has it. */
     public FixBody status(ExchangeReport report) {
-        return order(report, RecentOrders.clOrdIdOf(report.execution()), STATUS, ExecType.ORDER_STATUS);
+        // The exchange ends such an order under its old id, but the client was told that the new one was accepted.
+        String replaceId =
+                ExchangeReport.isFilledByReplace(report.execution()) ? RecentOrders.cancelIdOf(report) : null;
+        String clOrdId = replaceId == null ? RecentOrders.clOrdIdOf(report.execution()) : replaceId;
+        return order(report, clOrdId, STATUS, ExecType.ORDER_STATUS);
     }
 
     /** The status of no order; the instrument may be 0. */
