@@ -100,7 +100,7 @@ public final class FixValues {
 
     // The refusal is an answer to the client, and has no stack trace.
     @SuppressWarnings("PMD.PreserveStackTrace")
-    private static long time(FieldMap request, int tag) {
+    static long time(FieldMap request, int tag) {
         try {
             return request.isSetField(tag) ? nanos(request.getUtcTimeStamp(tag)) : ABSENT;
         } catch (FieldNotFound | FieldException e) {

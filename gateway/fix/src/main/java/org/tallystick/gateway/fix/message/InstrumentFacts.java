@@ -103,6 +103,7 @@ final class InstrumentFacts {
             return areEqual(value, declared.get(tag));
         }
         return switch (rule) {
+            case VENUE -> true;
             case DESCRIPTION -> isNamed || value.equals(security.description());
             case SECURITY_ID ->
                 value.equals(Integer.toString(security.id())) || isNamed && isForeignId(fields, tag, value);

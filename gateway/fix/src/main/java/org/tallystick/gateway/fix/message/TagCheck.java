@@ -1,5 +1,6 @@
 package org.tallystick.gateway.fix.message;
 
+import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -81,20 +82,28 @@ public final class TagCheck {
         if (rule == TagRule.UNSUPPORTED) {
             throw unsupported(tag, "");
         } else if (rule == TagRule.TODAY) {
-            if (!isToday(value)) {
+            if (!isDateOf(value, Instant.now())) {
                 throw unsupported(tag, ", except with today's date: a trade settles at once");
             }
         } else if (rule == TagRule.EXPIRY_DATE) {
-            String timeInForce = FixFields.get(fields, FixFields.TIME_IN_FORCE, "0");
-            if ("1".equals(timeInForce) || "0".equals(timeInForce) && !isToday(value)) {
-                throw unsupported(tag, " without TimeInForce(59) 6");
-            }
+            requireExpiryDate(fields, tag, value);
         } else if (rule.neutral.isEmpty()) {
             return describes(rule, fields, tag, named);
         } else if (rule.neutral.stream().noneMatch(each -> InstrumentFacts.areEqual(value, each))) {
             throw unsupported(tag, ", except with the value " + String.join(" or ", rule.neutral));
         }
         return true;
+    }
+
+    private static void requireExpiryDate(FieldMap order, int tag, String date) {
+        String timeInForce = FixFields.get(order, FixFields.TIME_IN_FORCE, "0");
+        if ("1".equals(timeInForce) || "0".equals(timeInForce) && !isDateOf(date, Instant.now())) {
+            throw unsupported(tag, " without TimeInForce(59) 6");
+        }
+        long timeNs = FixValues.time(order, FixFields.EXPIRE_TIME);
+        if (timeNs != FixValues.ABSENT && !isDateOf(date, Instant.EPOCH.plusNanos(timeNs))) {
+            throw unsupported(tag, " with an ExpireTime(126) on another day");
+        }
     }
 
     private boolean describes(TagRule rule, FieldMap fields, int tag, FieldMap named) {
@@ -124,6 +133,7 @@ public final class TagCheck {
                     "tag " + tag + " is " + FixFields.echo(FixFields.get(fields, tag))
                             + ", which does not agree with the definition of " + security.symbol()
                             + (rule == TagRule.DEALT_CURRENCY
+                                            && reference.factsOf(security).agrees(TagRule.CURRENCY, fields, tag, true)
                                     ? "; a currency pair is dealt in its first currency"
                                     : ""));
         }
@@ -131,9 +141,9 @@ public final class TagCheck {
     }
 
     /** In any time zone, since the date is the client's local one. */
-    private static boolean isToday(String date) {
+    private static boolean isDateOf(String date, Instant time) {
         return IntStream.of(-12, 0, 14)
-                .mapToObj(hours -> LocalDate.now(ZoneOffset.ofHours(hours)))
+                .mapToObj(hours -> LocalDate.ofInstant(time, ZoneOffset.ofHours(hours)))
                 .anyMatch(day -> DateTimeFormatter.BASIC_ISO_DATE.format(day).equals(date));
     }
 

@@ -18,7 +18,7 @@ enum TagRule {
             23 58 60 67 75 131 140 188 190 229 299 302 304 354 355 376 390 391 394 401 526 583 586 631 633 893 D:117 E:117
             G:66 i:311"""),
     HARMLESS_PARTY("377 447 448 452 453 480 481 494 513 523 528 529 581 582 660 802 803"),
-    HARMLESS_BOOKING("12 13 21 70 77 81 100 160 203 427 468 469 479 497 544 589 590 591 635"),
+    HARMLESS_BOOKING("12 13 21 70 77 81 160 203 427 468 469 479 497 544 589 590 591 635"),
     HARMLESS_DELIVERY("""
             286 301 414 415 546 547 716 717 726 812 815 x:263 V:386 V:336 V:625 e:336 e:625 x:336 x:625 AN:386 AN:336
             AN:625"""),
@@ -27,8 +27,10 @@ enum TagRule {
             106 107 225 255 348 349 350 351 470 471 472 543 668 865 866 867 868 869 871 872 241 242 243 244 245 246 247
             256 305 306 307 308 309 310 312 313 315 316 317 318 362 363 364 365 435 436 458 459 462 463 542 592 593 594
             595 763 810 877 878 879 882 883 884 885 886 941"""),
-    /** The venue has no code of its own to compare, and the entries of these groups are judged one by one. */
-    HARMLESS_INSTRUMENT("207 454 457 711 864 870"),
+    /** The entries of these groups are judged one by one. */
+    HARMLESS_INSTRUMENT("454 457 711 864 870"),
+    /** The venue has no market code unless its operator declares one. */
+    VENUE("100 207"),
     SECURITY_ID("48 455"),
     SECURITY_TYPE("167"),
     CFI_CODE("461"),

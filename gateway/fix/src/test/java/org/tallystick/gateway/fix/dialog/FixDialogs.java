@@ -103,13 +103,16 @@ class FixDialogs {
 
     /** Defines an instrument whose prices may be zero or less, and opens it. */
     void defineSpread(String name) {
+        define(name, "", InstrumentKind.SPREAD);
+    }
+
+    void define(String name, String description, InstrumentKind kind) {
         assertEquals(RejectReason.NONE, asOperator(client -> {
             ExchangeSession session = client.session();
             int id = 1
                     + client.list(session.listing().begin(ListKind.INSTRUMENTS), ListedInstrumentDecoder::new)
                             .size();
-            return client.request(
-                            () -> session.defineInstrument(id, name, "", InstrumentKind.SPREAD, 2, 1, 0, 1, 1, 1000))
+            return client.request(() -> session.defineInstrument(id, name, description, kind, 2, 1, 0, 1, 1, 1000))
                     .reason();
         }));
         venue.setUp(market -> market.phase(name, TradingPhase.CONTINUOUS));

@@ -10,6 +10,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.tallystick.codecs.keys.KeyRole;
 import org.tallystick.codecs.schema.OperatorCommand;
+import org.tallystick.codecs.types.InstrumentKind;
 import org.tallystick.gateway.fix.RawFixClient;
 
 /** What the gateway makes of odd, bad and forbidden requests. */
@@ -22,7 +23,8 @@ class FixOrderChecksTest extends FixDialogs {
         for (String line : lines.lines().toList()) {
             String[] sides = line.split(" +-> ");
             String id = "11=" + type + count++;
-            firm.send(type, id + "|55=$S|60=$T|" + before + sides[0])
+            String instrument = sides[0].startsWith("55=") ? "" : "|55=$S";
+            firm.send(type, id + instrument + "|60=$T|" + before + sides[0])
                     .expect(sides[1] + (sides[1].contains("35=3") ? "" : "|" + id));
         }
         firm.expectNoMore();
@@ -35,7 +37,7 @@ class FixOrderChecksTest extends FixDialogs {
         String refused = """
                 $S 167=OPT 167=FUT 167=FOR 167=PS 65=WI 461=OCXXXX 460=4 200=203003 541=20300315 201=0 202=50 231=100
                 $S 48=ABC|22=5 48=XYZ|22=8 63=6 64=22000101 854=1 423=9 236=5 121=Y 775=1 232=1|233=MINQTY 849=5
-                $S 432=22000101|59=1 120=JPY|15=USD
+                $S 432=22000101|59=1 432=22000101|59=6|126=21000101-00:00:00 120=JPY|15=USD
                 EUR/USD 15=JPY 15=USD 120=JPY 167=CS 193=22000101
                 ESH7 200=202706
                 XBT-PERP 167=CS 200=202703 15=JPY 231=5""";
@@ -55,6 +57,9 @@ class FixOrderChecksTest extends FixDialogs {
         firm.order("11=c|" + BUY + "|55=ESH7|167=FUT|200=202703|854=1").expect("150=0");
         firm.order("11=d|" + BUY + "|55=XBT-PERP|167=FUT|15=USD|231=1").expect("150=0");
 
+        firm.order("11=e|" + BUY + "|59=6|432=22000101|126=22000102-04:00:00")
+                .expect("150=0|126=22000102-04:00:00.000");
+
         firm.replace("11=r|41=a|" + BUY + "|167=OPT").expect("35=9|39=0|58=UNKNOWN_INSTRUMENT: tag 167*");
         firm.send("E", "66=l|394=3|68=2|73=2|11=e|67=1|55=$S|" + BUY + "|11=f|67=2|55=$S|65=WI|" + BUY)
                 .expect("35=j|380=2");
@@ -67,6 +72,24 @@ class FixOrderChecksTest extends FixDialogs {
         firm.send("V", "262=v|263=0|264=0|267=1|269=0|146=1|55=$S|167=OPT").expect("35=Y|281=0");
         firm.send("x", "320=x|559=4|167=FOR").expect("35=y|146=1|55=EUR/USD");
         firm.cancel("11=x|41=a|54=1|167=OPT").expect("150=4");
+    }
+
+    @Test
+    void comparesTagsWithWhatTheOperatorHasDeclared() throws IOException {
+        define(symbol + "C", "Call 167=OPT 201=1 202=50 15=USD", InstrumentKind.SPOT);
+        define(symbol + "S", "48=US0378331005 207=XTLY 100=XTLY", InstrumentKind.SPOT);
+
+        answers("D", BUY + "|", """
+                55=$SC|167=CS -> 150=8|58=UNKNOWN_INSTRUMENT: tag 167*
+                55=$SC|201=0 -> 150=8|58=UNKNOWN_INSTRUMENT: tag 201*
+                55=$SC|202=55 -> 150=8|58=UNKNOWN_INSTRUMENT: tag 202*
+                55=$SC|15=JPY -> 150=8|58=UNKNOWN_INSTRUMENT: tag 15*
+                55=$SC|167=OPT|201=1|202=50.0|15=USD|207=XNAS|100=XLON -> 150=0
+                55=$SS|48=US5949181045|22=4 -> 150=8|58=UNKNOWN_INSTRUMENT: tag 48*
+                55=$SS|207=XNAS -> 150=8|58=UNKNOWN_INSTRUMENT: tag 207*
+                55=$SS|100=XLON -> 150=8|58=UNKNOWN_INSTRUMENT: tag 100*
+                55=$SS|48=US0378331005|22=4|207=XTLY|100=XTLY -> 150=0
+                """);
     }
 
     @Test
@@ -196,6 +219,7 @@ class FixOrderChecksTest extends FixDialogs {
         other.place("s", 2, 2, "12");
         firm.expect("150=F|11=w1");
         firm.replace("41=w1|11=w2|54=1|38=2|40=2|44=12").expect("150=5|39=2|11=w2|41=w1|38=2|14=2");
+        firm.send("H", "11=w2|55=$S|54=1").expect("150=I|39=2|11=w2|38=2|14=2");
         firm.replace("41=w1|11=w3|54=1|38=9|40=2|44=12").expect("35=9|102=0|434=2|39=2");
     }
 

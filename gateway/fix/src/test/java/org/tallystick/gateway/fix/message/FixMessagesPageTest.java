@@ -113,6 +113,7 @@ class FixMessagesPageTest {
     private static String condition(TagRule rule) {
         return switch (rule) {
             case DESCRIPTION -> "beside a symbol: descriptions of the instrument and its underlying";
+            case VENUE -> "the declared market code; any if none is declared";
             case SECURITY_ID ->
                 "the symbol or the instrument's id. An id of another source, such as an ISIN, is not checked, unless it is another instrument's symbol";
             case SECURITY_TYPE ->
@@ -128,7 +129,7 @@ class FixMessagesPageTest {
             case OTHER_INSTRUMENT -> "if declared";
             case OTHER_INSTRUMENT_UNLESS_ZERO -> "if declared, or 0";
             case TODAY -> "today, in any time zone";
-            case EXPIRY_DATE -> "not with 59=1; in a day order, only today";
+            case EXPIRY_DATE -> "not with 59=1; in a day order, only today; beside ExpireTime(126), only its date";
             case UNSUPPORTED ->
                 "never: discretion, strategies, yields, financing, trading sessions, start and quote expiry times";
             default -> rule.isAlwaysAccepted() ? "always, and ignored" : "as " + String.join(" or ", rule.neutral);
