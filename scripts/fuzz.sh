@@ -85,7 +85,7 @@ fi
 
 echo "fuzz: --seed $seed, $seconds s for each of ${#chosen[@]} targets; logs are in target/fuzz"
 if [[ -z ${FUZZ_CLASSPATH:-} ]]; then
-    mvn -o -q -B -pl "$(printf '%s\n' "${chosen[@]%%:*}" | sort -u | paste -sd, -)" -am \
+    mvn -q -B -ntp -pl "$(printf '%s\n' "${chosen[@]%%:*}" | sort -u | paste -sd, -)" -am \
         test-compile dependency:build-classpath -Dmdep.outputFile=target/fuzz.classpath
 fi
 mkdir -p target/fuzz
