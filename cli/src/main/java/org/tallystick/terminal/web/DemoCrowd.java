@@ -81,16 +81,31 @@ final class DemoCrowd implements SessionListener, AutoCloseable {
         double ticks;
         TradingPhase phase = TradingPhase.CONTINUOUS;
 
+        // The instrument's current terms, which an operator may amend. The crowd still thinks in its own tick and lot.
+        long tickSize;
+        long lotSize = 1;
+        long minQty = 1;
+        long maxQty = Long.MAX_VALUE;
+
         Stock(int id, long tick, long lot, long price) {
             this.id = id;
             this.tick = tick;
             this.lot = lot;
             anchor = price / tick;
             ticks = anchor;
+            tickSize = tick;
         }
 
         long price() {
             return tick * Math.round(ticks);
+        }
+
+        long validPrice(long price, boolean roundsUp) {
+            return Math.max(1, roundsUp ? -Math.floorDiv(-price, tickSize) : price / tickSize) * tickSize;
+        }
+
+        long validQuantity(long quantity) {
+            return Math.max(minQty, Math.min(maxQty, quantity / lotSize * lotSize));
         }
 
         boolean isCleared() {
@@ -259,7 +274,7 @@ final class DemoCrowd implements SessionListener, AutoCloseable {
         for (int i = (int) (steps % TURNS); i < stocks.size(); i += TURNS) {
             trade(stocks.get(i));
         }
-        money.step(nowMs, spot.price());
+        money.step(nowMs, perpetual.validPrice(spot.price(), false));
         if (nowMs >= gambleMs && perpetual.phase == TradingPhase.CONTINUOUS) {
             gambleMs = nowMs + GAMBLE_INTERVAL_MS;
             gamble(BULL, Side.BUY);
@@ -295,7 +310,7 @@ final class DemoCrowd implements SessionListener, AutoCloseable {
     private void gamble(int account, Side side) {
         Optional<Balance> balance =
                 client.list(crowd.listing().begin(ListKind.BALANCES), ListedBalanceDecoder::new).stream()
-                        .filter(each -> each.accountId() == account)
+                        .filter(each -> each.accountId() == account && each.assetId() == DemoMoney.DOLLAR.id())
                         .map(each -> Balance.of(each, DemoMoney.DOLLAR))
                         .findAny();
         long available = balance.map(each -> each.available().movePointRight(2).longValueExact())
@@ -338,6 +353,8 @@ final class DemoCrowd implements SessionListener, AutoCloseable {
 
     private void order(Stock stock, int account, Side side, int ticksAway, long quantity) {
         long price = stock.tick * (Math.round(stock.ticks) + (side == Side.BUY ? -ticksAway : ticksAway));
+        // On a coarser tick, a quote stays passive and a taker still crosses.
+        boolean roundsUp = side == Side.BUY ? ticksAway < 0 : ticksAway > 0;
         long id = ++lastId;
         send(
                 crowd,
@@ -348,8 +365,8 @@ final class DemoCrowd implements SessionListener, AutoCloseable {
                         side,
                         OrdType.LIMIT,
                         account == MAKERS ? TimeInForce.DAY : TimeInForce.IOC,
-                        price,
-                        quantity,
+                        stock.validPrice(price, roundsUp),
+                        stock.validQuantity(quantity),
                         0));
     }
 
@@ -366,26 +383,38 @@ final class DemoCrowd implements SessionListener, AutoCloseable {
         client.send(() -> message.applyAsLong(session));
     }
 
+    /** Empty for an instrument that an operator has added: the crowd leaves it alone. */
+    private Optional<Stock> stock(int instrumentId) {
+        return stocks.stream().filter(stock -> stock.id == instrumentId).findAny();
+    }
+
     @Override
     public void onExecutionReport(ExecutionReportDecoder report) {
         if (report.leavesQty() == 0) {
-            stocks.get(report.instrumentId() - 1).quotes.remove(report.clOrdId());
+            stock(report.instrumentId()).ifPresent(stock -> stock.quotes.remove(report.clOrdId()));
         }
     }
 
     @Override
     public void onListedInstrument(ListedInstrumentDecoder report) {
-        stocks.get(report.instrumentId() - 1).phase = report.phase();
+        stock(report.instrumentId()).ifPresent(stock -> {
+            stock.phase = report.phase();
+            stock.tickSize = report.tickSize();
+            stock.lotSize = report.lotSize();
+            stock.minQty = report.minQty();
+            stock.maxQty = report.maxQty();
+        });
     }
 
     /** A visitor may move the reference price far away. The crowd follows, or the collar would refuse one of its sides for ever. */
     @Override
     public void onListedProtection(ListedProtectionDecoder report) {
         if (report.lowerCollar() != ExchangeCommands.ABSENT) {
-            Stock stock = stocks.get(report.instrumentId() - 1);
-            double reference = (double) report.referencePrice() / stock.tick;
-            double reach = ((double) report.upperCollar() / stock.tick - reference) / 2;
-            stock.ticks = Math.max(reference - reach, Math.min(reference + reach, stock.ticks));
+            stock(report.instrumentId()).ifPresent(stock -> {
+                double reference = (double) report.referencePrice() / stock.tick;
+                double reach = ((double) report.upperCollar() / stock.tick - reference) / 2;
+                stock.ticks = Math.max(reference - reach, Math.min(reference + reach, stock.ticks));
+            });
         }
     }
 
