@@ -1,5 +1,6 @@
 package org.tallystick.terminal.seal;
 
+import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -33,10 +34,13 @@ import picocli.CommandLine.Parameters;
         },
         exitCodeList = {"0:all are valid", "1:one is not valid, or cannot be read"},
         footer = {
-            "  tally seal verify --public-key public-key fill-4711.tlog-proof",
+            "  tally seal verify --public-key public-key --instruments assets.json fill-4711.tlog-proof",
             "  tally seal verify --public-key public-key --since kept-checkpoint consistency"
         })
 final class SealVerifyCommand extends TallyCommand {
+    private static final String SMALLEST_UNITS =
+            "Prices, quantities and amounts are in their smallest units, without a decimal point.";
+
     @Option(
             names = "--public-key",
             paramLabel = "FILE",
@@ -56,18 +60,28 @@ final class SealVerifyCommand extends TallyCommand {
             description = "The public key for --since, if the signing key has changed since then.")
     private Path keptKeyFile;
 
+    @Option(
+            names = "--instruments",
+            paramLabel = "FILE",
+            description =
+                    "Show fills with the symbols and decimals in this JSON from a gateway: one instrument, or a list. They are not proven.")
+    private Path instrumentsFile;
+
     @Parameters(
             paramLabel = "FILE",
             arity = "1..*",
             description = "A checkpoint, the proof of an event, or a consistency proof.")
     private List<Path> files = List.of();
 
+    private List<InstrumentUnits> instruments = List.of();
+
     @Override
-    public Integer call() {
+    public Integer call() throws IOException {
         SealKey key = SealText.read(keyFile, SealKey::parse);
         check(keptKeyFile == null || keptFile != null, "--since-key needs --since");
         SealKey keptKey = keptKeyFile == null ? key : SealText.read(keptKeyFile, SealKey::parse);
         SignedCheckpoint kept = keptFile == null ? null : Checkpoints.verifiedBy(keptFile, keptKey::forOrigin);
+        instruments = instrumentsFile == null ? List.of() : InstrumentUnits.read(instrumentsFile);
         int exitCode = ExitCodes.DONE;
         for (Path file : files) {
             try {
@@ -82,7 +96,7 @@ final class SealVerifyCommand extends TallyCommand {
         return exitCode;
     }
 
-    private static List<String> verify(String text, SealKey key, SignedCheckpoint kept, SealKey keptKey) {
+    private List<String> verify(String text, SealKey key, SignedCheckpoint kept, SealKey keptKey) {
         if (text.startsWith(ConsistencyProof.HEAD)) {
             ConsistencyProof proof = ConsistencyProof.parse(text);
             if (kept == null) {
@@ -114,7 +128,6 @@ final class SealVerifyCommand extends TallyCommand {
                 signed(proof.checkpoint()),
                 Text.of("It has event %d, at %s:", proven.seq(), EngineTime.text(proven.engineTimeNs()))));
         lines.addAll(proven instanceof Proven.Fill fill ? describe(fill) : describe((Proven.Event) proven));
-        lines.add("Prices, quantities and amounts are in their smallest units, without a decimal point.");
         return lines;
     }
 
@@ -122,27 +135,47 @@ final class SealVerifyCommand extends TallyCommand {
         return Text.of("%s has signed a record of %,d events.", checkpoint.origin(), checkpoint.size());
     }
 
-    private static List<String> describe(Proven.Fill fill) {
+    private List<String> describe(Proven.Fill fill) {
+        InstrumentUnits sealed = InstrumentUnits.smallest(fill.instrumentId());
+        List<InstrumentUnits> stated = instruments.stream()
+                .filter(each -> each.id() == fill.instrumentId())
+                .toList();
+        if (stated.size() == 1) {
+            return describe(
+                    fill,
+                    stated.get(0),
+                    "Symbols and decimals are from " + instrumentsFile + ", and are not proven.",
+                    "Proven, in smallest units: " + sealed.trade(fill) + ".");
+        }
+        return describe(
+                fill,
+                sealed,
+                SMALLEST_UNITS,
+                Text.of(
+                        "For symbols and decimals, save a gateway's /api/v1/assets/instrument:%d, and name it with --instruments.%s",
+                        fill.instrumentId(),
+                        instrumentsFile == null
+                                ? ""
+                                : Text.of(" %s has %d instruments with that id.", instrumentsFile, stated.size())));
+    }
+
+    private static List<String> describe(Proven.Fill fill, InstrumentUnits units, String unitsNote, String lastLine) {
         return List.of(
                 Text.of(
-                        "  In trade %d, account %d %s %d of instrument %d at %d%s.",
-                        fill.tradeId(),
-                        fill.accountId(),
-                        fill.isBuy() ? "bought" : "sold",
-                        fill.quantity(),
-                        fill.instrumentId(),
-                        fill.price(),
-                        fill.fee() == 0 ? "" : ", for a fee of " + fill.fee()),
+                        "  In trade %d, account %d %s %s.",
+                        fill.tradeId(), fill.accountId(), fill.isBuy() ? "bought" : "sold", units.trade(fill)),
                 Text.of(
-                        "  Its order %d, client id %s, had %d left. The proof does not show the other side.",
+                        "  Its order %d, client id %s, had %s left. The proof does not show the other side.",
                         fill.orderId(),
                         fill.clOrdText().isEmpty() ? fill.clOrdId() : fill.clOrdText(),
-                        fill.leavesQty()));
+                        units.quantity(fill.leavesQty())),
+                unitsNote,
+                lastLine);
     }
 
     private static List<String> describe(Proven.Event event) {
         UnsafeBuffer message = new UnsafeBuffer(event.message());
         int templateId = new MessageHeaderDecoder().wrap(message, 0).templateId();
-        return List.of("  " + new EventText().event(templateId, message, 0));
+        return List.of("  " + new EventText().event(templateId, message, 0), SMALLEST_UNITS);
     }
 }
