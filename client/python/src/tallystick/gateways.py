@@ -4,6 +4,8 @@ from __future__ import annotations
 
 import ipaddress
 import logging
+import os
+import re
 import socket
 import ssl
 import time
@@ -21,6 +23,11 @@ _PREFIX = "/api/v1"
 _CONNECT_SECONDS = 3.0
 _FIRST_PAUSE_SECONDS = 0.02
 _LONGEST_PAUSE_SECONDS = 1.0
+_TRANSIENT_STATUSES = (408, 429, 500, 502, 503, 504)
+_NOT_SENT = (httpx.ConnectError, httpx.ConnectTimeout, httpx.PoolTimeout, httpx.ProxyError)
+_TOKEN = re.compile(r"tally_\w{16,}")
+_TLS_MISMATCH = re.compile("CERTIFICATE|UNKNOWN_CA|VERSION|PROTOCOL|HANDSHAKE_FAILURE|RECORD_LAYER_FAILURE")
+"""OpenSSL's reasons when one side does not trust the other, or the two have no protocol in common."""
 
 
 class Backoff:
@@ -43,17 +50,19 @@ class Gateways:
     def __init__(
         self, urls: Sequence[str], token: str | None, timeout: float, patience: float, tls: ssl.SSLContext | None
     ) -> None:
+        if token and not (token.isascii() and token.isprintable()):
+            raise ValueError("the token contains a line break, or another character that is not printable ASCII")
         self.urls = [_base_url(url) for url in urls]
         self.patience = patience
         self.history: int | None = None
         """When the exchange was last restored. It goes with each request, so a later restore rejects them."""
         self._current = 0
-        self._tls = tls
+        self._tls = tls or (_default_trust() if any(url.startswith("https:") for url in self.urls) else None)
         self._headers = {"Authorization": f"Bearer {token}"} if token else {}
         self._http = httpx.Client(
             headers=self._headers,
             timeout=httpx.Timeout(timeout, connect=min(timeout, _CONNECT_SECONDS)),
-            verify=tls or True,
+            verify=self._tls or True,
             trust_env=not all(_is_loopback(url) for url in self.urls),
         )
 
@@ -69,14 +78,19 @@ class Gateways:
         backoff = Backoff(self.patience)
         may_be_done = False
         attempts = 0
+        unusable: set[int] = set()
         while True:
             index = self._current
             attempts += 1
             try:
                 answer = self._attempt(method, self.urls[index] + path, query, body, request_id)
             except httpx.RequestError as error:
-                problem = f"{type(error).__name__}: {error}"
-                may_be_done |= not isinstance(error, (httpx.ConnectError, httpx.ConnectTimeout, httpx.PoolTimeout))
+                problem = describe(error)
+                if isinstance(error, httpx.LocalProtocolError) and not may_be_done:
+                    raise ValueError(f"{method} {path} cannot be sent: {problem}") from None
+                may_be_done |= not isinstance(error, _NOT_SENT)
+                if is_permanent(error):
+                    unusable.add(index)
             else:
                 if answer.status_code == 200:
                     return answer
@@ -92,10 +106,14 @@ class Gateways:
             log.info("%s %s failed at %s", method, path, problem)
             self._current = (index + 1) % len(self.urls)
             pause = backoff.next_pause()
-            if pause is None and attempts >= len(self.urls):
+            if len(unusable) == len(self.urls):
+                reason = f"no gateway can serve {method} {path}, and retrying will not help; the last was {problem}"
+            elif pause is None and attempts >= len(self.urls):
                 reason = f"no gateway served {method} {path} within {self.patience:g} s; the last was {problem}"
-                raise OutcomeUnknown(reason, request_id) if may_be_done and request_id else Unavailable(reason)
-            time.sleep(pause or 0)
+            else:
+                time.sleep(pause or 0)
+                continue
+            raise OutcomeUnknown(reason, request_id) if may_be_done and request_id else Unavailable(reason)
 
     def _attempt(
         self, method: str, url: str, query: Mapping[str, Any] | None, body: Any, request_id: str | None
@@ -113,9 +131,11 @@ class Gateways:
         url = self.urls[index % len(self.urls)]
         address = httpx.URL(url)
         options: dict[str, Any] = {"sslopt": {"context": self._tls}} if self._tls else {}
-        if address.scheme == "http" and _is_loopback(url):
+        if _is_loopback(url):
             # Only a socket of our own keeps the environment's proxy out of it.
-            options["socket"] = socket.create_connection((address.host, address.port or 80), _CONNECT_SECONDS)
+            tls = self._tls if address.scheme == "https" else None
+            direct = socket.create_connection((address.host, address.port or (443 if tls else 80)), _CONNECT_SECONDS)
+            options["socket"] = tls.wrap_socket(direct, server_hostname=address.host) if tls else direct
         try:
             return websocket.create_connection(
                 "ws" + url.removeprefix("http") + "/ws",
@@ -135,9 +155,44 @@ class Gateways:
         self._http.close()
 
 
+def describe(error: Exception) -> str:
+    """Returns a failure as text for messages and logs."""
+    return _redact(f"{type(error).__name__}: {error}")
+
+
+def is_permanent(error: Exception) -> bool:
+    """Whether an attempt at the same gateway will fail the same way until someone changes a setting."""
+    if isinstance(error, websocket.WebSocketBadStatusException):
+        return error.status_code < 500 and error.status_code not in _TRANSIENT_STATUSES
+    if isinstance(error, (httpx.ProxyError, websocket.WebSocketProxyException)):
+        return re.search(r"\b40[37]\b", str(error)) is not None
+    if isinstance(error, websocket.WebSocketException):
+        return "redirect" in str(error).lower()
+    # httpx raises from an error of httpcore, whose argument is the original.
+    causes = (error, *getattr(error.__cause__, "args", ()))
+    return any(isinstance(cause, ssl.SSLError) and _TLS_MISMATCH.search(str(cause)) for cause in causes)
+
+
+def _redact(text: str) -> str:
+    return _TOKEN.sub("tally_***", text)
+
+
+def _default_trust() -> ssl.SSLContext:
+    """Trusts what SSL_CERT_FILE and SSL_CERT_DIR name, or else the authorities of certifi and of the system."""
+    file, directory = os.environ.get("SSL_CERT_FILE") or None, os.environ.get("SSL_CERT_DIR") or None
+    if file or directory:
+        try:
+            return ssl.create_default_context(cafile=file, capath=directory)
+        except OSError as error:
+            raise ValueError(f"cannot read certificates from SSL_CERT_FILE={file}: {error}") from error
+    context = httpx.create_ssl_context()
+    context.load_default_certs()
+    return context
+
+
 def _base_url(url: str) -> str:
-    if not url.startswith(("http://", "https://")):
-        raise ValueError(f"expected a gateway's address like http://127.0.0.1:8080, not {url!r}")
+    if not re.fullmatch(r"https?://[^/:?#][^?#]*", url):
+        raise ValueError(f"expected a gateway's address like http://127.0.0.1:8080, not {_redact(url)!r}")
     return url.rstrip("/").removesuffix(_PREFIX) + _PREFIX
 
 
@@ -155,14 +210,16 @@ def _refusal(answer: httpx.Response) -> Refused:
     except ValueError:
         details = None
     if not isinstance(details, dict) or "code" not in details:
-        details = {"code": f"HTTP_{answer.status_code}", "message": f"{answer.url} answered {answer.text[:200]!r}"}
+        # A proxy's error page may quote the request's headers.
+        page = _redact(answer.text)[:200]
+        details = {"code": f"HTTP_{answer.status_code}", "message": f"{answer.url} answered {page!r}"}
     return Refused(details, answer.status_code)
 
 
 def _may_pass_later(refusal: Refused) -> bool:
     # The limit on messages uses up the request's id, and too many failures come from a wrong token.
     is_final = refusal.code in ("LIMIT_EXCEEDED", "TOO_MANY_FAILURES")
-    return refusal.status in (408, 429, 500, 502, 503, 504) and not is_final
+    return refusal.status in _TRANSIENT_STATUSES and not is_final
 
 
 def _was_turned_away(refusal: Refused) -> bool:

@@ -11,11 +11,14 @@ from typing import Any
 import websocket
 
 from .errors import HistoryLost, Refused, Unavailable
-from .gateways import Backoff, Gateways, log
+from .gateways import Backoff, Gateways, describe, is_permanent, log
 from .values import to_json
 
 _SILENCE_SECONDS = 5.0
 """A gateway sends a heartbeat each second."""
+
+_UNUSABLE_PAUSE_SECONDS = 1.0
+"""Keeps a caller that tries again, as a live book does, from flooding the gateways."""
 
 _STALE_HEARTBEATS = 3
 _SHORTEST_WAIT_SECONDS = 0.001
@@ -51,6 +54,8 @@ class Subscription:
         self._hello: dict[str, Any] = {}
         self._socket: websocket.WebSocket | None = None
         self._gateway = 0
+        self._permanent_failures = 0
+        """How many gateways in a row failed in a way that retrying cannot fix."""
         self._backoff: Backoff | None = None
         self._retry_at = 0.0
         self._heard_at = 0.0
@@ -61,7 +66,8 @@ class Subscription:
     def receive(self, timeout: float | None = None) -> dict[str, Any] | None:
         """Returns the next message, or None after `timeout` seconds or once it is closed.
 
-        Raises Unavailable if no gateway has served it for the client's patience. You may call it again then.
+        Raises Unavailable if no gateway has served it for the client's patience, or at once if retrying cannot
+        help, as with an untrusted certificate. You may call it again then.
         """
         deadline = math.inf if timeout is None else time.monotonic() + timeout
         while not self.is_closed:
@@ -73,7 +79,7 @@ class Subscription:
                 elif self._accept(message):
                     return message
             except (OSError, websocket.WebSocketException, _Broken) as error:
-                self._fail_over(f"{type(error).__name__}: {error}")
+                self._fail_over(error)
         return None
 
     def _read(self, deadline: float) -> dict[str, Any] | None:
@@ -82,6 +88,7 @@ class Subscription:
             if time.monotonic() < self._retry_at:
                 return None
             self._socket = self._gateways.open_socket(self._gateway)
+            self._permanent_failures = 0
             self._heard_at = time.monotonic()
         silent_at = self._heard_at + _SILENCE_SECONDS
         self._socket.settimeout(max(_SHORTEST_WAIT_SECONDS, min(deadline, silent_at) - time.monotonic()))
@@ -154,16 +161,22 @@ class Subscription:
         if self._stale_heartbeats >= _STALE_HEARTBEATS:
             raise _Broken("the gateway receives no events")
 
-    def _fail_over(self, problem: str) -> None:
-        problem = f"{self._gateways.urls[self._gateway]}: {problem}"
+    def _fail_over(self, error: Exception) -> None:
+        problem = f"{self._gateways.urls[self._gateway]}: {describe(error)}"
         log.info("the channel %s failed at %s", self._request["channel"], problem)
         self.restart(self.seq)
         self._gateway = (self._gateway + 1) % len(self._gateways.urls)
+        self._permanent_failures = self._permanent_failures + 1 if is_permanent(error) else 0
+        if self._permanent_failures == len(self._gateways.urls):
+            self._permanent_failures, self._backoff = 0, None
+            self._retry_at = time.monotonic() + _UNUSABLE_PAUSE_SECONDS
+            raise Unavailable(f"no gateway can serve the channel, and retrying will not help: {problem}") from None
         self._backoff = self._backoff or Backoff(self._gateways.patience)
         pause = self._backoff.next_pause()
         if pause is None:
             self._backoff = None
-            raise Unavailable(f"no gateway served the channel within {self._gateways.patience:g} s: {problem}")
+            reason = f"no gateway served the channel within {self._gateways.patience:g} s: {problem}"
+            raise Unavailable(reason) from None
         self._retry_at = time.monotonic() + pause
 
     def restart(self, after: int | None = None) -> None:
