@@ -211,3 +211,8 @@ def test_never_prints_a_token(serve, call, caplog, url, token, raised):
     with pytest.raises(raised) as caught:
         call(url.format(serve(status=502).url), token, patience=0)
     assert SECRET not in "".join([*traceback.format_exception(caught.value), repr(caught.value), caplog.text])
+
+
+def test_names_the_cause_if_a_book_cannot_start(serve):
+    with Client(serve("unknown").url) as client, pytest.raises(Unavailable, match="CERTIFICATE_VERIFY_FAILED"):
+        client.watch_book("ABC")

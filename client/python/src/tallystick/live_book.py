@@ -109,6 +109,8 @@ class LiveBook:
         try:
             message = self._subscription.receive(_TURN_SECONDS)
         except Unavailable as error:
+            if not self._changes:
+                raise  # watch_book is still waiting, and its caller needs the cause.
             log.warning("%s", error)
         except HistoryLost:
             self._subscription.restart()
