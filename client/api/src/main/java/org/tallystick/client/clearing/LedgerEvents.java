@@ -325,9 +325,11 @@ final class LedgerEvents {
         ReplicaInstrument instrument = known(event.instrumentId());
         if (instrument != null) {
             ReplicaPosition position = state.position(event.accountId(), instrument);
+            position.leaveOpenInterest();
             position.lots
                     .read(event.buffer(), event.offset() + PositionChangedDecoder.positionEncodingOffset())
                     .divide(instrument.lotSize());
+            position.joinOpenInterest();
             position.settledValue.read(
                     event.buffer(), event.offset() + PositionChangedDecoder.settledValueEncodingOffset());
             position.cost.read(event.buffer(), event.offset() + PositionChangedDecoder.costEncodingOffset());

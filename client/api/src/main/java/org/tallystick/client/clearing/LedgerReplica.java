@@ -2,6 +2,7 @@ package org.tallystick.client.clearing;
 
 import java.io.DataOutput;
 import java.io.IOException;
+import java.math.BigDecimal;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -264,6 +265,27 @@ public final class LedgerReplica implements LedgerView, EventHandler {
                 ? List.of()
                 : account.positions(each -> each.instrument.id == instrumentId, state.hasSafeguards);
         return found.isEmpty() ? null : found.get(0);
+    }
+
+    /**
+     * {@return the equity, leverage and margin ratio of an account}
+     *
+     * @param accountId number of the account
+     * @param assetId   number of an asset that the ledger has
+     */
+    public AccountRisk risk(int accountId, int assetId) {
+        ReplicaAccount account = state.accounts.get(accountId);
+        return (account == null ? new ReplicaAccount(accountId) : account).risk(asset(assetId));
+    }
+
+    /**
+     * {@return the sum of the long positions that this ledger sees; null where the instrument is not cleared}
+     *
+     * @param instrumentId number of the instrument
+     */
+    public BigDecimal openInterest(int instrumentId) {
+        ReplicaInstrument instrument = state.instruments.get(instrumentId);
+        return instrument == null ? null : instrument.quantity(instrument.longLots);
     }
 
     private Stream<Integer> accountIds() {

@@ -179,6 +179,7 @@ final class LedgerState {
         }
         for (ReplicaInstrument instrument : instruments.values()) {
             instrument.positions.clear();
+            instrument.longLots.set(0);
             changedInstruments.add(instrument.id);
         }
         orders.clear();

@@ -147,7 +147,11 @@ final class MoneyCheck {
     }
 
     private ExactNumber fee(long lots, int ratePpm) {
-        ExactNumber value = contract.value(number(lots), limitTicks);
+        return feeOn(contract.value(number(lots), limitTicks), ratePpm);
+    }
+
+    /** Turns a value into the fee on it, which is negative for a rebate. */
+    static ExactNumber feeOn(ExactNumber value, int ratePpm) {
         return ratePpm < 0 ? value.multiply(ratePpm).divide(Contract.MILLION) : Contract.fee(value, ratePpm);
     }
 

@@ -70,6 +70,22 @@ final class ReplicaAccount {
                 asset.amount(new ExactNumber().set(free).subtract(margin)));
     }
 
+    AccountRisk risk(Asset asset) {
+        long hold = amounts.get(-asset.id());
+        ExactNumber equity = new ExactNumber().set(amounts.get(asset.id())).add(hold);
+        ExactNumber exposure = new ExactNumber();
+        ExactNumber maintenance = new ExactNumber();
+        for (ReplicaPosition each : positions.values()) {
+            if (each.instrument.quote.equals(asset)) {
+                equity.add(each.unsettled());
+                exposure.add(each.exposure());
+                maintenance.add(each.maintenance());
+            }
+        }
+        return new AccountRisk(
+                asset, asset.amount(equity), asset.amount(hold), asset.amount(exposure), asset.amount(maintenance));
+    }
+
     List<Position> positions(Predicate<ReplicaPosition> isWanted, boolean hasSafeguards) {
         Function<ReplicaPosition, ExactNumber> backing =
                 cashLessOthers(each -> each.unsettledLoss().add(each.maintenance()));

@@ -17,6 +17,7 @@ final class ReplicaInstrument {
     final ReplicaSafeguards safeguards = new ReplicaSafeguards();
     final Asset quote;
     final Int2ObjectHashMap<ReplicaPosition> positions = new Int2ObjectHashMap<>();
+    final ExactNumber longLots = new ExactNumber();
 
     String symbol;
     Contract contract;
@@ -61,6 +62,7 @@ final class ReplicaInstrument {
         mark = event.markPrice();
         index = event.indexPrice();
         safeguards.onRounded(event.anchorPrice(), event.heldPrice());
+        longLots.multiply(old.lotSize()).divide(lotSize());
         positions.values().forEach(position -> position.convertFrom(old));
     }
 

@@ -89,6 +89,19 @@ final class ReplicaPosition {
         lossStep = -1;
     }
 
+    /** Takes it out of the open interest, before its quantity changes. */
+    void leaveOpenInterest() {
+        if (lots.signum() > 0) {
+            instrument.longLots.subtract(lots);
+        }
+    }
+
+    void joinOpenInterest() {
+        if (lots.signum() > 0) {
+            instrument.longLots.add(lots);
+        }
+    }
+
     /** What a run does to it. */
     void settle() {
         instrument.contract.value(settledValue.set(lots), instrument.markTicks());
@@ -106,10 +119,12 @@ final class ReplicaPosition {
         return unsettled().negate().atLeastZero();
     }
 
+    ExactNumber exposure() {
+        return value(lots).abs();
+    }
+
     ExactNumber maintenance() {
-        return isHouse()
-                ? new ExactNumber()
-                : instrument.contract.maintenanceMargin(value(lots).abs());
+        return isHouse() ? new ExactNumber() : instrument.contract.maintenanceMargin(exposure());
     }
 
     ExactNumber initial() {

@@ -139,6 +139,7 @@ final class SavedLedger {
             in.get(bytes);
             number.set(new BigInteger(bytes));
         }
+        position.joinOpenInterest();
         for (int left = in.getInt(); left > 0; left--) {
             state.count(position, in.getLong(), in.get() != 0, false, in.getLong(), in.getLong());
         }

@@ -1,0 +1,102 @@
+package org.tallystick.client.clearing;
+
+import java.math.BigDecimal;
+import java.util.List;
+import org.tallystick.codecs.clearing.ExactNumber;
+
+/**
+ * A position in a derivative as it would be after further fills, with their fees. It never changes its ledger, and is valid
+ * until that takes its next event.
+ */
+public final class ProjectedPosition {
+    private final ClearedInstrument instrument;
+    private final boolean hasSafeguards;
+    private final ReplicaAccount account;
+    private final ReplicaPosition position = new ReplicaPosition();
+
+    /** What the other positions in the asset keep from fees. */
+    private final ExactNumber keptByOthers = new ExactNumber();
+
+    /**
+     * Begins with what the account has now.
+     *
+     * @param ledger       that has the account
+     * @param accountId    the account
+     * @param instrumentId the derivative
+     * @param mark         the mark price at the time of the fills
+     * @throws IllegalArgumentException if the instrument is not a derivative, or the price is off its tick
+     */
+    public ProjectedPosition(LedgerReplica ledger, int accountId, int instrumentId, BigDecimal mark) {
+        instrument = ledger.instrumentFor(accountId, instrumentId);
+        if (instrument == null || !instrument.isDerivative()) {
+            throw new IllegalArgumentException("instrument " + instrumentId + " is not a derivative");
+        }
+        hasSafeguards = ledger.hasSafeguards();
+        account = new ReplicaAccount(accountId);
+        position.account = account;
+        position.instrument = new ReplicaInstrument(
+                instrumentId, instrument.symbol(), instrument.contract(), instrument.quote(), null);
+        position.instrument.mark = instrument.ticks(mark) * position.instrument.tickSize();
+        account.positions.put(instrumentId, position);
+        ReplicaAccount present = ledger.state.accounts.get(accountId);
+        if (present != null) {
+            copy(present);
+        }
+    }
+
+    private void copy(ReplicaAccount present) {
+        account.amounts.putAll(present.amounts);
+        for (ReplicaPosition each : present.positions.values()) {
+            if (each.instrument.id == instrument.id()) {
+                position.lots.set(each.lots);
+                position.settledValue.set(each.settledValue);
+                position.firstOrder = each.firstOrder;
+            } else if (each.instrument.quote.equals(instrument.quote())) {
+                account.positions.put(each.instrument.id, each);
+                keptByOthers.add(keptFromFees(each));
+            }
+        }
+    }
+
+    private ExactNumber keptFromFees(ReplicaPosition each) {
+        return hasSafeguards ? each.stress().amount() : each.unsettledLoss();
+    }
+
+    /**
+     * Adds one trade. Each has its own fee, which is rounded separately.
+     *
+     * @param lots   negative for a sale
+     * @param ticks  its price
+     * @param feePpm the rate that the account pays; negative for a rebate
+     */
+    public void fill(long lots, long ticks, int feePpm) {
+        ExactNumber value = instrument.contract().value(new ExactNumber().set(lots), ticks);
+        position.lots.add(lots);
+        position.settledValue.add(value);
+        int assetId = instrument.quote().id();
+        ExactNumber cash = new ExactNumber().set(account.amounts.get(assetId));
+        ExactNumber payable = new ExactNumber()
+                .set(cash)
+                .subtract(keptByOthers)
+                .subtract(keptFromFees(position))
+                .atLeastZero();
+        cash.subtract(MoneyCheck.feeOn(value.abs(), feePpm).atMost(payable));
+        ReplicaAccount.put(account.amounts, assetId, cash.saturated());
+    }
+
+    /** {@return the quantity, negative for a short} */
+    public BigDecimal quantity() {
+        return position.instrument.quantity(position.lots);
+    }
+
+    /** {@return the nearest mark price that would liquidate it; null where there is none} */
+    public BigDecimal liquidationPrice() {
+        List<Position> found = account.positions(position::equals, hasSafeguards);
+        return found.isEmpty() ? null : found.get(0).liquidationPrice();
+    }
+
+    /** {@return the figures of the whole account in the derivative's asset} */
+    public AccountRisk risk() {
+        return account.risk(instrument.quote());
+    }
+}
