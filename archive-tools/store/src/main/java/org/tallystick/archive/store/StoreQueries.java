@@ -61,7 +61,7 @@ public final class StoreQueries {
             EventRow entry, EventRow change, EventRow last, long placedSeq, BigInteger notional, long trades) {}
 
     @FunctionalInterface
-    private interface Reading<T> {
+    interface Reading<T> {
         T of(ResultSet row) throws SQLException;
     }
 
@@ -119,10 +119,10 @@ public final class StoreQueries {
     /** The same for one account or all accounts of a participant, and for one instrument or any. */
     public List<EventRow> transfersOf(
             int participantId, int accountId, int assetId, int instrumentId, boolean withHolds, RowRange range) {
-        String owner = accountId == 0 ? "participant_id = " + participantId : "account_id = " + accountId;
-        String own = "(from_" + owner + " OR to_" + owner + ") AND " + is("asset_id", assetId) + " AND "
-                + is("instrument_id", instrumentId) + (withHolds ? "" : " AND kind NOT IN ('HOLD', 'RELEASE')");
-        return inSteps(ExportTable.TRANSFERS, own, range);
+        return inSteps(
+                ExportTable.TRANSFERS,
+                new StatementQuery(participantId, accountId, assetId, instrumentId, withHolds).condition(),
+                range);
     }
 
     /** The close-outs, margin calls, haircuts and unpaid losses of a participant. */
@@ -336,12 +336,12 @@ public final class StoreQueries {
         return side + "participant_id = " + participantId + " AND " + is(side + "account_id", accountId);
     }
 
-    private static String is(String column, long id) {
+    static String is(String column, long id) {
         return id == 0 ? "true" : column + " = " + id;
     }
 
     /** The bounds let DuckDB pass over whole blocks. */
-    private static String in(String column, Collection<Long> values) {
+    static String in(String column, Collection<Long> values) {
         return values.isEmpty()
                 ? "false"
                 : column + " BETWEEN " + Collections.min(values) + " AND " + Collections.max(values) + " AND " + column
@@ -370,7 +370,7 @@ public final class StoreQueries {
         return found.isEmpty() ? List.of() : merged(range, Stream.of(rows(table, in("seq", found))));
     }
 
-    private List<EventRow> rows(ExportTable table, String condition) {
+    List<EventRow> rows(ExportTable table, String condition) {
         TableRows one = new RowBatch(Set.of(table)).rows(table);
         String columns = table.columns().stream().map(Column::storeName).collect(Collectors.joining(", "));
         return select("SELECT " + columns + " FROM " + table.tableName() + " WHERE " + condition, row -> {
@@ -395,7 +395,7 @@ public final class StoreQueries {
         });
     }
 
-    private <T> List<T> select(String sql, Reading<T> reading, Object... values) {
+    <T> List<T> select(String sql, Reading<T> reading, Object... values) {
         try (PreparedStatement statement = store.connection().prepareStatement(sql)) {
             statement.setQueryTimeout(TIMEOUT_S);
             for (int i = 0; i < values.length; i++) {
