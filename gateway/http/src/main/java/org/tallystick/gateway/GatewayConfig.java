@@ -44,6 +44,7 @@ import org.tallystick.gateway.socket.SocketLimits;
  * @param seal           folder of the seal whose proofs are served; null for none
  * @param cookieSecret   file with the secret of cookies; null for one that is made in the folder
  * @param backup         has the events that the nodes have purged; null for none
+ * @param fundingIntervals by ticker, for perpetuals that are funded at each multiple of that time since 1970
  */
 public record GatewayConfig(
         ExchangeEndpoint exchange,
@@ -70,7 +71,8 @@ public record GatewayConfig(
         int historyMemoryMb,
         Path seal,
         Path cookieSecret,
-        Path backup) {
+        Path backup,
+        Map<String, Duration> fundingIntervals) {
     private static final int MIN_HISTORY_MB = 128;
 
     /** Refuses what would open the exchange wider than was asked for. */
@@ -85,6 +87,9 @@ public record GatewayConfig(
         require(
                 seal == null || recorded == null,
                 "--seal is for a live exchange; 'tally seal prove' reads a recorded day");
+        fundingIntervals.forEach((ticker, interval) -> require(
+                interval.toSeconds() > 0 && interval.toDays() <= 365,
+                "the funding interval of " + ticker + ": expected 1s to 365d"));
         require(rateLimit > 0, "--rate-limit " + rateLimit + ": expected 1 or more");
         require(maxConnections > 0, "--max-connections " + maxConnections + ": expected 1 or more");
         require(timeout.toMillis() > 0 && timeout.toSeconds() <= 60, "--answer-timeout: expected 1ms to 60s");
@@ -151,7 +156,8 @@ public record GatewayConfig(
                 historyMemoryMb,
                 seal,
                 cookieSecret,
-                null);
+                null,
+                Map.of());
     }
 
     /** A gateway without a seal. */
@@ -343,6 +349,7 @@ public record GatewayConfig(
         private Path seal;
         private Path cookieSecret;
         private Path backup;
+        private Map<String, Duration> fundingIntervals = Map.of();
 
         private Builder(ExchangeEndpoint exchange, String principal, Path recorded, Path folder) {
             this.exchange = exchange;
@@ -456,6 +463,11 @@ public record GatewayConfig(
             return this;
         }
 
+        public Builder fundingIntervals(Map<String, Duration> value) {
+            fundingIntervals = value;
+            return this;
+        }
+
         public GatewayConfig build() {
             return new GatewayConfig(
                     exchange,
@@ -482,7 +494,8 @@ public record GatewayConfig(
                     historyMemoryMb,
                     seal,
                     cookieSecret,
-                    backup);
+                    backup,
+                    fundingIntervals);
         }
     }
 }

@@ -409,6 +409,21 @@ class ShardedApiTest {
     }
 
     @Test
+    void shouldPageTheCustomersOfAllShards() {
+        JsonNode whole = operator.get("/admin/customers").ok().get("customers");
+        assertTrue(column(whole, SHARD).startsWith("0 5 0 5"), whole::toString);
+        List<JsonNode> paged = new ArrayList<>();
+        String query = "";
+        while (query != null) {
+            JsonNode page = operator.get("/admin/customers?limit=1" + query).ok();
+            page.get("customers").forEach(paged::add);
+            query = page.has("next") ? "&after=" + page.get("next").asText() : null;
+        }
+        assertEquals(whole.valueStream().toList(), paged);
+        assertEquals("403 MISSING_ROLE", alice.get("/admin/customers").error());
+    }
+
+    @Test
     void shouldCountARequestOnceAndTakeASignatureOnce() {
         Gateway limited = fixture.start(
                 List.of(fixture.shard(0), fixture.shard(FAR)),

@@ -116,6 +116,10 @@ public record SessionRoutes(
         config.demoUsers()
                 .forEach((name, roles) ->
                         demoUsers.addObject().put("participant", name).putPOJO("roles", roles));
+        ArrayNode schedules = answer.putArray("fundingSchedules");
+        config.fundingIntervals()
+                .forEach((ticker, interval) ->
+                        schedules.addObject().put("ticker", ticker).put("intervalMs", interval.toMillis()));
         return answer.putPOJO("peers", sites.peers(call.request()))
                 .putPOJO(
                         "callPhases",

@@ -222,6 +222,11 @@ final class OrderForm {
         return terms.get("stopPx");
     }
 
+    /** {@return the quantity below which nothing of it trades; negative for none} */
+    long leastFill() {
+        return timeInForce == TimeInForce.FOK ? Long.MAX_VALUE : terms.get("minQty");
+    }
+
     boolean isReduceOnly() {
         return (flags & ExchangeCommands.REDUCE_ONLY) != 0;
     }
@@ -255,7 +260,7 @@ final class OrderForm {
         return fields.flag(ON_MARK) && !mayWatchMark ? fields.name(ON_MARK) : null;
     }
 
-    private boolean canRest() {
+    boolean canRest() {
         boolean isMarket = type == OrdType.MARKET || type == OrdType.STOP || type == OrdType.TRAILING_STOP;
         return isForOneAuction() || !isMarket && timeInForce != TimeInForce.IOC && timeInForce != TimeInForce.FOK;
     }

@@ -11,6 +11,7 @@ import org.tallystick.codecs.types.OrderField;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.codecs.types.Side;
 import org.tallystick.gateway.http.ApiException;
+import org.tallystick.gateway.http.ApiJson;
 import org.tallystick.gateway.http.RouteRole;
 import org.tallystick.gateway.http.Routes;
 import org.tallystick.gateway.http.Scope;
@@ -23,15 +24,22 @@ record PreviewRoute(OrderRequests requests) {
         routes.post("/assets/{assetID}/orders/preview", RouteRole.VIEW, Scope.ONE, call -> {
             Asset asset = requests.asset(call);
             Fields fields = Fields.of(call);
+            if (fields.has(OrderSize.SIZE)) {
+                fields.forbid("qty", "cannot be combined with size");
+                // The smallest order stands in until the size is known.
+                fields = fields.with(ApiJson.object().put("qty", asset.quantity(asset.lotSize())));
+            }
+            OrderSize size = OrderSize.read(fields, asset);
             OrderForm order = OrderForm.read(fields, asset).get(0);
             int account = requests.account(call, fields);
             fields.end();
             order.requireKnownTo(requests.rules());
-            return requests.market().read(new Preview(requests.market(), asset, account, order, fields)::json);
+            return requests.market().read(new Preview(requests.market(), asset, account, order, size, fields)::json);
         });
     }
 
-    private record Preview(MarketState market, Asset asset, int account, OrderForm order, Fields fields) {
+    private record Preview(
+            MarketState market, Asset asset, int account, OrderForm order, OrderSize size, Fields fields) {
         ObjectNode json() {
             ObjectNode json = asset.named().put("accountID", account).put("seq", market.seq());
             ApiException error = asset.clearing() == null ? null : judge(json);
@@ -51,15 +59,36 @@ record PreviewRoute(OrderRequests requests) {
                     .findFirst()
                     .orElse(Fields.ABSENT);
             // The hold of a spot sell is the same at any price.
+            long checkedPrice = price == Fields.ABSENT ? asset.tickSize() : price;
+            boolean needsPrice = isBuy || asset.isDerivative() || size != null && size.unit() == OrderSize.Unit.VALUE;
+            OrderForecast forecast = new OrderForecast(market, asset, account, order, checkedPrice);
+            long quantity = order.quantity();
+            if (size != null) {
+                boolean isKnown =
+                        (price != Fields.ABSENT || !needsPrice) && (!asset.isDerivative() || forecast.hasMark());
+                quantity = isKnown ? size.lots(forecast, asset, order.isReduceOnly()) * asset.lotSize() : 0;
+                if (quantity == 0 || quantity < asset.minQty()) {
+                    ApiException ofOneLot = refusal(forecast.cost(1), needsPrice, price != Fields.ABSENT);
+                    return ofOneLot != null
+                            ? ofOneLot
+                            : fields.refusal(
+                                    "BAD_VALUE",
+                                    OrderSize.SIZE,
+                                    isKnown
+                                            ? "is too small for the minimum quantity of "
+                                                    + asset.quantity(Math.max(asset.minQty(), asset.lotSize()))
+                                            : "needs a price, and the book has none");
+                }
+            }
+            BigDecimal checkedQuantity = BigDecimal.valueOf(quantity, asset.qtyDecimals());
             OrderCost cost = market.readLedger(ledger -> OrderCost.of(
                     ledger,
                     account,
                     asset.id(),
                     order.side(),
-                    BigDecimal.valueOf(order.quantity(), asset.qtyDecimals()),
-                    BigDecimal.valueOf(price == Fields.ABSENT ? asset.tickSize() : price, asset.priceDecimals()),
+                    checkedQuantity,
+                    BigDecimal.valueOf(checkedPrice, asset.priceDecimals()),
                     order.isReduceOnly()));
-            boolean needsPrice = isBuy || asset.isDerivative();
             json.put("qty", cost.quantity().toPlainString())
                     .put("currency", cost.quote().symbol())
                     .put("fundsCurrency", cost.asset().symbol())
@@ -73,6 +102,9 @@ record PreviewRoute(OrderRequests requests) {
             if (price != Fields.ABSENT || !needsPrice) {
                 json.put(asset.isDerivative() ? "margin" : "hold", cost.needed().toPlainString())
                         .put("availableAfter", cost.available().toPlainString());
+            }
+            if (price != Fields.ABSENT && forecast.hasMark() && cost.reason() != RejectReason.NOT_REDUCING) {
+                json.set("after", forecast.json(cost.quantity().unscaledValue().longValueExact() / asset.lotSize()));
             }
             return refusal(cost, needsPrice, price != Fields.ABSENT);
         }

@@ -7,6 +7,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.tallystick.archive.store.HistoryStart;
 import org.tallystick.archive.store.RowRange;
+import org.tallystick.archive.store.StatementQuery;
 import org.tallystick.archive.store.StoreQueries;
 import org.tallystick.archive.table.EventRow;
 import org.tallystick.archive.table.ExportColumn.Id;
@@ -54,16 +55,41 @@ record MoneyHistory(MarketState market, HistoryStore store) {
                 : MarketRoutes.currency(market, symbol, "currency").id();
         int assetId = MarketRoutes.askedAssetId(market, call);
         boolean withHolds = call.flag("holds", true);
+        if (call.flag("summary", false)) {
+            return summary(
+                    call,
+                    asked,
+                    new StatementQuery(asked.participantId(), asked.accountId(), currencyId, assetId, withHolds));
+        }
         return page(
                 call,
                 "entries",
                 asked.transfers(market),
                 (queries, range) -> queries.transfersOf(
                         asked.participantId(), asked.accountId(), currencyId, assetId, withHolds, range),
-                row -> TransferEnd.of(row).stream()
-                        .filter(end -> end.is(LedgerAccount.CASH))
-                        .filter(end -> asked.include(end.participantId(), end.accountId()))
-                        .map(end -> entry(row, end)));
+                row -> cashEnds(row, asked).map(end -> entry(row, end)));
+    }
+
+    private ObjectNode summary(Call call, AskedAccounts asked, StatementQuery query) {
+        Span span = asked.transfers(market);
+        // A sum may end after the page, so the store must have the later events too.
+        long lastSeq = Math.max(span.lastSeq(), market.start().afterSeq());
+        long afterSeq = store.start().afterSeq();
+        StatementSummary summary = new StatementSummary();
+        return pageOf(call, span)
+                .search(
+                        EVENTS_A_PAGE,
+                        "entries",
+                        range -> store.ask(lastSeq, queries -> summary.read(queries, query, range, afterSeq, lastSeq)),
+                        row -> cashEnds(row, asked)
+                                .flatMap(end ->
+                                        summary.restate(entry(row, end), end, market.currency(row.get(Id.ASSET_ID)))));
+    }
+
+    private static Stream<TransferEnd> cashEnds(EventRow row, AskedAccounts asked) {
+        return TransferEnd.of(row).stream()
+                .filter(end -> end.is(LedgerAccount.CASH))
+                .filter(end -> asked.include(end.participantId(), end.accountId()));
     }
 
     /** One end of a transfer. The other end is told only where it is the participant's own account. */
@@ -79,7 +105,7 @@ record MoneyHistory(MarketState market, HistoryStore store) {
                 .put("accountID", end.accountId())
                 .put("currency", currency.symbol())
                 .put("kind", kind.name())
-                .put("amount", currency.amount((end.pays() ? -1 : 1) * row.get(Numeric.AMOUNT)))
+                .put("amount", currency.amount(end.change()))
                 .put("cash", currency.amount(end.balance()))
                 .put(cause, Sparse.id(row.get(Numeric.CAUSE_ID)));
         if (kind == TransferKind.TRANSFER) {
@@ -118,16 +144,19 @@ record MoneyHistory(MarketState market, HistoryStore store) {
             Span span,
             BiFunction<StoreQueries, RowRange, List<EventRow>> question,
             Function<EventRow, Stream<ObjectNode>> json) {
-        // A market that lacks its past does not know where the older rows lie.
-        HistoryStart known = market.start();
-        HistoryPage whole = HistoryPage.ofEvents(call, Math.max(span.lastSeq(), known.afterSeq()));
-        return new HistoryPage(
-                        whole.kept(store.start()).after(known.isWhole() ? span.firstSeq() - 1 : 0),
-                        whole.isNewestFirst())
+        return pageOf(call, span)
                 .search(
                         EVENTS_A_PAGE,
                         field,
                         range -> store.ask(range.lastSeq(), queries -> question.apply(queries, range)),
                         json);
+    }
+
+    private HistoryPage pageOf(Call call, Span span) {
+        // A market that lacks its past does not know where the older rows lie.
+        HistoryStart known = market.start();
+        HistoryPage whole = HistoryPage.ofEvents(call, Math.max(span.lastSeq(), known.afterSeq()));
+        return new HistoryPage(
+                whole.kept(store.start()).after(known.isWhole() ? span.firstSeq() - 1 : 0), whole.isNewestFirst());
     }
 }

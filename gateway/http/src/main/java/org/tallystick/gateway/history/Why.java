@@ -48,10 +48,17 @@ record Why(OrderInfo order, EventRow step, MarketState market, boolean isBusted)
         };
     }
 
+    /** A cleared market order gets as its limit the worst price that its account can pay. The trader never chose that. */
+    private boolean hasLimitOfFunds() {
+        return order.asset().clearing() != null
+                && "MARKET_REMAINDER".equals(step.find(Text.REASON))
+                && order.asset().price(step.get(Numeric.PRICE)) != null;
+    }
+
     private String fact(String name) {
         Asset asset = order.asset();
         return switch (name) {
-            case "event.price" -> asset.price(step.get(Numeric.PRICE));
+            case "event.price" -> hasLimitOfFunds() ? "funds or price" : asset.price(step.get(Numeric.PRICE));
             case "event.stopPx" -> asset.price(step.find(Numeric.STOP_PRICE));
             case "event.qty" -> asset.quantity(step.find(Numeric.QTY));
             case "event.leavesQty" -> asset.quantity(step.find(Numeric.LEAVES_QTY));

@@ -26,6 +26,8 @@ public enum Scope {
     HOLDINGS,
     /** The rows of all, in pages by time. They are the rows of its CSV. */
     HISTORY,
+    /** The rows of all, in pages by margin ratio. */
+    RANKING,
     /** A command for all, which gives the currency one id. */
     NEW_CURRENCY,
     /** The first, and then all others, which copy its participant, account or token. */
@@ -44,7 +46,7 @@ public enum Scope {
     /** {@return whether the rows of all shards are merged} */
     public boolean isList() {
         return switch (this) {
-            case ROWS, DEFINITIONS, INSTRUMENTS, OPEN_ORDERS, HOLDINGS, HISTORY -> true;
+            case ROWS, DEFINITIONS, INSTRUMENTS, OPEN_ORDERS, HOLDINGS, HISTORY, RANKING -> true;
             default -> false;
         };
     }

@@ -3,6 +3,7 @@ package org.tallystick.gateway.market;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.math.BigDecimal;
 import java.math.BigInteger;
+import org.tallystick.client.clearing.AccountRisk;
 
 /** What the exchange calls an asset: money, or what a spot trade delivers. Amounts are in its smallest unit. */
 public record Currency(int id, String symbol, int decimals) {
@@ -13,6 +14,15 @@ public record Currency(int id, String symbol, int decimals) {
 
     public String amount(BigInteger units) {
         return new BigDecimal(units, decimals).toPlainString();
+    }
+
+    /** {@return the figures that a balance and a preview share} */
+    public static ObjectNode json(AccountRisk risk) {
+        return Sparse.object()
+                .put("equity", Sparse.decimal(risk.equity()))
+                .put("maintenanceMargin", Sparse.decimal(risk.maintenance()))
+                .put("leverage", Sparse.decimal(risk.leverage()))
+                .put("marginRatio", Sparse.decimal(risk.marginRatio()));
     }
 
     ObjectNode json() {

@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Function;
 import org.tallystick.archive.table.EventRow;
@@ -18,6 +19,7 @@ import org.tallystick.client.clearing.Balance;
 import org.tallystick.client.clearing.Position;
 import org.tallystick.client.market.AccountPosition;
 import org.tallystick.client.market.MarketReplica;
+import org.tallystick.codecs.clearing.ExactNumber;
 
 /** The positions and the money of one account. An event only notes what changed; figures are computed for a reader. */
 final class Holdings {
@@ -208,7 +210,8 @@ final class Holdings {
                     .put("balance", amount(currency, balance, Balance::balance))
                     .put("hold", amount(currency, balance, Balance::hold))
                     .put("margin", amount(currency, balance, Balance::margin))
-                    .put("available", amount(currency, balance, Balance::available));
+                    .put("available", amount(currency, balance, Balance::available))
+                    .setAll(Currency.json(replica.ledger().risk(accountId, currency.id())));
         }
     }
 
@@ -268,7 +271,35 @@ final class Holdings {
                 .put("unsettled", amount(currency, position, Position::unsettled))
                 .put("initialMargin", amount(currency, position, Position::initial))
                 .put("maintenanceMargin", amount(currency, position, Position::maintenance))
-                .put("liquidationPrice", isFlat ? null : Sparse.decimal(position.liquidationPrice()));
+                .put("liquidationPrice", isFlat ? null : Sparse.decimal(position.liquidationPrice()))
+                .put("returnPercent", isFlat ? null : returnPercent(position));
+    }
+
+    /** On the initial margin of its cost, which neither the mark price nor open orders change. */
+    private String returnPercent(Position position) {
+        ExactNumber cost =
+                new ExactNumber().set(position.cost().unscaledValue()).abs();
+        BigDecimal margin = position.asset()
+                .amount(replica.ledger()
+                        .instrument(position.instrumentId())
+                        .contract()
+                        .initialMargin(cost));
+        return margin.signum() == 0
+                ? null
+                : position.unrealised()
+                        .movePointRight(2)
+                        .divide(margin, 2, RoundingMode.HALF_UP)
+                        .toPlainString();
+    }
+
+    /** The highest of its currencies; 0 without a position in a derivative. */
+    BigDecimal marginRatio() {
+        return margined.values().stream()
+                .map(each -> each.asset.currency().id())
+                .distinct()
+                .map(id -> replica.ledger().risk(accountId, id).marginRatio())
+                .filter(Objects::nonNull)
+                .reduce(BigDecimal.ZERO, BigDecimal::max);
     }
 
     void save(Capture out) {

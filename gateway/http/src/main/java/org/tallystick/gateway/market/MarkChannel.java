@@ -1,6 +1,7 @@
 package org.tallystick.gateway.market;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.math.BigDecimal;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import org.tallystick.archive.table.EventRow;
@@ -23,7 +24,8 @@ final class MarkChannel implements Channel {
             long index,
             long pool,
             ClearedInstrument cleared,
-            boolean isStale) {
+            boolean isStale,
+            BigDecimal openInterest) {
         boolean isUnprotected() {
             return cleared != null && cleared.isUnprotected();
         }
@@ -61,6 +63,7 @@ final class MarkChannel implements Channel {
                     .put("pool", asset.currency().amount(pool))
                     .put("expired", MarkKind.FINAL.name().equals(kind))
                     .put("stale", isStale)
+                    .put("openInterest", Sparse.decimal(openInterest))
                     .setAll(terms());
             json.setAll(json(cleared.safeguards()));
             return funding == null ? json : json.set("funding", asset.mark(funding));
@@ -94,6 +97,7 @@ final class MarkChannel implements Channel {
     // These follow from the ledger and the time, so they are not saved.
     private ClearedInstrument cleared;
     private boolean isStale;
+    private BigDecimal openInterest;
 
     MarkChannel(Asset asset) {
         this.asset = asset;
@@ -128,8 +132,17 @@ final class MarkChannel implements Channel {
         changedSeq = eventSeq;
     }
 
+    /** Takes the open interest at the end of a transaction. */
+    void onOpenInterest(BigDecimal interest, long eventSeq) {
+        if (!Objects.equals(interest, openInterest)) {
+            openInterest = interest;
+            changedSeq = eventSeq;
+        }
+    }
+
     /** Takes a derivative as the ledger has it now, and returns whether its {@link State#terms} have changed. */
-    boolean follow(ClearedInstrument now, long timeNs) {
+    boolean follow(ClearedInstrument now, BigDecimal interest, long timeNs) {
+        openInterest = interest;
         ClearedInstrument before = cleared;
         cleared = now;
         isStale = !now.isExpired() && now.safeguards().isStaleAt(timeNs);
@@ -147,7 +160,7 @@ final class MarkChannel implements Channel {
     }
 
     State state() {
-        return new State(asset, mark, funding, index, pool, cleared, isStale);
+        return new State(asset, mark, funding, index, pool, cleared, isStale, openInterest);
     }
 
     @Override

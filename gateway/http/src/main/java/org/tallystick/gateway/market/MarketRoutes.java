@@ -105,6 +105,7 @@ public final class MarketRoutes {
         routes.get("/balances", AskedAccounts.ROLES, Scope.HOLDINGS, call -> balances(market, call))
                 .csv("balances")
                 .reads();
+        new CustomerRanking(market).addTo(routes);
         routes.get("/admin/books", RouteRole.MONEY, Scope.ROWS, call -> {
                     call.caller()
                             .requireOperator(market.isOperator(call.caller().participantId()), RouteRole.MONEY, null);

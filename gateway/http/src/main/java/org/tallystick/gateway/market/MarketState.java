@@ -22,7 +22,7 @@ import org.tallystick.archive.table.ExportColumn.Id;
 import org.tallystick.archive.table.ExportColumn.Text;
 import org.tallystick.client.EventHandler;
 import org.tallystick.client.EventStreamConfig.Checkpoint;
-import org.tallystick.client.clearing.LedgerView;
+import org.tallystick.client.clearing.LedgerReplica;
 import org.tallystick.client.market.MarketFeed;
 import org.tallystick.client.market.ReaderState;
 import org.tallystick.client.protection.Owner;
@@ -302,7 +302,7 @@ public final class MarketState {
     }
 
     /** Reads the ledger of one moment. The market waits meanwhile. */
-    public synchronized <T> T readLedger(Function<LedgerView, T> reading) {
+    public synchronized <T> T readLedger(Function<LedgerReplica, T> reading) {
         return reading.apply(model.money.ledger);
     }
 

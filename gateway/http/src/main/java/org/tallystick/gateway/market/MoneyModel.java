@@ -37,6 +37,7 @@ final class MoneyModel implements LedgerListener {
     private final MarketModel model;
     private final IntArrayQueue changedAccounts = new IntArrayQueue();
     private final IntArrayQueue changedAssets = new IntArrayQueue();
+    private final IntArrayQueue tradedAssets = new IntArrayQueue();
     private final Int2ObjectHashMap<Portfolio> owners = new Int2ObjectHashMap<>();
 
     /** By currency: what came in, less what went out. */
@@ -102,6 +103,7 @@ final class MoneyModel implements LedgerListener {
         Asset asset = model.assetOf(row);
         if (row.table() == ExportTable.POSITION_CHANGES) {
             holdings(accountId).onPosition(asset, row);
+            tradedAssets.addInt(asset.id());
         } else {
             owners.get(accountId).marginEvents.items.add(new MarginEvent(asset, row));
             holdings(accountId).onMarginEvent(row.seq());
@@ -132,6 +134,12 @@ final class MoneyModel implements LedgerListener {
     void onCommit() {
         while (!changedAssets.isEmpty()) {
             refresh(model.assets.get(changedAssets.pollInt()));
+        }
+        while (!tradedAssets.isEmpty()) {
+            AssetMarket market = model.assets.get(tradedAssets.pollInt());
+            if (market != null) {
+                market.marks.onOpenInterest(ledger.openInterest(market.asset.id()), model.seq);
+            }
         }
         if (model.timeNs > freshUntilNs) {
             freshUntilNs = Long.MAX_VALUE;
@@ -167,7 +175,9 @@ final class MoneyModel implements LedgerListener {
 
     /** Gives a derivative its present terms and safeguards. */
     void follow(AssetMarket market) {
-        if (market.asset.isDerivative() && market.marks.follow(ledger.instrument(market.asset.id()), model.timeNs)) {
+        int id = market.asset.id();
+        if (market.asset.isDerivative()
+                && market.marks.follow(ledger.instrument(id), ledger.openInterest(id), model.timeNs)) {
             termsSeq = model.seq;
         }
         freshUntilNs = Math.min(freshUntilNs, market.marks.freshUntilNs());

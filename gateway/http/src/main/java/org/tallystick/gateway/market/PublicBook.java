@@ -128,7 +128,7 @@ final class PublicBook {
         return levels;
     }
 
-    private Iterable<ReplicaLevel> fromBest(Side side) {
+    Iterable<ReplicaLevel> fromBest(Side side) {
         return side == Side.BUY ? book.bidsFromBest() : book.asksFromBest();
     }
 

@@ -46,7 +46,7 @@ public final class Sparse extends LinkedHashMap<String, JsonNode> {
         return number == ABSENT ? null : number;
     }
 
-    static String decimal(BigDecimal number) {
+    public static String decimal(BigDecimal number) {
         return number == null ? null : number.toPlainString();
     }
 

@@ -25,6 +25,11 @@ public record TransferEnd(EventRow row, boolean pays) {
         return row.get(pays ? Id.FROM_ACCOUNT_ID : Id.TO_ACCOUNT_ID);
     }
 
+    /** {@return what it adds to the balance; negative where it pays} */
+    public long change() {
+        return (pays ? -1 : 1) * row.get(Numeric.AMOUNT);
+    }
+
     public long balance() {
         return row.get(pays ? Numeric.FROM_BALANCE : Numeric.TO_BALANCE);
     }

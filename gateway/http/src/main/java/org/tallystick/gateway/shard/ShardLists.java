@@ -19,6 +19,7 @@ import org.tallystick.gateway.http.ApiException;
 import org.tallystick.gateway.http.ApiJson;
 import org.tallystick.gateway.http.Call;
 import org.tallystick.gateway.http.Scope;
+import org.tallystick.gateway.market.CustomerRanking;
 
 /** Unites the lists of all shards. Each row names its shard, and an answer that lacks a shard says so. */
 record ShardLists(ShardDirectory directory, ShardReplies replies) {
@@ -44,6 +45,7 @@ record ShardLists(ShardDirectory directory, ShardReplies replies) {
             case OPEN_ORDERS -> openOrders(call);
             case HOLDINGS -> holdings(call);
             case HISTORY -> history(call);
+            case RANKING -> ranking(call);
             default -> ask(directory.all, call, ShardReplies.Change.NONE).thenApply(parts -> rows(call, parts));
         };
     }
@@ -220,6 +222,14 @@ record ShardLists(ShardDirectory directory, ShardReplies replies) {
                     }
                     return object(parts, shown);
                 });
+    }
+
+    private CompletableFuture<Object> ranking(Call call) {
+        return ask(directory.all, call, ShardReplies.Change.NONE)
+                .thenApply(parts -> CustomerRanking.cut(
+                        call,
+                        object(parts, parts.good),
+                        parts.good.stream().anyMatch(reply -> reply.json().has(NEXT))));
     }
 
     private CompletableFuture<Object> history(Call call) {

@@ -217,7 +217,7 @@ final class SolvencyTest extends MoneyFixture {
                         "/orders/open", ",contingencyType,onMark",
                         "/margin/events", ",paid,remainingQty,charge,mark",
                         "/assets/all",
-                                ",funding.fundingPerLot,clearing.maxPriceAgeMs,unprotected,stale,anchor,anchorTime,heldPrice,heldKind,maxJump,budget,keptFrom.seq,keptFrom.time")
+                                ",funding.fundingPerLot,clearing.maxPriceAgeMs,unprotected,stale,anchor,anchorTime,heldPrice,heldKind,maxJump,budget,keptFrom.seq,keptFrom.time,openInterest")
                 .forEach((path, end) -> {
                     String csv = ann.text("GET", path + "?format=csv").body();
                     assertTrue(csv.contains(end + "\n"), csv);
