@@ -1,5 +1,6 @@
 package org.tallystick.terminal.web;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.ToLongFunction;
@@ -13,6 +14,8 @@ import org.tallystick.codecs.types.ClearingKind;
 final class DemoMoney {
     static final int SPOT = 5;
     static final int PERPETUAL = 6;
+    static final String PERPETUAL_TICKER = "ETH-PERP";
+    static final Duration FUNDING_INTERVAL = Duration.ofMinutes(1);
     static final long TICK = 50;
     static final long CENTS = 100;
 
@@ -22,7 +25,6 @@ final class DemoMoney {
     private static final int ETH = 102;
     private static final long ETH_UNITS = 10_000;
     private static final int MARK_INTERVAL_MS = 2_000;
-    private static final long FUNDING_INTERVAL_MS = 60_000;
     private static final List<ClearingTerms.Tier> TIERS = List.of(
             new ClearingTerms.Tier(0, 10_000, 5_000),
             new ClearingTerms.Tier(100_000 * CENTS, 20_000, 10_000),
@@ -43,7 +45,7 @@ final class DemoMoney {
         instrument(SPOT, "ETH-USD", "Ether for dollars", ClearingTerms.spot(ETH, USD, 500, 1_000));
         instrument(
                 PERPETUAL,
-                "ETH-PERP",
+                PERPETUAL_TICKER,
                 "Perpetual on Ether",
                 ClearingTerms.derivative(ClearingKind.PERPETUAL, USD, 200, 500, TIERS)
                         .withMarkInterval(MARK_INTERVAL_MS));
@@ -105,7 +107,7 @@ final class DemoMoney {
             index(index);
         }
         if (nowMs >= fundingMs) {
-            fundingMs = nowMs + FUNDING_INTERVAL_MS;
+            fundingMs = (nowMs / FUNDING_INTERVAL.toMillis() + 1) * FUNDING_INTERVAL.toMillis();
             send(OperatorCommand.of("FundingRequest").set("instrumentId", PERPETUAL));
         }
     }
