@@ -70,6 +70,10 @@ export function step(text, size, steps) {
   return multiply(String(from + BigInt(steps)), size);
 }
 
+/** A percentage of a positive quantity, rounded down to the lot. */
+export const shareOf = (quantity, percent, lot) =>
+  step(step(multiply(multiply(quantity, percent), "0.01"), lot, 1), lot, -1);
+
 /** The tick nearest to a position on the chart. */
 export const nearestTick = (number, tick) => multiply(String(BigInt(Math.round(number / Number(tick)))), tick);
 

@@ -86,3 +86,19 @@ export function offer(select, options) {
   const chosen = select.value;
   select.replaceChildren(...options.map(([value, label]) => new Option(label, value, false, value === chosen)));
 }
+
+/** Fills a strip with titles, and returns the function that shows their values. */
+export function figures(id, titles) {
+  const cells = titles.map(() => element("dd"));
+  byId(id).append(...titles.map((title, i) => element("div", {}, element("dt", {}, title), cells[i])));
+  return (...values) => {
+    for (const [i, cell] of cells.entries()) setText(cell, values[i] ?? "–");
+  };
+}
+
+/** Downloads a text as a file. */
+export function save(name, text) {
+  const href = URL.createObjectURL(new Blob([text], { type: "application/octet-stream" }));
+  element("a", { href, download: name }).click();
+  setTimeout(() => URL.revokeObjectURL(href), 60_000);
+}

@@ -1,8 +1,8 @@
 // What the views need to know about money and positions. The exchange computes balances and margins.
 
-import { abs, add, divide, multiply, round, sign } from "./decimal.js";
+import { abs, add, compare, decimalsOf, divide, multiply, round, sign, subtract } from "./decimal.js";
 import { state } from "./state.js";
-import { grouped, money } from "./words.js";
+import { grouped, money, signed } from "./words.js";
 
 export const isDerivative = (asset) => ["FUTURE", "PERPETUAL"].includes(asset?.clearing?.kind);
 
@@ -36,6 +36,33 @@ export const isMargined = (position) => Boolean(position.mark) && sign(position.
 
 export const marginedIn = (asset) =>
   [...state.positions.values()].filter((position) => position.assetID === asset?.assetID && isMargined(position));
+
+/** The average price, with at most two more decimals than a price has. */
+export function averageText({ assetID, averagePrice }) {
+  const decimals = state.assets.get(assetID)?.priceDecimals + 2;
+  return averagePrice && decimalsOf(averagePrice) > decimals ? round(averagePrice, decimals) : averagePrice;
+}
+
+export const closingSide = ({ qty }) => (sign(qty) < 0 ? "BUY" : "SELL");
+
+/** The profit of closing some of a position at a price, before fees. */
+export function profitText(position, qty, price) {
+  const gain = multiply(subtract(price, position.averagePrice), String(sign(position.qty)));
+  return `${signed(tradeValue(state.assets.get(position.assetID), qty, gain))} ${position.currency}`;
+}
+
+/** The coin that a position in cleared spot is a balance of. */
+export const coinOf = ({ assetID }) => state.assets.get(assetID)?.clearing?.baseCurrency;
+
+/** In cleared spot, an account has what it holds. Coins that were not bought here have no known cost, and so no profit. */
+export function asHeld(position) {
+  const coin = coinOf(position);
+  if (!coin) return position;
+  const balance = state.balances.get(balanceKey({ ...position, currency: coin }))?.balance ?? "0";
+  const holding = money(balance.replace(/\.0+$|(\.\d*[1-9])0+$/, "$1"), coin);
+  const { averagePrice, realizedProfit, ...unpriced } = position;
+  return { ...(compare(balance, position.qty) === 0 ? position : unpriced), qty: balance, holding };
+}
 
 /** "long 2.5" */
 export const sizeText = ({ qty }) => `${sign(qty) > 0 ? "long" : "short"} ${grouped(abs(qty))}`;

@@ -59,6 +59,8 @@ export const mayReduceOnly = (order) =>
 /** A cleared market order gets as its limit the worst price that its account can pay. The trader never chose that. */
 const hasOwnLimit = (order) => !becomesMarket(order) || !state.assets.get(order.assetID)?.clearing;
 
+export const limitText = (order) => (becomesMarket(order) ? "Market" : order.limit);
+
 /** "Buy 100 ABC at 10.05" */
 export function describe(order, ticker = order.ticker ?? "") {
   if (isAlert(order)) return `Alert for ${ticker} at ${order.triggerPrice}`;
@@ -89,6 +91,7 @@ export function terms(order) {
     words(order.direction).toLowerCase(),
     Number(order.priceOffset) && `offset ${order.priceOffset}`,
     order.note,
+    becomesMarket(order) && hasOwnLimit(order) && order.limit && `worst price ${order.limit}`,
     order.postOnly && "post-only",
     order.reduceOnly && "reduce-only",
     order.onMark && "on the mark",

@@ -36,6 +36,8 @@ export const state = {
   statement: [],
   /** One page of ended orders, in the same way. */
   history: [],
+  /** For an operator, one page of all accounts, the highest margin ratio first. */
+  customers: [],
   /** The user's own blocks, kills and freezes. */
   blocks: [],
   /** The limits and blocks that the user may see. They are only loaded while they are shown. */

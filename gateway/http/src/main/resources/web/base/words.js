@@ -1,6 +1,6 @@
 // Numbers, times and the exchange's codes as a trader reads them.
 
-import { abs, sign } from "./decimal.js";
+import { abs, compare, sign } from "./decimal.js";
 
 /** The codes for which traders have another term. */
 const LABELS = new Map(
@@ -27,6 +27,8 @@ export const signed = (text) => (text && sign(text) > 0 ? "+" : "") + grouped(te
 
 export const money = (amount, currency) => (amount ? `${grouped(amount)} ${currency}` : "–");
 
+export const percentText = (percent) => percent && `${grouped(percent)}%`;
+export const leverageText = (leverage) => leverage && `${grouped(leverage)}×`;
 export const feeText = ({ fee, feeCurrency }) => `${sign(fee) < 0 ? "Rebate" : "Fee"} ${money(abs(fee), feeCurrency)}`;
 
 export const clock = (time) => time?.slice(11, 19) ?? "";
@@ -55,6 +57,9 @@ export function readTime(text) {
 
 export const toneOfNumber = (text = "0") => ["sell", "", "buy"][sign(text) + 1];
 
+/** Liquidation begins above 100. */
+export const toneOfRatio = (ratio = "0") =>
+  compare(ratio, "80") >= 0 ? "sell" : compare(ratio, "50") >= 0 ? "warn" : "";
 export const toneOfSide = (side) => ({ BUY: "buy", SELL: "sell" })[side] ?? "warn";
 
 export const toneOfPhase = (phase) => ({ CONTINUOUS: "buy", HALTED: "sell", CLOSED: "muted" })[phase] ?? "warn";

@@ -45,8 +45,9 @@ export async function request(method, path, body, { headers, timeoutMs = TIMEOUT
       headers: { ...headers, ...(body && { "Content-Type": "application/json" }) },
       body: JSON.stringify(body),
     });
-    const isText = response.ok && response.headers.get("Content-Type")?.startsWith("text/plain");
-    answer = await (isText ? response.text() : response.json());
+    const type = response.ok && response.headers.get("Content-Type")?.split(";")[0];
+    if (type === "text/csv") return { csv: await response.text(), headers: response.headers };
+    answer = await (type === "text/plain" ? response.text() : response.json());
   } catch {
     throw new RequestError(0, { message: "The gateway did not answer." });
   } finally {

@@ -1,37 +1,61 @@
 // A list that the gateway keeps, a page at a time. Only one page is in memory, and only a shown one is loaded.
 
 import { set, state } from "../base/state.js";
-import { read } from "./http.js";
+import { read, request } from "./http.js";
 
 const PAGE_ROWS = 50;
+const CSV_ROWS = 1000;
 const EVERY_MS = 1000;
 // The gateway may answer with an empty page that has older ones behind it.
 const MOST_EMPTY_PAGES = 10;
 
 export class PagedList {
-  /** The `before` of each page after the first, up to the one that is shown. */
+  /** The cursor of each page after the first, up to the one that is shown. */
   cursors = [];
   next;
   problem;
   keptFrom;
+  missingShards;
   isLoading = false;
   isShown = () => false;
   #filter = {};
   #isOutdated = true;
   #asked;
 
-  /** The rows are the `key` of the answers at the `path`. They go to that `part` of the state, newest first. */
-  constructor({ path, key, part }) {
-    Object.assign(this, { path, key, part });
+  /**
+   * The rows are the `key` of the answers at the `path`. They go to that `part` of the state: newest first, or in the
+   * gateway's order if the list `isRanking`.
+   */
+  constructor({ path, key, part, isRanking }) {
+    Object.assign(this, { path, key, part, isRanking });
     setInterval(() => this.load(), EVERY_MS);
+  }
+
+  #pathOf(cursor, more) {
+    const query = Object.entries({ ...this.#filter, ...more, [this.isRanking ? "after" : "before"]: cursor });
+    return `${this.path}?${new URLSearchParams(query.filter(([, value]) => value))}`;
+  }
+
+  /** All pages as one `csv`, oldest row first, and `keptFrom` if the gateway lacks earlier rows. It throws rather than omit a page. */
+  async readCsv() {
+    const filter = this.#filter;
+    const pages = [];
+    let next, heading, keptFrom;
+    do {
+      const { csv, headers } = await request("GET", this.#pathOf(next, { limit: CSV_ROWS, format: "csv" }));
+      if (filter !== this.#filter) throw new Error("The filter or the user has changed.");
+      heading = csv.slice(0, csv.indexOf("\n") + 1);
+      pages.push(csv.slice(heading.length));
+      next = headers.get("Tally-Next");
+      if (headers.has("Tally-Kept-From")) keptFrom = { time: headers.get("Tally-Kept-From") };
+    } while (next);
+    return { csv: heading + pages.reverse().join(""), keptFrom };
   }
 
   async #readPage(mine) {
     let page = { next: this.cursors.at(-1) };
     for (let i = 0; i < MOST_EMPTY_PAGES; i++) {
-      const query = Object.entries({ ...this.#filter, limit: PAGE_ROWS, before: page.next });
-      const given = new URLSearchParams(query.filter(([, value]) => value));
-      page = await read(`${this.path}?${given}`, () => this.#asked === mine);
+      page = await read(this.#pathOf(page.next, { limit: PAGE_ROWS }), () => this.#asked === mine);
       if (!page?.next || page[this.key].length > 0) break;
     }
     return page;
@@ -45,8 +69,11 @@ export class PagedList {
     this.isLoading = true;
     const page = await this.#readPage(mine).catch((error) => ({ [this.key]: [], problem: error.message }));
     if (this.#asked !== mine) return;
-    Object.assign(this, { next: page.next, problem: page.problem, keptFrom: page.keptFrom, isLoading: false });
-    set({ [this.part]: page[this.key].reverse() });
+    const { next, problem, keptFrom, missingShards, [this.key]: rows } = page;
+    Object.assign(this, { next, problem, keptFrom, missingShards, isLoading: false });
+    // No channel says when a ranking changes.
+    this.#isOutdated ||= this.isRanking;
+    set({ [this.part]: this.isRanking ? rows : rows.reverse() });
   }
 
   #turnTo(cursors) {
@@ -80,3 +107,9 @@ export class PagedList {
 export const statement = new PagedList({ path: "/statement", key: "entries", part: "statement" });
 
 export const orderHistory = new PagedList({ path: "/orders/ended", key: "orders", part: "history" });
+export const customers = new PagedList({
+  path: "/admin/customers",
+  key: "customers",
+  part: "customers",
+  isRanking: true,
+});

@@ -51,15 +51,17 @@ async function settle(call) {
     try {
       const order = (await lookUp(call)) ?? (mayRepeat(call) && (await request("POST", call.path, call.body)));
       if (!isMine(call)) return;
-      if (!order) tell(call, NOT_PLACED, "sell");
-      else if (order.status === "REJECTED") tell(call, ending(order), "sell", order);
+      const failure = order ? order.status === "REJECTED" && ending(order) : NOT_PLACED;
+      if (failure) tell(call, failure, "sell", order || undefined);
       else tell(call, `Confirmed: the exchange has it as order ${shortId(order.orderID)}`, "", order);
-      return forget(call);
+      forget(call);
+      return failure ? new Error(failure) : undefined;
     } catch (error) {
       // A session that ended says nothing about the order. The next log-in goes on from here.
       if ((!error.temporary || error.refusal) && error.status !== 401) {
         tell(call, `Rejected: ${error.message}`, "sell");
-        return forget(call);
+        forget(call);
+        return error;
       }
     }
     await pause(REPEAT_EVERY_MS);
@@ -90,8 +92,11 @@ export async function place(asset, order) {
   return refusal;
 }
 
-/** Resolves with the answer, or with undefined after a message that says what went wrong. */
-export async function command(path, body, subject, order) {
+/**
+ * Resolves with the answer, or with undefined after a message that says what went wrong.
+ * `onRefused` gets that text only if the command has certainly not taken effect.
+ */
+export async function command(path, body, subject, { order, onRefused } = {}) {
   const call = newCall(path, subject);
   let isUnknown = false;
   let failure = "No gateway answered.";
@@ -105,20 +110,24 @@ export async function command(path, body, subject, order) {
     } catch (error) {
       if (error.code === "SHARD_MISSED") return tell(call, `Only partly ${error.message}`, "sell", order);
       // A limit of the exchange has used up the request's id, so a repetition would get the same answer.
-      if (!error.temporary || error.refusal) return tell(call, `Rejected: ${error.message}`, "sell", order);
+      if (!error.temporary || error.refusal) {
+        if (!isUnknown) onRefused?.(`Rejected: ${error.message}`);
+        return tell(call, `Rejected: ${error.message}`, "sell", order);
+      }
       isUnknown ||= error.unknown;
       failure = error.message;
     }
     if (round === 0) tell(call, "No answer yet. Trying again", "warn", order);
     await pause(REPEAT_EVERY_MS);
   }
+  if (!isUnknown) onRefused?.(`Not done. ${failure}`);
   const outcome = isUnknown ? "Outcome unknown: check it when the page is live again." : "Not done.";
   return tell(call, `${outcome} ${failure}`, "sell", order);
 }
 
-function change(verb, order, body) {
+function change(verb, order, body, onRefused) {
   const path = `${assetPath(order)}/orders/${verb.toLowerCase()}Order/${order.orderID}`;
-  return command(path, body, `${verb} order ${shortId(order.orderID)}`, order);
+  return command(path, body, `${verb} order ${shortId(order.orderID)}`, { order, onRefused });
 }
 
 function setAlert(asset, alert) {
@@ -130,14 +139,14 @@ function setAlert(asset, alert) {
   );
 }
 
-export function cancel(order) {
-  if (!isAlert(order)) return change("Cancel", order, {});
+export function cancel(order, onRefused) {
+  if (!isAlert(order)) return change("Cancel", order, {}, onRefused);
   return command(`/alerts/cancelAlert/${order.alertID}`, { shard: order.shard }, `Cancel: ${describe(order)}`);
 }
 
 /** The exchange cannot move an alert. The new one comes first, so the price is watched all the time. */
-export async function replace(order, fields) {
-  if (!isAlert(order)) return change("Replace", order, fields);
+export async function replace(order, fields, onRefused) {
+  if (!isAlert(order)) return change("Replace", order, fields, onRefused);
   return (await setAlert(order, { ...order, ...fields, account: order.accountID })) && cancel(order);
 }
 

@@ -11,6 +11,7 @@ const FAR_PERCENT = "5";
 
 export const error = (text) => ({ level: "error", text });
 const warning = (text) => ({ level: "warning", text });
+const immediate = (text) => ({ ...warning(text), isImmediate: true });
 const note = (text) => ({ level: "note", text });
 
 const isBuy = (order) => order.side === "BUY";
@@ -94,7 +95,7 @@ function* ofPrices(order, asset) {
   if (far) yield warning(`The price ${order.limit} is ${far}.`);
   const [watched, price] = order.onMark ? ["mark", asset.mark] : ["last price", asset.last];
   if (reaches(order, price, order.stopPrice)) {
-    yield warning(`The ${watched} ${price} has reached the stop ${order.stopPrice}: it triggers immediately.`);
+    yield immediate(`The ${watched} ${price} has reached the stop ${order.stopPrice}: it triggers immediately.`);
   }
   if (!order.triggerPrice) return;
   const limit = add(order.triggerPrice, multiply(order.priceOffset ?? "0", asset.tickSize));
@@ -170,6 +171,6 @@ export function checkMove(order, prices, asset) {
   const best = isBuy(order) ? asset.ask : asset.bid;
   const canTrade = order.standing === "ACTIVE" && order.type !== "PEGGED" && asset.phase === "CONTINUOUS";
   if (canTrade && reaches(order, prices.limit, best))
-    found.push(warning(`At ${prices.limit} it would trade immediately.`));
+    found.push(immediate(`At ${prices.limit} it would trade immediately.`));
   return found;
 }

@@ -2,7 +2,7 @@
 
 import { accountChoices, isDerivative } from "../base/money.js";
 import { mayReduceOnly } from "../base/order.js";
-import { hasControls, state } from "../base/state.js";
+import { hasControls, hasSafeguards, state } from "../base/state.js";
 import { TAGGED_TERMS } from "../base/tagged-terms.js";
 import { readTime, words } from "../base/words.js";
 
@@ -65,6 +65,24 @@ const choice = (name, label, when, options) => ({ kind: "choice", name, label, w
 const flag = (name, label, when) => ({ kind: "flag", name, label, when, optional: true });
 const always = () => true;
 
+export const TRIGGERS = [
+  ["", "Last price"],
+  ["MARK", "Mark price"],
+];
+const trigger = (name, when) =>
+  choice(
+    name,
+    "Trigger on",
+    (values) => when(values) && isDerivative(state.asset) && hasSafeguards(),
+    () => TRIGGERS,
+  );
+
+const sizeUnits = () => [
+  ["", "Quantity"],
+  ["VALUE", state.asset.clearing.currency],
+  ["PERCENT", "% of funds"],
+  ...(isDerivative(state.asset) ? [["LEVERAGE", "Leverage"]] : []),
+];
 function tagged({ name, noun, kind, codes }) {
   const label = noun.charAt(0).toUpperCase() + noun.slice(1);
   if (kind === "choice") return choice(name, label, isOrder, () => [["", "Not set"], ...named(...codes)]);
@@ -80,8 +98,16 @@ export const MAIN_FIELDS = [
     (_, accounts) => accountChoices(accounts),
   ),
   choice("type", "Type", always, () => named(...Object.keys(TYPES))),
-  quantity("qty", "Quantity", isOrder),
+  choice(
+    "sizeIn",
+    "Size in",
+    (values, accounts) => isOrder(values) && Boolean(state.asset?.clearing) && accounts.length > 0,
+    sizeUnits,
+  ),
+  quantity("qty", "Quantity", (values) => isOrder(values) && !values.sizeIn),
+  { kind: "amount", name: "size", label: "Size", when: (values) => Boolean(values.sizeIn) },
   price("stopPrice", "Stop price", is("STOP", "STOP_LIMIT")),
+  trigger("onMark", is("STOP", "STOP_LIMIT")),
   price("limit", "Price", is("LIMIT", "STOP_LIMIT")),
   price("triggerPrice", "Trigger price", is("DARK", "ALERT")),
   choice("direction", "Direction", is("DARK", "ALERT"), () => [
@@ -113,6 +139,7 @@ export const MORE_FIELDS = [
   choice("otherType", "Other type", linked("OCO"), () => named("STOP", "STOP_LIMIT", "LIMIT")),
   quantity("otherQty", "Other quantity", linked("OCO"), true),
   price("otherStop", "Other stop", otherIs("STOP", "STOP_LIMIT")),
+  trigger("otherOnMark", otherIs("STOP", "STOP_LIMIT")),
   price("otherLimit", "Other price", otherIs("LIMIT", "STOP_LIMIT")),
   price("profit", "Take-profit", linked("BRACKET"), true),
   choice(
@@ -126,6 +153,7 @@ export const MORE_FIELDS = [
   ),
   integer("lossDistance", "Distance, ticks", lossTrails),
   price("loss", "Stop-loss", linked("BRACKET"), true),
+  trigger("lossOnMark", (values) => Boolean(values.loss) && !lossTrails(values)),
   price("lossLimit", "Loss limit", (values) => Boolean(values.loss) && !lossTrails(values), true),
   choice("selfTradePrevention", "Self-trade", isPlain, () => [
     ["", "Your default"],
@@ -141,11 +169,12 @@ const closing = (leg) => (isDerivative(state.asset) && mayReduceOnly(leg) ? { ..
 
 /** The body of the request, from the values of the fields that apply. */
 export function toOrder(values) {
-  const { link, otherSide, otherType, otherQty, otherStop, otherLimit, ...unpaired } = values;
-  const { profit, loss, lossLimit, lossType, lossDistance, ...single } = unpaired;
+  const { link, otherSide, otherType, otherQty, otherStop, otherLimit, otherOnMark, ...unpaired } = values;
+  const { profit, loss, lossLimit, lossType, lossDistance, lossOnMark, ...single } = unpaired;
   const { side, short, firstStop, pegLimit, ...order } = single;
   if (isOrder(values)) order.side = short ? "SELL_SHORT" : side;
   order.account &&= Number(order.account);
+  order.onMark &&= true;
   order.stopPrice ??= firstStop;
   order.limit ??= pegLimit;
   for (const { kind, name } of [...MAIN_FIELDS, ...MORE_FIELDS]) {
@@ -158,6 +187,7 @@ export function toOrder(values) {
       type: otherType,
       qty: otherQty ?? order.qty,
       stopPrice: otherStop,
+      onMark: otherOnMark && true,
       limit: otherLimit,
       timeInForce: order.timeInForce.startsWith("AT_") ? "DAY" : order.timeInForce,
       expireTime: order.expireTime,
@@ -169,7 +199,15 @@ export function toOrder(values) {
     const type = lossType ?? (lossLimit ? "STOP_LIMIT" : "STOP");
     order.takeProfit = profit && closing({ ...leg, type: "LIMIT", limit: profit });
     order.stopLoss =
-      (loss || lossType) && closing({ ...leg, type, stopPrice: loss, limit: lossLimit, trailOffset: lossDistance });
+      (loss || lossType) &&
+      closing({
+        ...leg,
+        type,
+        stopPrice: loss,
+        onMark: lossOnMark && true,
+        limit: lossLimit,
+        trailOffset: lossDistance,
+      });
   }
   return order;
 }

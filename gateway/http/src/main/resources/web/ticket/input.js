@@ -33,6 +33,7 @@ export function faultOf({ kind, name, label, optional }, text, asset) {
   if (kind === "integer") return /^-?\d{1,19}$/.test(text) ? undefined : `${label}: "${text}" is not a whole number.`;
   if (!isDecimal(text)) return noNumber(label, text);
   if (kind === "rate") return undefined;
+  if (kind === "amount") return sign(text) > 0 ? undefined : `${label} must be above zero.`;
   if (mustBePositive(kind, asset) && sign(text) <= 0) return `${label} must be above zero.`;
   const size = sizeOf(kind, asset);
   if (!isMultiple(text, size)) {
@@ -81,4 +82,19 @@ export function createInput(form, field, assetOf) {
     else if (field.kind !== "text") row.append(...steppers(field, control, assetOf));
   }
   return { ...field, row, control };
+}
+
+/** A row of buttons from 25% to 100%. */
+export function createShares(id, choose) {
+  const buttons = ["25", "50", "75", "100"].map((percent) =>
+    button(
+      `${percent}%`,
+      ({ target }) => {
+        choose(percent);
+        target.dispatchEvent(new Event("input", { bubbles: true }));
+      },
+      { value: percent },
+    ),
+  );
+  return element("div", { id, className: "buttons shares" }, ...buttons);
 }

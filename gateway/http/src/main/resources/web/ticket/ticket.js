@@ -1,6 +1,6 @@
 // The ticket: shows the fields that apply, checks them, and sends the order.
 
-import { multiply, step } from "../base/decimal.js";
+import { compare, multiply, step } from "../base/decimal.js";
 import { byId, element, keyedList, offer, setText } from "../base/dom.js";
 import { describe, legsText } from "../base/order.js";
 import { isAway } from "../base/shards.js";
@@ -14,11 +14,11 @@ import { showView } from "../view/layout.js";
 import { openLogin } from "../view/login.js";
 import { check, error } from "./checks.js";
 import { MAIN_FIELDS, MORE_FIELDS, TYPES, toOrder } from "./fields.js";
-import { createInput, faultOf } from "./input.js";
-import { showPreview } from "./preview.js";
+import { createInput, createShares, faultOf } from "./input.js";
+import { freshPreview, knownPreview, showPreview } from "./preview.js";
 
 // These stay for the next order, and the send button shows them. All other terms are for one order only.
-const KEPT_FIELDS = ["account", "type", "qty", "limit", "stopPrice", "triggerPrice"];
+const KEPT_FIELDS = ["account", "type", "sizeIn", "qty", "onMark", "limit", "stopPrice", "triggerPrice"];
 
 function createInputs(parent, fields) {
   const created = fields.map((field) => createInput("ticket", field, () => state.asset));
@@ -28,6 +28,11 @@ function createInputs(parent, fields) {
 
 const form = byId("ticket");
 const inputs = [...createInputs("main-fields", MAIN_FIELDS), ...createInputs("more-fields", MORE_FIELDS)];
+const shares = createShares("ticket-shares", (percent) => {
+  byId("ticket-sizeIn").value = "PERCENT";
+  byId("ticket-size").value = percent;
+});
+byId("ticket-size").parentElement.after(shares);
 let side = "BUY";
 let suggested = "";
 let isSending = false;
@@ -61,14 +66,33 @@ function obstacle() {
   return state.session.user && !may("trade") ? "You do not have permission to trade." : undefined;
 }
 
-function assess() {
+/** The gateway turns a size into a quantity: it is `asked` about the size, and the `order` has its answer. */
+function assess(sizedQty) {
   const { values, faults } = readFields();
   if (obstacle()) return { values, findings: [{ ...error(obstacle()), isMissing: true }] };
   if (faults.length > 0) return { values, findings: faults };
-  const order = toOrder(values);
-  return { values, order, findings: check(order, state.asset) };
+  const asked = toOrder(values);
+  const { size, sizeIn, ...unsized } = values;
+  const qty = size ? (sizedQty ?? knownPreview(asked).qty) : values.qty;
+  if (size && !qty) return { values, asked, findings: [] };
+  const order = toOrder({ ...unsized, qty });
+  return { values, asked, order, findings: check(order, state.asset) };
 }
 
+/** Prices move, so a size is converted again. The order is never larger than the button said. */
+async function assessToSend() {
+  const shown = assess();
+  if (!shown.asked?.size) return shown;
+  const { asset } = state;
+  isSending = true;
+  render();
+  const { qty, error: failure } = await freshPreview(shown.asked);
+  isSending = false;
+  render();
+  if (asset !== state.asset || JSON.stringify(assess().asked) !== JSON.stringify(shown.asked))
+    return { findings: [error("the ticket has changed.")] };
+  return qty ? assess([qty, shown.order?.qty ?? qty].sort(compare)[0]) : { findings: [error(failure.message)] };
+}
 const showFindings = keyedList(
   byId("checks"),
   ({ text }) => text,
@@ -85,9 +109,10 @@ function caption(order) {
 }
 
 /** The terms that make more of the order than the caption says. */
-function captionTerms({ displayQty, oco, takeProfit, stopLoss } = {}) {
+function captionTerms({ onMark, displayQty, oco, takeProfit, stopLoss } = {}) {
   const legs = [takeProfit, stopLoss].filter(Boolean);
   return [
+    onMark && "Triggers on the mark price",
     displayQty && `Iceberg, shows ${grouped(displayQty)}`,
     oco && `Pair with: ${describe(oco, "")}`,
     legs.length > 0 && `Bracket with ${legsText(legs)}`,
@@ -96,8 +121,13 @@ function captionTerms({ displayQty, oco, takeProfit, stopLoss } = {}) {
     .join(". ");
 }
 
+const sizeLabel = ({ sizeIn, reduceOnly }) =>
+  ({ VALUE: "Value", PERCENT: reduceOnly ? "% of position" : "% of funds", LEVERAGE: "Leverage, ×" })[sizeIn];
+
 function render() {
-  const { values, order, findings } = assess();
+  const { values, asked, order, findings } = assess();
+  shares.hidden = byId("ticket-sizeIn").parentElement.hidden;
+  setText(byId("ticket-size").labels[0], sizeLabel(values));
   const isAlert = values.type === "ALERT";
   form.className = `stack ${toneOfSide(isAlert ? undefined : side)}`;
   byId("sides").disabled = isAlert;
@@ -113,9 +143,9 @@ function render() {
     byId("value"),
     order?.limit && !state.asset.clearing ? `Value ${grouped(multiply(order.qty, order.limit))}` : "",
   );
-  setText(byId("about-type"), TYPES[values.type]);
+  setText(byId("about-type"), TYPES[values.type].replace("a trade", values.onMark ? "the mark price" : "$&"));
   showFindings(findings);
-  showPreview(values, findings.some(({ level }) => level === "error") ? undefined : order);
+  showPreview(values, !values.size && findings.some(({ level }) => level === "error") ? undefined : asked);
 }
 
 /** Offers a price that would trade. It does not follow the market, and never replaces the trader's own. */
@@ -178,12 +208,13 @@ function showRefusal(refused, subject) {
   byId("refusal-figures").replaceChildren(
     ...figures.flatMap(([title, text]) => [element("dt", {}, title), element("dd", {}, text)]),
   );
+  byId("refusal").scrollIntoView({ block: "nearest" });
 }
 
 async function send() {
   if (!state.session.user) return openLogin();
   const { asset } = state;
-  const { order, findings } = assess();
+  const { order, findings } = await assessToSend();
   const fault = findings.find(({ level }) => level === "error");
   if (fault) {
     if (byId("more").contains(fault.control)) byId("more").open = true;
@@ -220,6 +251,10 @@ form.addEventListener("focusin", ({ target }) => {
 });
 // The second click of a double click is no second order.
 byId("send").onclick = (event) => event.detail < 2;
+// 100 dollars must not become 100 percent.
+byId("ticket-sizeIn").onchange = () => {
+  byId("ticket-size").value = "";
+};
 byId("buy").onclick = () => chooseSide("BUY");
 byId("sell").onclick = () => chooseSide("SELL");
 
@@ -229,7 +264,7 @@ byId("demo-users").addEventListener("click", () => {
 });
 
 follow(["asset"], () => {
-  for (const { kind, control } of inputs) if (kind === "price" || kind === "quantity") control.value = "";
+  for (const { kind, control } of inputs) if (["price", "quantity", "amount"].includes(kind)) control.value = "";
   byId("ticket-reduceOnly").checked = false;
   suggestOrder();
 });

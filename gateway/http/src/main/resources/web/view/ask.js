@@ -4,12 +4,20 @@ import { byId, element, setText } from "../base/dom.js";
 import { follow } from "../base/state.js";
 
 const dialog = byId("ask");
+const form = byId("ask-form");
 
-/** Resolves with the answer. It does not take a yes while `faultOf` returns a text. Enter alone does not confirm what is drastic. */
-export function ask({ title, body, yes, faultOf, isDrastic }) {
+/**
+ * Resolves with the answer. It does not take a yes while `faultOf` returns a text, and stays open if `send` then resolves
+ * with one. Enter alone does not confirm what is drastic. `onInput` runs at first and after each change of a field.
+ */
+export function ask({ title, body, yes, faultOf, send, onInput, isDrastic, error, hasBack = true }) {
   setText(byId("ask-title"), title);
   setText(byId("ask-yes"), yes);
-  setText(byId("ask-error"), "");
+  setText(byId("ask-error"), error);
+  byId("ask-yes").ariaDisabled = "false";
+  byId("ask-no").hidden = !hasBack;
+  form.oninput = form.onchange = onInput;
+  onInput?.();
   byId("ask-body").replaceChildren(...body);
   dialog.showModal();
   dialog.querySelector("input")?.select();
@@ -17,9 +25,18 @@ export function ask({ title, body, yes, faultOf, isDrastic }) {
   if (isDrastic) byId("ask-no").focus();
   return new Promise((resolve) => {
     dialog.onclose = () => dialog.open || resolve(false);
-    byId("ask-form").onsubmit = (event) => {
+    form.onsubmit = async function submit(event) {
       event.preventDefault();
-      const fault = faultOf?.();
+      if (byId("ask-yes").ariaDisabled === "true") return;
+      let fault = faultOf?.();
+      if (!fault && send) {
+        setText(byId("ask-error"), "");
+        byId("ask-yes").ariaDisabled = "true";
+        fault = await send();
+        // The user may have left, and opened another form.
+        if (form.onsubmit !== submit) return;
+        byId("ask-yes").ariaDisabled = "false";
+      }
       setText(byId("ask-error"), fault);
       if (fault) return;
       dialog.close();

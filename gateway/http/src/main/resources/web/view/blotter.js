@@ -10,13 +10,14 @@ import { loadLimits, loadLimitsWhile } from "../link/limits.js";
 import { askCancelAll } from "../ticket/amend.js";
 import { TABLES } from "./columns.js";
 import { confirmAndSend } from "./command-form.js";
+import { CUSTOMERS } from "./customers.js";
 import { offerTables, showTables, showView } from "./layout.js";
 import { createTable } from "./table.js";
 
 const HOLD_MS = 2500;
 
 const filter = byId("only-selected");
-const tabs = TABLES.map((table) => {
+const tabs = [...TABLES, CUSTOMERS].map((table) => {
   const { name, title } = table;
   const tab = button(title, () => open(name), { id: `tab-${name}`, role: "tab", className: "flat" });
   const panel = element("div", { id: name, role: "tabpanel", ariaLabel: title, className: "scroll live", tabIndex: 0 });
@@ -69,14 +70,15 @@ function emptyText({ name, empty, list }) {
 function showLacking({ name, list, note }) {
   const starts = name === "fills" ? [...state.fillsKeptFrom.values()] : [list?.keptFrom];
   const latest = starts.filter(Boolean).sort((a, b) => Date.parse(b.time) - Date.parse(a.time))[0];
-  note.hidden = !latest;
-  setText(note, lacking("rows", latest));
+  const missing = list?.missingShards && `Incomplete: no rows from shard ${list.missingShards.join(", ")}.`;
+  note.hidden = !latest && !missing;
+  setText(note, missing ?? lacking("rows", latest));
 }
 
 function render() {
   showTabs();
   const isWanted = (row) => !filter.checked || [undefined, state.asset?.assetID].includes((row.order ?? row).assetID);
-  const rows = [...state[current.name].values()].filter(isWanted);
+  const rows = [...state[current.name].values()].filter(isWanted).map((row) => current.rowOf?.(row) ?? row);
   shownRows = holding ? heldRows(rows) : rows;
   current.show(shownRows, emptyText(current));
   showLacking(current);
@@ -117,6 +119,7 @@ const redraw = draw(
     "balances",
     "statement",
     "limits",
+    "customers",
     "messages",
     "asset",
     "session",
@@ -143,7 +146,10 @@ for (const { panel } of tabs) {
 // On a touch screen, the finger goes from a row to a button of the pages without leaving.
 for (const bar of document.querySelectorAll(".pages")) bar.addEventListener("click", release);
 follow(["asset"], release);
-onOwnerLeaving(release);
+onOwnerLeaving(() => {
+  for (const { show } of tabs) show([], "");
+  release();
+});
 byId("tabs").onkeydown = ({ key }) => {
   const steps = { ArrowLeft: -1, ArrowRight: 1 }[key];
   if (!steps) return;

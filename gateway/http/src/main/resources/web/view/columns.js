@@ -1,16 +1,41 @@
 // What the tables of open and ended orders, trades, positions, balances, the statement, limits and messages show.
 
-import { add, multiply, round, sign, subtract } from "../base/decimal.js";
-import { accountName, balanceKey, hasMoney, isMargined, ownAccounts, sizeText, tradeValue } from "../base/money.js";
-import { describe, ending, endReason, isAlert, isOpen, sideOf, statusText, terms } from "../base/order.js";
+import { add, multiply, percentFrom, round, sign, subtract } from "../base/decimal.js";
+import {
+  accountName,
+  asHeld,
+  averageText,
+  balanceKey,
+  hasMoney,
+  isMargined,
+  ownAccounts,
+  sizeText,
+  tradeValue,
+} from "../base/money.js";
+import { describe, ending, endReason, isAlert, isOpen, limitText, sideOf, statusText, terms } from "../base/order.js";
 import { isAway, shortId } from "../base/shards.js";
-import { commandNamed, may, mayCancel, state } from "../base/state.js";
-import { clock, dateAndClock, grouped, money, partOf, signed, toneOfNumber, toneOfSide, words } from "../base/words.js";
+import { commandNamed, hasSafeguards, may, mayCancel, state } from "../base/state.js";
+import {
+  clock,
+  dateAndClock,
+  grouped,
+  leverageText,
+  money,
+  partOf,
+  percentText,
+  signed,
+  toneOfNumber,
+  toneOfRatio,
+  toneOfSide,
+  words,
+} from "../base/words.js";
 import { fillKey, positionKey } from "../link/account.js";
 import { orderHistory, statement } from "../link/paging.js";
 import { cancel } from "../link/requests.js";
 import { askReduce, askReplace } from "../ticket/amend.js";
-import { askClose, askTransfer } from "../ticket/money.js";
+import { askClose } from "../ticket/close.js";
+import { askExits, exitText, STOP_LOSS, TAKE_PROFIT } from "../ticket/exits.js";
+import { askTransfer } from "../ticket/money.js";
 import { askCommand } from "./command-form.js";
 import { explain } from "./why.js";
 
@@ -34,13 +59,15 @@ const ORDER = { title: "Order", width: 76, style: "muted", text: (row) => shortI
 const SYMBOL = { title: "Symbol", width: 84, text: (row) => row.ticker };
 const SIDE = { title: "Side", width: 44, text: (row) => words(sideOf(row)), tone: (row) => toneOfSide(row.side) };
 const TYPE = { title: "Type", width: 112, text: (order) => words(order.type) };
+const PRICE = number("Price", limitText, 84);
+const TRIGGER = number("Trigger", (order) => order.triggerPrice ?? order.stopPrice, 84);
 const ACCOUNT = {
   title: "Account",
   text: (row) => accountName(row.accountID),
 };
 const CURRENCY = { title: "Currency", width: 84, text: (row) => row.currency };
 
-const SHARD = {
+export const SHARD = {
   title: "Shard",
   width: 100,
   optional: true,
@@ -64,22 +91,44 @@ function action(title, key, run, fits = () => may("trade")) {
 function unrealized({ assetID, qty, averagePrice, unrealizedProfit }) {
   if (unrealizedProfit) return unrealizedProfit;
   const asset = state.assets.get(assetID);
-  if (!asset?.last) return undefined;
+  if (!asset?.last || (!averagePrice && sign(qty) !== 0)) return undefined;
   const gain = sign(qty) === 0 ? "0" : multiply(subtract(asset.last, averagePrice), qty);
   return round(gain, asset.clearing?.currencyDecimals ?? asset.priceDecimals + asset.qtyDecimals);
 }
+
+/** In a derivative on the margin, else on the cost. */
+function returnOf({ assetID, qty, averagePrice, returnPercent }) {
+  const last = state.assets.get(assetID)?.last;
+  if (returnPercent || !last || !averagePrice || sign(qty) === 0) return returnPercent;
+  const change = percentFrom(averagePrice, last);
+  return change && multiply(change, String(sign(qty)));
+}
+
+const positionAction = (title, key, run, isOffered = () => true) => ({
+  title,
+  key,
+  run,
+  subject: (position) => `${sizeText(position)} ${position.ticker}`,
+  applies: (position) => may("trade") && isMargined(position) && state.assets.has(position.assetID) && isOffered(),
+});
+
+export const MARGIN_RATIO = {
+  ...number("Margin ratio", (row) => percentText(row.marginRatio), 100),
+  tone: (row) => toneOfRatio(row.marginRatio),
+};
 
 /** The page does not know the multiplier of a delisted instrument. */
 const fillValue = ({ assetID, feeCurrency, qty, price }) =>
   feeCurrency && !state.assets.has(assetID) ? undefined : tradeValue(state.assets.get(assetID), qty, price);
 
-function causeOf({ kind, amount, otherAccountID, tradeID, orderID, reference }) {
+function causeOf({ kind, amount, otherAccountID, tradeID, orderID, reference, count, since }) {
   const other = otherAccountID && `${sign(amount) < 0 ? "to" : "from"} account ${accountName(otherAccountID)}`;
   const run = {
     FUNDING: "funding, including unsettled profit or loss",
     CLOSE_OUT: "liquidation charge, to the insurance fund",
   }[kind];
   return [
+    count && `sum of ${count} settlements since ${clock(since)}`,
     run,
     other,
     tradeID && `trade ${tradeID}`,
@@ -122,8 +171,8 @@ export const TABLES = [
       SHARD,
       SIDE,
       TYPE,
-      number("Price", (order) => order.limit, 84),
-      number("Trigger", (order) => order.triggerPrice ?? order.stopPrice, 84),
+      PRICE,
+      TRIGGER,
       quantity("Open", "openQty"),
       quantity("Filled", "filledQty"),
       { title: "State", width: 88, text: (order) => (order.ended ? "Ended" : words(order.standing)) },
@@ -148,7 +197,8 @@ export const TABLES = [
       SYMBOL,
       SIDE,
       TYPE,
-      number("Price", (order) => order.stopPrice ?? order.limit, 84),
+      PRICE,
+      { ...TRIGGER, optional: true },
       quantity("Quantity", "qty"),
       quantity("Filled", "filledQty"),
       number("Average", (order) => order.averagePrice, 84),
@@ -190,34 +240,35 @@ export const TABLES = [
     title: "Positions",
     empty: "You have no positions yet.",
     keyOf: positionKey,
+    rowOf: asHeld,
     columns: [
       SYMBOL,
       SHARD,
       ACCOUNT,
-      profit("Position", (position) => position.qty),
-      number("Average price", (position) => position.averagePrice),
-      number("Last price", (position) => state.assets.get(position.assetID)?.last),
-      margined("Mark", (position) => position.mark),
+      {
+        ...profit("Position", (position) => position.qty),
+        text: (position) => position.holding ?? signed(position.qty),
+      },
+      number("Average", averageText),
+      number("Mark or last", (position) => position.mark ?? state.assets.get(position.assetID)?.last),
       profit("Unrealized", unrealized),
+      { ...profit("Return", returnOf), text: (position) => returnOf(position) && `${signed(returnOf(position))}%` },
       profit("Realized", (position) => position.realizedProfit),
-      profit("Profit", (position) => add(position.realizedProfit, unrealized(position) ?? "0")),
-      margined("Initial margin", (position) => grouped(position.initialMargin)),
+      profit(
+        "Profit",
+        (position) => position.realizedProfit && add(position.realizedProfit, unrealized(position) ?? "0"),
+      ),
+      margined("Margin", (position) => grouped(position.initialMargin)),
       margined("Maintenance", (position) => grouped(position.maintenanceMargin)),
       {
         ...margined("Liquidation", (position) => position.liquidationPrice),
         tone: (position) => position.liquidationPrice && "warn",
       },
+      margined("Take-profit", (position) => exitText(position, TAKE_PROFIT)),
+      margined("Stop-loss", (position) => exitText(position, STOP_LOSS)),
     ],
     optionalActions: true,
-    actions: [
-      {
-        title: "Close",
-        key: "Delete",
-        run: askClose,
-        subject: (position) => `${sizeText(position)} ${position.ticker}`,
-        applies: (position) => may("trade") && isMargined(position) && state.assets.has(position.assetID),
-      },
-    ],
+    actions: [positionAction("TP/SL", "e", askExits, hasSafeguards), positionAction("Close", "Delete", askClose)],
   },
   {
     name: "balances",
@@ -233,6 +284,9 @@ export const TABLES = [
       amount("On hold", "hold"),
       amount("Margin", "margin"),
       { ...amount("Available", "available"), tone: (row) => (sign(row.available) < 0 ? "sell" : "") },
+      amount("Equity", "equity"),
+      { ...number("Leverage", (row) => leverageText(row.leverage), 100), optional: true },
+      { ...MARGIN_RATIO, optional: true },
     ],
     optionalActions: true,
     actions: [

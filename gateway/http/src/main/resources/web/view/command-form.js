@@ -1,10 +1,11 @@
 // The form of any operator command, made from the parameters that the gateway lists for it.
 
-import { element } from "../base/dom.js";
+import { button, byId, element, setText } from "../base/dom.js";
 import { isDerivative } from "../base/money.js";
 import { hasShards } from "../base/shards.js";
 import { hasSafeguards, state } from "../base/state.js";
 import { clock, readTime, words } from "../base/words.js";
+import { presentOwner } from "../link/account.js";
 import { assetPath, request } from "../link/http.js";
 import { loadLimits } from "../link/limits.js";
 import { post, problem } from "../link/messages.js";
@@ -142,14 +143,33 @@ function faultOfField(name, input, symbol) {
   return text === "0" ? undefined : faultOf({ kind: input.kind, label: input.label }, text, asset);
 }
 
-async function showToken({ tokenID, token }) {
-  const note = token ? "Copy it now. It cannot be shown again." : "The answer with its secret was lost. Revoke it.";
-  const secret = element("input", { value: token ?? "", readOnly: true, ariaLabel: "API token" });
-  await ask({ title: `API token ${tokenID}`, body: [element("p", {}, note), secret], yes: "Done" });
+export async function showToken({ participant, tokenID, token }) {
+  const note = token
+    ? `${participant} logs in with it at ${location.origin}. Copy it now. It cannot be shown again.`
+    : "The answer with its secret was lost. Revoke it.";
+  const secret = element("input", { id: "new-token", value: token ?? "", readOnly: true, ariaLabel: "API token" });
+  const copy = button(
+    "Copy",
+    () =>
+      navigator.clipboard.writeText(token).then(
+        () => setText(copy, "Copied"),
+        () => secret.select(),
+      ),
+    { hidden: !token || !navigator.clipboard },
+  );
+  await ask({
+    title: `API token ${tokenID}`,
+    body: [element("p", {}, note), secret, copy],
+    yes: "Done",
+    hasBack: false,
+  });
   secret.remove();
+  copy.remove();
 }
-
-/** Sends a command, after a second question if it is drastic. The values are texts, by the names of the parameters. */
+/**
+ * Sends a command, after a second question if it is drastic. The values are texts, by the names of the parameters.
+ * Resolves with the text of a rejection.
+ */
 export async function confirmAndSend({ name, path }, values) {
   const asset = assetNamed(values.assetID);
   const effect = DRASTIC[name]?.(values);
@@ -160,10 +180,15 @@ export async function confirmAndSend({ name, path }, values) {
   if (isInPath && !asset) return problem(`Not sent: ${assetID} was renamed or delisted`, words(name));
   const route = isInPath ? assetPath(asset) + path.slice(ASSET_PATH.length) : path;
   const subject = [words(name), ...Object.values(values)].join(" ");
-  const answer = await command(route, isInPath ? others : values, subject);
+  let refusal;
+  const onRefused = (text) => {
+    refusal = text;
+  };
+  const answer = await command(route, isInPath ? others : values, subject, { onRefused });
   if (answer) post({ subject, text: answer.notes?.length > 0 ? `Done. ${answer.notes.join(" ")}` : "Done" });
   if (answer?.tokenID && !answer.revoked) showToken(answer);
   loadLimits();
+  return refusal;
 }
 
 /** Money is on one shard. Any other command finds its shard, or goes to all, unless one is chosen. */
@@ -189,14 +214,20 @@ export async function askCommand(definition, presets = {}) {
   function assetOf() {
     return assetNamed(symbol?.control.value);
   }
-  const isAgreed = await ask({
+  const sent = (input) => (input.kind === "time" ? readTime(textOf(input)) : textOf(input));
+  const owner = presentOwner();
+  const form = {
     title: words(name),
     body: [element("p", {}, `${description}.`), ...inputs.map(({ row }) => row)],
     yes: "Send",
     faultOf: () => inputs.map((input) => faultOfField(name, input, symbol?.control.value)).find(Boolean),
-  });
-  if (!isAgreed) return;
-  const sent = (input) => (input.kind === "time" ? readTime(textOf(input)) : textOf(input));
-
-  confirmAndSend(definition, Object.fromEntries(inputs.filter(textOf).map((input) => [input.name, sent(input)])));
+  };
+  const send = () =>
+    confirmAndSend(definition, Object.fromEntries(inputs.filter(textOf).map((input) => [input.name, sent(input)])));
+  if (!DRASTIC[name]) return ask({ ...form, send });
+  // The second question takes the form's place, so a rejection brings the form back.
+  while (await ask(form)) {
+    form.error = await send();
+    if (!form.error || byId("ask").open || owner !== presentOwner()) return;
+  }
 }

@@ -9,10 +9,14 @@ const roles = (...words) => field("roles", { kind: "SET", optional: true, words 
 
 const OWNER = field("participant");
 const LABEL = field("label", { optional: true });
+export const NEW_TOKEN = form("NEW_TOKEN", "token", "Creates an API token", OWNER, roles("view", "trade"), LABEL);
+/** It has a form of its own. */
+export const NEW_CUSTOMER = { name: "NEW_CUSTOMER" };
 const OF_CUSTOMERS = [
+  NEW_CUSTOMER,
   form("NEW_PARTICIPANT", "participant", "Creates a participant", OWNER, roles("trader")),
   form("NEW_ACCOUNT", "account", "Creates an account", OWNER, field("account")),
-  form("NEW_TOKEN", "token", "Creates an API token", OWNER, roles("view", "trade"), LABEL),
+  NEW_TOKEN,
   form("REVOKE_TOKEN", "revokeToken", "Revokes an API token", field("tokenID", { label: "token id" })),
 ];
 const MOVE = form(

@@ -39,7 +39,7 @@ const SHORTCUTS = [
   ],
   ["H A N", "Order history, balances, statement", (i) => focusTable(["history", "balances", "statement"][i])],
   ["F", "Collapse or expand the tables", () => byId("fold").click()],
-  ["E R W", "In a row: replace or transfer, reduce, why"],
+  ["E R W", "In a row: replace, transfer or TP/SL, reduce, why"],
   ["Delete", "Cancel an order, close a position"],
   ["X", "Cancel all", () => byId("cancel-all").click()],
   ["G", "Market control, for operators", () => focus("trade", "#operator button:enabled")],

@@ -9,7 +9,8 @@ import { post } from "../link/messages.js";
 import { command } from "../link/requests.js";
 import { ask } from "./ask.js";
 import { askCommand } from "./command-form.js";
-import { gatewayCommands } from "./gateway-commands.js";
+import { askNewCustomer } from "./customers.js";
+import { gatewayCommands, NEW_CUSTOMER } from "./gateway-commands.js";
 
 const COLLECTS = "Orders are collected. Nothing trades until the uncross.";
 const PHASES = {
@@ -88,7 +89,8 @@ const presetsOf = ({ name }) =>
 const chooser = byId("operator-command");
 byId("operator-open").onclick = () => {
   const chosen = otherCommands()[chooser.selectedIndex];
-  askCommand(chosen, presetsOf(chosen));
+  if (chosen === NEW_CUSTOMER) askNewCustomer();
+  else askCommand(chosen, presetsOf(chosen));
 };
 follow(["session", "exchange"], () => {
   chooser.replaceChildren(...otherCommands().map(({ name }) => element("option", { value: name }, words(name))));

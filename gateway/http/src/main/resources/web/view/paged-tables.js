@@ -1,16 +1,20 @@
-// The filters and the pages of the statement and of the order history.
+// The filters and the pages of the statement, the order history and the customers, and the statement's download.
 
-import { byId, offer, setText } from "../base/dom.js";
+import { byId, offer, save, setText } from "../base/dom.js";
 import { accountChoices, ownAccounts } from "../base/money.js";
 import { draw, follow, state } from "../base/state.js";
+import { lacking } from "../base/words.js";
 import { onOwnerLeaving } from "../link/account.js";
 import { assetName } from "../link/http.js";
-import { orderHistory, statement } from "../link/paging.js";
+import { post, problem } from "../link/messages.js";
+import { customers, orderHistory, statement } from "../link/paging.js";
 
-const [account, currency, holds] = ["account", "currency", "holds"].map((name) => byId(`statement-${name}`));
+const [account, currency, holds, summary, download] = ["account", "currency", "holds", "summary", "download"].map(
+  (name) => byId(`statement-${name}`),
+);
 const currencies = new Set();
 
-for (const list of [statement, orderHistory]) {
+for (const list of [statement, orderHistory, customers]) {
   const [page, newer, older] = ["page", "newer", "older"].map((name) => byId(`${list.part}-${name}`));
   newer.onclick = () => list.showNewer();
   older.onclick = () => list.showOlder();
@@ -24,12 +28,34 @@ for (const list of [statement, orderHistory]) {
 }
 
 const filterStatement = () =>
-  statement.filter({ accountID: account.value, currency: currency.value, holds: String(holds.checked) });
+  statement.filter({
+    accountID: account.value,
+    currency: currency.value,
+    holds: String(holds.checked),
+    summary: String(summary.checked),
+  });
 
 const filterHistory = () =>
   orderHistory.filter({ asset: byId("only-selected").checked && state.asset && assetName(state.asset) });
 
+const filterCustomers = () => customers.filter({ search: byId("customers-search").value.trim() });
+
+async function downloadStatement() {
+  if (download.ariaDisabled === "true") return;
+  download.ariaDisabled = "true";
+  try {
+    const { csv, keptFrom } = await statement.readCsv();
+    save(`statement-${state.session.user.participant}.csv`, csv);
+    if (keptFrom) post({ subject: "Statement", text: lacking("rows", keptFrom), tone: "warn" });
+  } catch (error) {
+    problem(`Not downloaded. ${error.message}`, "Statement");
+  }
+  download.ariaDisabled = "false";
+}
+
 function forgetPages() {
+  byId("customers-search").value = "";
+  filterCustomers();
   currencies.clear();
   account.value = "";
   currency.value = "";
@@ -51,3 +77,5 @@ follow(["shards"], () => orderHistory.outdate());
 follow(["asset"], () => byId("only-selected").checked && filterHistory());
 byId("only-selected").addEventListener("change", filterHistory);
 byId("statement-bar").onchange = filterStatement;
+byId("customers-search").oninput = filterCustomers;
+download.onclick = downloadStatement;

@@ -1,10 +1,10 @@
 // The entry price and the liquidation price of each position in a derivative, as lines on the chart.
 
 import { button, element, span } from "../base/dom.js";
-import { accountName, marginedIn, ownAccounts, sizeText } from "../base/money.js";
+import { accountName, averageText, marginedIn, ownAccounts, sizeText } from "../base/money.js";
 import { may, state } from "../base/state.js";
 import { signed, words } from "../base/words.js";
-import { askClose } from "../ticket/money.js";
+import { askClose } from "../ticket/close.js";
 import { LineStyle } from "../vendor/lightweight-charts.js";
 import { prices } from "./chart.js";
 import { colour } from "./layout.js";
@@ -33,7 +33,7 @@ export class PositionLine {
 
   update({ position, field }) {
     this.position = position;
-    this.price = position[field];
+    this.price = this.isEntry ? averageText(position) : position[field];
     const account = ownAccounts().length > 1 && marginedIn(state.asset).length > 1;
     const what = this.isEntry ? words(sizeText(position)) : "Liquidation";
     this.label = account ? `${accountName(position.accountID)}: ${what}` : what;

@@ -1,17 +1,11 @@
 // The proof that a fill is in the sealed record, as a file to keep.
 
-import { element, setText } from "../base/dom.js";
+import { element, save, setText } from "../base/dom.js";
 import { onShard } from "../base/shards.js";
 import { pause, request } from "../link/http.js";
 
 const SEAL_WAIT_MS = 500;
 const SEAL_ATTEMPTS = 8;
-
-function save(name, text) {
-  const href = URL.createObjectURL(new Blob([text], { type: "application/octet-stream" }));
-  element("a", { href, download: name }).click();
-  setTimeout(() => URL.revokeObjectURL(href), 60_000);
-}
 
 /** A new fill is sealed at the end of its block, within about a second. */
 async function fetchSealed(path) {

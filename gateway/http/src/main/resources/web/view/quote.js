@@ -1,11 +1,11 @@
 // The selected instrument: its price, day, phase and auction, and the marks of a derivative.
 
 import { abs, divide, multiply, percentFrom, sign } from "../base/decimal.js";
-import { byId, element, setText } from "../base/dom.js";
+import { byId, figures, setText } from "../base/dom.js";
 import { isDerivative, tradeValue } from "../base/money.js";
 import { phaseOf } from "../base/shards.js";
 import { draw, hasSafeguards, isCall, state } from "../base/state.js";
-import { dateAndClock, grouped, money, signed, toneOfNumber, toneOfPhase, words } from "../base/words.js";
+import { dateAndClock, duration, grouped, money, signed, toneOfNumber, toneOfPhase, words } from "../base/words.js";
 
 /** The change since the previous close; on the first day, since the open. */
 export function showChange(node, { last, open, previousClose = open }) {
@@ -14,18 +14,17 @@ export function showChange(node, { last, open, previousClose = open }) {
   node.className = `number ${toneOfNumber(percent)}`;
 }
 
-function figures(id, titles) {
-  const cells = titles.map(() => element("dd"));
-  byId(id).append(...titles.map((title, i) => element("div", {}, element("dt", {}, title), cells[i])));
-  return (...values) => {
-    for (const [i, cell] of cells.entries()) setText(cell, values[i] ?? "–");
-  };
-}
-
 const showDay = figures("day", ["Bid", "Ask", "High", "Low", "Volume", "Last auction"]);
 const showAuction = figures("auction", ["Indicative price", "Volume", "Surplus"]);
 
-const showMarks = figures("marks", ["Mark", "Index", "Last funding", "Insurance fund"]);
+const showMarks = figures("marks", [
+  "Mark",
+  "Index",
+  "Last funding",
+  "Next funding",
+  "Open interest",
+  "Insurance fund",
+]);
 
 const surplusText = (surplus = "0") => grouped(abs(surplus)) + [" to sell", "", " to buy"][sign(surplus) + 1];
 
@@ -57,14 +56,30 @@ draw(["marks", "session"], () => {
   );
 });
 
-draw(["asset", "marks"], () => {
+/** The time to the next funding, if the gateway knows of a schedule. */
+function fundingCountdown({ ticker, clearing }) {
+  const { intervalMs } = state.session.fundingSchedules?.find((each) => each.ticker === ticker) ?? {};
+  const isScheduled = intervalMs && state.time && clearing.kind === "PERPETUAL" && !state.marks.expired;
+  return isScheduled ? `in ${duration(intervalMs - (Date.parse(state.time) % intervalMs))}` : undefined;
+}
+
+draw(["asset", "marks", "time", "session"], () => {
   const { asset } = state;
-  const { mark, index, funding, pool } = state.marks;
+  const { mark, index, funding, pool, openInterest } = state.marks;
   byId("marks").hidden = !isDerivative(asset);
   if (!isDerivative(asset)) return;
   byId("marks").dataset.kind = asset.clearing.kind;
   byId("marks").children[2].title = funding ? fundingTitle(funding) : "";
-  showMarks(mark, index, funding && fundingText(funding, asset), money(pool, asset.clearing.currency));
+  const countdown = fundingCountdown(asset);
+  byId("marks").children[3].hidden = !countdown;
+  showMarks(
+    mark,
+    index,
+    funding && fundingText(funding, asset),
+    countdown,
+    grouped(openInterest),
+    money(pool, asset.clearing.currency),
+  );
 });
 
 draw(["asset", "assets", "auction", "marks", "shards"], () => {

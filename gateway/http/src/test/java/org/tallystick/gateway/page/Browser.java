@@ -102,7 +102,7 @@ final class Browser implements AutoCloseable {
     }
 
     Browser phone() {
-        return screen(390, 844, true);
+        return screen(390, 750, true);
     }
 
     private Browser screen(int width, int height, boolean isMobile) {
@@ -167,7 +167,8 @@ final class Browser implements AutoCloseable {
         return (WebElement) await(
                 selector + " to be usable",
                 () -> run(
-                        "return [...document.querySelectorAll(arguments[0])].find(e => e.checkVisibility() && !e.disabled)",
+                        "return [...document.querySelectorAll(arguments[0])].find(e => e.checkVisibility() && !e.disabled"
+                                + " && (e.closest('dialog') || !document.querySelector('dialog[open]')))",
                         selector),
                 Objects::nonNull);
     }
@@ -245,6 +246,22 @@ final class Browser implements AutoCloseable {
     double box(String selector, String measure) {
         return ((Number) run("return arguments[0].getBoundingClientRect()[arguments[1]]", find(selector), measure))
                 .doubleValue();
+    }
+
+    /** Expects all of an element on the screen, with nothing over its middle. */
+    Browser hasInView(String selector) {
+        return until("""
+    (e => {
+      const { left, right, top, bottom } = e.getBoundingClientRect();
+      return left >= 0 && right <= innerWidth && e.scrollWidth <= e.clientWidth
+        && [top + 2, bottom - 2].every(y => e.contains(document.elementFromPoint((left + right) / 2, y)));
+    })(document.querySelector('%s'))""".formatted(selector));
+    }
+
+    Browser downloadTo(Path folder) {
+        driver.executeCdpCommand(
+                "Browser.setDownloadBehavior", Map.of("behavior", "allow", "downloadPath", folder.toString()));
+        return this;
     }
 
     /** Presses the first order line and moves it to a price. A finger then lets go; the mouse waits for {@link #drop}. */

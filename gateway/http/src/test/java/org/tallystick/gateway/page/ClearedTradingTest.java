@@ -3,61 +3,18 @@ package org.tallystick.gateway.page;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.List;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.openqa.selenium.Keys;
 
-/** Each test has a trader of its own with 100.00 of a currency of its own, and a perpetual whose mark is 10.00. */
-class ClearedTradingTest extends InBrowser {
-    private String trader;
-    private String currency;
-    private Browser page;
-
-    @BeforeEach
-    @Override
-    void openPage() {
-        trader = floor.newTrader();
-        currency = trader + "USD";
-        ticker = trader + "PERP";
-        floor.command("/admin/currency", "{'symbol':'%s','decimals':2}".formatted(currency));
-        deposit(trader, currency, "100");
-        deposit("BOB", currency, "100000");
-        list(ticker, "'kind':'PERPETUAL','tiers':[{'fromValue':'0','initialPpm':100000,'maintenancePpm':50000}]");
-        operate("mark", "{'price':'10.00'}");
-        floor.order("BOB", ticker, "buy", 100, "9.95");
-        floor.order("BOB", ticker, "sell", 100, "10.05");
-        page = floor.page(0, trader, ticker);
-    }
-
-    private void list(String symbol, String terms) {
-        floor.command(
-                "/admin/asset",
-                "{'ticker':'%s','tickSize':'0.01','lotSize':'1','clearing':{'currency':'%s','makerFeePpm':1000,'takerFeePpm':2500,%s}}"
-                        .formatted(symbol, currency, terms));
-        floor.command("/assets/" + symbol + "/admin/phase", "{'phase':'continuous'}");
-    }
-
-    private void deposit(String user, String symbol, String amount) {
-        floor.command(
-                "/admin/deposit",
-                "{'currency':'%s','account':'%s/main','amount':'%s'}".formatted(symbol, user, amount));
-    }
-
-    private void operate(String command, String body) {
-        floor.command("/assets/" + ticker + "/admin/" + command, body);
-    }
-
-    private Browser previews(String figures) {
-        return page.shows("#preview", figures.replace("$", currency));
-    }
-
+/** Money, margin and liquidation on the page. */
+class ClearedTradingTest extends WithPerpetual {
     @Test
     void shouldPreviewOpenAndCloseAPosition() {
         page.fill("qty=50 limit=10.05");
         // The margin is 10% of the value at the mark, and the 2.50 that the order would lose against it.
         previews("Value 502.50 $ Taker fee 1.26 $ Added margin 52.50 $ Available 100.00 $ Available after 47.50 $");
         page.click("#send").click("#tab-fills").shows("#fills", "Buy 50 10.05 502.50 1.26 " + currency + " Taker");
-        page.click("#tab-positions").shows("#positions", "+50 10.05").shows("#positions", "50.00 25.00 8.50 Close");
+        page.click("#tab-positions").shows("#positions", "+50 10.05").shows("#positions", "50.00 25.00 8.50");
         page.shows("#lines", "Long 50").shows("#lines", "Liquidation ↓ 8.50");
 
         operate("index", "{'price':'10.01'}");
@@ -205,6 +162,13 @@ class ClearedTradingTest extends InBrowser {
         open("DEPOSIT").type("#command-account", trader + "/spare");
         page.type("#command-amount", "1.234" + Keys.ENTER).shows("#ask-error", "has 2 decimals");
         page.type("#command-amount", "1.23" + Keys.ENTER).wasTold("spare 1.23 Done");
+        open("WITHDRAWAL")
+                .expectFailedRequests()
+                .type("#command-account", trader + "/spare")
+                .type("#command-amount", "2" + Keys.ENTER)
+                .shows("#ask", "leaves account")
+                .click("#ask-yes");
+        page.shows("#ask-error", "Rejected").shows("#command-amount", "2").click("#ask-no");
         open("INSURANCE").type("#command-amount", "40" + Keys.ENTER).shows("#marks", "40.00 " + currency);
         open("INSURANCE")
                 .choose("#command-assetID", currency)

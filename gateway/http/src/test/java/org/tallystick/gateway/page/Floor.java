@@ -32,6 +32,9 @@ final class Floor implements AutoCloseable {
     static final Map<String, List<String>> USERS =
             new TreeMap<>(Map.of("ALICE", TRADER, "BOB", TRADER, "OPERATOR", ApiTokens.ROLES));
 
+    /** The ticker that has a funding schedule. */
+    static final String FUNDED = "FUNDED";
+
     private final GatewayFixture fixture = new GatewayFixture();
     private final Gateway[] gateways = {start(TestPorts.free()), start(TestPorts.free())};
     private final List<Browser> browsers = new ArrayList<>();
@@ -44,7 +47,10 @@ final class Floor implements AutoCloseable {
     }
 
     private Gateway start(int port) {
-        return fixture.start(config -> config.port(port).demoUsers(USERS).seal(sealFolder()));
+        return fixture.start(config -> config.port(port)
+                .demoUsers(USERS)
+                .fundingIntervals(Map.of(FUNDED, Duration.ofHours(8)))
+                .seal(sealFolder()));
     }
 
     private Path sealFolder() {

@@ -19,13 +19,13 @@ class TicketTest extends InBrowser {
         rests("timeInForce=GTD expireTime=2200-01-02T03:04", "GTD, 2200-01-02 03:04:00");
         rests("timeInForce=AT_THE_OPENING", "Awaiting auction At the opening");
         rests("timeInForce=AT_THE_CLOSE", "Awaiting auction At the close");
-        rests("type=STOP stopPrice=10.20", "Stop 10.20 10 0 Untriggered DAY");
+        rests("type=STOP stopPrice=10.20", "Stop Market 10.20 10 0 Untriggered DAY");
         rests("type=STOP_LIMIT limit=10.25", "Stop limit 10.25 10.20");
-        rests("type=TRAILING_STOP trailOffset=150 trailUnit=BASIS_POINTS", "Trailing stop 10.15");
+        rests("type=TRAILING_STOP trailOffset=150 trailUnit=BASIS_POINTS", "Trailing stop Market 10.15");
         rests(
                 "type=PEGGED pegType=BID pegOffset=-1 pegLimit=9.99",
                 "Pegged 9.94 10 0 Active DAY, follows bid, offset -1, limit 9.99");
-        rests("type=LIMIT limit=9.91 link=OCO otherStop=10.30", "Stop 10.30 10 0 Untriggered DAY, pair with");
+        rests("type=LIMIT limit=9.91 link=OCO otherStop=10.30", "Stop Market 10.30 10 0 Untriggered DAY, pair with");
         rests("link=BRACKET profit=10.40 loss=9.80 lossLimit=9.75", "Sell Stop limit 9.75 9.80 10 0 Held GTC");
         rests("link=BRACKET lossType=TRAILING_STOP lossDistance=7", "Held GTC, trails 7 ticks");
         alice.shows("#orders", "one reduces other");

@@ -116,7 +116,9 @@ class TradingTest extends InBrowser {
                 .wasTold("Sold 20 at 10.01");
         alice.shows("#orders", "10.01 30 20").hasOrders(1).click("#sell").send("qty=5 limit=10.04");
         bob.click("#buy").send("qty=5 limit=10.04");
-        alice.click("#tab-positions").shows("#positions", "+15 10.01").shows("#positions", "10.04 +0.45 +0.15 +0.60");
+        alice.click("#tab-positions")
+                .shows("#positions", "+15 10.01")
+                .shows("#positions", "10.04 +0.45 +0.30% +0.15 +0.60");
         alice.click("#tab-fills")
                 .reload()
                 .counts("#fills tbody tr", 2)
@@ -217,8 +219,8 @@ class TradingTest extends InBrowser {
                 .click("#ask-yes");
         operator.shows("#ask-error", "Participant is missing").type("#command-participant", "<b>BOB</b>");
         operator.choose("#command-selfTradePrevention", "CANCEL_RESTING").click("#ask-yes");
-        operator.wasTold("knows no participant '<b>BOB</b>'");
-        operator.click("#operator-open").type("#command-participant", "BOB");
+        operator.shows("#ask-error", "knows no participant '<b>BOB</b>'");
+        operator.type("#command-participant", "BOB");
         operator.choose("#command-selfTradePrevention", "CANCEL_RESTING").click("#ask-yes");
         operator.wasTold("BOB CANCEL_RESTING Done");
     }
