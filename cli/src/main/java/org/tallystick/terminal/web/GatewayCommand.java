@@ -7,6 +7,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import javax.net.ssl.SSLContext;
@@ -134,6 +136,14 @@ public final class GatewayCommand extends TallyCommand {
             description =
                     "Deletes older trades, orders and statements from the gateway's database, such as 30d; default: keeps all.")
     private Duration keepHistory;
+
+    @Option(
+            names = "--funding-every",
+            paramLabel = "SYMBOL=TIME",
+            split = ",",
+            description =
+                    "The page counts down to this funding, such as BTC-PERP=8h. Give 'tally money feed' the same time.")
+    private Map<String, Duration> fundingIntervals = new TreeMap<>();
 
     @Option(
             names = "--history-memory",
@@ -345,6 +355,7 @@ public final class GatewayCommand extends TallyCommand {
                 .maxConnections(maxConnections)
                 .timeout(timeout)
                 .keepHistory(keepHistory)
+                .fundingIntervals(fundingIntervals)
                 .historyMemoryMb(historyMemoryMb)
                 .log(this::log);
     }
