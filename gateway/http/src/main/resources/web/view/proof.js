@@ -27,7 +27,8 @@ function downloadButton(name, label, path, file, status, doneText) {
     isBusy = true;
     setText(status, "Asking the gateway…");
     try {
-      save(file, await fetchSealed(path));
+      const content = await fetchSealed(path);
+      save(file, typeof content === "string" ? content : JSON.stringify(content));
       setText(status, doneText);
     } catch (error) {
       setText(status, `Not available: ${error.message}`);
@@ -38,16 +39,25 @@ function downloadButton(name, label, path, file, status, doneText) {
 }
 
 /** The buttons below the step of a fill. */
-export function proofOffer(seq, { side, shard }) {
+export function proofOffer(seq, { side, shard, assetID }) {
   const own = shard === undefined ? "" : `shard-${shard}-`;
   const [file, key] = [`${own}fill-${seq}.tlog-proof`, `${own}seal-public-key`];
+  const instrument = `${own}instrument-${assetID}.json`;
   const status = element("small", { className: "muted" });
-  const howTo = `Keep the proof and the public key. To check them: tally seal verify --public-key ${key} ${file}`;
+  const howTo = `Keep the three files. To check them: tally seal verify --public-key ${key} --instruments ${instrument} ${file}`;
   return element(
     "div",
     { className: "proof" },
     downloadButton("proof", "Download proof", onShard(`/fills/${seq}/proof?side=${side}`, shard), file, status, howTo),
     downloadButton("seal-key", "Public key", onShard("/seal/key", shard), key, status, howTo),
+    downloadButton(
+      "instrument",
+      "Instrument",
+      onShard(`/assets/instrument:${assetID}`, shard),
+      instrument,
+      status,
+      howTo,
+    ),
     status,
   );
 }

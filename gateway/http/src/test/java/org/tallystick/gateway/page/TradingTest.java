@@ -50,6 +50,8 @@ class TradingTest extends InBrowser {
                 .click("#story [name=proof]")
                 .shows("#story", "tally seal verify");
         assertEquals(true, alice.run("return /^fill-[0-9]+[.]tlog-proof$/.test(window.saved)"));
+        alice.click("#story [name=instrument]").shows("#story", "--instruments instrument-");
+        assertEquals(true, alice.run("return /^instrument-[0-9]+[.]json$/.test(window.saved)"));
     }
 
     @Test
