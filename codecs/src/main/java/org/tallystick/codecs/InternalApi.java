@@ -7,10 +7,10 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Marks a type that is public only because Tallystick's own servers and tools need it. What a release had of it keeps
+ * Marks a type or method that is public only because Tallystick's own servers and tools need it. What a release had of it keeps
  * working, but new programs should not use it.
  */
 @Documented
 @Retention(RetentionPolicy.CLASS)
-@Target(ElementType.TYPE)
+@Target({ElementType.TYPE, ElementType.METHOD})
 public @interface InternalApi {}

@@ -19,6 +19,7 @@ import org.tallystick.client.transport.BundlingSender;
 import org.tallystick.client.transport.ClusterLink;
 import org.tallystick.client.transport.GatewayAddress;
 import org.tallystick.client.transport.TcpLink;
+import org.tallystick.codecs.InternalApi;
 import org.tallystick.codecs.JvmFlags;
 import org.tallystick.codecs.MessageLimits;
 import org.tallystick.codecs.bundle.BundleReader;
@@ -127,6 +128,22 @@ public final class ExchangeConnection implements AutoCloseable {
                 SystemNanoClock.INSTANCE,
                 listener);
         connection.shard = config.shard();
+        return connection;
+    }
+
+    /**
+     * {@return a connection over a link that loses nothing} Its clock stands still, so it sends the same bytes in every run.
+     *
+     * @param link     makes the link
+     * @param idle     called while a method of the connection waits
+     * @param listener receives what concerns no session
+     */
+    @InternalApi
+    public static ExchangeConnection over(ClusterLink.Factory link, IdleStrategy idle, ConnectionListener listener) {
+        ExchangeConnection connection =
+                new ExchangeConnection(link, SessionConfig.UNLIMITED, idle, () -> 0, () -> 0, () -> 1, listener);
+        // A later connection must have higher attach ids.
+        connection.lastAttachId = connection.connectionId() << Integer.SIZE;
         return connection;
     }
 

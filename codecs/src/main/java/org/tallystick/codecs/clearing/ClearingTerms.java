@@ -96,6 +96,21 @@ public record ClearingTerms(
                 maxPositions);
     }
 
+    /** The same terms with another multiplier. */
+    public ClearingTerms withMultiplier(BigDecimal size) {
+        return new ClearingTerms(
+                kind,
+                quoteAssetId,
+                baseAssetId,
+                size,
+                makerFeePpm,
+                takerFeePpm,
+                tiers,
+                markIntervalMs,
+                houseRangePpm,
+                maxPositions);
+    }
+
     /** Whether it is a future or a perpetual. */
     public boolean isDerivative() {
         return kind != ClearingKind.SPOT;

@@ -1,5 +1,7 @@
 package org.tallystick.client.market;
 
+import org.tallystick.client.internal.EventRecord;
+
 /** Where a {@link MarketFeed} gets its changes. */
 interface FeedSource extends AutoCloseable {
     /** Returns how much was done. It applies nothing after the transaction with this number, and may wait a moment for that. */
@@ -14,4 +16,23 @@ interface FeedSource extends AutoCloseable {
 
     @Override
     void close();
+
+    static FeedSource of(EventRecord.Cursor cursor) {
+        return new FeedSource() {
+            @Override
+            public int pollUntil(long seq) {
+                return cursor.poll(seq);
+            }
+
+            @Override
+            public boolean isCaughtUp() {
+                return cursor.isCaughtUp();
+            }
+
+            @Override
+            public void close() {
+                cursor.close();
+            }
+        };
+    }
 }

@@ -19,7 +19,9 @@ import org.tallystick.client.EventStreamListener;
 import org.tallystick.client.EventStreamReader;
 import org.tallystick.client.access.AccessRefusedException;
 import org.tallystick.client.clearing.LedgerReplica;
+import org.tallystick.client.internal.EventRecord;
 import org.tallystick.client.transport.GatewayAddress;
+import org.tallystick.codecs.InternalApi;
 import org.tallystick.codecs.internal.AtomicFile;
 import org.tallystick.codecs.schema.Names;
 
@@ -129,6 +131,22 @@ public final class MarketFeed implements AutoCloseable {
                 ? new RelayedPublicFeed(state, config)
                 : new PublicFeedReader(state, config);
         idle = config.idle();
+        return this;
+    }
+
+    /**
+     * Reads from an exchange in this process.
+     *
+     * @param events  of that exchange
+     * @param waiting called while a method of the feed waits
+     * @return this
+     */
+    @InternalApi
+    public MarketFeed follow(EventRecord events, IdleStrategy waiting) {
+        close();
+        source = FeedSource.of(events.read(state.checkpoint(), state));
+        idle = waiting;
+        state.hasReader = true;
         return this;
     }
 

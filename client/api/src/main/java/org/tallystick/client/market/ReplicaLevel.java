@@ -113,4 +113,24 @@ public final class ReplicaLevel {
         }
         return low.add(BigInteger.valueOf(quantityHigh).shiftLeft(Long.SIZE));
     }
+
+    /**
+     * {@return the displayed quantity ahead of an order, capped at 63 bits; {@link Long#MIN_VALUE} if the order is not here} Except
+     * for the last order, this takes time in proportion to the orders ahead.
+     *
+     * @param orderId order id of the exchange
+     */
+    public long quantityAhead(long orderId) {
+        if (last != null && last.orderId == orderId && fitsLong()) {
+            return quantityLow - last.displayedQty;
+        }
+        long ahead = 0;
+        for (ReplicaOrder order = first; order != null; order = order.next) {
+            if (order.orderId == orderId) {
+                return ahead;
+            }
+            ahead += Math.min(order.displayedQty, Long.MAX_VALUE - ahead);
+        }
+        return Long.MIN_VALUE;
+    }
 }

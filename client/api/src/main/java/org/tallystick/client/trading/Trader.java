@@ -15,6 +15,7 @@ import org.tallystick.client.ExchangeSession;
 import org.tallystick.client.access.ExchangeEndpoint;
 import org.tallystick.client.market.MarketListener;
 import org.tallystick.client.market.ReplicaBook;
+import org.tallystick.client.market.ReplicaLevel;
 import org.tallystick.client.order.AlertBuilder;
 import org.tallystick.client.order.ChangeBuilder;
 import org.tallystick.client.order.MassCancelBuilder;
@@ -369,6 +370,17 @@ public sealed class Trader implements AutoCloseable permits Router {
     /** The book from the event stream, whose reading begins with the first call. Null while that has not caught up. */
     public final ReplicaBook book(String symbol) {
         return venueOf(symbol).books.book(symbol);
+    }
+
+    /**
+     * The displayed quantity ahead of an order at its price, capped at 63 bits. It is {@link Dialog#ABSENT} while the {@link #book}
+     * does not show the order.
+     */
+    public final long queueAhead(long id) {
+        Dialog order = dialog(id);
+        ReplicaBook book = order == null || order.isEnded() ? null : book(order.symbol());
+        ReplicaLevel level = book == null ? null : book.level(order.side(), order.price());
+        return level == null ? Dialog.ABSENT : level.quantityAhead(order.orderId());
     }
 
     /** Reads and sends what is due, and returns how much that was. Call it often: {@code trader.idle(trader.poll())}. */

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import org.agrona.CloseHelper;
 import org.tallystick.client.access.ExchangeEndpoint;
+import org.tallystick.client.internal.EventRecord;
 import org.tallystick.client.market.MarketFeed;
 import org.tallystick.client.market.MarketListener;
 import org.tallystick.client.market.ReplicaBook;
@@ -60,11 +61,15 @@ final class VenueBooks {
 
     private void start() {
         if (feed == null && !isClosed) {
-            feed = new MarketFeed()
-                    .qualify(suffix)
-                    .preferViewOf(catalogue.participantId)
-                    .connect(endpoint.eventStreamConfig());
+            feed = connect(new MarketFeed().qualify(suffix).preferViewOf(catalogue.participantId), endpoint);
         }
+    }
+
+    /** The exchange of a backtest holds its events itself. */
+    static MarketFeed connect(MarketFeed feed, ExchangeEndpoint endpoint) {
+        return endpoint instanceof EventRecord events
+                ? feed.follow(events, endpoint.idleStrategy())
+                : feed.connect(endpoint.eventStreamConfig());
     }
 
     int poll() {

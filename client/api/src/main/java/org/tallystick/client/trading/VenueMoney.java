@@ -20,6 +20,7 @@ import org.tallystick.client.clearing.LedgerListing;
 import org.tallystick.client.clearing.ListedLedger;
 import org.tallystick.client.clearing.Statement;
 import org.tallystick.client.clearing.StatementEntry;
+import org.tallystick.client.internal.EventRecord;
 import org.tallystick.client.market.MarketFeed;
 import org.tallystick.codecs.events.FrameHeaderDecoder;
 import org.tallystick.codecs.schema.Name;
@@ -137,19 +138,20 @@ final class VenueMoney {
             this.fromSeq = fromSeq;
             this.lastSeq = lastSeq;
             this.result = result;
-            EventStreamConfig config = endpoint.eventStreamConfig();
-            reader = config.isThroughGateway()
+            EventStreamConfig config = endpoint instanceof EventRecord ? null : endpoint.eventStreamConfig();
+            reader = config == null || config.isThroughGateway()
                     ? null
                     : new EventStreamReader(config.startAt(Math.max(1, fromSeq)), this);
             view = reader == null ? openView() : null;
         }
 
         private MarketFeed openView() {
-            return new MarketFeed()
-                    .preferViewOf(venue.catalogue.participantId)
-                    .startAt(fromSeq)
-                    .tap(this)
-                    .connect(endpoint.eventStreamConfig());
+            return VenueBooks.connect(
+                    new MarketFeed()
+                            .preferViewOf(venue.catalogue.participantId)
+                            .startAt(fromSeq)
+                            .tap(this),
+                    endpoint);
         }
 
         @SuppressWarnings("PMD.AvoidCatchingGenericException") // What the user's consumer throws belongs to the future.
