@@ -138,7 +138,7 @@ public final class CsvRows implements AutoCloseable {
     }
 
     /** Names the unknown columns, and those without a name that have values; to be asked before the first row. */
-    Optional<String> headerWarning() {
+    public Optional<String> headerWarning() {
         Stream<String> nameless = IntStream.range(1, Math.min(MOST_NAMED, columnOfField.length))
                 .filter(field ->
                         start.names().get(field).isEmpty() && fieldsAhead(field).anyMatch(text -> !text.isEmpty()))

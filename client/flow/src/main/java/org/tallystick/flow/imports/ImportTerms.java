@@ -10,6 +10,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.tallystick.codecs.DecimalText;
+import org.tallystick.codecs.InternalApi;
 
 /**
  * What is known of the instruments beyond their recording. Each map goes from a symbol, as recorded or as in the flow, to
@@ -60,7 +61,9 @@ public record ImportTerms(
                 bySymbol("--currency", currencies, Function.identity()));
     }
 
-    private static <T> Map<String, T> bySymbol(String option, List<String> texts, Function<String, T> parser) {
+    /** Reads the values of an option, by symbol. */
+    @InternalApi
+    public static <T> Map<String, T> bySymbol(String option, List<String> texts, Function<String, T> parser) {
         Map<String, T> values = new HashMap<>();
         for (String text : texts) {
             int sign = text.lastIndexOf('=');

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.function.IntToLongFunction;
 import java.util.function.LongSupplier;
 import java.util.function.ToIntFunction;
+import java.util.function.ToLongFunction;
 import org.agrona.CloseHelper;
 import org.tallystick.client.ExchangeCommands;
 import org.tallystick.client.ExchangeSession;
@@ -52,7 +53,7 @@ public final class FlowPlayer implements AutoCloseable {
     /** By the id of their participant. */
     private final Map<Integer, Integer> paperAccounts = new HashMap<>();
 
-    private final FlowRow next = new FlowRow();
+    private FlowRow next = new FlowRow();
     private final MarketClient client;
     private ExchangeSession session;
     private Sender sender;
@@ -66,7 +67,7 @@ public final class FlowPlayer implements AutoCloseable {
     private FlowPlayer(ExchangeEndpoint exchange, PaperFlow flow, ClockMode clock) {
         this.flow = flow;
         this.clock = clock;
-        client = new MarketClient(exchange.connectionConfig(FlowGenesis.OPERATOR));
+        client = MarketClient.of(exchange, FlowGenesis.OPERATOR);
     }
 
     /**
@@ -86,6 +87,41 @@ public final class FlowPlayer implements AutoCloseable {
         }
     }
 
+    /** A player of the same market in another exchange, which {@linkplain #playNextOf follows} this one. */
+    FlowPlayer twin(ExchangeEndpoint exchange) throws IOException {
+        FlowPlayer twin = new FlowPlayer(exchange, flow.withoutRows(), clock);
+        twin.rowTimeNs = rowTimeNs;
+        twin.begin();
+        return twin;
+    }
+
+    /** Sends the row that another player is about to send, and returns it. */
+    FlowRow playNextOf(FlowPlayer other) throws IOException {
+        next = other.next;
+        sendNext();
+        client.pollOnly();
+        return next;
+    }
+
+    /** Sends a command as the flow's participant. */
+    void send(ToLongFunction<ExchangeSession> command) throws IOException {
+        client.send(() -> command.applyAsLong(session));
+    }
+
+    /** Sets the exchange's clock to a time before the next row. */
+    void advanceTo(long timeNs) throws IOException {
+        session.transactTimeNs(timeNs);
+        client.request(() -> session.listing().begin(ListKind.NOTHING).requestPage());
+    }
+
+    int sessionId() {
+        return session.sessionId();
+    }
+
+    int readReports() {
+        return client.pollOnly();
+    }
+
     private void begin() throws IOException {
         FlowRules.check(flow.instruments, flow.rulesVersion);
         implied = flow.implied == null ? new ImpliedRows(flow.instruments, FlowProtection.NONE) : flow.implied;
@@ -94,7 +130,7 @@ public final class FlowPlayer implements AutoCloseable {
             implied.keepReserve();
         }
         hasNext = flow.rows.read(next);
-        long startNs = hasNext ? next.timeNs : 0;
+        long startNs = hasNext ? next.timeNs : rowTimeNs;
         GenesisParameters genesis = clock == ClockMode.FLOW
                 ? FlowGenesis.parameters(startNs)
                 : GenesisParameters.of(new SecureRandom().nextLong(1, Long.MAX_VALUE), clock, FlowGenesis.OPERATOR);

@@ -4,6 +4,7 @@ import static org.tallystick.flow.paper.PaperMoney.check;
 
 import java.math.BigDecimal;
 import java.math.BigInteger;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -27,7 +28,7 @@ import org.tallystick.flow.Instruments;
 import org.tallystick.flow.RowDetail;
 
 /**
- * Gives a paper market its money. A flow without assets gets one, and its instruments become futures. Its recorded orders
+ * Gives a paper market its money. A flow without assets gets those of the cash, and its instruments become futures. Its recorded orders
  * must then do what they did without money, so their accounts get far more than they can need.
  */
 final class PaperClearing {
@@ -49,8 +50,8 @@ final class PaperClearing {
     /** The smallest units that a paper account gets, by the asset's number in the exchange. */
     private final Map<Integer, Long> cash = new TreeMap<>();
 
-    /** The asset that a recorded flow gets; null if the flow has its own. */
-    private final InstrumentSpec added;
+    /** The assets that a recorded flow gets, by their numbers; none if the flow has its own. */
+    private final Map<Integer, InstrumentSpec> added = new TreeMap<>();
 
     private final Map<Integer, Recorded> recorded = new HashMap<>();
     private final Map<Integer, Long> amendedTicks = new HashMap<>();
@@ -68,7 +69,7 @@ final class PaperClearing {
         this.money = money;
         if (instruments.hasAssets()) {
             check(!money.hasTerms(), "the flow has assets, so its instruments file sets the fees and the margins");
-            added = null;
+
             money.cash().forEach((symbol, amount) -> {
                 int index = instruments.find(symbol);
                 check(
@@ -77,17 +78,31 @@ final class PaperClearing {
                 cash.put(index + 1, units(amount, instruments.get(index), Long.MAX_VALUE));
             });
         } else {
-            check(
-                    money.cash().size() == 1,
-                    "the flow has no assets, so the cash must be in one asset, not "
-                            + money.cash().size());
-            String symbol = money.cash().keySet().iterator().next();
-            check(
-                    instruments.find(symbol) < 0,
-                    symbol + " is an instrument of the flow: name another asset for the cash");
-            added = InstrumentSpec.asset(symbol, decimals());
-            cash.put(addedId(), units(money.cash().get(symbol), added, MOST_CASH));
+            instruments
+                    .all()
+                    .forEach(spec -> check(
+                            money.cash().containsKey(currencyOf(spec)),
+                            spec.symbol() + " trades in " + spec.currency()
+                                    + ", but there is no cash in that currency"));
+            money.cash().forEach((symbol, amount) -> {
+                check(
+                        instruments.find(symbol) < 0,
+                        symbol + " is an instrument of the flow: name another asset for the cash");
+                added.put(addedId(symbol), InstrumentSpec.asset(symbol, decimals(symbol)));
+                cash.put(addedId(symbol), units(amount, added.get(addedId(symbol)), MOST_CASH));
+            });
         }
+    }
+
+    private String currencyOf(InstrumentSpec spec) {
+        if (!spec.currency().isEmpty()) {
+            return spec.currency();
+        }
+        check(
+                money.cash().size() == 1,
+                "the flow has no assets, so the cash must be in one asset, not "
+                        + money.cash().size());
+        return money.cash().keySet().iterator().next();
     }
 
     private String assets() {
@@ -98,15 +113,15 @@ final class PaperClearing {
     }
 
     /** Enough for a lot at one tick of each instrument to have a whole value. */
-    private int decimals() {
+    private int decimals(String currency) {
         int decimals = LEAST_DECIMALS;
         for (InstrumentSpec spec : instruments.all()) {
             int needed = new Contract.Units(
                             spec.tickSize(), spec.lotSize(), spec.priceDecimals(), spec.qtyDecimals(), 0, 0)
-                    .tickValue(BigDecimal.ONE)
+                    .tickValue(spec.multiplier())
                     .stripTrailingZeros()
                     .scale();
-            if (spec.kind() == InstrumentKind.SPOT) {
+            if (spec.kind() == InstrumentKind.SPOT && currency.equals(currencyOf(spec))) {
                 check(
                         needed <= DecimalText.MAX_DECIMALS,
                         "a lot of " + spec.symbol() + " at one tick needs " + needed
@@ -127,28 +142,29 @@ final class PaperClearing {
         return amount.movePointRight(decimals).longValueExact();
     }
 
-    private int addedId() {
-        return instruments.count() + 1;
+    private int addedId(String currency) {
+        return instruments.count() + 1 + List.copyOf(money.cash().keySet()).indexOf(currency);
     }
 
     /** The commands that come before the flow's instruments. */
     List<OperatorCommand> opening(int operatorId) {
-        if (added == null) {
-            return List.of();
+        List<OperatorCommand> commands = new ArrayList<>();
+        added.forEach((id, asset) -> commands.add(OperatorCommand.of("AssetDefinition")
+                .set("newId", id)
+                .set("symbol", asset.symbol())
+                .set("decimals", asset.qtyDecimals())));
+        if (!added.isEmpty()) {
+            // A rebate is at most what the taker pays, so recorded takers pay that much.
+            commands.add(OperatorCommand.of("FeeRatesRequest")
+                    .set("participantId", operatorId)
+                    .set("makerFeePpm", 0)
+                    .set("takerFeePpm", Math.max(0, -money.makerFeePpm())));
         }
-        // A rebate is at most what the taker pays, so recorded takers pay that much.
-        return List.of(
-                OperatorCommand.of("AssetDefinition")
-                        .set("newId", addedId())
-                        .set("symbol", added.symbol())
-                        .set("decimals", added.qtyDecimals()),
-                OperatorCommand.of("FeeRatesRequest")
-                        .set("participantId", operatorId)
-                        .set("makerFeePpm", 0)
-                        .set("takerFeePpm", Math.max(0, -money.makerFeePpm())),
-                OperatorCommand.of("InsuranceRequest")
-                        .set("instrumentId", addedId())
-                        .set("amount", OF_POOL));
+        added.keySet()
+                .forEach(id -> commands.add(OperatorCommand.of("InsuranceRequest")
+                        .set("instrumentId", id)
+                        .set("amount", OF_POOL)));
+        return commands;
     }
 
     /** An instrument of the flow as the exchange is to have it. */
@@ -156,7 +172,8 @@ final class PaperClearing {
         if (!isCleared(index)) {
             return instruments.get(index);
         }
-        long reach = BigInteger.valueOf(cash.get(addedId()))
+        int assetId = addedId(currencyOf(instruments.get(index)));
+        long reach = BigInteger.valueOf(cash.get(assetId))
                 .multiply(BigInteger.valueOf((long) REACH * Contract.MILLION / money.initialPpm()))
                 .min(BigInteger.valueOf(OF_POOL))
                 .longValue();
@@ -164,7 +181,8 @@ final class PaperClearing {
         return instruments
                 .get(index)
                 .cleared(ClearingTerms.derivative(
-                                ClearingKind.FUTURE, addedId(), money.makerFeePpm(), money.takerFeePpm(), tiers)
+                                ClearingKind.FUTURE, assetId, money.makerFeePpm(), money.takerFeePpm(), tiers)
+                        .withMultiplier(instruments.get(index).multiplier())
                         .withMarkInterval(MARK_INTERVAL_MS));
     }
 
@@ -178,7 +196,7 @@ final class PaperClearing {
     }
 
     private boolean isCleared(int index) {
-        return added != null && index >= 0 && instruments.get(index).kind() == InstrumentKind.SPOT;
+        return !added.isEmpty() && index >= 0 && instruments.get(index).kind() == InstrumentKind.SPOT;
     }
 
     List<OperatorCommand> paperAccount(int accountId) {
@@ -190,7 +208,7 @@ final class PaperClearing {
     /** The number of accounts is unknown, so they get 1/2, 1/6, 1/12 and so on of their share, which adds up to all of it. */
     List<OperatorCommand> recordedAccount(int index, int accountId) {
         long amount = Math.max(LEAST_OF_RECORDED_ACCOUNT, OF_RECORDED_ACCOUNTS / (index + 1) / (index + 2));
-        return added == null ? List.of() : List.of(deposit(addedId(), accountId, amount));
+        return added.keySet().stream().map(id -> deposit(id, accountId, amount)).toList();
     }
 
     private static OperatorCommand deposit(int assetId, int accountId, long amount) {

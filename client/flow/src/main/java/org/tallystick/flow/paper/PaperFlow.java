@@ -2,20 +2,25 @@ package org.tallystick.flow.paper;
 
 import java.io.Closeable;
 import java.io.IOException;
+import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.function.Consumer;
+import java.util.function.DoubleSupplier;
 import org.agrona.CloseHelper;
 import org.agrona.IoUtil;
 import org.tallystick.codecs.MessageLimits;
 import org.tallystick.flow.FlowReader;
 import org.tallystick.flow.FlowRow;
 import org.tallystick.flow.FlowRules;
+import org.tallystick.flow.InstrumentSpec;
 import org.tallystick.flow.Instruments;
 import org.tallystick.flow.InstrumentsFile;
 import org.tallystick.flow.NameTable;
 import org.tallystick.flow.generate.FlowGenerator;
 import org.tallystick.flow.imports.FlowImport;
+import org.tallystick.flow.imports.ImportTerms;
 import org.tallystick.flow.imports.Importer;
 import org.tallystick.flow.run.FlowProtection;
 import org.tallystick.flow.run.ImpliedRows;
@@ -26,11 +31,17 @@ public final class PaperFlow implements Closeable {
         boolean read(FlowRow row) throws IOException;
     }
 
-    final Instruments instruments;
+    Instruments instruments;
     final NameTable accounts;
     final Rows rows;
     private final Closeable source;
     ImpliedRows implied;
+    FlowProtection protection = FlowProtection.NONE;
+    Consumer<String> warnings = PaperFlow::log;
+
+    /** The share of its file that has been read; 0 if that is unknown. */
+    DoubleSupplier progress = () -> 0;
+
     PaperClearing clearing;
 
     int rulesVersion = MessageLimits.MAX_RULES_VERSION;
@@ -48,10 +59,11 @@ public final class PaperFlow implements Closeable {
     }
 
     public static PaperFlow of(Path flow, Path instrumentsFile) throws IOException {
-        return of(
-                flow,
-                instrumentsFile,
-                text -> System.getLogger(PaperFlow.class.getName()).log(System.Logger.Level.WARNING, text));
+        return of(flow, instrumentsFile, PaperFlow::log);
+    }
+
+    private static void log(String warning) {
+        System.getLogger(PaperFlow.class.getName()).log(System.Logger.Level.WARNING, warning);
     }
 
     /** The same, with a receiver for {@linkplain FlowReader#warnTo warnings}, which otherwise go to the system's logger. */
@@ -59,7 +71,10 @@ public final class PaperFlow implements Closeable {
         Instruments instruments = InstrumentsFile.read(instrumentsFile);
         FlowReader reader = FlowReader.open(flow, instruments);
         reader.warnTo(warnings);
-        return new PaperFlow(instruments, reader.accounts(), reader::read, reader::close);
+        PaperFlow opened = new PaperFlow(instruments, reader.accounts(), reader::read, reader::close);
+        opened.warnings = warnings;
+        opened.progress = () -> reader.fileLength() > 0 ? (double) reader.bytesRead() / reader.fileLength() : 0;
+        return opened;
     }
 
     /** Rows that are generated as they are played. */
@@ -87,7 +102,62 @@ public final class PaperFlow implements Closeable {
     /** Lets the market follow a calendar file, or keep the price bands of its instruments. Call it before the flow is played. */
     public PaperFlow protect(FlowProtection protection) throws IOException {
         implied = new ImpliedRows(instruments, protection);
+        this.protection = protection;
         return this;
+    }
+
+    /**
+     * Replaces the multipliers and currencies of the instruments file. Call it before {@link #money}. Each map goes from a symbol
+     * to its value, and the empty symbol stands for all other instruments.
+     *
+     * @throws IllegalArgumentException for an unknown symbol, a value out of range, or a flow with assets
+     */
+    public PaperFlow contracts(Map<String, BigDecimal> multipliers, Map<String, String> currencies) {
+        if (multipliers.isEmpty() && currencies.isEmpty()) {
+            return this;
+        }
+        ImportTerms terms = new ImportTerms(Map.of(), Map.of(), multipliers, currencies);
+        PaperMoney.check(
+                !instruments.hasAssets(),
+                "the flow has assets, so its instruments file sets the multipliers and currencies");
+        PaperMoney.check(clearing == null, "state the contracts before the money");
+        checkSymbols(multipliers);
+        checkSymbols(currencies);
+        instruments = new Instruments(instruments.all().stream()
+                .map(spec -> spec.valued(
+                        valueOf(terms.multipliers(), spec.symbol(), spec.multiplier()),
+                        valueOf(terms.currencies(), spec.symbol(), spec.currency())))
+                .toList());
+        return this;
+    }
+
+    void checkSymbols(Map<String, ?> values) {
+        values.keySet()
+                .forEach(symbol -> PaperMoney.check(
+                        symbol.isEmpty() || instruments.find(symbol) >= 0, "the flow has no instrument " + symbol));
+    }
+
+    static <T> T valueOf(Map<String, T> values, String symbol, T otherwise) {
+        return values.getOrDefault(symbol, values.getOrDefault(ImportTerms.ALL, otherwise));
+    }
+
+    /** The same market without paper money, for a player that is handed each row. */
+    PaperFlow withoutRows() throws IOException {
+        return new PaperFlow(instruments, accounts, row -> false, () -> {})
+                .rules(rulesVersion)
+                .protect(protection);
+    }
+
+    /** The instrument that has this number in the exchange; null if the flow has not defined it. */
+    InstrumentSpec listed(int instrumentId) {
+        return instrumentId <= instruments.count() ? instruments.get(instrumentId - 1) : null;
+    }
+
+    /** What a quantity of 1 gains if the price rises by 1, by the instrument's number in the exchange. */
+    public BigDecimal multiplierOf(int instrumentId) {
+        return listed(instrumentId) == null
+                ? BigDecimal.ONE
+                : listed(instrumentId).multiplier();
     }
 
     /**

@@ -2,6 +2,7 @@ package org.tallystick.flow.run;
 
 import java.io.IOException;
 import java.time.Duration;
+import org.agrona.concurrent.IdleStrategy;
 import org.tallystick.client.BlockingClient;
 import org.tallystick.client.ConnectionConfig;
 import org.tallystick.client.ConnectionListener;
@@ -10,6 +11,7 @@ import org.tallystick.client.ExchangeSession;
 import org.tallystick.client.GenesisParameters;
 import org.tallystick.client.SessionConfig;
 import org.tallystick.client.SessionListener;
+import org.tallystick.client.access.ExchangeEndpoint;
 import org.tallystick.codecs.MessageLimits;
 import org.tallystick.codecs.types.ClockMode;
 import org.tallystick.codecs.types.InstrumentKind;
@@ -74,8 +76,18 @@ public final class MarketClient extends BlockingClient<IOException> implements C
         this(config, new Failovers());
     }
 
+    /** Connects a participant to any exchange. */
+    public static MarketClient of(ExchangeEndpoint exchange, String participant) {
+        Failovers failovers = new Failovers();
+        return new MarketClient(exchange.connect(participant, failovers), exchange.idleStrategy(), failovers);
+    }
+
     private MarketClient(ConnectionConfig config, Failovers failovers) {
-        super(ExchangeConnection.connect(config, failovers), config.idle()::idle, TIMEOUT, IOException::new);
+        this(ExchangeConnection.connect(config, failovers), config.idle(), failovers);
+    }
+
+    private MarketClient(ExchangeConnection connection, IdleStrategy idle, Failovers failovers) {
+        super(connection, idle::idle, TIMEOUT, IOException::new);
         this.afterClose = () -> {};
         this.failovers = failovers;
     }

@@ -1,9 +1,11 @@
 package org.tallystick.flow.run;
 
+import org.tallystick.codecs.InternalApi;
 import org.tallystick.codecs.types.RejectReason;
 
 /** Separates what the market's state rejects from what is wrong in the row itself. */
-final class RejectCauses {
+@InternalApi
+public final class RejectCauses {
     private RejectCauses() {}
 
     /**
@@ -12,7 +14,7 @@ final class RejectCauses {
      *
      * @param isChange whether the row changes a live order, whose type and fills are state too
      */
-    static boolean dependsOnState(RejectReason reason, boolean isChange) {
+    public static boolean dependsOnState(RejectReason reason, boolean isChange) {
         return switch (reason) {
             case UNKNOWN_SESSION,
                     NOT_AUTHORIZED,
