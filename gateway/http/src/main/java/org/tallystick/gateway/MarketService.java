@@ -135,7 +135,8 @@ final class MarketService implements AutoCloseable {
         OrderRequests orders = new OrderRequests(link, trail, market, new History(market, store));
         orders.addTo(routes);
         new TokenRoutes(orders, identities.tokens(), credentials.tokens()).addTo(routes);
-        OrderMessages messages = new OrderMessages(routes, OrderMessages.senders(orders, entrance), config.log());
+        OrderMessages messages =
+                new OrderMessages(routes, OrderMessages.senders(orders, entrance::admitPart), config.log());
         messages.addRoute();
         MarketRoutes.add(routes, market);
         HistoryRoutes.add(routes, market, store);

@@ -4,7 +4,6 @@ import java.time.Instant;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
 import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Response;
 import org.tallystick.gateway.common.Buckets;
@@ -14,7 +13,6 @@ import org.tallystick.gateway.http.Call;
 import org.tallystick.gateway.http.Caller;
 import org.tallystick.gateway.http.Entrance;
 import org.tallystick.gateway.http.Route;
-import org.tallystick.gateway.http.RouteRole;
 import org.tallystick.gateway.market.HistoryLoss;
 
 /** Finds out who is behind a request, and holds him to his roles and limits. */
@@ -171,15 +169,8 @@ public final class RequestAuthenticator implements Entrance {
                     "UNAUTHENTICATED",
                     "log in, sign the request, or send a token as api_key or as Authorization: Bearer");
         }
-        if (caller != null
-                && route.roles().stream().noneMatch(caller::may)
-                && !(route.isCancel() && caller.roles().contains("risk"))) {
-            throw new ApiException(
-                    403,
-                    "MISSING_ROLE",
-                    "this needs the role "
-                            + route.roles().stream().map(RouteRole::role).collect(Collectors.joining(" or ")) + ", and "
-                            + caller.credential() + " has " + caller.roles());
+        if (caller != null) {
+            caller.requireRoleFor(route);
         }
         return caller;
     }

@@ -164,7 +164,7 @@ public final class Sites {
             headers.put("Access-Control-Allow-Methods", "GET, POST, DELETE")
                     .put(
                             "Access-Control-Allow-Headers",
-                            "Content-Type, Authorization, Tally-Key, Tally-Timestamp, Tally-Signature, Tally-History, Idempotency-Key")
+                            "Content-Type, Authorization, Tally-Key, Tally-Timestamp, Tally-Signature, Tally-History, Tally-Queue, Idempotency-Key")
                     .put("Access-Control-Max-Age", "600");
         }
     }

@@ -17,7 +17,6 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.SystemNanoClock;
-import org.tallystick.admin.ShardChannel;
 import org.tallystick.client.ConnectionListener;
 import org.tallystick.client.ExchangeConnection;
 import org.tallystick.client.ExchangeSession;
@@ -27,7 +26,6 @@ import org.tallystick.client.SessionListener;
 import org.tallystick.client.access.IdleSessions;
 import org.tallystick.client.access.SessionLease;
 import org.tallystick.client.access.TokenTable;
-import org.tallystick.client.trading.NameDirectory;
 import org.tallystick.codecs.Rules;
 import org.tallystick.codecs.entry.ListedDirectoryDecoder;
 import org.tallystick.codecs.internal.WakingIdle;
@@ -42,7 +40,7 @@ import org.tallystick.gateway.market.MarketState;
 import org.tallystick.gateway.market.Party;
 
 /** The gateway's connection to the exchange, on a thread that sleeps while no answer is due. Any thread may call it. */
-public final class ExchangeLink implements RequestAuthenticator.Log, AutoCloseable {
+public final class ExchangeLink extends CommandLink implements RequestAuthenticator.Log, AutoCloseable {
     static final String SESSION_PREFIX = "http";
     private static final long LEAST_PAUSE_NS = TimeUnit.MICROSECONDS.toNanos(100);
     private static final long TIMER_NS = TimeUnit.MILLISECONDS.toNanos(1);
@@ -51,7 +49,7 @@ public final class ExchangeLink implements RequestAuthenticator.Log, AutoCloseab
 
     private final String principal;
     private final Duration timeout;
-    private final MarketState market;
+
     private final CommandTrail trail;
     private final Consumer<String> onOtherHistory;
     private final Consumer<RuntimeException> onFailure;
@@ -99,11 +97,12 @@ public final class ExchangeLink implements RequestAuthenticator.Log, AutoCloseab
             CommandTrail trail,
             Consumer<String> onOtherHistory,
             Consumer<RuntimeException> onFailure) {
+        super(market);
         this.log = config.log();
         this.onOtherHistory = onOtherHistory;
         this.principal = config.principal();
         this.timeout = config.timeout();
-        this.market = market;
+
         this.trail = trail;
         this.onFailure = onFailure;
         idle = config.exchange().idleStrategy();
@@ -164,6 +163,7 @@ public final class ExchangeLink implements RequestAuthenticator.Log, AutoCloseab
     }
 
     /** {@return whether it is connected, and events have resumed} After an outage, they may resume seconds later. */
+    @Override
     public boolean isInService() {
         return isConnected() && (reconnectedNs == null || market.hasEventAfter(reconnectedNs));
     }
@@ -272,37 +272,11 @@ public final class ExchangeLink implements RequestAuthenticator.Log, AutoCloseab
                 .thenApply(receipt -> !receipt.checked().isRepeated());
     }
 
-    /** {@return the ids that were never used; below 1 under older rules, and for a participant that may not know them} */
-    public CompletableFuture<NameDirectory.NextIds> nextIds(String participant) {
-        if (!new Rules(market.rulesVersion()).has(Rules.Feature.CHANGES)) {
-            return CompletableFuture.completedFuture(new NameDirectory.NextIds(0, 0, 0));
-        }
-        return send(new PendingCommand(
-                        participant,
-                        PendingCommand.Kind.QUESTION,
-                        session -> session.listing().begin(ListKind.DIRECTORY).requestPage()))
-                .thenApply(receipt -> {
-                    ListedDirectoryDecoder ids = receipt.checked().outcome().first(ListedDirectoryDecoder::new);
-                    if (ids == null) {
-                        throw PendingCommand.notSent();
-                    }
-                    return new NameDirectory.NextIds(
-                            ids.nextInstrumentId(), ids.nextParticipantId(), ids.nextAccountId());
-                });
-    }
-
-    /** {@return an operator's requests, each of which blocks its thread} */
-    public ShardChannel channelOf(String operator) {
-        return writer -> send(new PendingCommand(operator, PendingCommand.Kind.OPERATOR, writer))
-                .join()
-                .outcome();
-    }
-
     private static long askNothing(ExchangeSession session) {
         return session.listing().begin(ListKind.NOTHING).requestPage();
     }
 
-    /** {@return the receipt of a message, when the market has the events that its answer is made of} */
+    @Override
     CompletableFuture<PendingCommand.Receipt> send(PendingCommand command) {
         return CompletableFuture.supplyAsync(() -> submit(command), this::post)
                 .thenCompose(Function.identity())
@@ -384,7 +358,7 @@ public final class ExchangeLink implements RequestAuthenticator.Log, AutoCloseab
                 });
     }
 
-    /** {@return what completes when the market has an event, and fails if that takes too long} */
+    @Override
     CompletableFuture<Void> reached(long seq) {
         return market.reached(seq)
                 .orTimeout(timeout.toNanos(), TimeUnit.NANOSECONDS)
@@ -393,6 +367,7 @@ public final class ExchangeLink implements RequestAuthenticator.Log, AutoCloseab
                 });
     }
 
+    @Override
     CompletableFuture<Void> cancelAfter(String participant, Duration window) {
         CompletableFuture<Void> done = new CompletableFuture<>();
         post(() -> switches.computeIfAbsent(participant, name -> new DeadMansSwitch(connection, name))

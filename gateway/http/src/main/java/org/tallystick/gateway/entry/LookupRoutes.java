@@ -9,6 +9,7 @@ import org.tallystick.gateway.http.Scope;
 import org.tallystick.gateway.market.Asset;
 import org.tallystick.gateway.market.MarketState;
 import org.tallystick.gateway.market.OrderInfo;
+import org.tallystick.gateway.market.QueuePositions;
 
 /** The caller's open orders, and any of his orders by either id. */
 record LookupRoutes(OrderRequests requests) {
@@ -19,7 +20,7 @@ record LookupRoutes(OrderRequests requests) {
             routes.get(orders + "open", RouteRole.VIEW, Scope.OPEN_ORDERS, this::open)
                     .csv()
                     .lenient();
-            routes.get(orders + "{orderID}", RouteRole.VIEW, Scope.ONE, call -> describe(requests.order(call)))
+            routes.get(orders + "{orderID}", RouteRole.VIEW, Scope.ONE, call -> describe(call, requests.order(call)))
                     .lenient();
             routes.get(orders + "by-client-id/{clientOrderID}", RouteRole.VIEW, Scope.CLIENT_ID, this::named)
                     .lenient();
@@ -34,7 +35,7 @@ record LookupRoutes(OrderRequests requests) {
         int limit = fields.has("limit") ? (int) fields.whole("limit", 1, MAX_LISTED) : MAX_LISTED;
         MarketState market = requests.market();
         List<OrderInfo> orders = market.read(() -> {
-            call.response().getHeaders().put("Tally-Seq", market.seq());
+            call.setHeader("Tally-Seq", market.seq());
             return market.openOrders(
                     call.caller().participantId(),
                     after,
@@ -43,17 +44,21 @@ record LookupRoutes(OrderRequests requests) {
                             && (asset == null || order.asset().id() == asset.id()));
         });
         if (orders.size() > limit) {
-            call.response().getHeaders().put("Tally-Next", orders.get(limit - 1).orderId());
+            call.setHeader("Tally-Next", orders.get(limit - 1).orderId());
         }
+        QueuePositions queues = new QueuePositions(market, call);
         // One tree at a time, while they are written.
-        return orders.stream().limit(limit).map(OrderInfo::json).iterator();
+        return orders.stream()
+                .limit(limit)
+                .map(order -> queues.add(order.json(), order))
+                .iterator();
     }
 
     private Object named(Call call) {
-        return describe(requests.order(call, Fields.of(call)));
+        return describe(call, requests.order(call, Fields.of(call)));
     }
 
-    private Object describe(OrderInfo order) {
-        return OrderRoutes.withAllFills(order, requests);
+    private Object describe(Call call, OrderInfo order) {
+        return new QueuePositions(requests.market(), call).add(OrderRoutes.withAllFills(order, requests), order);
     }
 }

@@ -14,7 +14,6 @@ import org.tallystick.gateway.http.ApiException;
 import org.tallystick.gateway.http.ApiJson;
 import org.tallystick.gateway.http.ApiText;
 import org.tallystick.gateway.http.Call;
-import org.tallystick.gateway.http.Entrance;
 import org.tallystick.gateway.http.RouteRole;
 import org.tallystick.gateway.http.Routes;
 import org.tallystick.gateway.http.Scope;
@@ -49,12 +48,13 @@ public final class OrderMessages {
     }
 
     /** {@return what makes senders to one cluster} */
-    public static Function<Call, Sender> senders(OrderRequests requests, Entrance entrance) {
+    public static Function<Call, Sender> senders(
+            OrderRequests requests, Function<Call, CompletableFuture<Void>> admission) {
         Map<String, Function<Call, CompletableFuture<?>>> actions = new OrderRoutes(requests).actions();
         return whole -> {
             OrderSequence sequence = new OrderSequence(requests.link(), whole.executor());
             return (op, part) ->
-                    sequence.add(entrance.admitPart(part), () -> actions.get(op).apply(part));
+                    sequence.add(admission.apply(part), () -> actions.get(op).apply(part));
         };
     }
 

@@ -31,7 +31,7 @@ import org.tallystick.gateway.market.OwnTransaction;
 import org.tallystick.gateway.market.Party;
 
 /** What all routes of orders and alerts do: find what a request names, have it applied once, and read its outcome from the events. */
-public record OrderRequests(ExchangeLink link, CommandTrail trail, MarketState market, History history) {
+public record OrderRequests(CommandLink link, CommandTrail trail, MarketState market, History history) {
     private static final String IDEMPOTENCY_KEY = "Idempotency-Key";
 
     /** Adds all routes of this package. Without a link, the door lets no command through to them. */

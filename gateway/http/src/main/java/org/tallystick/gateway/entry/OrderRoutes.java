@@ -26,6 +26,7 @@ import org.tallystick.gateway.market.MarketState;
 import org.tallystick.gateway.market.OrderInfo;
 import org.tallystick.gateway.market.OwnFill;
 import org.tallystick.gateway.market.OwnTransaction;
+import org.tallystick.gateway.market.QueuePositions;
 
 /** Makes, replaces, reduces and cancels one order, and closes a position with one. */
 record OrderRoutes(OrderRequests requests) {
@@ -112,10 +113,10 @@ record OrderRoutes(OrderRequests requests) {
                         "clientOrderID",
                         session ->
                                 OrderForm.send(forms, session.order(asset.id()).account(account), asset))
-                .thenApply(done -> made(done, forms, fields, asset));
+                .thenApply(done -> made(call, done, forms, fields, asset));
     }
 
-    private ObjectNode made(OwnTransaction done, List<OrderForm> forms, Fields fields, Asset asset) {
+    private ObjectNode made(Call call, OwnTransaction done, List<OrderForm> forms, Fields fields, Asset asset) {
         OrderRequests.requireApplied(done, fields, asset, forms.get(0)::field);
         // The transaction may have touched older orders of the participant, too.
         List<OrderInfo> made = done.orders().stream()
@@ -132,13 +133,13 @@ record OrderRoutes(OrderRequests requests) {
                 && order.trades() == 0
                 && CancelReason.MARKET_REMAINDER.name().equals(order.reason())) {
             ApiException empty = Rejections.emptyBook(asset, order.isBuy(), "was");
-            empty.body().put("seq", done.seq()).set("order", describe(order, done));
+            empty.body().put("seq", done.seq()).set("order", describe(call, order, done));
             throw empty;
         }
-        ObjectNode answer = describe(order, done);
+        ObjectNode answer = describe(call, order, done);
         made.stream()
                 .skip(1)
-                .forEach(linked -> answer.withArrayProperty("linked").add(describe(linked, done)));
+                .forEach(linked -> answer.withArrayProperty("linked").add(describe(call, linked, done)));
         return answer;
     }
 
@@ -241,6 +242,7 @@ record OrderRoutes(OrderRequests requests) {
             throw late;
         }
         return describe(
+                call,
                 done.orders().stream()
                         .filter(after -> after.orderId() == order.orderId())
                         .findFirst()
@@ -271,8 +273,8 @@ record OrderRoutes(OrderRequests requests) {
         return other != null && fields.has(other) ? other : Rejections.nameOf(field);
     }
 
-    private ObjectNode describe(OrderInfo order, OwnTransaction done) {
-        return describe(order, done.fills(), requests.market());
+    private ObjectNode describe(Call call, OrderInfo order, OwnTransaction done) {
+        return new QueuePositions(requests.market(), call).add(describe(order, done.fills(), requests.market()), order);
     }
 
     static ObjectNode withAllFills(OrderInfo order, OrderRequests requests) {

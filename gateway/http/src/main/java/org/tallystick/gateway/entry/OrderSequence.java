@@ -7,7 +7,7 @@ import org.tallystick.gateway.http.ApiException;
 
 /** Sends the requests of one batch or socket in their order. None waits for the answers before it, unless it needs them. */
 final class OrderSequence {
-    private final ExchangeLink link;
+    private final CommandLink link;
     private final Executor executor;
     private CompletableFuture<?> sent = CompletableFuture.completedFuture(null);
     private CompletableFuture<?> answered = sent;
@@ -16,7 +16,7 @@ final class OrderSequence {
     /** The requests that had arrived when the barrier began. They share it. */
     private long beforeBarrier;
 
-    OrderSequence(ExchangeLink link, Executor executor) {
+    OrderSequence(CommandLink link, Executor executor) {
         this.link = link;
         this.executor = executor;
     }

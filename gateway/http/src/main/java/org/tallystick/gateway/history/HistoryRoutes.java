@@ -36,6 +36,7 @@ import org.tallystick.gateway.market.MarketRoutes;
 import org.tallystick.gateway.market.MarketState;
 import org.tallystick.gateway.market.OrderInfo;
 import org.tallystick.gateway.market.OwnFill;
+import org.tallystick.gateway.market.RecentHistory;
 import org.tallystick.gateway.market.Sparse;
 
 /** The routes that the store answers, up to the last event of the market. */
@@ -45,19 +46,26 @@ public final class HistoryRoutes {
     private final MarketState market;
     private final HistoryStore store;
     private final History history;
+    private final RecentHistory memory;
     private volatile Busts busts;
 
     /** The busted trades of a block of ids, as of an event. */
     private record Busts(long firstId, long seq, Set<Long> ids) {}
 
-    private HistoryRoutes(MarketState market, HistoryStore store) {
+    private HistoryRoutes(MarketState market, HistoryStore store, RecentHistory memory) {
+        this.memory = memory;
         this.market = market;
         this.store = store;
         this.history = new History(market, store);
     }
 
     public static void add(Routes routes, MarketState market, HistoryStore store) {
-        HistoryRoutes past = new HistoryRoutes(market, store);
+        add(routes, market, store, null);
+    }
+
+    /** The same routes, which ask a memory before the store, unless that is null. */
+    public static void add(Routes routes, MarketState market, HistoryStore store, RecentHistory memory) {
+        HistoryRoutes past = new HistoryRoutes(market, store, memory);
         for (String method : List.of("GET", "POST")) {
             routes.add(
                             method,
@@ -134,8 +142,10 @@ public final class HistoryRoutes {
         Asset asset = MarketRoutes.pastAsset(market, call.path("assetID"), "assetID");
         Timescale scale = timescale(call);
         HistoryPage page = HistoryPage.ofIntervals(call, history.lastSeq(ChannelKind.TRADES, asset, 0));
-        List<Candle> candles =
-                ask(page, queries -> queries.candles(asset.id(), scale, page.keptIntervals(store.start())));
+        List<Candle> recent = memory == null ? null : memory.candles(asset, scale, page.range());
+        List<Candle> candles = recent != null
+                ? recent
+                : ask(page, queries -> queries.candles(asset.id(), scale, page.keptIntervals(store.start())));
         return page.putIntervals(
                 asset.named().put("timescale", scale.text()),
                 "candles",
@@ -185,7 +195,9 @@ public final class HistoryRoutes {
     private ObjectNode trades(Call call) {
         Asset asset = MarketRoutes.pastAsset(market, call.path("assetID"), "assetID");
         HistoryPage page = HistoryPage.ofEvents(call, history.lastSeq(ChannelKind.TRADES, asset, 0));
-        List<EventRow> trades = ask(page, queries -> queries.trades(asset.id(), page.kept(store.start())));
+        List<EventRow> recent = memory == null ? null : memory.trades(asset, page.range());
+        List<EventRow> trades =
+                recent != null ? recent : ask(page, queries -> queries.trades(asset.id(), page.kept(store.start())));
         Predicate<EventRow> isListed = listed(call);
         return page.put(
                 asset.named(),

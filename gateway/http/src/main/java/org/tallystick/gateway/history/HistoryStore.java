@@ -66,6 +66,7 @@ public final class HistoryStore implements AutoCloseable {
     private static final long PARK_NS = TimeUnit.MILLISECONDS.toNanos(10);
     private static final long MAX_DELAY_NS = TimeUnit.MINUTES.toNanos(5);
 
+    private final Supplier<Path> folder;
     private final Origin origin;
     private final Limits limits;
     private final Consumer<String> log;
@@ -136,17 +137,30 @@ public final class HistoryStore implements AutoCloseable {
 
     /** The same from any origin, within limits. */
     public HistoryStore(Path folder, Origin origin, Limits limits, Consumer<String> log) {
+        this(() -> folder, origin, limits, log);
+        begin();
+    }
+
+    /** A store that needs neither its folder nor a database until it is asked. */
+    public HistoryStore(Supplier<Path> folder, Origin origin, Limits limits, Consumer<String> log) {
+        this.folder = folder;
         this.origin = origin;
         this.limits = limits;
         this.log = log;
-        try {
-            claim(Files.createDirectories(folder).toRealPath());
-        } catch (IOException e) {
-            throw new UncheckedIOException("cannot keep the history in " + folder + ": " + e, e);
-        }
         worker = new Worker(
                 "gateway-history", this::run, failure -> log.accept("there is no history: " + failure.getMessage()));
-        worker.start();
+    }
+
+    private synchronized void begin() {
+        if (claim == null) {
+            Path path = folder.get();
+            try {
+                claim(Files.createDirectories(path).toRealPath());
+            } catch (IOException e) {
+                throw new UncheckedIOException("cannot keep the history in " + path + ": " + e, e);
+            }
+            worker.start();
+        }
     }
 
     private void claim(Path folder) throws IOException {
@@ -173,6 +187,7 @@ public final class HistoryStore implements AutoCloseable {
 
     /** Has the rows up to an event written as soon as they are read. */
     public void want(long seq) {
+        begin();
         wantedSeq.accumulateAndGet(seq, Math::max);
         worker.wake();
     }

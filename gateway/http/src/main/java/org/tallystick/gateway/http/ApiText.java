@@ -2,6 +2,7 @@ package org.tallystick.gateway.http;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.math.BigDecimal;
+import java.math.RoundingMode;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -19,6 +20,7 @@ import org.tallystick.codecs.EngineTime;
 public final class ApiText {
     private static final int MAX_EXPONENT = 100;
     private static final int NS_DIGITS = 9;
+    private static final int MORE_DECIMALS_OF_AVERAGES = 6;
     private static final int WRITTEN_DIGITS = 6;
     private static final long NS_PER_MICROSECOND = 1000;
 
@@ -106,5 +108,12 @@ public final class ApiText {
     public static String time(long timeNs) {
         Instant time = Instant.EPOCH.plusNanos(timeNs);
         return timeNs % NS_PER_MICROSECOND == 0 ? TIME.format(time) : time.toString();
+    }
+
+    /** {@return an average price, with more decimals than a price only where it needs them} */
+    public static String average(BigDecimal sum, BigDecimal weight, int priceDecimals) {
+        BigDecimal average = sum.divide(weight, priceDecimals + MORE_DECIMALS_OF_AVERAGES, RoundingMode.HALF_EVEN)
+                .stripTrailingZeros();
+        return average.setScale(Math.max(priceDecimals, average.scale())).toPlainString();
     }
 }

@@ -24,6 +24,9 @@ public final class Call {
     /** What an action returns that completes the {@link #callback} itself, as by an upgrade to WebSocket. */
     public static final Object ANSWERED = new Object();
 
+    /** With this header set to true, the orders in the answer have their queue positions. */
+    public static final String QUEUE_HEADER = "Tally-Queue";
+
     private final Request request;
     private final Response response;
     private final Callback callback;
@@ -38,6 +41,11 @@ public final class Call {
     private ObjectNode body;
     private Caller caller;
     private String partId;
+
+    /** The headers of a call from this process, and of its answer. Null for a call over HTTP. */
+    private UnaryOperator<String> localHeaders;
+
+    private ObjectNode localAnswerHeaders;
     private volatile boolean isRepeated;
 
     Call(Request request, Response response, Callback callback, Route route, String[] segments, byte[] bytes) {
@@ -45,7 +53,7 @@ public final class Call {
         this.response = response;
         this.callback = callback;
         this.route = route;
-        this.path = name -> route.indexOf(name) < 0 ? null : decode(segments[route.indexOf(name)].replace("+", "%2B"));
+        this.path = pathOf(route, segments);
         this.executor = request.getContext();
         this.bytes = bytes;
         this.findings = new ConcurrentHashMap<>();
@@ -60,6 +68,28 @@ public final class Call {
                 throw ApiException.badValue(name, "the query has " + ApiException.quote(name) + " twice");
             }
         }
+    }
+
+    /** A call from this process, which is answered in the caller's thread. */
+    Call(Route route, String[] segments, ObjectNode body, UnaryOperator<String> headers, ObjectNode answerHeaders) {
+        this.request = null;
+        this.response = null;
+        this.callback = null;
+        this.route = route;
+        this.path = pathOf(route, segments);
+        this.executor = Runnable::run;
+        this.bytes = new byte[0];
+        this.body = body;
+        this.findings = new ConcurrentHashMap<>();
+        this.localHeaders = headers;
+        this.localAnswerHeaders = answerHeaders;
+    }
+
+    private static UnaryOperator<String> pathOf(Route route, String... segments) {
+        return name -> {
+            int index = route.indexOf(name);
+            return index < 0 ? null : decode(segments[index].replace("+", "%2B"));
+        };
     }
 
     private Call(Call whole, Route route, Map<String, String> path, ObjectNode body, Response response) {
@@ -134,7 +164,7 @@ public final class Call {
     }
 
     public boolean isPart() {
-        return request == null;
+        return request == null && localHeaders == null;
     }
 
     /** {@return the id that a part got from its batch, or null} */
@@ -146,7 +176,7 @@ public final class Call {
     public synchronized void markRepeated() {
         isRepeated = true;
         if (!isPart()) {
-            response.getHeaders().put("Tally-Repeated", "true");
+            setHeader("Tally-Repeated", true);
         }
     }
 
@@ -231,7 +261,20 @@ public final class Call {
     }
 
     public String header(String name) {
-        return isPart() ? null : request.getHeaders().get(name);
+        return isPart()
+                ? null
+                : request == null
+                        ? localHeaders.apply(name)
+                        : request.getHeaders().get(name);
+    }
+
+    /** Sets a header of the answer. */
+    public void setHeader(String name, Object value) {
+        if (localAnswerHeaders == null) {
+            response.getHeaders().put(name, value.toString());
+        } else {
+            localAnswerHeaders.put(name, value.toString());
+        }
     }
 
     /** {@return who asks; null where a public route is called without a credential} */

@@ -2,6 +2,7 @@ package org.tallystick.gateway.http;
 
 import java.util.List;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
 import org.tallystick.codecs.keys.KeyRole;
 
 /**
@@ -35,6 +36,18 @@ public record Caller(
                     may(role) ? "NOT_AUTHORIZED" : "MISSING_ROLE",
                     "only an operator with the role " + role.role() + " reaches other participants",
                     field);
+        }
+    }
+
+    /** Rejects a request that none of its roles allows. */
+    public void requireRoleFor(Route route) {
+        if (route.roles().stream().noneMatch(this::may) && !(route.isCancel() && roles.contains("risk"))) {
+            throw new ApiException(
+                    403,
+                    "MISSING_ROLE",
+                    "this needs the role "
+                            + route.roles().stream().map(RouteRole::role).collect(Collectors.joining(" or ")) + ", and "
+                            + credential + " has " + roles);
         }
     }
 }

@@ -1,6 +1,6 @@
 package org.tallystick.gateway.http;
 
-import java.util.Arrays;
+import java.util.ArrayList;
 import java.util.List;
 
 /** A method and a path, who may call them, which shards answer, and how. */
@@ -19,6 +19,10 @@ public final class Route {
     private final String method;
     private final String path;
     private final String[] segments;
+
+    /** For each segment the name of its parameter, or an empty text. */
+    private final List<String> parameters = new ArrayList<>();
+
     private final List<RouteRole> roles;
     private final Scope scope;
     private final Action action;
@@ -34,6 +38,9 @@ public final class Route {
         this.method = method;
         this.path = path;
         this.segments = path.split("/");
+        for (String segment : segments) {
+            parameters.add(segment.startsWith("{") ? segment.substring(1, segment.length() - 1) : "");
+        }
         this.roles = roles;
         // An instrument or an order's id names its shard, so a route's variants with and without one can share a line.
         this.scope = indexOf("assetID") >= 0 || indexOf("orderID") >= 0 ? Scope.ONE : scope;
@@ -159,7 +166,7 @@ public final class Route {
     }
 
     int indexOf(String parameter) {
-        return Arrays.asList(segments).indexOf("{" + parameter + "}");
+        return parameters.indexOf(parameter);
     }
 
     /** {@return how many segments fit by their letters; negative where the path is another} */

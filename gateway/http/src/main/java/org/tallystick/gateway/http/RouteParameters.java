@@ -92,6 +92,6 @@ record RouteParameters(Set<String> names, CsvAnswer csv, FilterNames filters) {
                 .map(name -> URLEncoder.encode(name, StandardCharsets.UTF_8))
                 .collect(Collectors.joining(
                         ", ", "ignored parameters: ", unknown.size() > MAX_WARNED_NAMES ? ", ..." : ""));
-        call.response().getHeaders().put("Tally-Warning", warning);
+        call.setHeader("Tally-Warning", warning);
     }
 }

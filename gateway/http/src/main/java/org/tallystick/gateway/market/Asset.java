@@ -5,7 +5,6 @@ import static org.tallystick.archive.table.TableRows.ABSENT;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.math.BigDecimal;
 import java.math.BigInteger;
-import java.math.RoundingMode;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.IntFunction;
@@ -32,7 +31,7 @@ import org.tallystick.gateway.http.ApiText;
  * whether they come from memory or from the store.
  */
 public final class Asset {
-    private static final int MORE_DECIMALS_OF_AVERAGES = 6;
+
     private static final Pattern ID = Pattern.compile("(?:instrument:)?([1-9]\\d{0,8})");
 
     private final int id;
@@ -207,9 +206,7 @@ public final class Asset {
     }
 
     String average(BigDecimal sum, BigDecimal weight) {
-        BigDecimal average = sum.divide(weight, priceDecimals + MORE_DECIMALS_OF_AVERAGES, RoundingMode.HALF_EVEN)
-                .stripTrailingZeros();
-        return average.setScale(Math.max(priceDecimals, average.scale())).toPlainString();
+        return ApiText.average(sum, weight, priceDecimals);
     }
 
     /** {@return a new object that names this asset} */

@@ -13,9 +13,12 @@ public record DisplayedOrder(long ticks, long lots) {
             MarketState market, Asset asset, Side side, int exceptAccountId, int most) {
         return market.read(() -> {
             List<DisplayedOrder> found = new ArrayList<>();
+            int visited = 0;
             for (ReplicaLevel level : market.model().listed(asset).book.fromBest(side)) {
                 for (ReplicaOrder order = level.first(); order != null; order = order.next()) {
-                    if (found.size() == most) {
+                    // The market waits, and an account may have any number of orders.
+                    visited++;
+                    if (found.size() == most || visited > 2 * most) {
                         return found;
                     }
                     if (market.order(order.orderId()).accountId() != exceptAccountId) {

@@ -446,6 +446,10 @@ final class MarketModel {
         return List.of(bookRoom, tradeRoom, reportRoom, fillRoom, marginRoom, stepRoom);
     }
 
+    ReplicaOrder liveOrder(long orderId) {
+        return replica.order(orderId);
+    }
+
     Asset assetOf(EventRow row) {
         AssetMarket market = assets.get(row.get(Id.INSTRUMENT_ID));
         return market == null

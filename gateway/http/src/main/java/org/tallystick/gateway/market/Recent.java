@@ -149,4 +149,9 @@ final class Recent<T> {
         }
         return low;
     }
+
+    /** A view of all that it keeps. */
+    List<T> kept() {
+        return items.subList(first, items.size());
+    }
 }

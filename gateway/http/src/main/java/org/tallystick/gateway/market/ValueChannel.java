@@ -102,4 +102,9 @@ class ValueChannel<T> implements Channel {
                 (out, each) -> out.numbers(each.seq).one(each.value, format),
                 in -> new Changed<>(in.number(), in.one(format)));
     }
+
+    /** By rising key. */
+    final List<T> kept() {
+        return values.values().stream().map(Changed::value).toList();
+    }
 }

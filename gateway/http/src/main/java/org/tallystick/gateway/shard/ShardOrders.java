@@ -132,7 +132,7 @@ record ShardOrders(ShardDirectory directory, ShardReplies replies) {
                             ? known
                             : new Lane(
                                     served,
-                                    OrderMessages.senders(served.orders(), served.entrance())
+                                    OrderMessages.senders(served.orders(), served.entrance()::admitPart)
                                             .apply(whole)));
             Call copy = served.copyFor(part, slot.number());
             CompletableFuture<Object> answer = lane.sender.send(op, copy);

@@ -1,0 +1,59 @@
+package org.tallystick.gateway.entry;
+
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import org.tallystick.admin.ShardChannel;
+import org.tallystick.client.trading.NameDirectory;
+import org.tallystick.codecs.Rules;
+import org.tallystick.codecs.entry.ListedDirectoryDecoder;
+import org.tallystick.codecs.types.ListKind;
+import org.tallystick.gateway.market.MarketState;
+
+/** How the routes reach the exchange. */
+public abstract class CommandLink {
+    final MarketState market;
+
+    CommandLink(MarketState market) {
+        this.market = market;
+    }
+
+    /** {@return whether it is connected, and receives events} */
+    public abstract boolean isInService();
+
+    /** {@return what completes when the market has all that was committed before this call} */
+    public abstract CompletableFuture<Void> catchUp();
+
+    /** {@return the receipt of a message, when the market has the events that its answer is made of} */
+    abstract CompletableFuture<PendingCommand.Receipt> send(PendingCommand command);
+
+    /** {@return what completes when the market has an event, and fails if that takes too long} */
+    abstract CompletableFuture<Void> reached(long seq);
+
+    abstract CompletableFuture<Void> cancelAfter(String participant, Duration window);
+
+    /** {@return the ids that were never used; below 1 under older rules, and for a participant that may not know them} */
+    public CompletableFuture<NameDirectory.NextIds> nextIds(String participant) {
+        if (!new Rules(market.rulesVersion()).has(Rules.Feature.CHANGES)) {
+            return CompletableFuture.completedFuture(new NameDirectory.NextIds(0, 0, 0));
+        }
+        return send(new PendingCommand(
+                        participant,
+                        PendingCommand.Kind.QUESTION,
+                        session -> session.listing().begin(ListKind.DIRECTORY).requestPage()))
+                .thenApply(receipt -> {
+                    ListedDirectoryDecoder ids = receipt.checked().outcome().first(ListedDirectoryDecoder::new);
+                    if (ids == null) {
+                        throw PendingCommand.notSent();
+                    }
+                    return new NameDirectory.NextIds(
+                            ids.nextInstrumentId(), ids.nextParticipantId(), ids.nextAccountId());
+                });
+    }
+
+    /** {@return an operator's requests, each of which blocks its thread} */
+    public ShardChannel channelOf(String operator) {
+        return writer -> send(new PendingCommand(operator, PendingCommand.Kind.OPERATOR, writer))
+                .join()
+                .outcome();
+    }
+}
