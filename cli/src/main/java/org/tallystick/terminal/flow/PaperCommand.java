@@ -1,23 +1,24 @@
 package org.tallystick.terminal.flow;
 
 import java.io.BufferedReader;
+import java.io.FileDescriptor;
+import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.InputStreamReader;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
-import java.util.TreeMap;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.function.BooleanSupplier;
-import org.agrona.IoUtil;
+import java.util.function.Consumer;
+import org.agrona.CloseHelper;
 import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.SleepingMillisIdleStrategy;
 import org.tallystick.archive.replay.live.Speed;
@@ -27,15 +28,7 @@ import org.tallystick.codecs.types.ClockMode;
 import org.tallystick.embedded.RemoteExchange;
 import org.tallystick.flow.paper.FlowPlayer;
 import org.tallystick.flow.paper.PaperFlow;
-import org.tallystick.flow.run.FlowGenesis;
-import org.tallystick.gateway.Gateway;
-import org.tallystick.gateway.GatewayConfig;
-import org.tallystick.gateway.common.TokenStore;
-import org.tallystick.node.Durability;
-import org.tallystick.node.NodeSettings;
-import org.tallystick.node.Threading;
 import org.tallystick.node.local.LocalCluster;
-import org.tallystick.node.local.LocalClusterConfig;
 import org.tallystick.terminal.console.EngineTimeConverter;
 import org.tallystick.terminal.console.ExitCodes;
 import org.tallystick.terminal.console.TallyCommand;
@@ -63,7 +56,6 @@ public final class PaperCommand extends TallyCommand {
     private static final Duration PATIENCE = Duration.ofSeconds(30);
     private static final String QUIT = "quit";
     private static final String UNTIL = "until ";
-    private static final List<String> TRADER = List.of("trade");
 
     @Parameters(paramLabel = "FLOW", description = "The flow file.")
     private Path file;
@@ -124,6 +116,9 @@ public final class PaperCommand extends TallyCommand {
     @Option(names = "--json", description = "One JSON object per line.")
     private boolean json;
 
+    @Mixin
+    private BacktestOptions backtest;
+
     private final BlockingQueue<String> input = new ArrayBlockingQueue<>(1);
     private volatile boolean isStopped;
 
@@ -131,7 +126,7 @@ public final class PaperCommand extends TallyCommand {
     public Integer call() throws Exception {
         check(speed == null || !isStepwise, "--speed and --step: choose one");
         check(
-                port == 0 || hasPage && port > 0 && port <= 65_535,
+                port == 0 || (hasPage || backtest.isOn()) && port > 0 && port <= 65_535,
                 "--port " + port + ": expected 1 to 65535, with --web");
         accounts.forEach(name -> checked("--account ", () -> FlowPlayer.checkName(name)));
         check(
@@ -140,55 +135,66 @@ public final class PaperCommand extends TallyCommand {
         if (!Files.exists(file)) {
             throw new NoSuchFileException(file.toString());
         }
-        try (PaperFlow flow = PaperFlow.of(file, instruments.of(file), this::warn)) {
-            options.warnOfPriceBands(instruments.of(file), flow.instruments(), this::warn);
-            flow.rules(rules.orNewest()).protect(options.protection());
-            checked("", () -> money.fund(flow));
-            if (flow.instruments().hasAssets() && !money.hasCash()) {
-                warn("the flow has assets, but the paper accounts have no money: give them some with --cash");
-            }
+        check(
+                backtest.isOn() || !backtest.hasTerms(),
+                "latency, --fee-per-contract and --end-as-recorded need --backtest");
+        if (backtest.isOn()) {
+            return serveBacktest();
+        }
+        try (PaperFlow flow = openFlow(this::warn)) {
             return untilCtrlC(() -> isStopped = true, LocalCluster.TIMEOUT, () -> run(flow));
         }
     }
 
-    private int run(PaperFlow flow) throws IOException {
-        Path folder = dir == null ? Files.createTempDirectory("tally-paper-") : dir;
-        try (LocalCluster cluster = LocalCluster.start(LocalClusterConfig.builder(folder)
-                        .nodes(1)
-                        .durability(Durability.MEMORY)
-                        .threading(Threading.QUIET)
-                        .setting(NodeSettings.Key.WARM_UP.text, "off")
-                        .build());
-                RemoteExchange exchange = RemoteExchange.at(cluster).open();
-                FlowPlayer player = FlowPlayer.open(exchange, flow, ClockMode.FLOW);
-                MarketFeed feed = new MarketFeed().connect(exchange.eventStreamConfig())) {
-            Map<String, List<String>> users = new TreeMap<>();
-            Map<String, String> tokens = new LinkedHashMap<>();
-            Path gatewayFolder = folder.resolve("gateway");
-            for (String name : accounts) {
-                player.account(name);
-                users.put(name, TRADER);
-                tokens.put(name, new TokenStore(gatewayFolder).create(name, TRADER, "paper"));
+    private PaperFlow openFlow(Consumer<String> warnings) throws IOException {
+        PaperFlow flow = PaperFlow.of(file, instruments.of(file), warnings);
+        PaperFlow unfinished = flow;
+        try {
+            options.warnOfPriceBands(instruments.of(file), flow.instruments(), warnings);
+            flow.rules(rules.orNewest()).protect(options.protection());
+            checked("", () -> money.fund(flow));
+            if (flow.instruments().hasAssets() && !money.hasCash()) {
+                warnings.accept(
+                        "the flow has assets, but the paper accounts have no money: give them some with --cash");
             }
-            PaperScreen screen = new PaperScreen(feed, json, this::sayAll);
-            try (Gateway gateway = !hasPage
-                    ? null
-                    : Gateway.launch(GatewayConfig.of(exchange, FlowGenesis.OPERATOR, gatewayFolder)
-                            .port(port)
-                            .demoUsers(users)
-                            .log(this::warn)
-                            .build())) {
+            unfinished = null;
+            return flow;
+        } finally {
+            CloseHelper.quietClose(unfinished);
+        }
+    }
+
+    private int serveBacktest() throws Exception {
+        check(speed == null, "--speed and --backtest: choose one");
+        BacktestPipe pipe = new BacktestPipe(System.in, new FileOutputStream(FileDescriptor.out));
+        BacktestSession.Setup setup = new BacktestSession.Setup(
+                () -> openFlow(pipe::warn), backtest.config(pipe::warn), accounts, money.currency(), fromNs);
+        BacktestServer server = new BacktestServer(pipe, setup, dir, port, this::warn);
+        Runtime.getRuntime().addShutdownHook(new Thread(server::close));
+        try (server) {
+            server.run(hasPage || dir != null || port != 0);
+        }
+        return ExitCodes.DONE;
+    }
+
+    private int run(PaperFlow flow) throws IOException {
+        try (PaperCluster cluster = new PaperCluster(dir)) {
+            RemoteExchange exchange = cluster.start();
+            try (FlowPlayer player = FlowPlayer.open(exchange, flow, ClockMode.FLOW);
+                    MarketFeed feed = new MarketFeed().connect(exchange.eventStreamConfig())) {
+                for (String name : accounts) {
+                    player.account(name);
+                    cluster.admit(name);
+                }
+                PaperScreen screen = new PaperScreen(feed, flow, json, this::sayAll);
+                URI page = hasPage ? cluster.serve(port, this::warn) : null;
                 advance(player, feed, () -> player.nextTimeNs() < fromNs);
-                screen.ready(folder, tokens, gateway == null ? null : gateway.address(), isStepwise);
+                screen.ready(cluster.folder, cluster.tokens, page, isStepwise);
                 try {
                     play(player, feed, screen);
                 } finally {
                     screen.positions("summary", player);
                 }
-            }
-        } finally {
-            if (dir == null) {
-                IoUtil.delete(folder.toFile(), true);
             }
         }
         return ExitCodes.DONE;

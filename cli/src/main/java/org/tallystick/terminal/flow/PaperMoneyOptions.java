@@ -3,10 +3,14 @@ package org.tallystick.terminal.flow;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.tallystick.codecs.clearing.Contract;
+import org.tallystick.flow.InstrumentSpec;
 import org.tallystick.flow.Instruments;
+import org.tallystick.flow.imports.ImportTerms;
 import org.tallystick.flow.paper.PaperFlow;
 import org.tallystick.flow.paper.PaperMoney;
 import picocli.CommandLine.Option;
@@ -20,7 +24,7 @@ final class PaperMoneyOptions {
             names = "--cash",
             paramLabel = "[ASSET=]AMOUNT",
             description =
-                    "Money of each paper account, like 10000 or BTC=2; may be repeated for the assets of a flow. Default asset: the flow's first quote asset, or else USD.")
+                    "Money of each paper account, like 10000 or BTC=2; may be repeated for the assets of a flow. Default asset: the flow's first quote asset or currency, or else USD.")
     private List<String> cash = new ArrayList<>();
 
     @Option(
@@ -46,12 +50,36 @@ final class PaperMoneyOptions {
                     "With --cash: the margin below which a position is liquidated; default: half the initial one.")
     private Integer maintenancePpm;
 
+    @Option(
+            names = "--multiplier",
+            paramLabel = "[SYMBOL=]N",
+            description = "The contract size, in place of the one in the instruments file; may be repeated.")
+    private List<String> multipliers = new ArrayList<>();
+
+    @Option(
+            names = "--currency",
+            paramLabel = "CODE",
+            description = "The currency of a flow that names none, and of a backtest's profit.")
+    private String currency;
+
+    /** Null if none is stated. */
+    String currency() {
+        return currency;
+    }
+
     boolean hasCash() {
         return !cash.isEmpty();
     }
 
     /** Gives the flow the money that the options state, if any; an {@link IllegalArgumentException} says what is wrong. */
     PaperFlow fund(PaperFlow flow) {
+        boolean needsCurrency = currency != null
+                && quoteAsset(flow.instruments()).isEmpty()
+                && !flow.instruments().hasAssets()
+                && cash.stream().noneMatch(text -> text.contains("="));
+        flow.contracts(
+                ImportTerms.bySymbol("--multiplier", multipliers, BigDecimal::new),
+                needsCurrency ? Map.of(ImportTerms.ALL, currency) : Map.of());
         if (cash.isEmpty()) {
             if (makerFeePpm != 0 || takerFeePpm != 0 || initialPpm != Contract.MILLION || maintenancePpm != null) {
                 throw new IllegalArgumentException("fees and margins need --cash");
@@ -65,7 +93,8 @@ final class PaperMoneyOptions {
                 throw new IllegalArgumentException(
                         "--cash " + text + ": expected an amount like 10000.50, or an asset and an amount like BTC=2");
             }
-            String asset = parts.group(1) == null ? quoteAsset(flow.instruments()) : parts.group(1);
+            String asset =
+                    parts.group(1) == null ? quoteAsset(flow.instruments()).orElse(USUAL_ASSET) : parts.group(1);
             BigDecimal amount = new BigDecimal(parts.group(2));
             money = money == null ? PaperMoney.of(asset, amount) : money.and(asset, amount);
         }
@@ -73,11 +102,14 @@ final class PaperMoneyOptions {
                 .margin(initialPpm, maintenancePpm == null ? initialPpm / 2 : maintenancePpm));
     }
 
-    private static String quoteAsset(Instruments instruments) {
+    private static Optional<String> quoteAsset(Instruments instruments) {
         return instruments.all().stream()
                 .filter(spec -> spec.clearing() != null)
                 .map(spec -> instruments.get(spec.clearing().quoteAssetId() - 1).symbol())
                 .findFirst()
-                .orElse(USUAL_ASSET);
+                .or(() -> instruments.all().stream()
+                        .map(InstrumentSpec::currency)
+                        .filter(code -> !code.isEmpty())
+                        .findFirst());
     }
 }

@@ -3,8 +3,6 @@ package org.tallystick.terminal.flow;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.math.BigDecimal;
-import java.math.RoundingMode;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -14,7 +12,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.tallystick.archive.internal.TextTable;
-import org.tallystick.client.clearing.Position;
 import org.tallystick.client.market.AccountPosition;
 import org.tallystick.client.market.DropCopyListener;
 import org.tallystick.client.market.MarketFeed;
@@ -27,16 +24,17 @@ import org.tallystick.codecs.schema.Name;
 import org.tallystick.codecs.types.ExecType;
 import org.tallystick.codecs.types.Side;
 import org.tallystick.flow.paper.FlowPlayer;
+import org.tallystick.flow.paper.PaperFlow;
 import org.tallystick.flow.paper.PaperStatement;
 import org.tallystick.flow.paper.PaperStatement.CloseOut;
 import org.tallystick.flow.paper.PaperStatement.Deleveraging;
-import org.tallystick.flow.paper.PaperStatement.Funds;
 import org.tallystick.flow.paper.PaperStatements;
 
 /** What {@code tally paper} prints: how to join, and the fills and positions of everybody but the flow. */
 final class PaperScreen implements DropCopyListener, MarketListener {
     private final MarketFeed feed;
     private final PaperStatements statements;
+    private final PaperRows figures;
     private final boolean json;
     private final Consumer<List<String>> out;
     private final Set<AccountPosition> changed = new LinkedHashSet<>();
@@ -44,7 +42,8 @@ final class PaperScreen implements DropCopyListener, MarketListener {
     /** The feed forgets a position when its instrument is delisted, but its profit still counts. */
     private final Set<AccountPosition> traded = new LinkedHashSet<>();
 
-    PaperScreen(MarketFeed feed, boolean json, Consumer<List<String>> out) {
+    PaperScreen(MarketFeed feed, PaperFlow flow, boolean json, Consumer<List<String>> out) {
+        figures = new PaperRows(feed.names(), flow, json);
         this.feed = feed;
         this.json = json;
         this.out = out;
@@ -105,7 +104,7 @@ final class PaperScreen implements DropCopyListener, MarketListener {
                 event.put("fee", asset.quantity(report.fee()));
                 fee = ", fee " + asset.quantity(report.fee()) + " " + asset.text();
             }
-            describe(position, event.putObject("position"));
+            put(figures.describe(position), event.putObject("position"));
             String deed =
                     feed.names().accountName(report.accountId()) + (report.side() == Side.BUY ? " bought " : " sold ");
             show(
@@ -118,7 +117,7 @@ final class PaperScreen implements DropCopyListener, MarketListener {
     }
 
     private void onCloseOut(CloseOut closeOut, int accountId) {
-        show(describe(closeOut, accountId, event("close_out")), List.of(line(closeOut, accountId)));
+        show(put(figures.describe(closeOut, accountId), event("close_out")), List.of(line(closeOut, accountId)));
     }
 
     private String line(CloseOut closeOut, int accountId) {
@@ -128,32 +127,14 @@ final class PaperScreen implements DropCopyListener, MarketListener {
                 + closeOut.forfeited().toPlainString() + " " + closeOut.asset();
     }
 
-    private ObjectNode describe(CloseOut closeOut, int accountId, ObjectNode to) {
-        return to.put("time", EngineTime.text(closeOut.timeNs()))
-                .put("account", feed.names().accountName(accountId))
-                .put("symbol", closeOut.symbol())
-                .put("qty", closeOut.quantity().toPlainString())
-                .put("price", closeOut.price().toPlainString())
-                .put("forfeited", closeOut.forfeited().toPlainString())
-                .put("asset", closeOut.asset());
-    }
-
     private void onDeleveraging(Deleveraging closed, int accountId) {
-        show(describe(closed, accountId, event("deleveraging")), List.of(line(closed, accountId)));
+        show(put(figures.describe(closed, accountId), event("deleveraging")), List.of(line(closed, accountId)));
     }
 
     private String line(Deleveraging closed, int accountId) {
         return EngineTime.text(closed.timeNs()) + "  " + feed.names().accountName(accountId) + " was deleveraged by "
                 + closed.quantity().toPlainString() + " " + closed.symbol() + " at "
                 + closed.price().toPlainString();
-    }
-
-    private ObjectNode describe(Deleveraging closed, int accountId, ObjectNode to) {
-        return to.put("time", EngineTime.text(closed.timeNs()))
-                .put("account", feed.names().accountName(accountId))
-                .put("symbol", closed.symbol())
-                .put("qty", closed.quantity().toPlainString())
-                .put("price", closed.price().toPlainString());
     }
 
     /** One line for a position, however many fills the transaction had. */
@@ -169,9 +150,9 @@ final class PaperScreen implements DropCopyListener, MarketListener {
         ReplicaBook book = position.book();
         return "  " + feed.names().accountName(position.accountId()) + " holds "
                 + position.quantity().toPlainString() + " " + book.symbol()
-                + (position.netQty() == 0 ? "" : " at " + amount(position.averagePrice(), book))
-                + ", realized " + amount(position.realizedProfit(), book) + ", unrealized "
-                + amount(position.unrealizedProfit(), book);
+                + (position.netQty() == 0 ? "" : " at " + figures.amount(position.averagePrice(), book))
+                + ", realized " + figures.money(position.realizedProfit(), book) + ", unrealized "
+                + figures.money(position.unrealizedProfit(), book);
     }
 
     void positions(String occasion, FlowPlayer player) {
@@ -187,7 +168,7 @@ final class PaperScreen implements DropCopyListener, MarketListener {
         all.addAll(traded);
         for (AccountPosition position : all) {
             if (statements.isPaper(position.accountId())) {
-                table.row(cells(describe(position, positions.addObject())));
+                table.row(cells(put(figures.describe(position), positions.addObject())));
             }
         }
         List<String> lines = new ArrayList<>(table.isEmpty() ? List.of() : table.lines("account", "symbol"));
@@ -214,18 +195,18 @@ final class PaperScreen implements DropCopyListener, MarketListener {
             String name = feed.names().accountName(id);
             statement
                     .funds()
-                    .forEach(funds ->
-                            money.row(cells(describe(funds, balances.addObject().put("account", name)))));
+                    .forEach(funds -> money.row(cells(
+                            put(PaperRows.describe(funds), balances.addObject().put("account", name)))));
             statement
                     .positions()
-                    .forEach(position -> risks.row(
-                            cells(describe(position, margins.addObject().put("account", name)))));
+                    .forEach(position -> risks.row(cells(put(
+                            PaperRows.describe(position), margins.addObject().put("account", name)))));
             for (CloseOut closeOut : statement.closeOuts()) {
-                describe(closeOut, id, closeOuts.addObject());
+                put(figures.describe(closeOut, id), closeOuts.addObject());
                 closed.add(line(closeOut, id));
             }
             for (Deleveraging deleveraging : statement.deleveragings()) {
-                describe(deleveraging, id, deleveragings.addObject());
+                put(figures.describe(deleveraging, id), deleveragings.addObject());
                 closed.add(line(deleveraging, id));
             }
         }
@@ -240,53 +221,18 @@ final class PaperScreen implements DropCopyListener, MarketListener {
         return cells.toArray();
     }
 
-    private static ObjectNode describe(Funds funds, ObjectNode to) {
-        return to.put("asset", funds.balance().asset().symbol())
-                .put("deposited", funds.deposited().toPlainString())
-                .put("balance", funds.balance().balance().toPlainString())
-                .put("change", funds.change().toPlainString())
-                .put("fees", funds.fees().toPlainString())
-                .put("hold", funds.balance().hold().toPlainString())
-                .put("margin", funds.balance().margin().toPlainString())
-                .put("available", funds.balance().available().toPlainString());
-    }
-
-    private static ObjectNode describe(Position position, ObjectNode to) {
-        BigDecimal liquidation = position.liquidationPrice();
-        return to.put("symbol", position.symbol())
-                .put("mark", position.mark().toPlainString())
-                .put("unsettled", position.unsettled().toPlainString())
-                .put("initial", position.initial().toPlainString())
-                .put("maintenance", position.maintenance().toPlainString())
-                .put("liquidation_price", liquidation == null ? null : liquidation.toPlainString());
-    }
-
-    private ObjectNode describe(AccountPosition position, ObjectNode to) {
-        ReplicaBook book = position.book();
-        return to.put("account", feed.names().accountName(position.accountId()))
-                .put("symbol", book.symbol())
-                .put("qty", position.quantity().toPlainString())
-                .put("average_price", amount(position.averagePrice(), book))
-                .put("last_price", DecimalText.toString(book.lastPrice(), book.priceDecimals()))
-                .put("realized_profit", amount(position.realizedProfit(), book))
-                .put("unrealized_profit", amount(position.unrealizedProfit(), book))
-                .put("profit", amount(position.profit(), book));
-    }
-
-    /** Text shows at most two decimals more than a price has. */
-    private String amount(BigDecimal value, ReplicaBook book) {
-        if (value == null) {
-            return null;
-        }
-        int decimals = json ? value.scale() : Math.min(value.scale(), book.priceDecimals() + 2);
-        return value.setScale(decimals, RoundingMode.HALF_EVEN).toPlainString();
-    }
-
     private ObjectNode event(String kind) {
         return JsonNodeFactory.instance.objectNode().put("event", kind).put("time", EngineTime.text(feed.timeNs()));
     }
 
     private void show(ObjectNode event, List<String> lines) {
         out.accept(json ? List.of(event.toString()) : lines);
+    }
+
+    private static ObjectNode put(String[] row, ObjectNode to) {
+        for (int i = 0; i < row.length; i += 2) {
+            to.put(row[i], row[i + 1]);
+        }
+        return to;
     }
 }

@@ -1,0 +1,87 @@
+package org.tallystick.terminal.flow;
+
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.InputStreamReader;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.TimeUnit;
+import org.tallystick.flow.paper.SimulatedMarket;
+
+/** The lines between a backtest and Python's {@code paper.py}. {@code docs/architecture.md} has their format. */
+final class BacktestPipe {
+    static final char PART = '\u001e';
+    static final char FIELD = '\t';
+
+    private static final long PROGRESS_NS = TimeUnit.MILLISECONDS.toNanos(250);
+    private static final long SPIN_NS =
+            Runtime.getRuntime().availableProcessors() > 1 ? TimeUnit.MILLISECONDS.toNanos(2) : 0;
+    private static final int MAX_WARNINGS = 1_000;
+
+    private final BufferedReader in;
+    private final OutputStream out;
+    private final JsonLine reply = new JsonLine();
+    private final Set<String> warned = ConcurrentHashMap.newKeySet();
+    private final Queue<String> warnings = new ConcurrentLinkedQueue<>();
+    private long progressNs = System.nanoTime();
+
+    BacktestPipe(InputStream in, OutputStream out) {
+        this.in = new BufferedReader(new InputStreamReader(in, StandardCharsets.UTF_8));
+        this.out = out;
+    }
+
+    /** Null at the end of the input. */
+    String read() throws IOException {
+        // A processor that sleeps between requests loses its caches, which can triple the time of a step.
+        long beganNs = System.nanoTime();
+        while (!in.ready() && System.nanoTime() - beganNs < SPIN_NS) {
+            Thread.yield();
+        }
+        return in.readLine();
+    }
+
+    /** Where the reply is written. */
+    JsonLine reply() {
+        return reply;
+    }
+
+    void sendReply() throws IOException {
+        sendWarnings();
+        reply.begin('\n').moveTo(out);
+    }
+
+    /** For any thread. Each text is sent once. */
+    void warn(String text) {
+        if (warned.size() < MAX_WARNINGS && warned.add(text)) {
+            warnings.add(text);
+        }
+    }
+
+    private void sendWarnings() throws IOException {
+        while (!warnings.isEmpty()) {
+            notice("warning", warnings.remove().replace('\n', ' '));
+        }
+    }
+
+    /** Writes a few lines a second. That fails when Python has died, so a long step ends too. */
+    void showProgress(SimulatedMarket market) {
+        if (System.nanoTime() - progressNs >= PROGRESS_NS) {
+            progressNs = System.nanoTime();
+            try {
+                notice("progress", market.rowsPlayed() + " " + market.nowNs() + " " + market.progress());
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        }
+    }
+
+    private void notice(String kind, String text) throws IOException {
+        out.write((kind + PART + text + '\n').getBytes(StandardCharsets.UTF_8));
+    }
+}
