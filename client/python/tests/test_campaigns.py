@@ -217,7 +217,7 @@ def test_a_client_trades_on_two_shards_and_its_stream_outlasts_a_kill(tmp_path):
 def backtest(flow, pause):
     """A strategy that reacts to the book and to its fills, so that any difference would grow."""
     choice = random.Random(SEED)
-    with Backtest(flow, cash=10**6, maker_fee_ppm=-100, taker_fee_ppm=500, options=[f"--port={free_port()}"]) as test:
+    with Backtest(flow, cash=10**6, maker_fee_ppm=-100, taker_fee_ppm=500) as test:
         me = test.client
         assets = me.assets()
         for step in test.steps(seconds=120):

@@ -6,7 +6,7 @@ from decimal import Decimal
 import httpx
 import pytest
 from conftest import PATIENCE, free_port, tally, wait_until
-from tallystick import Backtest, BacktestFailed, Client, HistoryLost, Refused, Tier
+from tallystick import Backtest, BacktestFailed, Client, HistoryLost, Live, Refused, Tier
 
 INSTRUMENTS = """\
 symbol,kind,price_decimals,tick_size,qty_decimals,lot_size,quote_asset,base_asset,maker_fee_ppm,taker_fee_ppm,initial_ppm,maintenance_ppm
@@ -62,8 +62,9 @@ def test(tmp_path_factory):
 
 @pytest.fixture
 def me(test):
-    yield test.client
-    test.client.cancel_all()
+    with Client(test.url, test._paper.server()["token"]) as client:
+        yield client
+        client.cancel_all()
 
 
 @pytest.mark.parametrize(
@@ -166,6 +167,27 @@ def test_names_what_is_wrong(test, me):
             assert refusal.value.status == 401
     with pytest.raises(BacktestFailed, match=r"missing\.csv"):
         Backtest("missing.csv")
+
+
+def test_steps_live_as_in_a_backtest(test, me):
+    with Live(test.url, test._paper.server()["token"]) as live:
+        held = live.step().positions["ABC"]
+        name = live.nowait.buy("ABC", 5, limit=9)
+        live.nowait.replace(client_order_id=name, limit=9.9)
+        live.nowait.cancel(client_order_id=live.nowait.sell("ABC", 2))
+        assert live.client.buy("ABC", 3).status == "FILLED"
+        (order,) = me.open_orders()
+        assert order.queue_ahead == me.book("ABC").without([order]).bids[0].qty > 0
+
+        steps = []
+        wait_until(lambda: steps.append(live.step()) or sum(len(step.fills) for step in steps) == 2)
+        assert [(late.code, late.order.status) for late in steps[0].rejections] == [("UNKNOWN_ORDER", "FILLED")]
+        assert (steps[-1].positions["ABC"] - held, steps[-1].profit) == (1, Decimal("-0.2"))
+        live.nowait.buy("ABC", 1, limit=9.001)
+        with pytest.raises(Refused, match="PRICE_OFF_TICK"):
+            live.step()
+        live.nowait.cancel_all("ABC")
+    assert me.open_orders() == []
 
 
 def test_steps_and_counts_profit_and_fees(test, me):

@@ -7,6 +7,7 @@ import shutil
 import subprocess
 import sys
 import sysconfig
+from contextlib import contextmanager
 from pathlib import Path
 
 import pytest
@@ -45,30 +46,47 @@ def work(tmp_path):
     shutil.rmtree(tmp_path / "work/bots", ignore_errors=True)
 
 
-def test_goes_from_install_to_a_plot(work):
-    install, generate, _ = blocks("sh")
-    (work / "maker.py").write_text(blocks("python")[0])
-
-    assert shell(install + generate + "python maker.py", work).endswith(blocks("text")[0])
-    assert (work / "backtest.png").read_bytes().startswith(b"\x89PNG")
-    assert list(work.glob("bots/lib/*/site-packages/tallystick/py.typed"))
-
-
-@pytest.mark.campaign
-def test_trades_in_a_running_market(work):
-    install, generate, serve = blocks("sh")
-    (work / "live.py").write_text("\n".join(blocks("python")[1:]))
-    shell(install + generate, work)
-
-    command = [TALLY, *serve.split()[1:], f"--port={free_port()}"]
-    with subprocess.Popen(command, cwd=work, stdout=subprocess.PIPE, text=True) as paper:
+@contextmanager
+def market(line, work):
+    """Runs a command of the guide, and gives the line that it prints for Python."""
+    command = [TALLY, *line.split()[1:], f"--port={free_port()}"]
+    with subprocess.Popen(command, cwd=work, stdout=subprocess.PIPE, text=True) as server:
         try:
-            export = next(line for line in paper.stdout if "TALLY_URL" in line)
-            said = shell(export[export.index("export") :] + "bots/bin/python live.py", work)
+            export = next(line for line in server.stdout if "TALLY_URL" in line)
+            yield export[export.index("export") :] + ". bots/bin/activate\n"
         finally:
-            paper.terminate()
-            paper.communicate(timeout=PATIENCE)
+            server.terminate()
+            server.communicate(timeout=PATIENCE)
+
+
+def run_examples(export, work):
+    (work / "live.py").write_text("\n".join(blocks("python")[2:]))
+    said = shell(export + "python live.py", work)
 
     assert said.startswith("FILLED ")
     assert "\nPRICE_OFF_TICK limit\n" in said
-    assert "\nSELL 10 " in said
+    assert "\nSELL " in said
+
+
+def test_runs_one_strategy_in_a_backtest_and_against_the_demo(work):
+    install, generate, backtest, demo, live, _ = blocks("sh")
+    for name, text in zip(("maker.py", "study.py"), blocks("python")):
+        (work / name).write_text(text)
+
+    assert shell(install + generate + backtest + "python study.py", work).endswith("".join(blocks("text")))
+    assert (work / "backtest.png").read_bytes().startswith(b"\x89PNG")
+    assert list(work.glob("bots/lib/*/site-packages/tallystick/py.typed"))
+
+    with market(demo, work) as export:
+        assert re.fullmatch(r"ABC: position -?\d+, profit -?[\d.]+\n", shell(export + live, work))
+        count = "import tallystick as t; me = t.Client(); print(len(me.ended_orders()) >= 2, len(me.open_orders()))"
+        assert shell(f"{export}python -c '{count}'", work) == "True 0\n"
+        run_examples(export, work)
+
+
+@pytest.mark.campaign
+def test_trades_in_a_paper_market(work):
+    install, generate, *_, paper = blocks("sh")
+    shell(install + generate, work)
+    with market(paper, work) as export:
+        run_examples(export, work)

@@ -1,8 +1,9 @@
 """Client and backtests for the Tallystick exchange. docs/python.md is the guide."""
 
-from .backtest import Backtest, Result, Step
+from .backtest import Backtest, Latency
 from .client import Client
 from .errors import BacktestFailed, HistoryLost, OutcomeUnknown, Refused, TallystickError, Unavailable
+from .live import Live
 from .live_book import LiveBook
 from .models import (
     Asset,
@@ -20,8 +21,11 @@ from .models import (
     Tier,
     Trade,
 )
+from .nowait import Nowait
 from .orders import Leg, Quote, Terms
+from .result import Drift, Result
 from .rows import Rows
+from .steps import Step
 from .streams import Stream
 from .subscription import Subscription
 
@@ -34,13 +38,17 @@ __all__ = [
     "Candle",
     "Clearing",
     "Client",
+    "Drift",
     "Fill",
     "HistoryLost",
+    "Latency",
     "Leg",
     "Level",
+    "Live",
     "LiveBook",
     "MarginEvent",
     "Mark",
+    "Nowait",
     "Order",
     "OutcomeUnknown",
     "Position",

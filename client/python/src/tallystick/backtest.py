@@ -1,69 +1,65 @@
-"""Runs a strategy against a flow in the real exchange, one step at a time."""
+"""Runs a strategy against a flow in the exchange's engine, one step at a time."""
 
 from __future__ import annotations
 
 import itertools
+import json
 import os
-import time
-from collections import defaultdict
 from collections.abc import Iterator, Mapping, Sequence
 from contextlib import ExitStack
 from dataclasses import dataclass
-from datetime import datetime, timedelta, timezone
-from decimal import Decimal, localcontext
-from typing import Any
+from datetime import timedelta
+from decimal import Decimal
 
 from .client import Client
-from .errors import BacktestFailed
-from .models import Fill, Model
-from .paper import PaperProcess
-from .rows import Rows
-from .values import Number, Time, time_text, to_decimal, to_time
+from .nowait import Nowait, raise_mistake
+from .paper import PaperProcess, decode
+from .paper_client import PaperClient, PaperNowait
+from .progress import Progress
+from .result import NO_STEP, Result, result_of
+from .steps import Step, StepLog, step_of
+from .values import Number, Time, time_ns, time_text, to_decimal, to_time
 
-_EPOCH = datetime(1970, 1, 1, tzinfo=timezone.utc)
-_PATIENCE_SECONDS = 60
-_EXACT_DIGITS = 100
+__all__ = ["Backtest", "Latency", "Result", "Step"]
+
+
+_MICROSECOND = timedelta(microseconds=1)
+_LONGEST_LATENCY_NS = 3600 * 10**9
+_MOST_STEP = 10**18
 
 
 @dataclass(frozen=True, kw_only=True)
-class Step(Model):
-    """The state after a step. `raw` has what `tally paper` reports, with margins and liquidations."""
+class Latency:
+    """Constant delays, in seconds."""
 
-    time: datetime
-    """The end of a step by time, else the time of the last row."""
-    rows: int
-    """The rows played so far."""
-    profit: Decimal
-    """So far, after fees and liquidations. An open position is valued at its mark price, or else the last price."""
-    fees: Decimal
-    """So far, less rebates."""
-    fills: tuple[Fill, ...]
-    """Since the previous step, including the immediate fills of your orders."""
-    positions: Mapping[str, Decimal]
-    """By ticker, negative if short. Every instrument has one."""
+    feed: Number | timedelta = 0
+    """From the exchange to the strategy, for books, trades and prices."""
+    entry: Number | timedelta = 0
+    """From the strategy to the exchange."""
+    response: Number | timedelta = 0
+    """From the exchange to the strategy, for answers, own orders, fills and positions."""
 
+    def __post_init__(self) -> None:
+        self._option()
 
-@dataclass(frozen=True)
-class Result:
-    """The result of a backtest. `curve` has every step, and `fills` has no busted ones."""
-
-    profit: Decimal
-    fees: Decimal
-    currency: str | None
-    fills: Rows[Fill]
-    curve: Rows[Step]
-
-    @property
-    def max_drawdown(self) -> Decimal:
-        """The largest drop in profit from an earlier peak, measured at the steps."""
-        profits = [Decimal(0), *(step.profit for step in self.curve)]
-        return max(high - profit for high, profit in zip(itertools.accumulate(profits, max), profits))
+    def _option(self) -> str:
+        delays = []
+        for name in ("feed", "entry", "response"):
+            value = getattr(self, name)
+            delay = (
+                to_decimal(value / _MICROSECOND) * 1000 if isinstance(value, timedelta) else to_decimal(value) * 10**9
+            )
+            if not 0 <= delay <= _LONGEST_LATENCY_NS:
+                rule = "must not be negative" if delay < 0 else "is in seconds, and must be at most one hour"
+                raise ValueError(f"the {name} latency {rule}: {value}")
+            delays.append(str(round(delay)))
+        return f"--latency-ns={','.join(delays)}"
 
 
 class Backtest:
-    """Starts `tally paper` on a flow. The market moves only in `step`, and `client` trades in between.
+    """Plays a flow in the exchange's engine. The market moves in `step`, and `client` and `nowait` trade in between.
 
-    The same flow and strategy give the same fills and profit on any machine. Only event numbers differ.
+    The same flow and strategy give the same fills and profit on any machine.
     """
 
     def __init__(
@@ -76,151 +72,118 @@ class Backtest:
         initial_ppm: int | None = None,
         start: Time | None = None,
         currency: str | None = None,
+        multiplier: Number | Mapping[str, Number] | None = None,
+        fee_per_contract: Number | Mapping[str, Number] | None = None,
+        latency: Latency | str | os.PathLike[str] | None = None,
+        end_as_recorded: bool = False,
+        progress: bool = True,
         options: Sequence[str] = (),
         tally: str | os.PathLike[str] | None = None,
     ) -> None:
         """
-        `cash`, the fees and the margin are those of `tally paper`, and `options` are any further ones.
-        The rows before `start` are played immediately. `currency` is that of profit and fees, if the flow has several.
+        `cash`, the fees in ppm and the margin are those of `tally paper`, and `options` are any further ones.
+        The rows before `start` are played immediately. `currency` is that of profit and fees.
+        `multiplier` and `fee_per_contract` are one number, or numbers by ticker. `latency` may name a file.
+        With `end_as_recorded`, recorded orders shrink and end when they really did, even if you took their fills.
         `tally` is the launcher; the default is the variable TALLY, or else `tally` on the PATH.
         """
-        amounts = cash.items() if isinstance(cash, Mapping) else [] if cash is None else [("", cash)]
-        arguments = [f"--cash={name and name + '='}{to_decimal(amount):f}" for name, amount in amounts]
         stated = {
             "maker-fee-ppm": maker_fee_ppm,
             "taker-fee-ppm": taker_fee_ppm,
             "initial-ppm": initial_ppm,
+            "currency": currency,
             "from": None if start is None else time_text(start),
         }
-        arguments += [f"--{name}={value}" for name, value in stated.items() if value is not None]
+        arguments = [
+            os.path.abspath(flow),
+            *(f"--{name}={value}" for name, value in stated.items() if value is not None),
+            *_amounts("cash", cash),
+            *_amounts("multiplier", multiplier),
+            *_amounts("fee-per-contract", fee_per_contract),
+            *_latency(latency),
+            *(["--end-as-recorded"] if end_as_recorded else []),
+            *options,
+        ]
         with ExitStack() as parts:
-            self._paper = PaperProcess(tally, [os.path.abspath(flow), *arguments, *options])
-            parts.callback(self._paper.close)
-            ready = self._paper.await_event("ready")
-            self.url: str = ready["url"]
-            """The gateway, with the trading page."""
-            self.cluster: str = ready["cluster"]
-            """The cluster's directory."""
-            self._account = next(iter(ready["tokens"]))
-            ids = (f"backtest-{number}" for number in itertools.count(1))
-            self.client = parts.enter_context(
-                Client(self.url, ready["token"], patience=_PATIENCE_SECONDS, new_id=ids.__next__)
-            )
-            """Trades as the paper account."""
-            self._clearing = {asset.ticker: asset.clearing for asset in self.client.assets()}
-            self._currency = self._choose(currency)
-            self._fills = self.client.watch_fills(after=0)
-            self._fills_taken = 0
-            self._curve = Rows(Step)
-            self._next_time: datetime | None = None
-            self._play("0", None if start is None else to_time(start))
+            self._progress = Progress(progress)
+            parts.callback(self._progress.clear)
+            self._paper = paper = PaperProcess(tally, arguments, self._progress.show)
+            parts.callback(paper.close)
+            market = json.loads(paper.round_trip("HELLO")[0])
+            if market["cluster"]:
+                paper.server()
+            self._currency = _choose(currency, market["currencies"])
+            new_id = map("backtest-{}".format, itertools.count(1)).__next__
+            self.client: Client = parts.enter_context(PaperClient(paper, new_id))
+            """Trades as the paper account. With latency, the market moves while a command waits for its answer."""
+            self.nowait: Nowait = PaperNowait(paper, new_id)
+            """Trades without waiting, so that a step is one round trip to the engine."""
+            self._log = StepLog(dict.fromkeys(market["tickers"], Decimal(0)))
+            self._taken_news = 0
+            self._is_ended = False
+            self._play("rows", 0)
             self._parts = parts.pop_all()
 
-    def _choose(self, currency: str | None) -> str | None:
-        known = list(dict.fromkeys(terms.currency for terms in self._clearing.values() if terms))
-        if currency is not None and currency not in known:
-            raise ValueError(f"nothing is traded in {currency}; the flow has {', '.join(known) or 'no currency'}")
-        if currency is None and len(known) > 1:
-            raise ValueError(f"the flow trades in {', '.join(known)}: choose the currency of the profit")
-        return currency or next(iter(known), None)
+    @property
+    def url(self) -> str:
+        """A gateway with the trading page. Asking for it moves the backtest to a cluster, which is far slower."""
+        return self._paper.server()["url"]
+
+    @property
+    def cluster(self) -> str:
+        """The directory of that cluster."""
+        return self._paper.server()["cluster"]
 
     @property
     def is_ended(self) -> bool:
         """Whether all rows have been played."""
-        return self._next_time is None
+        return self._is_ended
 
     def step(self, rows: int | None = None, *, until: Time | None = None) -> Step:
         """Plays the given number of rows, by default one, or else all rows before a time."""
         if until is None:
-            if rows is not None and not 0 <= rows < 10**18:
+            if rows is not None and not 0 <= rows < _MOST_STEP:
                 raise ValueError(f"expected 0 or more rows, not {rows}")
-            return self._play(f"{1 if rows is None else rows:d}", None)
+            return self._play("rows", 1 if rows is None else rows)
         if rows is not None:
             raise ValueError("pass rows or until, not both")
         if not 1678 <= to_time(until).year <= 2261:
             raise ValueError(f"expected a time from 1678 to 2261, not {until}")
-        return self._play(f"until {time_text(until)}", to_time(until))
+        return self._play("until", time_ns(until))
 
     def steps(self, *, seconds: float | None = None, rows: int | None = None) -> Iterator[Step]:
         """Steps to the flow's end, by the given seconds of flow time or number of rows.
 
-        Steps by time end at whole multiples of `seconds`, like candles. An interval without rows is skipped.
+        Steps by time end at whole multiples of `seconds`, like candles. An interval is skipped if no row is played in
+        it, and none reaches the strategy.
         """
-        interval = timedelta(seconds=seconds or 0)
-        if (seconds is None) == (rows is None) or (interval <= timedelta(0) if rows is None else rows <= 0):
+        interval_ns = min(timedelta(seconds=seconds or 0) // _MICROSECOND * 1000, _MOST_STEP)
+        if (seconds is None) == (rows is None) or (interval_ns if rows is None else rows) <= 0:
             raise ValueError("pass either seconds or rows, above 0")
-        while self._next_time is not None:
-            if rows is None:
-                yield self.step(until=self._next_time - (self._next_time - _EPOCH) % interval + interval)
-            else:
-                yield self.step(rows)
+        while not self._is_ended:
+            yield self._play("every", interval_ns) if rows is None else self.step(rows)
 
     def result(self) -> Result:
         """Returns the result so far, with the orders since the last step."""
-        earlier = self._curve[-1]
-        last = self._play("0", None)
-        if not last.fills and (last.profit, last.fees) == (earlier.profit, earlier.fees):
-            self._curve.pop()
-        return Result(last.profit, last.fees, self._currency, self.client.fills(), Rows(Step, self._curve))
+        self._play("result", 0)
+        self._progress.clear()
+        return result_of(self._last, self._line, self._currency, self._log)
 
-    def _play(self, line: str, end: datetime | None) -> Step:
-        state = self._paper.step(line)
-        self._next_time = state["next_time"] and to_time(state["next_time"])
-        times = [to_time(state["row_time"]), end, self._curve[-1].time if self._curve else None]
-        own = {
-            key: [row for row in state.get(key, ()) if row["account"] == self._account]
-            for key in ("positions", "balances", "margins", "close_outs", "deleveragings")
-        }
-        if any(row["symbol"] not in self._clearing for row in own["positions"] + own["margins"]):
-            # The flow has renamed an instrument.
-            self._clearing |= {asset.ticker: asset.clearing for asset in self.client.delisted() + self.client.assets()}
-        positions = dict.fromkeys(self._clearing, Decimal(0))
-        with localcontext() as context:
-            context.prec = _EXACT_DIGITS
-            positions.update((row["symbol"], Decimal(row["qty"])) for row in own["positions"])
-            step = Step(
-                time=max(each for each in times if each is not None),
-                rows=state["rows"],
-                profit=self._profits(own)[self._currency],
-                fees=sum(
-                    (Decimal(row["fees"]) for row in own["balances"] if row["asset"] == self._currency), Decimal()
-                ),
-                fills=self._new_fills(),
-                positions=positions,
-                raw=own,
-            )
-        self._curve.append(step)
+    def _play(self, kind: str, value: int) -> Step:
+        line = self._paper.command("STEP", f"STEP\t{kind}\t{value:d}\t{self._taken_news}")
+        head = decode(line)[0]
+        step = step_of(head, line, self._log.flat)
+        news, self._is_ended = head[-2:]
+        if kind == "result" and not news and (step.profit, step.fees) == (self._last.profit, self._last.fees):
+            line += NO_STEP
+        self._log.add(line)
+        self._taken_news += len(news)
+        self._last: Step = step
+        self._line = line
+        if self._is_ended:
+            self._progress.clear()
+        raise_mistake(step.rejections)
         return step
-
-    def _profits(self, own: Mapping[str, list[dict[str, Any]]]) -> Mapping[str | None, Decimal]:
-        profits: dict[str | None, Decimal] = defaultdict(Decimal)
-        for balance in own["balances"]:
-            profits[balance["asset"]] += Decimal(balance["change"])
-        for margin in own["margins"]:
-            if terms := self._clearing[margin["symbol"]]:
-                profits[terms.currency] += Decimal(margin["unsettled"])
-        for position in own["positions"]:
-            terms = self._clearing[position["symbol"]]
-            if terms is None:
-                profits[self._currency] += Decimal(position["profit"])
-            elif terms.base_currency is not None:
-                # What was bought counts in the currency that paid for it, and not a second time in its own.
-                bought = Decimal(position["qty"])
-                profits[terms.currency] += bought * Decimal(position["last_price"]) * terms.multiplier
-                profits[terms.base_currency] -= bought
-        return profits
-
-    def _new_fills(self) -> tuple[Fill, ...]:
-        """`tally paper` has said how many there are, so the wait for them does not depend on the machine."""
-        fills: list[Fill] = []
-        deadline = time.monotonic() + _PATIENCE_SECONDS
-        while self._fills_taken < self._paper.fills[self._account]:
-            if time.monotonic() > deadline:
-                raise BacktestFailed(f"the gateway has not sent a fill within {_PATIENCE_SECONDS} s")
-            taken = [fill for fill in self._fills.poll(1) if not fill.busted]
-            self._fills_taken += len(taken)
-            fills += taken
-        return tuple(fills)
 
     def close(self) -> None:
         """Stops the exchange."""
@@ -231,3 +194,26 @@ class Backtest:
 
     def __exit__(self, *_: object) -> None:
         self.close()
+
+
+def _amounts(option: str, stated: Number | Mapping[str, Number] | None) -> list[str]:
+    amounts = stated.items() if isinstance(stated, Mapping) else [] if stated is None else [("", stated)]
+    return [f"--{option}={name and name + '='}{to_decimal(amount):f}" for name, amount in amounts]
+
+
+def _latency(stated: object) -> list[str]:
+    if isinstance(stated, Latency):
+        return [stated._option()]
+    if isinstance(stated, (str, os.PathLike)):
+        return [f"--latency-file={os.path.abspath(stated)}"]
+    if stated:
+        raise TypeError(f"latency takes Latency(feed=..., entry=..., response=...) or a file, not {stated!r}")
+    return []
+
+
+def _choose(currency: str | None, known: list[str]) -> str | None:
+    if currency is not None and currency not in known:
+        raise ValueError(f"nothing is traded in {currency}; the flow has {', '.join(known) or 'no currency'}")
+    if currency is None and len(known) > 1:
+        raise ValueError(f"the flow trades in {', '.join(known)}: choose the currency of the profit")
+    return currency or next(iter(known), None)

@@ -60,7 +60,7 @@ class Gateways:
         self._tls = tls or (_default_trust() if any(url.startswith("https:") for url in self.urls) else None)
         self._headers = {"Authorization": f"Bearer {token}"} if token else {}
         self._http = httpx.Client(
-            headers=self._headers,
+            headers={**self._headers, "Tally-Queue": "true"},
             timeout=httpx.Timeout(timeout, connect=min(timeout, _CONNECT_SECONDS)),
             verify=self._tls or True,
             trust_env=not all(_is_loopback(url) for url in self.urls),
@@ -187,6 +187,8 @@ def _default_trust() -> ssl.SSLContext:
             raise ValueError(f"cannot read certificates from SSL_CERT_FILE={file}: {error}") from error
     context = httpx.create_ssl_context()
     context.load_default_certs()
+    if bundle := os.environ.get("WEBSOCKET_CLIENT_CA_BUNDLE"):
+        context.load_verify_locations(*((None, bundle) if os.path.isdir(bundle) else (bundle,)))
     return context
 
 

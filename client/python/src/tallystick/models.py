@@ -3,11 +3,11 @@
 from __future__ import annotations
 
 import dataclasses
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Iterable, Mapping
 from dataclasses import dataclass
 from datetime import datetime
 from decimal import ROUND_DOWN, ROUND_HALF_EVEN, Decimal
-from functools import cache
+from functools import cache, lru_cache
 from types import UnionType
 from typing import Any, NamedTuple, TypeVar, get_args, get_origin, get_type_hints
 
@@ -53,7 +53,7 @@ def _reader(hint: Any) -> Callable[[Any], Any]:
         read = _reader(get_args(hint)[0])
         return lambda items: tuple(map(read, items))
     if hint is datetime:
-        return to_time
+        return lru_cache(maxsize=256)(to_time)
     reader: Callable[[Any], Any] = hint.from_json if issubclass(hint, Model) else hint
     return reader
 
@@ -180,6 +180,8 @@ class Order(Model):
     on_mark: bool = False
     fills: tuple[Fill, ...] = ()
     linked: tuple[Order, ...] = ()
+    queue_ahead: Decimal | None = dataclasses.field(default=None, compare=False)
+    """The displayed quantity ahead of it at its price. None unless it rests in the book."""
 
     @property
     def is_open(self) -> bool:
@@ -311,3 +313,16 @@ class Book:
     @property
     def mid(self) -> Decimal | None:
         return (self.bids[0].price + self.asks[0].price) / 2 if self.bids and self.asks else None
+
+    def without(self, orders: Iterable[Order]) -> Book:
+        """Returns the book less your `open_orders`, so that a quote does not follow itself."""
+        bids, asks = list(self.bids), list(self.asks)
+        for order in orders:
+            if order.ticker == self.ticker and order.standing == "ACTIVE":
+                levels = bids if order.side == "BUY" else asks
+                for at, (price, qty, count) in enumerate(levels):
+                    if price == order.limit:
+                        rest = qty - min(order.open_qty, Decimal(order.raw.get("displayQty", order.open_qty)))
+                        levels[at : at + 1] = [Level(price, rest, count - 1)] if count > 1 and rest > 0 else []
+                        break
+        return Book(self.ticker, self.seq, tuple(bids), tuple(asks))

@@ -1,103 +1,163 @@
-"""The process of `tally paper`, which takes steps on its input and answers in JSON."""
+"""The process of `tally paper --backtest`. docs/architecture.md has the format of its lines."""
 
 from __future__ import annotations
 
 import json
 import os
-import queue
+import select
 import shutil
+import signal
 import subprocess
+import sys
+import tempfile
 import threading
+import time
 import warnings
-from collections import Counter, deque
-from collections.abc import Sequence
+import weakref
+from collections.abc import Callable, Sequence
 from contextlib import suppress
-from typing import Any
+from typing import IO, cast
 
 from .errors import BacktestFailed
 from .gateways import log
 
+_PART = "\x1e"
 _STOP_SECONDS = 60
+_SPIN_SECONDS = 0.005
 _KEPT_LINES = 20
-_WITHOUT_EFFECT = (" ignored", "--price-bands")
+_MOST_QUEUED = 1000
+_MOST_HABITS = 1000
+
+
+decode = json.JSONDecoder().raw_decode
 
 
 class PaperProcess:
-    def __init__(self, tally: str | os.PathLike[str] | None, arguments: Sequence[str]) -> None:
+    """Sends requests to the engine. Any thread may use it.
+
+    Commands that nobody waits for leave with the next step or command. So do the reads that followed it the last
+    two times, which saves their round trips.
+    """
+
+    def __init__(
+        self, tally: str | os.PathLike[str] | None, arguments: Sequence[str], on_progress: Callable[[str], None]
+    ) -> None:
         name = os.fspath(tally or os.environ.get("TALLY") or "tally")
         launcher = shutil.which(name)
         if launcher is None:
             raise BacktestFailed(f"{name} was not found: put scripts/tally on the PATH, or name it in TALLY or tally=")
-        self.fills: Counter[str] = Counter()
-        """How many fills each account had at the last event that was awaited."""
-        self._events: queue.SimpleQueue[dict[str, Any] | None] = queue.SimpleQueue()
-        self._said: deque[str] = deque(maxlen=_KEPT_LINES)
-        self._is_in_step = False
+        self.round_trips = 0
+        self._on_progress = on_progress
+        self._lock = threading.RLock()
+        self._queued: list[str] = []
+        self._habits: dict[str, tuple[list[str], list[str]]] = {}
+        """By kind of command, the reads that followed its last two uses."""
+        self._reads: list[str] = []
+        self._answers: dict[str, str] = {}
+        self._server: dict[str, str] = {}
+        self._errors = tempfile.TemporaryFile()  # noqa: SIM115
         # In its own session, Ctrl-C does not reach it. It ends with its input, so also when Python is killed.
         self._process = subprocess.Popen(
-            [launcher, "paper", *arguments, "--step", "--web", "--json"],
+            [launcher, "paper", "--backtest", *arguments],
             stdin=subprocess.PIPE,
             stdout=subprocess.PIPE,
-            stderr=subprocess.STDOUT,
-            encoding="utf-8",
-            errors="replace",
+            stderr=self._errors,
             start_new_session=True,
         )
-        self._reader = threading.Thread(target=self._read, name="tallystick-paper", daemon=True)
-        self._reader.start()
+        self._input, self._output = cast(IO[bytes], self._process.stdin), cast(IO[bytes], self._process.stdout)
+        self._answered = select.poll()
+        self._answered.register(self._output, select.POLLIN)
+        self.close = weakref.finalize(self, _stop, self._process, self._errors, os.getpid())
 
-    def _read(self) -> None:
-        """A full pipe would stop the exchange, so this reads while the strategy thinks."""
-        assert self._process.stdout is not None
-        with self._process.stdout as lines:
-            for line in lines:
-                try:
-                    event = json.loads(line)
-                except ValueError:
-                    event = None
-                if isinstance(event, dict) and "event" in event:
-                    self._events.put(event)
-                else:
-                    log.info("tally paper: %s", line.rstrip())
-                    self._said.append(line)
-                    if line.startswith("tally: ") and any(words in line for words in _WITHOUT_EFFECT):
-                        self._events.put({"event": "warning", "text": line.removeprefix("tally: ").rstrip()})
-        self._events.put(None)
+    def queue(self, request: str) -> None:
+        with self._lock:
+            self._queued.append(request)
+            if len(self._queued) >= _MOST_QUEUED:
+                self.command("", "HELLO")
 
-    def step(self, line: str) -> dict[str, Any]:
-        assert self._process.stdin is not None
-        if self._process.stdin.closed:
+    def command(self, kind: str, request: str) -> str:
+        """Returns the answer to a request that changes the market."""
+        with self._lock:
+            earlier, last = self._habits.get(kind) or ([], [])
+            expected = last if earlier == last else [read for read in last if read in earlier]
+            if len(self._habits) >= _MOST_HABITS:
+                self._habits.clear()
+            queued, self._queued, self._reads, self._answers = self._queued, [], [], {}
+            self._habits[kind] = last, self._reads
+            answers = self.round_trip(*queued, request, *expected)
+            if expected:
+                self._answers = dict(zip(expected, answers[1:]))
+            return answers[0]
+
+    def read(self, request: str) -> str:
+        with self._lock:
+            # On a cluster, others can change the market at any time.
+            if not self._server and len(self._reads) < _MOST_HABITS:
+                self._reads.append(request)
+            return self._answers.pop(request, None) or self.round_trip(request)[0]
+
+    def server(self) -> dict[str, str]:
+        """Moves the backtest to a cluster with a gateway, and returns their `cluster`, `url` and `token`."""
+        with self._lock:
+            if not self._server:
+                self._habits, self._answers = {}, {}
+                self._server = json.loads(self.round_trip("SERVE")[0])
+            return self._server
+
+    def round_trip(self, *requests: str) -> list[str]:
+        if self._input.closed:
             raise BacktestFailed("the backtest is closed")
-        if self._is_in_step:
-            # The caller was interrupted, as in a notebook. That step's answer comes first.
-            self.await_event("step")
-        self._is_in_step = True
-        with suppress(BrokenPipeError):
-            print(line, file=self._process.stdin, flush=True)
-        state = self.await_event("step")
-        self._is_in_step = False
-        return state
-
-    def await_event(self, kind: str) -> dict[str, Any]:
-        while (event := self._events.get()) is not None:
-            if event["event"] == kind:
-                return event
-            if event["event"] == "warning":
-                warnings.warn(event["text"], stacklevel=3)
-            if event["event"] == "fill":
-                self.fills[event["position"]["account"]] += 1
-        self._events.put(None)
-        raise BacktestFailed(f"tally paper ended with code {self._process.wait()}:\n{''.join(self._said).rstrip()}")
-
-    def close(self) -> None:
-        assert self._process.stdin is not None
-        with suppress(BrokenPipeError):
-            self._process.stdin.close()
-        if self._is_in_step:
-            self._process.terminate()
+        self.round_trips += 1
+        number = str(self.round_trips)
         try:
-            self._process.wait(_STOP_SECONDS)
-        except subprocess.TimeoutExpired:
-            self._process.terminate()
-            self._process.wait()
-        self._reader.join(_STOP_SECONDS)
+            self._input.write((_PART.join((number, *requests)) + "\n").encode())
+            self._input.flush()
+        except BrokenPipeError:
+            log.info("tally paper has ended")
+        # A processor that sleeps between requests loses its caches, which can triple the time of a step.
+        deadline = time.monotonic() + _SPIN_SECONDS
+        while not self._answered.poll(0) and time.monotonic() < deadline:
+            os.sched_yield()
+        while line := self._output.readline():
+            label, *answers = line[:-1].decode(errors="replace").split(_PART)
+            if label == number:
+                return answers
+            if label == "progress":
+                self._on_progress(answers[0])
+            elif label == "warning":
+                warn(answers[0])
+            else:
+                # Java has printed it, or its caller was interrupted, as in a notebook.
+                log.info("tally paper: %s", label)
+        code = self._process.wait()
+        raise BacktestFailed(f"tally paper ended with code {code}:\n" + "\n".join(_lines(self._errors)[-_KEPT_LINES:]))
+
+
+def warn(text: str) -> None:
+    """Warns at the strategy's line."""
+    level, frame = 1, sys._getframe()
+    while frame.f_back and frame.f_globals.get("__package__") == __package__:
+        level, frame = level + 1, frame.f_back
+    warnings.warn(text, stacklevel=level)
+
+
+def _lines(errors: IO[bytes]) -> list[str]:
+    errors.seek(0)
+    return errors.read().decode(errors="replace").splitlines()
+
+
+def _stop(process: subprocess.Popen[bytes], errors: IO[bytes], owner: int) -> None:
+    if os.getpid() != owner:
+        return
+    with errors, suppress(BrokenPipeError), process:
+        # A step may be running, and a forked child may hold the input open.
+        process.terminate()
+        cast(IO[bytes], process.stdin).close()
+        try:
+            process.wait(_STOP_SECONDS)
+        finally:
+            # The launcher may have been building.
+            with suppress(ProcessLookupError, PermissionError):
+                os.killpg(process.pid, signal.SIGTERM if process.returncode is not None else signal.SIGKILL)
+        for line in _lines(errors):
+            log.info("tally paper: %s", line)

@@ -52,6 +52,12 @@ def time_text(value: Time) -> str:
     return f"{time:%Y-%m-%dT%H:%M:%S}{fraction[0] if fraction else ''}Z"
 
 
+def time_ns(value: Time) -> int:
+    """Returns the nanoseconds since 1970."""
+    seconds, _, fraction = time_text(value).rstrip("Z").partition(".")
+    return round(to_time(seconds).timestamp()) * 10**9 + int(fraction[:9].ljust(9, "0"))
+
+
 @cache
 def api_name(name: str) -> str:
     """Turns client_order_id into clientOrderID."""
