@@ -101,7 +101,7 @@ def main() -> int:
     if options.peer:
         plans["peer"] = (options.peer, "peer", options.seconds, options.peer_steps)
     rounds = [{style: run(*plan) for style, plan in plans.items()} for _ in range(options.rounds)]
-    few, many = (run(CHECKOUT, "client", options.seconds * scale) for scale in (3, 0.01))
+    few, many = (run(CHECKOUT, "client", options.seconds * scale) for scale in (4, 0.01))
     for style in plans:
         own = [each[style] for each in rounds]
         print(f"{style}: {own[0]['steps']:,} steps, {spread(each['rate'] for each in own)} a second")
