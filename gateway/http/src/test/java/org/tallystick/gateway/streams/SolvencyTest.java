@@ -214,7 +214,7 @@ final class SolvencyTest extends MoneyFixture {
     @Test
     void shouldPutNewColumnsAfterTheReleasedOnes() {
         Map.of(
-                        "/orders/open", ",contingencyType,onMark",
+                        "/orders/open", ",contingencyType,onMark,queueAhead",
                         "/margin/events", ",paid,remainingQty,charge,mark",
                         "/assets/all",
                                 ",funding.fundingPerLot,clearing.maxPriceAgeMs,unprotected,stale,anchor,anchorTime,heldPrice,heldKind,maxJump,budget,keptFrom.seq,keptFrom.time,openInterest")
