@@ -13,7 +13,7 @@ from pathlib import Path
 
 import pytest
 from conftest import ROOT, SEED, tally, wait_until
-from tallystick import Backtest, BacktestFailed, Client, Drift, Latency, Refused, progress
+from tallystick import Backtest, BacktestFailed, Client, Drift, Latency, Refused, progress, spinner
 
 DATA = Path(os.environ.get("TALLYSTICK_DATA", ROOT.parent / "shared/data"))
 needs_data = pytest.mark.skipif(not DATA.is_dir(), reason="needs recorded markets in TALLYSTICK_DATA")
@@ -260,6 +260,19 @@ def test_stops_a_backtest_that_is_forgotten(flow):
     pid = Backtest(flow())._paper._process.pid
     gc.collect()
     assert has_ended(pid)
+
+
+def test_stops_spinning_while_answers_are_slow(monkeypatch):
+    monkeypatch.setattr(os, "sched_getaffinity", lambda _: {0, 1}, raising=False)
+    waits, shares = spinner.Spinner(sys.__stdout__), []
+    for first, seconds in ((0, 0.004), (20, 0.0001)):
+        spun = 0
+        for now in (first + trip / 200 for trip in range(4000)):
+            if waits.is_on(now):
+                spun += 1
+                waits.count(now, now + seconds)
+        shares.append(spun / 4000)
+    assert shares[0] < 0.05 and shares[1] > 0.85
 
 
 def test_shows_progress_once_a_run_is_long(capsys, monkeypatch):

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import json
 import os
-import select
 import shutil
 import signal
 import subprocess
@@ -20,10 +19,10 @@ from typing import IO, cast
 
 from .errors import BacktestFailed
 from .gateways import log
+from .spinner import Spinner
 
 _PART = "\x1e"
 _STOP_SECONDS = 60
-_SPIN_SECONDS = 0.005
 _KEPT_LINES = 20
 _MOST_QUEUED = 1000
 _MOST_HABITS = 1000
@@ -65,8 +64,7 @@ class PaperProcess:
             start_new_session=True,
         )
         self._input, self._output = cast(IO[bytes], self._process.stdin), cast(IO[bytes], self._process.stdout)
-        self._answered = select.poll()
-        self._answered.register(self._output, select.POLLIN)
+        self._spinner = Spinner(self._output)
         self.close = weakref.finalize(self, _stop, self._process, self._errors, os.getpid())
 
     def queue(self, request: str) -> None:
@@ -108,19 +106,21 @@ class PaperProcess:
         if self._input.closed:
             raise BacktestFailed("the backtest is closed")
         self.round_trips += 1
-        number = str(self.round_trips)
+        began = time.monotonic()
+        spins = self._spinner.is_on(began)
+        number = f"+{self.round_trips}" if spins else str(self.round_trips)
         try:
             self._input.write((_PART.join((number, *requests)) + "\n").encode())
             self._input.flush()
         except BrokenPipeError:
             log.info("tally paper has ended")
-        # A processor that sleeps between requests loses its caches, which can triple the time of a step.
-        deadline = time.monotonic() + _SPIN_SECONDS
-        while not self._answered.poll(0) and time.monotonic() < deadline:
-            os.sched_yield()
+        if spins:
+            self._spinner.spin(began)
         while line := self._output.readline():
             label, *answers = line[:-1].decode(errors="replace").split(_PART)
             if label == number:
+                if spins:
+                    self._spinner.count(began, time.monotonic())
                 return answers
             if label == "progress":
                 self._on_progress(answers[0])

@@ -20,8 +20,7 @@ final class BacktestPipe {
     static final char FIELD = '\t';
 
     private static final long PROGRESS_NS = TimeUnit.MILLISECONDS.toNanos(250);
-    private static final long SPIN_NS =
-            Runtime.getRuntime().availableProcessors() > 1 ? TimeUnit.MILLISECONDS.toNanos(2) : 0;
+    private static final long SPIN_NS = TimeUnit.MILLISECONDS.toNanos(1);
     private static final int MAX_WARNINGS = 1_000;
 
     private final BufferedReader in;
@@ -29,6 +28,7 @@ final class BacktestPipe {
     private final JsonLine reply = new JsonLine();
     private final Set<String> warned = ConcurrentHashMap.newKeySet();
     private final Queue<String> warnings = new ConcurrentLinkedQueue<>();
+    private boolean spins;
     private long progressNs = System.nanoTime();
 
     BacktestPipe(InputStream in, OutputStream out) {
@@ -38,12 +38,14 @@ final class BacktestPipe {
 
     /** Null at the end of the input. */
     String read() throws IOException {
-        // A processor that sleeps between requests loses its caches, which can triple the time of a step.
+        // Python's Spinner decides for both sides.
         long beganNs = System.nanoTime();
-        while (!in.ready() && System.nanoTime() - beganNs < SPIN_NS) {
+        while (spins && !in.ready() && System.nanoTime() - beganNs < SPIN_NS) {
             Thread.yield();
         }
-        return in.readLine();
+        String line = in.readLine();
+        spins = line != null && line.startsWith("+");
+        return line;
     }
 
     /** Where the reply is written. */
