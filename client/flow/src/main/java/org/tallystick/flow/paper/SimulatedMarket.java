@@ -21,6 +21,7 @@ import org.tallystick.client.market.ReplicaBook;
 import org.tallystick.codecs.CallPhases;
 import org.tallystick.codecs.EngineTime;
 import org.tallystick.codecs.InternalApi;
+import org.tallystick.codecs.JvmFlags;
 import org.tallystick.codecs.types.ClockMode;
 import org.tallystick.codecs.types.ExecType;
 import org.tallystick.codecs.types.TradingPhase;
@@ -92,6 +93,7 @@ public final class SimulatedMarket implements AutoCloseable {
             throws IOException {
         AutoCloseable unfinished = flow;
         try {
+            JvmFlags.checkClient();
             flow.checkSymbols(config.fees);
             SimulatedMarket market = new SimulatedMarket(flow, config, cluster);
             unfinished = market;
