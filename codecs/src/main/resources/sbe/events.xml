@@ -1,6 +1,6 @@
 <?xml version="1.0" encoding="UTF-8" standalone="yes"?>
 <sbe:messageSchema xmlns:sbe="http://fixprotocol.io/2016/sbe" xmlns:xi="http://www.w3.org/2001/XInclude"
-                   package="org.tallystick.codecs.events" id="711" version="3" semanticVersion="0.4"
+                   package="org.tallystick.codecs.events" id="711" version="4" semanticVersion="0.5"
                    description="The recorded event stream: frames and the events in them" byteOrder="littleEndian">
     <xi:include href="common-types.xml"/>
     <types>

@@ -1,6 +1,6 @@
 <?xml version="1.0" encoding="UTF-8" standalone="yes"?>
 <sbe:messageSchema xmlns:sbe="http://fixprotocol.io/2016/sbe" xmlns:xi="http://www.w3.org/2001/XInclude"
-                   package="org.tallystick.codecs.snapshot" id="712" version="3" semanticVersion="0.4"
+                   package="org.tallystick.codecs.snapshot" id="712" version="4" semanticVersion="0.5"
                    description="The complete state of the engine, in canonical order" byteOrder="littleEndian">
     <xi:include href="common-types.xml"/>
     <types>

@@ -46,7 +46,9 @@ public record Rules(int version) {
         /** A session keeps texts for its gateway, and the value that each of its orders has traded. */
         MEMOS(4),
         /** Definitions can be changed and removed. Capacity limits count what exists, and no longer limit ids. */
-        CHANGES(4);
+        CHANGES(4),
+        /** All that one entry of the log causes shares one budget, and what exceeds it waits for the timer. */
+        WORK_BUDGET(5);
 
         private final int since;
 

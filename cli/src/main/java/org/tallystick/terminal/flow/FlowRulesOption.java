@@ -9,7 +9,7 @@ import picocli.CommandLine.TypeConversionException;
 
 /** The version of the rules under which a flow runs; a {@link picocli.CommandLine.Mixin}. */
 final class FlowRulesOption {
-    private static final String CHOICES = FlowRules.PROTECTED + " or " + MessageLimits.MAX_RULES_VERSION;
+    private static final String CHOICES = FlowRules.PROTECTED + " to " + MessageLimits.MAX_RULES_VERSION;
 
     @Option(
             names = "--rules",
