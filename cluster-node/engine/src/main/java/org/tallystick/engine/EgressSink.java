@@ -4,9 +4,12 @@ import org.agrona.DirectBuffer;
 import org.tallystick.engine.session.Participant;
 import org.tallystick.engine.session.RegisteredKey;
 
-/** Takes what the engine says to connections; nothing in the engine depends on whether it arrives. */
+/**
+ * Takes what the engine says to connections; nothing in the engine depends on whether it arrives. One transaction can make
+ * more reports than a ring holds, so whoever sends them reads through {@link org.tallystick.engine.session.ReportBacklogs}.
+ */
 public interface EgressSink {
-    /** An unsequenced answer (session layer) for one connection, to be sent now or lost; valid during the call only. */
+    /** An unsequenced answer (session layer) for one connection; valid during the call only. */
     default void onReply(long connectionId, DirectBuffer buffer, int offset, int length) {}
 
     /** An attached session has new reports, see {@link ExchangeEngine#pollReport}; said at least once a transaction. */

@@ -152,9 +152,16 @@ public record NodeConfig(
 
     /**
      * Lengths of Aeron's buffers in bytes. Terms and segments are powers of two, and segments are fixed with the first start.
-     * All buffers together take at most {@code sharedMemory}; with 0, the size of its file system.
+     * All buffers together take at most {@code sharedMemory}; with 0, the size of its file system. A leader keeps up to
+     * {@code reportBacklog} bytes of unsent reports beside them, off heap.
      */
-    public record Buffers(int mtuLength, int logTermLength, int termLength, int segmentLength, long sharedMemory) {
+    public record Buffers(
+            int mtuLength,
+            int logTermLength,
+            int termLength,
+            int segmentLength,
+            long sharedMemory,
+            long reportBacklog) {
         /** What measured best. */
         public static final Buffers DEFAULT = new Buffers(8192, 16 << 20, 1 << 20, 64 << 20);
 
@@ -162,15 +169,28 @@ public record NodeConfig(
             checkPowerOfTwo("logTermLength", logTermLength);
             checkPowerOfTwo("termLength", termLength);
             checkPowerOfTwo("segmentLength", segmentLength);
+            if (reportBacklog < 0) {
+                throw new IllegalArgumentException("reportBacklog is negative: " + reportBacklog);
+            }
             if (segmentLength < logTermLength) {
                 throw new IllegalArgumentException(
                         "segmentLength " + segmentLength + " < logTermLength " + logTermLength);
             }
         }
 
+        /** Buffers with the default backlog of reports. */
+        public Buffers(int mtuLength, int logTermLength, int termLength, int segmentLength, long sharedMemory) {
+            this(mtuLength, logTermLength, termLength, segmentLength, sharedMemory, 256 << 20);
+        }
+
         /** Buffers that may take all shared memory. */
         public Buffers(int mtuLength, int logTermLength, int termLength, int segmentLength) {
             this(mtuLength, logTermLength, termLength, segmentLength, 0);
+        }
+
+        /** The same with another limit for the backlog of reports; with 0, only the rings hold reports. */
+        public Buffers withReportBacklog(long bytes) {
+            return new Buffers(mtuLength, logTermLength, termLength, segmentLength, sharedMemory, bytes);
         }
 
         /** Of requests to another member's archive, and of its answers. */

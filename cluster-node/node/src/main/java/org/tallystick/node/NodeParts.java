@@ -233,6 +233,10 @@ final class NodeParts {
                             ? () -> capture.run() + exchange.betweenCallbacks()
                             : capture);
         } else {
+            if (clusteredService instanceof ExchangeService exchange) {
+                service.idleStrategySupplier(
+                        new BetweenRounds(config.threading()::newIdleStrategy, exchange::betweenCallbacks));
+            }
             container = ClusteredServiceContainer.launch(service);
         }
     }

@@ -125,6 +125,12 @@ public final class NodeSettings {
                 "0",
                 "0 for the size of its file system",
                 "most shared memory that the node takes; it rejects connections that do not fit"),
+        REPORT_BACKLOG(
+                "reportBacklog",
+                "bytes",
+                "256m",
+                "0 for none",
+                "most memory of the leader for unsent reports that no longer fit their sessions' rings"),
         SEGMENT_LENGTH(
                 "segmentLength",
                 "bytes",
@@ -335,7 +341,8 @@ public final class NodeSettings {
                             lengthOf(Key.LOG_TERM_LENGTH, buffers.logTermLength(), 64 * KIBI, KIBI * KIBI * KIBI),
                             lengthOf(Key.TERM_LENGTH, buffers.termLength(), 64 * KIBI, KIBI * KIBI * KIBI),
                             lengthOf(Key.SEGMENT_LENGTH, buffers.segmentLength(), 64 * KIBI, KIBI * KIBI * KIBI),
-                            bytesOf(Key.SHARED_MEMORY)))
+                            bytesOf(Key.SHARED_MEMORY),
+                            bytesOf(Key.REPORT_BACKLOG)))
                     .snapshots(new NodeConfig.Snapshots(
                             durationOf(Key.SNAPSHOT_INTERVAL, "0", "0", "30d"),
                             bytesOf(Key.SNAPSHOT_LOG_LENGTH),

@@ -41,6 +41,9 @@ public final class NodeStorage implements AutoCloseable {
     /** Most memory for the copy of a snapshot, in bytes. */
     public final long snapshotCopyLength;
 
+    /** Most memory for reports that their rings have evicted, in bytes. */
+    public final long reportBacklog;
+
     /** What was noted before the start, null where nothing was. */
     public final HighWaterMark mark;
 
@@ -73,6 +76,7 @@ public final class NodeStorage implements AutoCloseable {
         this.memberId = node.memberId();
         this.isSynced = node.durability() == Durability.DISK;
         this.snapshotCopyLength = node.snapshots().copyLength();
+        this.reportBacklog = node.buffers().reportBacklog();
         this.mark = file.mark();
         this.clusterId = mark == null ? 0 : mark.clusterId();
         ArchiveCatalog catalog = ArchiveCatalog.read(folder.archive());

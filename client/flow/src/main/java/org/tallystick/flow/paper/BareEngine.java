@@ -22,12 +22,15 @@ import org.tallystick.client.transport.ClusterLink;
 import org.tallystick.engine.EgressSink;
 import org.tallystick.engine.ExchangeEngine;
 import org.tallystick.engine.FrameSink;
+import org.tallystick.engine.session.ReportBacklog;
+import org.tallystick.engine.session.ReportBacklogs;
 
 /** The engine as an exchange for real connections, in the caller's thread. It has no log, no network and no clock. */
 final class BareEngine implements EgressSink {
     private final ExchangeEngine engine;
     private final Map<Long, Link> links = new HashMap<>();
     private final Int2ObjectHashMap<Attachment> attachments = new Int2ObjectHashMap<>();
+    private final ReportBacklogs backlogs = ReportBacklogs.unlimited();
     private final IntArrayList readySessions = new IntArrayList();
     private final UnsafeBuffer report = new UnsafeBuffer(0, 0);
     private final UnsafeBuffer command = new UnsafeBuffer(0, 0);
@@ -36,6 +39,7 @@ final class BareEngine implements EgressSink {
 
     private static final class Attachment {
         Link link;
+        ReportBacklog reports;
         long nextReportSeq;
     }
 
@@ -54,6 +58,7 @@ final class BareEngine implements EgressSink {
     void fireTimer() {
         engine.onTimer(engine.engineTimeNs(), ++position);
         sendReports();
+        backlogs.onTimer();
     }
 
     /** For clients without latency. */
@@ -63,6 +68,8 @@ final class BareEngine implements EgressSink {
 
     @Override
     public void onReply(long connectionId, DirectBuffer buffer, int offset, int length) {
+        // A reply must not overtake the reports of earlier commands of its bundle.
+        sendReports();
         Link link = links.get(connectionId);
         if (link != null) {
             link.deliver(copy(buffer, offset, length));
@@ -80,6 +87,8 @@ final class BareEngine implements EgressSink {
     public void onSendFrom(int sessionId, long connectionId, long fromReportSeq) {
         Attachment attachment = new Attachment();
         attachment.link = links.get(connectionId);
+        attachment.reports = backlogs.of(engine.venue().sessions().get(sessionId));
+        attachment.reports.sendFrom(fromReportSeq);
         attachment.nextReportSeq = fromReportSeq;
         attachments.put(sessionId, attachment);
         onReportsReady(sessionId);
@@ -87,21 +96,28 @@ final class BareEngine implements EgressSink {
 
     @Override
     public void onDetached(int sessionId) {
-        attachments.remove(sessionId);
+        Attachment attachment = attachments.remove(sessionId);
+        if (attachment != null) {
+            sendReports(attachment);
+            attachment.reports.onDetached();
+        }
     }
 
     private void sendReports() {
         for (int i = 0; i < readySessions.size(); i++) {
-            int sessionId = readySessions.getInt(i);
-            Attachment to = attachments.get(sessionId);
+            Attachment to = attachments.get(readySessions.getInt(i));
             if (to != null) {
-                to.nextReportSeq = Math.max(to.nextReportSeq, engine.oldestReportSeq(sessionId));
-                for (; engine.pollReport(sessionId, to.nextReportSeq, report); to.nextReportSeq++) {
-                    to.link.deliver(copy(report, 0, report.capacity()));
-                }
+                sendReports(to);
             }
         }
         readySessions.clear();
+    }
+
+    private void sendReports(Attachment to) {
+        for (; to.reports.poll(to.nextReportSeq, report); to.nextReportSeq++) {
+            to.link.deliver(copy(report, 0, report.capacity()));
+        }
+        to.reports.sentBelow(to.nextReportSeq);
     }
 
     private static byte[] copy(DirectBuffer buffer, int offset, int length) {

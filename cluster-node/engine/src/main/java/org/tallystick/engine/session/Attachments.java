@@ -204,7 +204,7 @@ record Attachments(
 
     /** Lets sending go on from a report up to the next one, or from the oldest where that one is no longer held. */
     void sendFrom(Session session, long fromReportSeq) {
-        long oldest = session.oldestReportSeq();
+        long oldest = session.oldestSendableSeq();
         if (fromReportSeq < oldest) {
             replies.retransmitReject(session, fromReportSeq, RejectReason.HISTORY_LOST);
         }

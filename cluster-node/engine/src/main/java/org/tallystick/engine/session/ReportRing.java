@@ -47,6 +47,12 @@ public final class ReportRing {
 
     GatewayNumbers numbers;
 
+    /** Null unless this process sends the session's reports. It is no part of the state. */
+    ReportBacklog backlog;
+
+    /** The backlog sees every report from this one on before it is evicted. */
+    long watchedFromSeq = Long.MAX_VALUE;
+
     /** Null while no report is deferred. */
     private Deriver deriver;
 
@@ -80,10 +86,18 @@ public final class ReportRing {
     /** Gives its room back. The ring is not used again. */
     void release() {
         budget.resize(ownerId, capacity, 0);
+        endBacklog();
         // A deriver may hold on to the ring for a while.
         oldestSeq = nextSeq;
         bytes = new byte[0];
         positions = new long[0];
+    }
+
+    void endBacklog() {
+        if (backlog != null) {
+            backlog.clear();
+            backlog = null;
+        }
     }
 
     /** What gives its reports a trailer; null where they have none. */
@@ -185,6 +199,9 @@ public final class ReportRing {
 
     private void evict(int size) {
         while (used + size > capacity) {
+            if (oldestSeq >= watchedFromSeq) {
+                backlog.onEvicting(oldestSeq);
+            }
             used -= RingBudget.sizeOf(length(oldestSeq));
             oldestSeq++;
         }

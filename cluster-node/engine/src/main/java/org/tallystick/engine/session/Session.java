@@ -86,6 +86,11 @@ public final class Session {
         return reports.oldestSeq();
     }
 
+    /** Oldest report that this process can send, from ring or backlog. It differs between nodes: only replies may use it. */
+    long oldestSendableSeq() {
+        return reports.backlog == null ? reports.oldestSeq() : reports.backlog.oldestSeq();
+    }
+
     /** Bytes that its ring holds, or could grow to hold now. */
     public int ringBytes() {
         return reports.reach();

@@ -26,7 +26,7 @@ import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.codecs.types.TerminationReason;
 import org.tallystick.engine.EgressSink;
 
-/** Encodes the unsequenced answers of the session layer and hands each to the egress; any of them may be lost. */
+/** Encodes the unsequenced answers of the session layer and hands each to the egress; a failover may lose any. */
 public final class SessionReplies {
     private static final int HEADER = MessageHeaderEncoder.ENCODED_LENGTH;
     private static final int MOST_RESTORES = 32;
@@ -89,7 +89,7 @@ public final class SessionReplies {
                 .attachId(attachId)
                 .nextClientSeq(session.nextClientSeq())
                 .nextReportSeq(session.nextReportSeq())
-                .oldestReportSeq(session.oldestReportSeq())
+                .oldestReportSeq(session.oldestSendableSeq())
                 .sessionId(session.id());
         List<Generations.Restore> restores = generations.restores();
         header.version(restores.isEmpty() ? 0 : NegotiationResponseDecoder.restoresDecoderSinceVersion());
@@ -123,7 +123,7 @@ public final class SessionReplies {
                 .attachId(session.attachId())
                 .nextClientSeq(session.nextClientSeq())
                 .nextReportSeq(session.nextReportSeq())
-                .oldestReportSeq(session.oldestReportSeq())
+                .oldestReportSeq(session.oldestSendableSeq())
                 .sessionId(session.id())
                 .maxBundleCount((short) MessageLimits.MAX_BUNDLE_COUNT)
                 .maxRowCount((short) MessageLimits.MAX_ROW_COUNT);
@@ -188,7 +188,7 @@ public final class SessionReplies {
         retransmitReject
                 .wrapAndApplyHeader(buffer, 0, header)
                 .fromReportSeq(fromReportSeq)
-                .oldestReportSeq(session.oldestReportSeq())
+                .oldestReportSeq(session.oldestSendableSeq())
                 .nextReportSeq(session.nextReportSeq())
                 .sessionId(session.id())
                 .reason(reason);

@@ -209,7 +209,7 @@ public final class Sessions {
             replies.retransmitReject(session, fromReportSeq, RejectReason.BAD_SEQUENCE);
             return;
         }
-        if (fromReportSeq >= session.oldestReportSeq()) {
+        if (fromReportSeq >= session.oldestSendableSeq()) {
             replies.retransmission(session, fromReportSeq);
         }
         attachments.sendFrom(session, fromReportSeq);

@@ -39,6 +39,11 @@ public enum NodeCounter {
     SESSIONS_ATTACHED(13, "sessions_attached", "Sessions that a connection has."),
     SESSIONS_BLOCKED(14, "sessions_blocked", "Sessions that cannot take their reports now."),
     SESSIONS_SKIPPED(15, "sessions_skipped_total", "Times that a session could not take its reports and was skipped."),
+    REPORT_BACKLOG_BYTES(
+            32, "report_backlog_bytes", "Memory outside the heap for reports that their rings have evicted."),
+    REPORT_BACKLOG_LIMIT(33, "report_backlog_limit_bytes", "The most memory that the backlog of reports may take."),
+    REPORTS_DROPPED(34, "reports_dropped_total", "Unsent reports of attached sessions that did not fit the backlog."),
+    REPLIES_WAITING_BYTES(35, "replies_waiting_bytes", "Heap of the replies that wait for their connections."),
     BOOKS(29, "books", "Books, one for each instrument."),
     LIVE_ORDERS(16, "live_orders", "Live orders."),
     PENDING_WORK(17, "pending_work", "Long work that continues with the next timer."),

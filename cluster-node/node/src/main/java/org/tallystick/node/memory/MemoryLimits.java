@@ -68,6 +68,11 @@ public record MemoryLimits(long heap, long oldGeneration, long direct, long mach
         return (long) Math.ceil((MemoryNeed.of(genesis) + NODE_BYTES) * heapForAByte / MIB) * MIB;
     }
 
+    /** What the backlog of reports may take of its setting. The copy of a snapshot may take half of the memory off heap. */
+    public long backlogFor(long settingBytes) {
+        return Math.min(settingBytes, direct / 4);
+    }
+
     /** The highest value of a capacity limit that heap and machine hold while the others stay, or that needs no more than now. */
     public long fitting(Genesis genesis, CapacityKind kind) {
         long low = genesis.capacity(kind);

@@ -2,73 +2,63 @@ package org.tallystick.node.service;
 
 import io.aeron.cluster.service.ClientSession;
 import io.aeron.cluster.service.Cluster;
-import io.aeron.logbuffer.BufferClaim;
-import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
 import org.agrona.DirectBuffer;
 import org.agrona.collections.Int2ObjectHashMap;
 import org.agrona.collections.Long2ObjectHashMap;
-import org.agrona.collections.LongHashSet;
 import org.agrona.concurrent.UnsafeBuffer;
-import org.tallystick.codecs.MessageLimits;
-import org.tallystick.codecs.bundle.BundleWriter;
 import org.tallystick.engine.EgressSink;
 import org.tallystick.engine.ExchangeEngine;
 import org.tallystick.engine.Genesis;
 import org.tallystick.engine.session.Participant;
 import org.tallystick.engine.session.RegisteredKey;
+import org.tallystick.engine.session.ReportBacklog;
+import org.tallystick.engine.session.ReportBacklogs;
+import org.tallystick.engine.session.Session;
 import org.tallystick.node.access.Gate;
 
 /**
- * Sends what the engine says to connections. What is lost here is asked for again and read from the session's ring. A
- * session that cannot take more is passed over and tried again later, so it holds up nobody.
- *
- * <p>A connection that has sent a bundle gets the reports that are ready together in bundles. No report waits for another.
- * A client of an older release gets {@link OlderMessages}.
+ * Sends what the engine says to connections. What a connection cannot take now waits, so it holds up nobody: replies in its
+ * {@link Outbox}, and reports in their session's ring and {@link ReportBacklog}. Only a leader keeps or sends anything.
  */
 final class Egress implements EgressSink {
+    /** Heap for the waiting replies of all connections. Beyond it, the connection with the most is closed. */
+    static final int MAX_REPLY_BYTES = 16 << 20;
+
     /** Reports sent for a command, at most: the callback of a message must stay short. */
     private static final int MESSAGE_BUDGET = 256;
-    /** Room in a ring that a report takes, rather too much. */
-    private static final int REPORT_BYTES = 512;
 
     /** Reports sent in the callback of the timer, at most. */
     private static final int TIMER_BUDGET = 16 * 1024;
 
-    /** Blocked sessions that are tried again with a message, and between two. */
-    private static final int BLOCKED_TRIED = 2;
-
-    private static final int OFFER_ATTEMPTS = 3;
-
-    /** Beside the results that Aeron has. */
-    private static final long TOO_LONG = Long.MIN_VALUE;
+    /** Firings of the timer within which an attached client asks a new leader for the reports that it has missed. */
+    private static final int FAILOVER_FIRINGS = 100;
 
     private final Cluster cluster;
     private final Gate gate;
-    private final Int2ObjectHashMap<Cursor> cursors = new Int2ObjectHashMap<>();
-    private final ArrayDeque<Cursor> ready = new ArrayDeque<>();
-    private final ArrayDeque<Cursor> blocked = new ArrayDeque<>();
-    private final BufferClaim claim = new BufferClaim();
-    private final UnsafeBuffer report = new UnsafeBuffer(0, 0);
-    private final LongHashSet readersOfBundles = new LongHashSet();
-    private final BundleWriter bundle = new BundleWriter();
-    private final Long2ObjectHashMap<OlderClient> olderClients = new Long2ObjectHashMap<>();
-    private final OlderMessages olderMessages = new OlderMessages();
+    private final ReportBacklogs backlogs;
+    private final Int2ObjectHashMap<ReportCursor> cursors = new Int2ObjectHashMap<>();
+    private final Long2ObjectHashMap<Outbox> outboxes = new Long2ObjectHashMap<>();
+    private final OutboxSender sender = new OutboxSender();
+    private final OutboxTurns turns = new OutboxTurns(sender);
+    private final List<Outbox> overflowed = new ArrayList<>();
     private final UnsafeBuffer reply = new UnsafeBuffer(0, 0);
-    /** Whose each report of the bundle is, to take it back if the connection does not take the bundle. */
-    private final Cursor[] bundled = new Cursor[MessageLimits.MAX_BUNDLE_COUNT];
 
-    private ClientSession bundleConnection;
     /** Commands of the latest bundles whose reports have not been sent. */
     private int undrainedCommands;
 
+    /** What all outboxes held when they were last counted, and all that was added since. */
+    private long replyBytes;
+
     private boolean isRingFilling;
     private ExchangeEngine engine;
-    private long skipped;
     private boolean isLeading;
 
-    Egress(Cluster cluster, Gate gate) {
+    Egress(Cluster cluster, Gate gate, ReportBacklogs backlogs) {
         this.gate = gate;
         this.cluster = cluster;
+        this.backlogs = backlogs;
     }
 
     void engine(ExchangeEngine engine) {
@@ -80,14 +70,29 @@ final class Egress implements EgressSink {
     void onRole(Cluster.Role role) {
         isLeading = role == Cluster.Role.LEADER;
         engine.deferReports(!isLeading);
-        ready.clear();
-        blocked.clear();
-        for (Cursor cursor : cursors.values()) {
-            cursor.nextReportSeq = engine.nextReportSeq(cursor.sessionId);
-            cursor.reportsThatMayWait = 1;
-            cursor.isQueued = false;
-            cursor.isBlocked = false;
+        outboxes.values().forEach(Outbox::clear);
+        List<Session> sessions = engine.venue().sessions().all();
+        backlogs.clear(sessions);
+        for (Session session : sessions) {
+            ReportBacklog reports = isLeading ? backlogs.of(session) : null;
+            ReportCursor cursor = cursors.get(session.id());
+            if (cursor != null) {
+                cursor.reports = reports;
+                cursor.nextSeq = session.nextReportSeq();
+                cursor.reportsThatMayWait = 1;
+            }
+            if (isLeading && cursor != null) {
+                reports.sendFrom(cursor.nextSeq);
+                reports.keepAll(FAILOVER_FIRINGS);
+            } else if (isLeading) {
+                reports.onDetached();
+            }
         }
+    }
+
+    /** The node stops. */
+    void close() {
+        onRole(Cluster.Role.FOLLOWER);
     }
 
     @Override
@@ -112,21 +117,21 @@ final class Egress implements EgressSink {
 
     @Override
     public void onBundle(long connectionId) {
-        readersOfBundles.add(connectionId);
+        Outbox outbox = outboxes.get(connectionId);
+        if (outbox != null) {
+            outbox.readsBundles = true;
+        }
     }
 
     void onOpened(ClientSession connection) {
-        OlderClient client = OlderClient.of(connection.responseChannel(), connection.encodedPrincipal());
-        if (client != null) {
-            olderClients.put(connection.id(), client);
-        }
+        outboxes.put(connection.id(), new Outbox(connection));
     }
 
     /** Called before the engine gets a message. */
     void onMessage(long connectionId, DirectBuffer message) {
-        OlderClient client = olderClients.isEmpty() ? null : olderClients.get(connectionId);
-        if (client != null) {
-            client.onSent(message);
+        Outbox outbox = outboxes.get(connectionId);
+        if (outbox != null && outbox.olderClient != null) {
+            outbox.olderClient.onSent(message);
         }
     }
 
@@ -134,8 +139,9 @@ final class Egress implements EgressSink {
     void resume() {
         cluster.forEachClientSession(this::onOpened);
         engine.resumeEgress();
-        for (Cursor cursor : cursors.values()) {
-            OlderClient client = cursor.olderClient;
+        UnsafeBuffer report = new UnsafeBuffer(0, 0);
+        for (ReportCursor cursor : cursors.values()) {
+            OlderClient client = cursor.outbox == null ? null : cursor.outbox.olderClient;
             long seq = engine.oldestReportSeq(cursor.sessionId);
             while (client != null && client.least() == 0 && engine.pollReport(cursor.sessionId, seq, report)) {
                 client.onKeptReport(report);
@@ -144,9 +150,14 @@ final class Egress implements EgressSink {
         }
     }
 
+    /** Called before the engine learns of it. */
     void onClosed(long connectionId) {
-        olderClients.remove(connectionId);
-        readersOfBundles.remove(connectionId);
+        Outbox outbox = outboxes.remove(connectionId);
+        if (outbox != null) {
+            outbox.isClosed = true;
+            outbox.clear();
+            overflowed.remove(outbox);
+        }
     }
 
     @Override
@@ -159,59 +170,94 @@ final class Egress implements EgressSink {
 
     @Override
     public void onReply(long connectionId, DirectBuffer buffer, int offset, int length) {
-        // The reply must not overtake the reports of earlier commands.
+        // Mostly this leaves no report for the reply to wait behind.
         drainHeld();
-        ClientSession connection = cluster.getClientSession(connectionId);
+        Outbox outbox = outboxes.get(connectionId);
+        if (!isOpen(outbox)) {
+            return;
+        }
         reply.wrap(buffer, offset, length);
-        DirectBuffer message = connection == null ? null : prepare(olderClients.get(connectionId), connection, reply);
-        if (message != null) {
-            send(connection, message, 0, message.capacity());
+        outbox.finish(ReplyOrder.sessionAttaching(reply));
+        ReportCursor behind = unfinishedCursor(outbox, ReplyOrder.sessionReported(reply));
+        if (behind == null && outbox.replies.isEmpty() && sender.sendReply(outbox, reply)) {
+            return;
+        }
+        long before = outbox.replyBytes;
+        outbox.keep(reply, behind);
+        turns.add(outbox);
+        replyBytes += outbox.replyBytes - before;
+        if (replyBytes > MAX_REPLY_BYTES) {
+            limitReplies();
         }
     }
 
-    /** The message as a client can read it. Sends what must precede it, and returns null if the connection does not take that. */
-    private DirectBuffer prepare(OlderClient client, ClientSession connection, DirectBuffer message) {
-        if (client == null) {
-            return message;
+    private boolean isOpen(Outbox outbox) {
+        return isLeading && outbox != null && !outbox.isClosed;
+    }
+
+    /** The cursor that still has something of a session for this connection, or null. */
+    private ReportCursor unfinishedCursor(Outbox outbox, int sessionId) {
+        ReportCursor cursor = cursors.get(sessionId);
+        return cursor != null && cursor.isQueued && outbox.equals(cursor.outbox)
+                ? cursor
+                : outbox.endedCursor(sessionId);
+    }
+
+    /** A client that misses a reply must learn of it, so it loses its connection. */
+    private void limitReplies() {
+        replyBytes = waitingReplyBytes();
+        // With some space to spare, so that the outboxes are not counted for every reply.
+        while (replyBytes > MAX_REPLY_BYTES - MAX_REPLY_BYTES / 8) {
+            Outbox heaviest = null;
+            for (Outbox outbox : outboxes.values()) {
+                heaviest = heaviest == null || outbox.replyBytes > heaviest.replyBytes ? outbox : heaviest;
+            }
+            replyBytes -= heaviest.replyBytes;
+            heaviest.isClosed = true;
+            heaviest.clear();
+            overflowed.add(heaviest);
         }
-        DirectBuffer ahead = olderMessages.bundleAhead(client, message);
-        boolean mayFollow = ahead == null || flush() && send(connection, ahead, 0, ahead.capacity());
-        return mayFollow ? olderMessages.translate(client, message) : null;
     }
 
     @Override
     public void onReportsReady(int sessionId) {
-        Cursor cursor = isLeading ? cursors.get(sessionId) : null;
+        ReportCursor cursor = isLeading ? cursors.get(sessionId) : null;
         if (cursor == null) {
             return;
         }
-        isRingFilling |= --cursor.reportsThatMayWait == 0;
-        if (!cursor.isQueued) {
-            cursor.isQueued = true;
-            ready.addLast(cursor);
+        cursor.reportsThatMayWait--;
+        isRingFilling |= cursor.reportsThatMayWait == 0;
+        if (!cursor.isQueued && isOpen(cursor.outbox)) {
+            cursor.outbox.add(cursor);
+            turns.add(cursor.outbox);
         }
     }
 
     @Override
     public void onSendFrom(int sessionId, long connectionId, long fromReportSeq) {
-        Cursor cursor = cursors.get(sessionId);
+        ReportCursor cursor = cursors.get(sessionId);
         if (cursor == null) {
-            cursor = new Cursor(sessionId);
+            cursor = new ReportCursor(sessionId, outboxes.get(connectionId));
             cursors.put(sessionId, cursor);
         }
         gate.throttle().onAttached(engine, sessionId, connectionId);
-        cursor.connectionId = connectionId;
-        cursor.olderClient = olderClients.get(connectionId);
-        cursor.nextReportSeq = fromReportSeq;
-        onReportsReady(sessionId);
+        cursor.nextSeq = fromReportSeq;
+        if (isLeading) {
+            cursor.reports = backlogs.of(engine.venue().sessions().get(sessionId));
+            cursor.reports.sendFrom(fromReportSeq);
+            onReportsReady(sessionId);
+        }
     }
 
     @Override
     public void onDetached(int sessionId) {
         gate.throttle().onDetached(sessionId);
-        Cursor cursor = cursors.remove(sessionId);
-        if (cursor != null) {
-            cursor.isDetached = true;
+        ReportCursor cursor = cursors.remove(sessionId);
+        if (cursor != null && isLeading) {
+            cursor.reports.onDetached();
+            if (isOpen(cursor.outbox)) {
+                cursor.outbox.end(cursor);
+            }
         }
     }
 
@@ -220,11 +266,10 @@ final class Egress implements EgressSink {
      * wait for reports, no message comes.
      */
     int drain() {
-        tryBlocked(Math.min(BLOCKED_TRIED, blocked.size()));
         int budget = MESSAGE_BUDGET * Math.max(1, undrainedCommands);
         undrainedCommands = 0;
         isRingFilling = false;
-        return ready.isEmpty() ? 0 : drain(budget);
+        return turns.drain(budget);
     }
 
     /** Sends the reports of bundled commands, before anything that could detach their session. */
@@ -236,13 +281,12 @@ final class Egress implements EgressSink {
 
     /** Sends what is ready and what was blocked; at the end of every firing of the timer. */
     void drainAll() {
-        tryBlocked(blocked.size());
-        drain(TIMER_BUDGET);
-    }
-
-    private void tryBlocked(int count) {
-        for (int i = 0; i < count; i++) {
-            ready.addLast(blocked.pollFirst());
+        backlogs.onTimer();
+        turns.onTimer();
+        turns.drain(TIMER_BUDGET);
+        // Not within a transaction: Aeron may wait here, and drive the other parts of the node meanwhile.
+        for (int i = 0; isLeading && i < overflowed.size(); i++) {
+            cluster.closeClientSession(overflowed.get(i).connection.id());
         }
     }
 
@@ -251,147 +295,22 @@ final class Egress implements EgressSink {
     }
 
     int blocked() {
-        return blocked.size();
+        return turns.blockedSessions();
     }
 
     long skipped() {
-        return skipped;
+        return turns.skipped();
     }
 
-    private int drain(int budget) {
-        int left = budget;
-        Cursor cursor;
-        while (left > 0 && (cursor = ready.pollFirst()) != null) {
-            left = drain(cursor, left);
-        }
-        flush();
-        return budget - left;
+    ReportBacklogs backlogs() {
+        return backlogs;
     }
 
-    /** Sends the reports of one session; returns what is left of the budget. */
-    private int drain(Cursor cursor, int budget) {
-        ClientSession connection = cursor.isDetached ? null : cluster.getClientSession(cursor.connectionId);
-        if (connection == null) {
-            cursor.isQueued = false;
-            return budget;
+    long waitingReplyBytes() {
+        long bytes = 0;
+        for (Outbox outbox : outboxes.values()) {
+            bytes += outbox.replyBytes;
         }
-        if (!connection.equals(bundleConnection)) {
-            flush();
-            bundleConnection = connection;
-        }
-        boolean readsBundles = readersOfBundles.contains(cursor.connectionId);
-        int ringCapacity = engine.venue().sessions().get(cursor.sessionId).ringCapacity();
-        cursor.reportsThatMayWait = Math.max(1, ringCapacity / REPORT_BYTES);
-        int left = budget;
-        // What the ring has evicted is gone: the numbers jump, and the client asks.
-        cursor.nextReportSeq = Math.max(cursor.nextReportSeq, engine.oldestReportSeq(cursor.sessionId));
-        while (engine.pollReport(cursor.sessionId, cursor.nextReportSeq, report)) {
-            if (left == 0) {
-                ready.addLast(cursor);
-                return 0;
-            }
-            DirectBuffer message = prepare(cursor.olderClient, connection, report);
-            // Packing for a connection that is still full would be in vain.
-            if (message == null || !(readsBundles && !cursor.isBlocked ? pack(cursor, message) : sendAlone(message))) {
-                block(cursor);
-                return left;
-            }
-            cursor.isBlocked = false;
-            cursor.nextReportSeq++;
-            left--;
-        }
-        cursor.isQueued = false;
-        return left;
-    }
-
-    private void block(Cursor cursor) {
-        blocked.addLast(cursor);
-        cursor.isQueued = true;
-        if (!cursor.isBlocked) {
-            cursor.isBlocked = true;
-            skipped++;
-        }
-    }
-
-    /** False where the connection takes no more. */
-    private boolean pack(Cursor cursor, DirectBuffer message) {
-        if (!bundle.add(message, 0, message.capacity())) {
-            if (!flush()) {
-                return false;
-            }
-            if (!bundle.add(message, 0, message.capacity())) {
-                return sendAlone(message);
-            }
-        }
-        bundled[bundle.count() - 1] = cursor;
-        return true;
-    }
-
-    private boolean sendAlone(DirectBuffer message) {
-        return flush() && send(bundleConnection, message, 0, message.capacity());
-    }
-
-    /** Sends the bundle. Where that fails, its sessions are blocked, and go on with its reports later. */
-    private boolean flush() {
-        if (bundle.count() == 0) {
-            return true;
-        }
-        DirectBuffer message = bundle.message();
-        boolean isSent = send(bundleConnection, message, 0, message.capacity());
-        for (int i = 0; !isSent && i < bundle.count(); i++) {
-            bundled[i].nextReportSeq--;
-            if (!bundled[i].isQueued) {
-                block(bundled[i]);
-            }
-        }
-        bundle.clear();
-        return isSent;
-    }
-
-    /** On a node that does not lead, and while the log is replayed, Aeron pretends: then everything counts as sent. */
-    private boolean send(ClientSession connection, DirectBuffer buffer, int offset, int length) {
-        for (int i = 0; i < OFFER_ATTEMPTS; i++) {
-            long result = claim(connection, length);
-            if (result == TOO_LONG) {
-                return connection.offer(buffer, offset, length) > 0;
-            }
-            if (result == ClientSession.MOCKED_OFFER) {
-                return true;
-            }
-            if (result > 0) {
-                claim.buffer().putBytes(claim.offset() + claim.length() - length, buffer, offset, length);
-                claim.commit();
-                return true;
-            }
-        }
-        return false;
-    }
-
-    /** The client chooses the length of a frame of its channel: a message that is longer goes in several. */
-    private long claim(ClientSession connection, int length) {
-        try {
-            return connection.tryClaim(length, claim);
-        } catch (IllegalArgumentException e) {
-            return TOO_LONG;
-        }
-    }
-
-    private static final class Cursor {
-        private final int sessionId;
-        private long connectionId;
-        private long nextReportSeq;
-
-        /** Null for a client of this release. */
-        private OlderClient olderClient;
-        /** Until its ring is so full that the reports of a bundle leave before its end. */
-        private int reportsThatMayWait;
-
-        private boolean isQueued;
-        private boolean isBlocked;
-        private boolean isDetached;
-
-        private Cursor(int sessionId) {
-            this.sessionId = sessionId;
-        }
+        return bytes;
     }
 }

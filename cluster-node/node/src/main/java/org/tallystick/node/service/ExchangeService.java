@@ -20,6 +20,7 @@ import org.tallystick.codecs.bundle.internal.BundledRows;
 import org.tallystick.codecs.internal.MessageVersions;
 import org.tallystick.codecs.schema.WireSchema;
 import org.tallystick.engine.ExchangeEngine;
+import org.tallystick.engine.session.ReportBacklogs;
 import org.tallystick.node.FailStop;
 import org.tallystick.node.NodeStorage;
 import org.tallystick.node.access.Gate;
@@ -67,7 +68,7 @@ public final class ExchangeService implements ClusteredService {
     /** Written by one thread. */
     private volatile long firings;
 
-    /** Where it is on its own thread, nobody calls {@link #betweenCallbacks}. */
+    /** Whoever runs it calls {@link #betweenCallbacks} after each round of Aeron's agent. */
     public ExchangeService(
             AeronArchive.Context archiveContext,
             NodeStorage storage,
@@ -140,10 +141,10 @@ public final class ExchangeService implements ClusteredService {
     @Override
     public void onSessionClose(ClientSession session, long timestamp, CloseReason closeReason) {
         guarded(() -> {
+            egress.onClosed(session.id());
             egress.drainHeld();
             engine.onConnectionClose(session.id(), timestamp, cluster.logPosition());
             gate.throttle().onClosed(session.id());
-            egress.onClosed(session.id());
             egress.drain();
             watch.onConnection();
         });
@@ -287,6 +288,7 @@ public final class ExchangeService implements ClusteredService {
                     events.flush();
                     marks.onEnd(cluster.logPosition());
                     snapshots.finish();
+                    egress.close();
                 }
             } finally {
                 CloseHelper.closeAll(snapshots, retention, events);
@@ -334,7 +336,8 @@ public final class ExchangeService implements ClusteredService {
         watch = new ServiceWatch(cluster.aeron(), memberId, gate::refusals);
         SnapshotLoader snapshot = new SnapshotLoader();
         timer = new ServiceTimer(cluster, isOnOwnThread);
-        egress = new Egress(cluster, gate);
+        egress =
+                new Egress(cluster, gate, ReportBacklogs.offHeap(memory.limits().backlogFor(storage.reportBacklog)));
         // Frames come only with commands, when the stream is open.
         engine = new ExchangeEngine(this::onFrame, egress, new SecureRandom().nextLong());
         egress.engine(engine);

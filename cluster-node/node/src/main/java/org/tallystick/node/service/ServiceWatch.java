@@ -70,6 +70,10 @@ final class ServiceWatch {
         counters.set(NodeCounter.SESSIONS_ATTACHED, egress.attached());
         counters.set(NodeCounter.SESSIONS_BLOCKED, egress.blocked());
         counters.set(NodeCounter.SESSIONS_SKIPPED, egress.skipped());
+        counters.set(NodeCounter.REPORT_BACKLOG_BYTES, egress.backlogs().bytes());
+        counters.set(NodeCounter.REPORT_BACKLOG_LIMIT, egress.backlogs().limitBytes());
+        counters.set(NodeCounter.REPORTS_DROPPED, egress.backlogs().dropped());
+        counters.set(NodeCounter.REPLIES_WAITING_BYTES, egress.waitingReplyBytes());
 
         long nowNs = System.nanoTime();
         timerGreatestNs = Math.max(timerGreatestNs, nowNs - beganNs);
