@@ -2,6 +2,7 @@ package org.tallystick.embedded;
 
 import java.nio.file.Path;
 import org.tallystick.node.Durability;
+import org.tallystick.node.NodeConfig;
 
 /**
  * How an embedded exchange is run.
@@ -9,8 +10,20 @@ import org.tallystick.node.Durability;
  * @param folder     where its data is kept, null for a temporary folder that is removed on close
  * @param durability what an acknowledged command survives
  * @param threading  who drives the node
+ * @param reportBacklog most bytes outside the heap for unsent reports that no longer fit their sessions' rings; 0 for none
  */
-public record EmbeddedConfig(Path folder, Durability durability, Threading threading) {
+public record EmbeddedConfig(Path folder, Durability durability, Threading threading, long reportBacklog) {
+    /**
+     * A configuration with a node's default backlog of reports, 256 MiB.
+     *
+     * @param folder     where its data is kept, null for a temporary folder that is removed on close
+     * @param durability what an acknowledged command survives
+     * @param threading  who drives the node
+     */
+    public EmbeddedConfig(Path folder, Durability durability, Threading threading) {
+        this(folder, durability, threading, NodeConfig.Buffers.DEFAULT.reportBacklog());
+    }
+
     /** Who drives the node. */
     public enum Threading {
         /** A thread of the exchange. */
@@ -35,7 +48,7 @@ public record EmbeddedConfig(Path folder, Durability durability, Threading threa
      * @return the changed configuration
      */
     public EmbeddedConfig folder(Path path) {
-        return new EmbeddedConfig(path, durability, threading);
+        return new EmbeddedConfig(path, durability, threading, reportBacklog);
     }
 
     /**
@@ -45,7 +58,7 @@ public record EmbeddedConfig(Path folder, Durability durability, Threading threa
      * @return the changed configuration
      */
     public EmbeddedConfig durability(Durability level) {
-        return new EmbeddedConfig(folder, level, threading);
+        return new EmbeddedConfig(folder, level, threading, reportBacklog);
     }
 
     /**
@@ -55,6 +68,16 @@ public record EmbeddedConfig(Path folder, Durability durability, Threading threa
      * @return the changed configuration
      */
     public EmbeddedConfig threading(Threading who) {
-        return new EmbeddedConfig(folder, durability, who);
+        return new EmbeddedConfig(folder, durability, who, reportBacklog);
+    }
+
+    /**
+     * Changes the memory for reports that their clients have not read yet.
+     *
+     * @param bytes outside the heap; with 0, a client loses what its session's ring evicts
+     * @return the changed configuration
+     */
+    public EmbeddedConfig reportBacklog(long bytes) {
+        return new EmbeddedConfig(folder, durability, threading, bytes);
     }
 }

@@ -58,8 +58,10 @@ public final class EmbeddedExchange implements ExchangeEndpoint, AutoCloseable {
         this.config = config;
         this.folder = config.folder() == null ? temporaryFolder() : config.folder();
         try {
-            node = new ExchangeNode(
-                    NodeConfig.builder(folder).durability(config.durability()).build());
+            node = new ExchangeNode(NodeConfig.builder(folder)
+                    .durability(config.durability())
+                    .buffers(NodeConfig.Buffers.DEFAULT.withReportBacklog(config.reportBacklog()))
+                    .build());
             if (config.threading() == Threading.OWN_THREAD) {
                 thread = new NodeThread(node);
                 thread.start();

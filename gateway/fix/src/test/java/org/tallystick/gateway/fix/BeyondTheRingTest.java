@@ -19,10 +19,14 @@ import org.junit.jupiter.api.Test;
 import org.tallystick.client.GenesisParameters;
 import org.tallystick.codecs.clearing.ClearingTerms;
 import org.tallystick.codecs.clearing.MarginTerms;
+import org.tallystick.embedded.EmbeddedConfig;
 
 /** Reports that a session's ring has dropped come from its participant's history. */
 @Tag("slow")
 class BeyondTheRingTest {
+    /** The leader keeps nothing beyond the rings, as after a failover or a long absence. */
+    static final EmbeddedConfig WITHOUT_BACKLOG = EmbeddedConfig.defaults().reportBacklog(0);
+
     /** For about 25 reports. */
     private static final int RING_BYTES = 8 << 10;
 
@@ -35,7 +39,7 @@ class BeyondTheRingTest {
 
     @BeforeAll
     static void start() {
-        venue = new FixFixture(BeyondTheRingTest::withSmallRing);
+        venue = new FixFixture(WITHOUT_BACKLOG, BeyondTheRingTest::withSmallRing);
         withoutFeed = venue.start();
         first = venue.startFeed().start();
         second = venue.start();

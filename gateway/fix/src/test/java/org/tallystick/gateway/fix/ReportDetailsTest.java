@@ -161,7 +161,9 @@ class ReportDetailsTest extends SmallRingCase {
 
     @Test
     void shouldFindBothWithoutMemosUnderOlderRules() throws IOException {
-        try (FixFixture old = new FixFixture(usual -> BeyondTheRingTest.withSmallRing(usual.rulesVersion(3)));
+        try (FixFixture old = new FixFixture(
+                        BeyondTheRingTest.WITHOUT_BACKLOG,
+                        usual -> BeyondTheRingTest.withSmallRing(usual.rulesVersion(3)));
                 RawFixClient buyer = old.client("ALICE");
                 RawFixClient bob = old.client("BOB")) {
             FixGateway gateway = old.start();

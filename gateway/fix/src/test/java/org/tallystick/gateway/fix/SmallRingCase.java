@@ -19,7 +19,7 @@ abstract class SmallRingCase {
 
     @BeforeAll
     void start() throws IOException {
-        venue = new FixFixture(BeyondTheRingTest::withSmallRing);
+        venue = new FixFixture(BeyondTheRingTest.WITHOUT_BACKLOG, BeyondTheRingTest::withSmallRing);
         withoutFeed = venue.start();
         withFeed = venue.startFeed().start();
         seller = venue.client("BOB").logOn(withFeed);

@@ -26,10 +26,14 @@ final class FixSession {
     /** While so much waits for the client, nothing is read from it, and its market data is merged. */
     private static final long PAUSE_BYTES = 4 << 20;
 
-    private static final long MOST_BACKLOG_BYTES = 32 << 20;
+    /** Reports have only the gateway's limit, since one order can cause more than this. */
+    private static final long MOST_MARKET_DATA_BYTES = 32 << 20;
 
     /** A short report takes over three times its bytes here, and a session keeps at least what its ring does. */
     private static final int MEMORY_PER_RING_BYTE = 4;
+
+    /** For so long after a logon, all reports that the leader still had are kept for the client's ResendRequest. */
+    private static final long RECOVERY_NS = TimeUnit.SECONDS.toNanos(60);
 
     private static final long CLOSING_NS = TimeUnit.SECONDS.toNanos(5);
     private static final long CONFIRMATION_NS = TimeUnit.SECONDS.toNanos(3);
@@ -66,6 +70,7 @@ final class FixSession {
     private final FillSums fillSums = new FillSums();
     private final Standstill reporting = new Standstill(15);
     private final Standstill writing = new Standstill(10);
+    private final Standstill pausing = new Standstill(1);
     private final Standstill leaving = new Standstill(1);
 
     private State state = State.ATTACHING;
@@ -92,6 +97,13 @@ final class FixSession {
     private CompletableFuture<Integer> owner;
 
     private long mostKeptBytes = Long.MAX_VALUE;
+
+    private final long beganNs = stateNs;
+
+    /** What was kept of the reports before the logon; 0 once the client has had time to ask for them. */
+    private long recoveredBytes;
+
+    private boolean isStalled;
 
     private long checkedNs = stateNs;
 
@@ -139,8 +151,16 @@ final class FixSession {
         } else if (report.number() > 0) {
             sequence.onReport(report);
         }
-        kept.trim(
-                Math.min(mostKeptBytes, MEMORY_PER_RING_BYTE * services.lists().ringBytes()));
+        if (state == State.ATTACHING) {
+            recoveredBytes = kept.bytes();
+        }
+        trimKept();
+    }
+
+    private void trimKept() {
+        kept.trim(Math.min(
+                mostKeptBytes,
+                recoveredBytes + MEMORY_PER_RING_BYTE * services.lists().ringBytes()));
     }
 
     private void onReportsLost() {
@@ -337,11 +357,16 @@ final class FixSession {
         boolean isAwaited = !line.isIdle() || state == State.ATTACHING;
         boolean isSilent = reporting.isTooLong(isAwaited, attachment.session.nextReportSeq(), nowNs);
         boolean isSlow = writing.isTooLong(!socket.hasRoom(), socket.writtenBytes(), nowNs);
+        isStalled = pausing.isTooLong(!socket.hasRoom(), socket.writtenBytes(), nowNs);
+        if (recoveredBytes > 0 && nowNs - beganNs >= RECOVERY_NS) {
+            recoveredBytes = 0;
+            trimKept();
+        }
         if (state == State.CLOSING && nowNs - stateNs >= CLOSING_NS) {
             abort("its last messages were not written in time");
         } else if (isSilent && (!line.isWaiting() || attachment.session.unacknowledged() > 0)) {
             abort("the exchange does not answer");
-        } else if (isSlow || outbox.newBytes() + subscriptions.waitingBytes() > MOST_BACKLOG_BYTES) {
+        } else if (isSlow || subscriptions.waitingBytes() > MOST_MARKET_DATA_BYTES) {
             closeSlow();
         } else if (state == State.ACTIVE) {
             watch(nowNs);
@@ -483,6 +508,11 @@ final class FixSession {
 
     long backlogBytes() {
         return isEnding() ? 0 : outbox.allBytes() + subscriptions.waitingBytes();
+    }
+
+    /** Whether much waits for a client that has read nothing for a second. */
+    boolean isStalled() {
+        return isStalled && backlogBytes() >= PAUSE_BYTES;
     }
 
     boolean isConnected() {

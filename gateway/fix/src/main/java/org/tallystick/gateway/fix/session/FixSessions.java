@@ -136,7 +136,9 @@ public final class FixSessions implements AutoCloseable {
 
     private void boundMemory() {
         if (sessions.stream().mapToLong(FixSession::backlogBytes).sum() > MOST_BYTES) {
-            Collections.max(sessions, Comparator.comparingLong(FixSession::backlogBytes))
+            Collections.max(
+                            sessions,
+                            Comparator.comparing(FixSession::isStalled).thenComparingLong(FixSession::backlogBytes))
                     .closeSlow();
         }
         // What a session may not keep comes from the history.

@@ -66,6 +66,10 @@ final class KeptMessages {
         }
     }
 
+    long bytes() {
+        return bytes;
+    }
+
     void trim(long mostBytes) {
         while (bytes > mostBytes) {
             MessageRun oldest = runs.remove();
