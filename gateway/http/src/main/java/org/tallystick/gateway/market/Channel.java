@@ -35,6 +35,9 @@ public interface Channel {
         return false;
     }
 
+    /** A reader still needs the changes after an event. It says so in each round; see {@link MarketState#endRound}. */
+    default void holdAfter(long afterSeq) {}
+
     /** {@return whether its updates take time to compute, so that they wait for their share of it} */
     default boolean isComputed() {
         return false;

@@ -48,6 +48,11 @@ class ItemChannel<T> implements Channel {
     }
 
     @Override
+    public void holdAfter(long afterSeq) {
+        items.holdAfter(afterSeq);
+    }
+
+    @Override
     public boolean isLossless() {
         return true;
     }

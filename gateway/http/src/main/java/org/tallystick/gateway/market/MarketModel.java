@@ -304,6 +304,10 @@ final class MarketModel {
         orders.dropUpTo(lastSeq);
     }
 
+    void endRound() {
+        rooms().forEach(Recent.Room::endRound);
+    }
+
     private void publish() {
         money.onCommit();
         for (KnownOrders.Known known : touchedOrders) {

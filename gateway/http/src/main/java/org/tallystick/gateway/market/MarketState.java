@@ -204,6 +204,11 @@ public final class MarketState {
         return reading.get();
     }
 
+    /** The sockets have had their round. Only what a reader has {@linkplain Channel#holdAfter named} in it stays beyond the window. */
+    public synchronized void endRound() {
+        model.endRound();
+    }
+
     /** Only within {@link #read}. */
     MarketModel model() {
         return model;

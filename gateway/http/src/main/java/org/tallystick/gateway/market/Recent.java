@@ -3,6 +3,8 @@ package org.tallystick.gateway.market;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.function.ToLongFunction;
 
@@ -12,11 +14,39 @@ final class Recent<T> {
     static final class Room {
         private static final Format<Object> OWNER = Format.known(Object.class);
 
+        /** Beyond its capacity, it holds up to so many times as much for readers that are behind. */
+        private static final int HELD_CAPACITIES = 10;
+
+        /** They may take an eighth of the heap, at about a kilobyte each. */
+        private static final long HEAP_PER_HELD_ITEM = 8 * 1024;
+
         private final ArrayDeque<Recent<?>> owners = new ArrayDeque<>();
         private final int capacity;
+        private final long mostHeld;
+
+        /** The lists that had a reader in the last round of the sockets, or have one in this. */
+        private final List<Recent<?>> read = new ArrayList<>();
+
+        private long held;
 
         Room(int capacity) {
             this.capacity = capacity;
+            mostHeld = Math.min(
+                    (long) HELD_CAPACITIES * capacity, Runtime.getRuntime().maxMemory() / HEAP_PER_HELD_ITEM);
+        }
+
+        /** All readers have said what they still need. The rest is let go. */
+        void endRound() {
+            read.removeIf(list -> !list.endRound());
+        }
+
+        /** The slowest reader of the list that holds most loses. */
+        private void limitHeld() {
+            if (held > mostHeld) {
+                Recent<?> largest = Collections.max(read, Comparator.comparingInt(list -> list.held));
+                largest.neededAfterSeq = largest.seqs[largest.first + largest.held / 8];
+                largest.trim();
+            }
         }
 
         /** To be called after all its lists are saved. */
@@ -52,6 +82,13 @@ final class Recent<T> {
     private long lastSeq;
     private boolean isRetired;
 
+    /** Its oldest items that have given way, and stay only for a reader. */
+    private int held;
+
+    private long neededAfterSeq = Long.MAX_VALUE;
+    private long neededInRoundAfterSeq = Long.MAX_VALUE;
+    private boolean isRead;
+
     Recent(Room room, int alwaysKept, ToLongFunction<T> seqOf) {
         this.room = room;
         this.alwaysKept = alwaysKept;
@@ -69,7 +106,26 @@ final class Recent<T> {
         room.owners.add(this);
         if (room.owners.size() > room.capacity) {
             room.owners.remove().giveWay();
+            room.limitHeld();
         }
+    }
+
+    /** A reader needs the items after an event. One transaction can add more than the room holds before it gets a turn. */
+    void holdAfter(long seq) {
+        neededInRoundAfterSeq = Math.min(neededInRoundAfterSeq, seq);
+        if (!isRead) {
+            isRead = true;
+            room.read.add(this);
+        }
+    }
+
+    /** Returns whether it still has a reader. */
+    private boolean endRound() {
+        neededAfterSeq = neededInRoundAfterSeq;
+        neededInRoundAfterSeq = Long.MAX_VALUE;
+        isRead = neededAfterSeq != Long.MAX_VALUE;
+        trim();
+        return isRead;
     }
 
     private long oldestInRoom() {
@@ -83,10 +139,21 @@ final class Recent<T> {
 
     private void giveWay() {
         inRoom--;
-        while (items.size() - first > Math.max(inRoom, alwaysKept)) {
+        trim();
+    }
+
+    private int firstNotHeld() {
+        return Math.max(first, items.size() - Math.max(inRoom, alwaysKept));
+    }
+
+    private void trim() {
+        int end = firstNotHeld();
+        while (first < end && seqs[first] <= neededAfterSeq) {
             droppedSeq = seqs[first];
             items.set(first++, null);
         }
+        room.held += end - first - held;
+        held = end - first;
         if (first > items.size() / 2) {
             seqs = Arrays.copyOfRange(seqs, first, items.size());
             items = new ArrayList<>(items.subList(first, items.size()));
@@ -101,7 +168,10 @@ final class Recent<T> {
     }
 
     void save(Capture out, Format<T> format) {
-        out.name(this).numbers(inRoom, droppedSeq, lastSeq).all(items.subList(first, items.size()), format);
+        int from = first + held;
+        out.name(this)
+                .numbers(inRoom, held == 0 ? droppedSeq : seqs[from - 1], lastSeq)
+                .all(items.subList(from, items.size()), format);
     }
 
     void load(StateInput in, Format<T> format) {

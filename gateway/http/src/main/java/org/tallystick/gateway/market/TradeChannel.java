@@ -63,6 +63,12 @@ final class TradeChannel<T> extends ItemChannel<T> {
         return super.canContinue(afterSeq) && busts.hasAllAfter(afterSeq);
     }
 
+    @Override
+    public void holdAfter(long afterSeq) {
+        super.holdAfter(afterSeq);
+        busts.holdAfter(afterSeq);
+    }
+
     void save(Capture out, Format<T> format) {
         items.save(out, format);
         busts.save(out, bust(format));

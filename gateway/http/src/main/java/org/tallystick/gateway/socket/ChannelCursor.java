@@ -57,6 +57,17 @@ final class ChannelCursor {
                 && !channel.canContinue(seq);
     }
 
+    /** Has the channel keep what the reader has not got yet, until the next round. */
+    void hold(Tick tick) {
+        if (jumps == tick.jumps
+                && channel != null
+                && channel.isLossless()
+                && seq != Tick.SNAPSHOT
+                && channel.canContinue(seq)) {
+            channel.holdAfter(seq);
+        }
+    }
+
     /** Moves on by one message; null where none is due, or it must wait. */
     Tick.Encoded next(Tick tick) {
         if (jumps != tick.jumps) {

@@ -66,6 +66,11 @@ final class MarketSubscriber extends Subscriber {
     }
 
     @Override
+    void hold(Tick same) {
+        cursors.values().forEach(cursor -> cursor.hold(tick));
+    }
+
+    @Override
     ObjectNode subscribe(ObjectNode request) {
         ChannelName name = ChannelName.of(request, tick.market, caller);
         long resume = number("resume", request.get("resume"));

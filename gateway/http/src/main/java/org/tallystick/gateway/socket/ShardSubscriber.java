@@ -101,6 +101,14 @@ final class ShardSubscriber extends Subscriber {
         }
     }
 
+    @Override
+    void hold(Tick tick) {
+        ShardSubscriptions subscriptions = byShard.get(tick.shard);
+        if (subscriptions != null) {
+            subscriptions.hold();
+        }
+    }
+
     /** A client of one shard finds that shard's figures where a client of one cluster does. */
     @Override
     void end() {

@@ -89,6 +89,14 @@ final class ShardSubscriptions {
         }
     }
 
+    void hold() {
+        for (Subscription each : all.values()) {
+            if (each.cursor != null) {
+                each.cursor.hold(tick);
+            }
+        }
+    }
+
     /** A definition or a key may reach this shard later than the others, so a refused subscription is tried again. */
     private void open(ChannelName name, Subscription subscription, Subscriber subscriber, ShardFeeds.Feed feed) {
         if (user == null && name.kind().isPrivate()) {

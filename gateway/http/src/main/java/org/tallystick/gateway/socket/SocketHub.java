@@ -186,7 +186,11 @@ public final class SocketHub implements AutoCloseable {
         for (Subscriber subscriber : subscribers) {
             served += tick.hasTimeForExtras() && tick.pendingBytes <= limits.pendingBytes() ? 1 : 0;
             guard(subscriber, each -> each.gather(tick));
+            if (subscriber.link.isOpen()) {
+                guard(subscriber, each -> each.hold(tick));
+            }
         }
+        tick.market.endRound();
         return served;
     }
 

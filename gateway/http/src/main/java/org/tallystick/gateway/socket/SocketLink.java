@@ -228,7 +228,11 @@ final class SocketLink implements FrameHandler {
     }
 
     boolean isWritable() {
-        return pendingBytes == 0 && fault == null && !isGone;
+        return pendingBytes == 0 && isOpen();
+    }
+
+    boolean isOpen() {
+        return fault == null && !isGone;
     }
 
     boolean isGone() {

@@ -41,6 +41,9 @@ abstract class Subscriber {
     /** Gathers what is due, while a market stands still. */
     abstract void gather(Tick tick);
 
+    /** Names what it still needs of a market, also while its last write is under way. */
+    abstract void hold(Tick tick);
+
     /** Ends a round, after all markets were read. */
     void end() {
         // As at the beginning.

@@ -18,6 +18,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.tallystick.codecs.types.InstrumentKind;
+import org.tallystick.codecs.types.Side;
 import org.tallystick.gateway.socket.SocketLimits;
 
 @Tag("slow")
@@ -58,9 +59,33 @@ class SocketBoundsTest {
         }
     }
 
+    /** The window is to the burst as the default one is to the largest sweep: it holds half of the reports. */
+    @Test
+    void shouldSendEveryReportOfASweepAndAMassCancelThatExceedTheWindow() throws Exception {
+        int orders = Integer.getInteger("tallystick.burst", 3_000);
+        try (StreamServer server = new StreamServer(day, orders, SocketLimits.DEFAULT)) {
+            Watcher reader = server.watch("FLOW").subscribe("reports", "fills", "trades ELM");
+            for (int i = 0; i < 2 * orders; i++) {
+                day.sell(1).limit(i < orders ? 10_00 : 11_00).send();
+            }
+            day.buy(orders).limit(10_00).send();
+            day.session.massCancel(3, 1, 1, Side.SELL);
+
+            server.catchUp().awaitDelivery(reader);
+
+            List<JsonNode> reports = reader.list("reports");
+            assertEquals(5 * orders + 1, reports.size());
+            for (int i = 0; i < reports.size(); i++) {
+                assertEquals(i + 1, reports.get(i).get("reportSeq").asInt());
+            }
+            assertEquals(2 * orders, reader.list("fills").size());
+            assertEquals(orders, reader.list("trades ELM").size());
+        }
+    }
+
     @Test
     void shouldCloseAReaderWhoseReportsAreNoLongerKept() throws Exception {
-        try (StreamServer server = new StreamServer(day, 2_000, SocketLimits.DEFAULT)) {
+        try (StreamServer server = new StreamServer(day, 500, SocketLimits.DEFAULT)) {
             Watcher stuck = server.watch("FLOW").subscribe("reports").reading(false);
             flood(server, server.watch(null).subscribe("trades ELM"), 30);
             assertEquals("4008 SLOW_READER", stuck.reading(true).closed());

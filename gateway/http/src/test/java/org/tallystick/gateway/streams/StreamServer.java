@@ -105,8 +105,9 @@ final class StreamServer implements AutoCloseable, Entrance {
             ChannelKind kind = ChannelKind.valueOf(words[0].toUpperCase(Locale.ROOT));
             long seq = market.read(() -> kind.of(market, market.asset(words[1]), Timescale.named(words[2]), user.id())
                     .seq());
-            if (watcher.seqs.get(name) < seq) {
-                watcher.until(message -> watcher.seqs.get(name) >= seq);
+            while (watcher.seqs.get(name) < seq) {
+                long before = watcher.seqs.get(name);
+                watcher.until(message -> watcher.seqs.get(name) > before);
             }
         }
     }
