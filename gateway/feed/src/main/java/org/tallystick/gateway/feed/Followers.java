@@ -20,6 +20,10 @@ final class Followers implements EventHandler {
     private static final int HEAD = PREFIX + OwnTransactionEncoder.BLOCK_LENGTH;
     private static final int NONE = -1;
 
+    /** What all followers together may get in one round beyond {@link Recipient#MOST_QUEUED_BYTES} each. */
+    private static final long MOST_EXTRA_BYTES =
+            Math.min(128 << 20, Runtime.getRuntime().maxMemory() / 8);
+
     private final ReaderState state;
     private final MarketFeed feed;
     private final History history;
@@ -28,12 +32,13 @@ final class Followers implements EventHandler {
     private final ReaderPrefixEncoder prefix = new ReaderPrefixEncoder();
     private final OwnTransactionEncoder transaction = new OwnTransactionEncoder();
     private final List<Follower> all = new ArrayList<>();
+    private long extraBytes;
 
     /** The frames that a session gets at the end of this round. */
     private static final class Follower {
         private final Recipient session;
         private final int participantId;
-        private final ExpandableArrayBuffer frames = new ExpandableArrayBuffer();
+        private ExpandableArrayBuffer frames = new ExpandableArrayBuffer();
         private int end;
 
         /** Where the frame of the present transaction begins. */
@@ -45,6 +50,7 @@ final class Followers implements EventHandler {
         private final OlderView older;
 
         private boolean isMisled;
+        private boolean isOverrun;
 
         Follower(Recipient session, ReaderState state) {
             this.session = session;
@@ -64,7 +70,7 @@ final class Followers implements EventHandler {
 
         /** A session that is too far behind, or misled, is closed, and its reader resumes from a state. */
         boolean mustClose() {
-            return isMisled || end > Recipient.MOST_QUEUED_BYTES;
+            return isMisled || isOverrun;
         }
     }
 
@@ -92,9 +98,22 @@ final class Followers implements EventHandler {
                     && !each.mustClose()) {
                 each.isMisled = each.older != null && each.older.isWrongAfter(templateId, buffer, offset);
                 each.open();
-                each.end += records.write(
-                        each.frames, each.end, seq, feed.timeNs(), topic, event.bytesFor(each.participantId));
+                advance(
+                        each,
+                        records.write(
+                                each.frames, each.end, seq, feed.timeNs(), topic, event.bytesFor(each.participantId)));
             }
+        }
+    }
+
+    /** Counts the next bytes of a follower. A sweep of the book can give one far more than it may otherwise have waiting. */
+    private void advance(Follower each, int length) {
+        each.end += length;
+        int extra = Math.min(length, each.end - Recipient.MOST_QUEUED_BYTES);
+        if (extra > 0 && extraBytes + extra > MOST_EXTRA_BYTES) {
+            each.isOverrun = true;
+        } else if (extra > 0) {
+            extraBytes += extra;
         }
     }
 
@@ -133,10 +152,11 @@ final class Followers implements EventHandler {
                 .causeSessionId(OwnTransactionEncoder.causeSessionIdNullValue())
                 .causeClientSeq(OwnTransactionEncoder.causeClientSeqNullValue());
         if (entries != null) {
-            if (entries.capacity() <= Recipient.MOST_QUEUED_BYTES) {
-                each.frames.putBytes(each.end, entries, 0, entries.capacity());
+            int at = each.end;
+            advance(each, entries.capacity());
+            if (!each.isOverrun) {
+                each.frames.putBytes(at, entries, 0, entries.capacity());
             }
-            each.end += entries.capacity();
         }
         prefix.wrap(each.frames, each.begin)
                 .length(each.end - each.begin - PREFIX)
@@ -156,11 +176,13 @@ final class Followers implements EventHandler {
                 each.session.close();
             } else if (each.end > 0) {
                 each.session.queue(Arrays.copyOf(each.frames.byteArray(), each.end));
+                each.frames = each.end > Recipient.MOST_QUEUED_BYTES ? new ExpandableArrayBuffer() : each.frames;
                 each.end = 0;
             }
             if (each.session.isClosed()) {
                 all.remove(i);
             }
         }
+        extraBytes = 0;
     }
 }

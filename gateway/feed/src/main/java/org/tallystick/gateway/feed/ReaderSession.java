@@ -35,6 +35,9 @@ final class ReaderSession implements Runnable, Recipient {
     /** How long a request waits for the feed to catch up, or for its turn. */
     private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(30);
 
+    /** A reader that takes no byte for so long is not reading. */
+    private static final long STALL_NS = TimeUnit.SECONDS.toNanos(5);
+
     private static final long STEP_NS = TimeUnit.MILLISECONDS.toNanos(1);
     private static final byte[] NOTHING = {};
 
@@ -50,6 +53,9 @@ final class ReaderSession implements Runnable, Recipient {
     private final OlderFrames older;
 
     private volatile long stateBytes;
+
+    /** When the socket last took bytes. An idle reader gets signs of life. */
+    private volatile long wroteNs = System.nanoTime();
 
     /** When its present write must be over; 0 at other times. */
     private volatile long deadlineNs;
@@ -304,17 +310,15 @@ final class ReaderSession implements Runnable, Recipient {
         // Java copies through a direct buffer as large as what it is given.
         for (int end = bytes.limit(); bytes.position() < end; ) {
             socket.write(bytes.limit(Math.min(end, bytes.position() + History.CHUNK_LENGTH)));
+            wroteNs = System.nanoTime();
         }
         deadlineNs = 0;
     }
 
     @Override
     public void queue(byte[] frames) {
-        if (queuedBytes.addAndGet(frames.length) > MOST_QUEUED_BYTES) {
-            close();
-        } else {
-            queued.add(frames);
-        }
+        queuedBytes.addAndGet(frames.length);
+        queued.add(frames);
     }
 
     /** Notes that a state of this length was made for it. */
@@ -350,7 +354,7 @@ final class ReaderSession implements Runnable, Recipient {
 
     boolean isOverdue(long nowNs) {
         long deadline = deadlineNs;
-        return deadline != 0 && nowNs - deadline > 0;
+        return deadline != 0 && nowNs - deadline > 0 || queuedBytes() > MOST_QUEUED_BYTES && nowNs - wroteNs > STALL_NS;
     }
 
     @Override

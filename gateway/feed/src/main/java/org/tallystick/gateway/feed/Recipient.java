@@ -2,7 +2,7 @@ package org.tallystick.gateway.feed;
 
 /** Takes the transactions of one participant's view. */
 interface Recipient {
-    /** A reader that is so far behind is closed. It resumes from a state. */
+    /** A reader that is further behind is closed if it does not read, or memory is short. It resumes from a state. */
     int MOST_QUEUED_BYTES = 8 << 20;
 
     int participantId();

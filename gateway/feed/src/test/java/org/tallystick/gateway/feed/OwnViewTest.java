@@ -28,6 +28,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.agrona.CloseHelper;
@@ -238,6 +239,51 @@ class OwnViewTest {
         assertEquals(wholeReports.of(Venue.FIRST_FIRM + BOB), reports.of(Venue.FIRST_FIRM + BOB));
         assertEquals(Set.of(Venue.FIRST_FIRM + BOB), reports.byParticipant.keySet());
         assertEquals(whole.feed().ledger().balances(BOB + 1), resumed.ledger().balances());
+    }
+
+    /** The one transaction is longer than what may wait for a reader that does not read. */
+    @Test
+    void shouldKeepAReaderConnectedThroughASweep() {
+        int orders = Integer.getInteger("tallystick.burst", 50_000);
+        List<String> lost = new ArrayList<>();
+        AtomicInteger reports = new AtomicInteger();
+        MarketFeed bob = new MarketFeed();
+        opened.add(bob);
+        bob.connect(config(venue.keys.get(BOB)), new EventStreamListener() {
+            @Override
+            public void onNodeLost(String place, String why) {
+                lost.add(why);
+            }
+        });
+        bob.dropCopy().subscribe("BOB", new DropCopyListener() {
+            @Override
+            public void onExecutionReport(int participantId, ExecutionReportDecoder report) {
+                reports.incrementAndGet();
+            }
+        });
+        level(bob);
+        Runnable reading = () -> {
+            venue.poll();
+            bob.poll();
+        };
+        ExchangeSession seller = venue.firms.get(BOB).session();
+        for (int i = 1; i <= orders; i++) {
+            OrderBuilder sell =
+                    seller.order(Venue.SPOT).account(BOB + 1).id(i).sell(1).limit(10_00);
+            Polling.await(() -> sell.send() > 0, reading);
+        }
+        Polling.await(() -> reports.get() == orders, reading);
+
+        ExchangeSession buyer = venue.firms.get(ALICE).session();
+        assertTrue(buyer.order(Venue.SPOT)
+                        .account(ALICE + 1)
+                        .buy(orders)
+                        .limit(10_00)
+                        .send()
+                > 0);
+
+        Polling.await(() -> reports.get() == 2 * orders, reading);
+        assertEquals(List.of(), lost);
     }
 
     @Test
