@@ -24,6 +24,7 @@ class MissingSafeguardsTest {
     @CsvSource({
         "CLOCK_GUARD, engine time follows the true time, wrong-clock",
         "CLOCK_RESET, engine time follows the true time, all-clocks-wrong",
+        "REPORT_BACKLOG, a reading session's reports are complete, many-reports",
         "RESTORE_EVENT, no id is issued twice, restore",
         "SHARD_HOLD, money is conserved across shards, ShardTransferRequest"
     })

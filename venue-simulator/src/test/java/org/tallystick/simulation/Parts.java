@@ -16,6 +16,7 @@ import org.tallystick.simulation.actors.SessionLayer;
 import org.tallystick.simulation.actors.Traders;
 import org.tallystick.simulation.checks.Age;
 import org.tallystick.simulation.checks.CommandCounts;
+import org.tallystick.simulation.checks.CompleteReports;
 import org.tallystick.simulation.checks.Cover;
 import org.tallystick.simulation.checks.Ids;
 import org.tallystick.simulation.checks.Money;
@@ -51,6 +52,7 @@ final class Parts {
                 money,
                 new Cover(venue),
                 new ReportPrivacy(venue),
+                new CompleteReports(venue),
                 new Age(venue),
                 clocks,
                 new Outages(venue, clients, clocks),

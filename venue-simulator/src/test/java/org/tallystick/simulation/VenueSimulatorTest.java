@@ -81,6 +81,7 @@ class VenueSimulatorTest {
                 counts,
                 Counts.OUTCOMES,
                 "purged events read from the backup",
+                "report sent from the backlog",
                 "FIX fill",
                 "FIX report resent",
                 "FIX client told of a restore",

@@ -12,6 +12,8 @@ import org.tallystick.client.SessionListener;
 import org.tallystick.codecs.entry.MessageRejectDecoder;
 import org.tallystick.codecs.entry.ReportHeaderDecoder;
 import org.tallystick.codecs.types.RejectReason;
+import org.tallystick.engine.session.Session;
+import org.tallystick.simulation.checks.CompleteReports;
 import org.tallystick.simulation.venue.Shard;
 import org.tallystick.simulation.venue.Venue;
 import org.tallystick.simulation.venue.Violation;
@@ -30,6 +32,9 @@ final class Client implements SessionListener, AutoCloseable {
     private final RequestClient requests;
     private long nextReportSeq;
     private boolean isShutOut;
+
+    /** The {@link #faults} when it last had all its reports; negative once it has lost its connection since. */
+    private long faultsWhenComplete = -1;
 
     Client(Venue venue, Shard shard, String principal, SessionConfig config, long clockErrorNs) {
         this.venue = venue;
@@ -61,6 +66,20 @@ final class Client implements SessionListener, AutoCloseable {
             polls++;
             Violation.require(polls < MOST_POLLS, "a session comes to rest", this::toString);
         }
+        Session known = shard.engine().venue().sessions().get(session.sessionId());
+        if (session.isEstablished() && known != null && known.nextReportSeq() == session.nextReportSeq()) {
+            faultsWhenComplete = faults();
+        }
+    }
+
+    /** Counts what can take a report from a client that reads. */
+    private long faults() {
+        return venue.network().lost() + shard.elections();
+    }
+
+    @Override
+    public void onDetached() {
+        faultsWhenComplete = -1;
     }
 
     private void await(BooleanSupplier condition) {
@@ -101,6 +120,10 @@ final class Client implements SessionListener, AutoCloseable {
 
     @Override
     public void onReportsLost(long fromReportSeq, long next) {
+        Violation.require(
+                faultsWhenComplete != faults(),
+                CompleteReports.COMPLETE,
+                () -> this + " has lost the reports from " + fromReportSeq + " without a fault");
         venue.counts().outcome("session told of lost reports");
         nextReportSeq = next;
     }

@@ -7,12 +7,15 @@ import static org.tallystick.simulation.venue.Action.Rate.WEEKLY;
 import java.util.concurrent.TimeUnit;
 import org.tallystick.client.ExchangeSession;
 import org.tallystick.codecs.types.RejectReason;
+import org.tallystick.codecs.types.Side;
 import org.tallystick.simulation.venue.Action;
 import org.tallystick.simulation.venue.Venue;
 import org.tallystick.simulation.venue.Violation;
 
 /** Brings real sessions into the situations in which they send the messages of the session layer. */
 public final class SessionLayer extends Generators {
+    private static final int MANY_ORDERS = 120;
+
     public SessionLayer(Venue venue, Clients clients) {
         super(venue, clients);
         add("Negotiate", WEEKLY, turn -> restart(turn, 0));
@@ -68,7 +71,25 @@ public final class SessionLayer extends Generators {
             client.poll();
             turn.operate(turn.trader.id(), Math.max(1, client.session.sessionId()));
         });
+        add("many-reports", Action.Rate.YEARLY, SessionLayer::causeManyReports);
         add("bad-network", DAILY, turn -> venue.network().disturb(turn.dice, turn.dice.between(5, 60)));
+    }
+
+    /** Rests more orders than a ring holds reports, and cancels them with one command. */
+    private static void causeManyReports(Turn turn) {
+        Client client = turn.client();
+        for (int i = 0; i < MANY_ORDERS; i++) {
+            client.session
+                    .order(turn.id())
+                    .account(turn.accountId)
+                    .id(turn.clients.newClOrdId())
+                    .buy(turn.lots(1))
+                    .limit(turn.priceAt(-10))
+                    .send();
+            client.poll();
+        }
+        client.session.massCancel(turn.accountId, turn.clients.newClOrdId(), turn.id(), Side.BUY);
+        client.poll();
     }
 
     private void restart(Turn turn, long clockErrorNs) {

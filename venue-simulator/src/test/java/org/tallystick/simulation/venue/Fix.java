@@ -16,6 +16,8 @@ public enum Fix {
     SHARD_HOLD,
     /** A derived folder is rebuilt from the backup after a purge. */
     HISTORY_FROM_BACKUP,
+    /** The leader keeps the reports that a ring evicts before they are sent. */
+    REPORT_BACKLOG,
     /** Ended futures free their place, as they do from version 4 of the rules. Older rules cannot undo a restore or a wrong time, so those stay away. */
     FREED_PLACES
 }

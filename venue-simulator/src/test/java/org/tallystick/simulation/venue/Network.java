@@ -16,6 +16,7 @@ public final class Network {
     private int noisyMessages;
     private boolean losesNext;
     private int pollsToKill;
+    private long lost;
 
     private static final class Killed extends RuntimeException {
         private static final long serialVersionUID = 1;
@@ -48,6 +49,11 @@ public final class Network {
         }
     }
 
+    /** Messages that were lost so far. */
+    public long lost() {
+        return lost;
+    }
+
     public void calm() {
         losesNext = false;
         noisyMessages = 0;
@@ -58,6 +64,7 @@ public final class Network {
         noisyMessages = Math.max(0, noisyMessages - 1);
         if (fate == 0 || losesNext) {
             losesNext = false;
+            lost++;
             counts.fault("message lost");
             return;
         }

@@ -23,6 +23,8 @@ import org.tallystick.engine.ExchangeEngine;
 import org.tallystick.engine.FrameSink;
 import org.tallystick.engine.ledger.Ledger;
 import org.tallystick.engine.market.Exchange;
+import org.tallystick.engine.session.ReportBacklog;
+import org.tallystick.engine.session.ReportBacklogs;
 
 /** A real engine behind a plain log, which stands in for a cluster. */
 public final class Shard {
@@ -34,6 +36,7 @@ public final class Shard {
     private final List<ShardListener> listeners = new ArrayList<>();
     private final List<Entry> entries = new ArrayList<>();
     private final SortedMap<Long, Peer> peers = new TreeMap<>();
+    private final ReportBacklogs backlogs;
     private final Output output = new Output();
     private ExchangeEngine engine = new ExchangeEngine(output, output, 0);
     private FrameReader events = new FrameReader(output);
@@ -45,6 +48,7 @@ public final class Shard {
     private long clockErrorNs;
     private long lastConnectionId;
     private boolean isReplaying;
+    private long elections;
 
     /** The client's end of a connection. */
     public interface Peer {
@@ -55,7 +59,8 @@ public final class Shard {
         default void onNewLeader() {}
     }
 
-    Shard(int number, SimulatedClock clock) {
+    Shard(int number, SimulatedClock clock, boolean hasBacklog) {
+        backlogs = hasBacklog ? ReportBacklogs.unlimited() : ReportBacklogs.offHeap(0);
         this.number = number;
         this.clock = clock;
     }
@@ -95,6 +100,10 @@ public final class Shard {
         return clockErrorNs;
     }
 
+    public long elections() {
+        return elections;
+    }
+
     /** The newest, or null. */
     public SavedShard backup() {
         return backup;
@@ -130,6 +139,7 @@ public final class Shard {
 
     public void fireTimer() {
         append(LogEntry.Kind.TIMER, 0, NOTHING);
+        backlogs.onTimer();
         // As the leader does: the news that a connection was cut may have been lost.
         connections().stream().filter(id -> !engine.connections().isKnown(id)).forEach(this::disconnect);
     }
@@ -137,6 +147,8 @@ public final class Shard {
     /** A node leads whose clock is so far ahead. */
     public void elect(long errorNs) {
         clockErrorNs = errorNs;
+        elections++;
+        backlogs.takeOver(engine.venue().sessions().all());
         peers.values().forEach(Peer::onNewLeader);
         append(LogEntry.Kind.NEW_TERM, 0, NOTHING);
     }
@@ -221,6 +233,8 @@ public final class Shard {
         entries.clear();
         entries.addAll(saved.entries());
         isReplaying = true;
+        backlogs.clear(engine.venue().sessions().all());
+        output.cursors.clear();
         engine = new ExchangeEngine(output, output, clock.nanoTime());
         snapshot.loadInto(engine);
         engine.deferReports(true);
@@ -230,7 +244,6 @@ public final class Shard {
         Violation.require(
                 engine.runningHash() == saved.runningHash(), "a replay gives the same events", this::toString);
         Violation.require(engine.stateHash() == saved.stateHash(), "a replay gives the same state", this::toString);
-        output.cursors.clear();
         engine.resumeEgress();
     }
 
@@ -296,13 +309,26 @@ public final class Shard {
 
         @Override
         public void onSendFrom(int sessionId, long connectionId, long fromReportSeq) {
-            cursors.put(sessionId, new Cursor(connectionId, fromReportSeq));
-            ready.add(sessionId);
+            if (!isReplaying) {
+                backlogOf(sessionId).sendFrom(fromReportSeq);
+                tell(listener -> listener.onSendFrom(sessionId, fromReportSeq));
+                cursors.put(sessionId, new Cursor(connectionId, fromReportSeq));
+                ready.add(sessionId);
+            }
+        }
+
+        private ReportBacklog backlogOf(int sessionId) {
+            return backlogs.of(engine.venue().sessions().get(sessionId));
         }
 
         @Override
         public void onDetached(int sessionId) {
-            cursors.remove(sessionId);
+            Cursor cursor = cursors.remove(sessionId);
+            if (cursor != null) {
+                sendReports(sessionId, cursor);
+                backlogOf(sessionId).onDetached();
+                tell(listener -> listener.onDetached(sessionId));
+            }
         }
 
         void drain() {
@@ -311,13 +337,15 @@ public final class Shard {
         }
 
         private Cursor sendReports(int sessionId, Cursor cursor) {
-            long seq = Math.max(cursor.reportSeq, engine.oldestReportSeq(sessionId));
-            while (engine.pollReport(sessionId, seq, report)) {
+            ReportBacklog reports = backlogOf(sessionId);
+            long seq = Math.max(cursor.reportSeq, reports.oldestSeq());
+            while (reports.poll(seq, report)) {
                 byte[] bytes = copy(report, 0, report.capacity());
                 tell(listener -> listener.onReport(sessionId, bytes));
                 deliver(cursor.connectionId, bytes);
                 seq++;
             }
+            reports.sentBelow(seq);
             return new Cursor(cursor.connectionId, seq);
         }
 

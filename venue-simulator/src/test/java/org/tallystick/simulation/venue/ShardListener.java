@@ -14,6 +14,12 @@ public interface ShardListener {
     /** An event of the last frame, from its SBE header on. The header is that of its transaction. */
     default void onEvent(FrameHeaderDecoder header, int templateId, DirectBuffer buffer, int offset) {}
 
+    /** The reports of a session continue with this one. */
+    default void onSendFrom(int sessionId, long reportSeq) {}
+
+    /** A session has lost its attachment. */
+    default void onDetached(int sessionId) {}
+
     /** A report leaves for an attached session, perhaps not for the first time. The array may be kept. */
     default void onReport(int sessionId, byte[] report) {}
 

@@ -33,12 +33,14 @@ public final class Venue {
     private final SimulatedClock clock = new SimulatedClock();
     private final Counts counts = new Counts();
     private final Network network = new Network(counts);
-    private final List<Shard> shards = List.of(new Shard(0, clock), new Shard(1, clock));
+    private final List<Shard> shards;
 
     public Venue(long seed, Set<Fix> switchedOff) {
         this.seed = seed;
         this.switchedOff = switchedOff;
         tokens = new Dice(seed);
+        boolean hasBacklog = !switchedOff.contains(Fix.REPORT_BACKLOG);
+        shards = List.of(new Shard(0, clock, hasBacklog), new Shard(1, clock, hasBacklog));
     }
 
     public long seed() {

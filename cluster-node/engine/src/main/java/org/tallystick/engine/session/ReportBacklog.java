@@ -84,7 +84,7 @@ public final class ReportBacklog {
     }
 
     /** Nobody knows which reports the client has read: keeps all for so many firings, or until {@link #sendFrom}. */
-    public void keepAll(int firings) {
+    void keepAll(int firings) {
         keepsAllUntil = all.firings + firings;
         tellRing();
     }

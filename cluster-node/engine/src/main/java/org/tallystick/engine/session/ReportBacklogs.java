@@ -20,6 +20,9 @@ public final class ReportBacklogs {
 
     private static final int SPARE_FIRINGS = 100;
 
+    /** Firings within which an attached client asks a new leader for the reports that it has missed. */
+    private static final int FAILOVER_FIRINGS = 100;
+
     /** The part of its chunks that a backlog loses at once. */
     private static final int LOST_PART = 8;
 
@@ -76,13 +79,27 @@ public final class ReportBacklogs {
         return new ReportBacklogs(Long.MAX_VALUE, false);
     }
 
-    /** The backlog of a session. It keeps nothing until it is told where sending continues, or to keep all. */
+    /** The backlog of a session. It keeps nothing until it is told where sending continues. */
     public ReportBacklog of(Session session) {
         ReportRing ring = session.reports;
         if (ring.backlog == null) {
             ring.backlog = new ReportBacklog(this, ring, session.participantId());
         }
         return ring.backlog;
+    }
+
+    /** A new leader cannot know what the clients of these sessions have read, so it keeps all until they have had time to ask. */
+    public void takeOver(List<Session> sessions) {
+        clear(sessions);
+        for (Session session : sessions) {
+            ReportBacklog backlog = of(session);
+            if (session.isAttached()) {
+                backlog.sendFrom(session.nextReportSeq());
+                backlog.keepAll(FAILOVER_FIRINGS);
+            } else {
+                backlog.onDetached();
+            }
+        }
     }
 
     /** Ends the backlogs of these sessions, and frees the memory that is then unused. */

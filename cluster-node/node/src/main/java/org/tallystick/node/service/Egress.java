@@ -32,9 +32,6 @@ final class Egress implements EgressSink {
     /** Reports sent in the callback of the timer, at most. */
     private static final int TIMER_BUDGET = 16 * 1024;
 
-    /** Firings of the timer within which an attached client asks a new leader for the reports that it has missed. */
-    private static final int FAILOVER_FIRINGS = 100;
-
     private final Cluster cluster;
     private final Gate gate;
     private final ReportBacklogs backlogs;
@@ -72,21 +69,16 @@ final class Egress implements EgressSink {
         engine.deferReports(!isLeading);
         outboxes.values().forEach(Outbox::clear);
         List<Session> sessions = engine.venue().sessions().all();
-        backlogs.clear(sessions);
-        for (Session session : sessions) {
-            ReportBacklog reports = isLeading ? backlogs.of(session) : null;
-            ReportCursor cursor = cursors.get(session.id());
-            if (cursor != null) {
-                cursor.reports = reports;
-                cursor.nextSeq = session.nextReportSeq();
-                cursor.reportsThatMayWait = 1;
-            }
-            if (isLeading && cursor != null) {
-                reports.sendFrom(cursor.nextSeq);
-                reports.keepAll(FAILOVER_FIRINGS);
-            } else if (isLeading) {
-                reports.onDetached();
-            }
+        if (isLeading) {
+            backlogs.takeOver(sessions);
+        } else {
+            backlogs.clear(sessions);
+        }
+        for (ReportCursor cursor : cursors.values()) {
+            Session session = engine.venue().sessions().get(cursor.sessionId);
+            cursor.reports = isLeading ? backlogs.of(session) : null;
+            cursor.nextSeq = session.nextReportSeq();
+            cursor.reportsThatMayWait = 1;
         }
     }
 
