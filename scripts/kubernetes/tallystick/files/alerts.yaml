@@ -274,6 +274,10 @@ groups:
         for: 5m
         labels: {severity: warning}
         annotations: {summary: "A client does not read its reports."}
+      - alert: TallystickReportsDropped
+        expr: increase(tallystick_reports_dropped_total[5m]) > 0
+        labels: {severity: warning}
+        annotations: {summary: "The leader has dropped unsent reports. A client is too slow, or reportBacklog is too small."}
   - name: tallystick-market
     rules:
       - alert: TallystickOwnerStopped

@@ -27,12 +27,17 @@ public final class OrderClient implements SessionListener {
         ExchangeSession session = connection.openSession(config, new OrderClient());
         BufferedReader input = new BufferedReader(new InputStreamReader(System.in));
         while (connection.isOpen()) {
-            connection.poll();
+            int work = connection.poll();
             String[] words = (session.isEstablished() && input.ready() ? input.readLine() : "wait").split(" ");
             switch (words[0]) {
-                case "wait" -> Thread.sleep(5);
+                case "wait" -> Thread.sleep(work > 0 ? 0 : 5);
                 case "replay" -> session = connection.openSession(config, new OrderClient());
                 case "list" -> call(call(session, "listing"), "requestPage");
+                case "cancel" -> {
+                    while (session.massCancel(Integer.parseInt(args[3]), 1, 1, Side.SELL) < 0) {
+                        connection.poll();
+                    }
+                }
                 case "bundle" -> {
                     call(connection, "beginBundle");
                     order(session, args[3], "SELL", "1", "10000", "0");

@@ -101,6 +101,17 @@ class BurstsTest {
         await("all cancels", () -> making.cancelled().size() == ORDERS);
     }
 
+    /** Five threads spin, which a small machine bears only for a moment. */
+    @Test
+    @Tag("campaign")
+    void shouldReportEveryFillWhereTheServiceHasItsOwnThread() {
+        rest(clusters.start(1, how -> how.threading(Threading.DEDICATED).setting("cpus", "0,0,0,1,1")));
+
+        sell(ORDERS);
+
+        await("all fills", () -> making.trades() == ORDERS && taking.trades() == ORDERS);
+    }
+
     @Test
     void shouldServeAReaderWhileTheOtherSideReadsNothing() {
         rest(clusters.start(1, how -> how.setting("connectionTimeout", "5m")));

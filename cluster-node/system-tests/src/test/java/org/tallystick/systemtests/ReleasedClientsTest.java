@@ -9,6 +9,7 @@ import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.List;
 import java.util.Set;
@@ -19,6 +20,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.tallystick.client.BlockingClient;
 import org.tallystick.client.ConnectionListener;
 import org.tallystick.client.GenesisParameters;
@@ -107,6 +110,42 @@ final class ReleasedClientsTest {
             String resent = i == 1 ? live.replace("PRICE_NOT_ALLOWED", "WOULD_TRADE") : live;
             clients.get(i).send("replay").expect(resent.split(" "));
         }
+    }
+
+    /** There is no feed process, and these clients could not use one. */
+    @ParameterizedTest
+    @CsvSource({"01c8774, 2", "bff2a80, 2", "708ced8, 3", "0ad9ee3, 4", "0ad9ee3, 5"})
+    void shouldSendAReleaseEveryReportOfASweepAndAMassCancel(String release, int rulesVersion) throws Exception {
+        int orders = Integer.getInteger("tallystick.burst", 5_000);
+        String classPath = ReleasedProgram.classPath(release);
+        cluster = clusters.start(1);
+        exchange = open(RemoteExchange.at(cluster.members())
+                .threading(Threading.QUIET)
+                .timeout(Polling.TIMEOUT)
+                .open());
+        try (MarketSetup market = MarketSetup.on(
+                exchange, GenesisParameters.of(7, ClockMode.LOG, OPERATOR).rulesVersion(rulesVersion))) {
+            market.instrument("ABC").participant("FIRM1").participant("FIRM2");
+        }
+        String ingress = Member.ingressEndpoints(cluster.members());
+        ReleasedProgram seller =
+                open(new ReleasedProgram(classPath, "OrderClient", exchange.aeronFolder(), ingress, "FIRM1", "1", ""));
+        ReleasedProgram buyer =
+                open(new ReleasedProgram(classPath, "OrderClient", exchange.aeronFolder(), ingress, "FIRM2", "2", ""));
+        for (int i = 0; i < 2 * orders; i++) {
+            seller.send("SELL 1 10000 0");
+        }
+        seller.expect(times(2 * orders, "NEW"));
+
+        buyer.send("BUY " + orders + " 10000 0");
+        seller.expect(times(orders, "TRADE"));
+        buyer.after("NEW").expect(times(orders, "TRADE"));
+
+        seller.send("cancel").expect(times(orders, "MASS_CANCEL"));
+    }
+
+    private static String[] times(int count, String line) {
+        return Collections.nCopies(count, line).toArray(String[]::new);
     }
 
     private void useVersion4() {

@@ -11,8 +11,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.tallystick.codecs.JvmFlags;
@@ -23,7 +23,7 @@ import org.tallystick.testing.TestJvm;
 final class ReleasedProgram implements AutoCloseable {
     private final Process process;
     private final PrintStream input;
-    private final List<String> output = new CopyOnWriteArrayList<>();
+    private final List<String> output = Collections.synchronizedList(new ArrayList<>());
     private final List<String> expected = new ArrayList<>();
 
     ReleasedProgram(String classPath, String name, String... arguments) throws IOException {
@@ -78,16 +78,22 @@ final class ReleasedProgram implements AutoCloseable {
         return this;
     }
 
+    /** A line that comes before those of the next {@link #expect}. */
+    ReleasedProgram after(String line) {
+        expected.add(line);
+        return this;
+    }
+
     /** Waits until it has printed exactly these lines since the last call. */
     void expect(String... lines) {
         expected.addAll(List.of(lines));
         Polling.within(Polling.TIMEOUT, () -> output.size() >= expected.size(), Polling::pause);
-        assertEquals(expected, output);
+        assertEquals(expected, List.copyOf(output));
     }
 
     /** All that it has printed, as words. */
     String printed() {
-        return String.join(" ", output);
+        return String.join(" ", List.copyOf(output));
     }
 
     @Override

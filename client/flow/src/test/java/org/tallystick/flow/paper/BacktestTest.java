@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -100,6 +101,33 @@ final class BacktestTest {
             }
         }
         Golden.check(CASES.resolve(name + ".txt"), all.toString());
+    }
+
+    /** The rings of a flow's exchange hold about 27,000 reports. */
+    @Test
+    void shouldReportEveryFillOfASweepThatExceedsTheRing() throws IOException {
+        int orders = 30_000;
+        StringBuilder rows = new StringBuilder("time_ns,action,symbol,cl_ord_id,side,type,price,qty,tif\n");
+        rows.append("0,PHASE,ABC,,,CONTINUOUS,,,\n");
+        for (int id = 1; id <= orders; id++) {
+            rows.append("0,NEW,ABC,").append(id).append(",S,LIMIT,100,1,DAY\n");
+        }
+        rows.append("200000000,NEW,ABC,99999,S,LIMIT,200,1,DAY\n");
+        Path file = Files.writeString(folder.resolve("sweep.flow.csv"), rows);
+        try (Backtest test = Backtest.launch(PaperFlow.of(file, CASES.resolve("instruments.csv")), latency(1, 2, 3))) {
+            AtomicInteger fills = new AtomicInteger();
+            Trader me = test.trader("ME", new TraderListener() {
+                @Override
+                public void onFill(Dialog order, long price, long quantity) {
+                    fills.incrementAndGet();
+                }
+            });
+            test.playBefore(100 * MS);
+
+            me.execute(me.order("ABC").buy(orders).market()).join();
+
+            assertEquals(orders, fills.get());
+        }
     }
 
     @Test
