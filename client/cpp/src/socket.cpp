@@ -121,6 +121,12 @@ std::size_t Socket::write(const char* from, std::size_t length) {
 }
 
 void Socket::close() {
+    // It sends close_notify if the socket takes it. OpenSSL forbids that after a failure.
+    if (ssl_ && SSL_is_init_finished(ssl_.get()) == 1 && !hasTlsFailed_) {
+        SSL_shutdown(ssl_.get());
+        ERR_clear_error();
+    }
+    hasTlsFailed_ = false;
     ssl_.reset();
     if (fd_ >= 0) {
         ::close(fd_);
@@ -193,7 +199,8 @@ void Socket::noteErrno() {
 void Socket::noteTlsResult(int result) {
     const int error = SSL_get_error(ssl_.get(), result);
     if (error != SSL_ERROR_NONE && error != SSL_ERROR_WANT_READ && error != SSL_ERROR_WANT_WRITE) {
-        failure_ = error == SSL_ERROR_ZERO_RETURN ? "it closed the connection" : "TLS failed: " + takeOpenSslError();
+        hasTlsFailed_ = error != SSL_ERROR_ZERO_RETURN;
+        failure_ = hasTlsFailed_ ? "TLS failed: " + takeOpenSslError() : "it closed the connection";
     }
 }
 

@@ -53,6 +53,7 @@ private:
     std::string failure_;
     int fd_ = -1;
     bool isConnecting_ = false;
+    bool hasTlsFailed_ = false;
 };
 
 }  // namespace tallystick::detail

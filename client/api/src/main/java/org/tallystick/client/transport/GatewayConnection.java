@@ -320,6 +320,9 @@ public final class GatewayConnection implements AutoCloseable {
 
     @Override
     public void close() {
+        if (tls != null) {
+            tls.closeOutbound();
+        }
         socket.close();
     }
 }

@@ -189,6 +189,19 @@ public final class TlsClient {
         out.flip();
     }
 
+    /** Sends close_notify, unless the socket is full or has failed. */
+    void closeOutbound() {
+        try {
+            if (isEstablished && !engine.isOutboundDone() && socket.write(out)) {
+                engine.closeOutbound();
+                encrypt(nothing);
+                socket.write(out);
+            }
+        } catch (IOException e) {
+            out.limit(0);
+        }
+    }
+
     /** Whether a record waits for {@link #write}. */
     boolean hasUnwritten() {
         return out.hasRemaining();

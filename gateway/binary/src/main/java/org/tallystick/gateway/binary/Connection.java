@@ -36,6 +36,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
     /** Bytes between two order entry messages, within a second; and after a Goodbye. */
     private static final int TRADER_ALLOWANCE = 128 << 10;
 
+    private static final int LAST_EXACT_VERSION = 3;
     private static final int MESSAGE = GatewayFrames.HEADER_LENGTH;
     private static final int BLOCK = MESSAGE + MessageHeaderDecoder.ENCODED_LENGTH;
 
@@ -207,14 +208,21 @@ final class Connection extends ChannelInboundHandlerAdapter {
 
     private boolean isWellFormed(DirectBuffer frame, int length) {
         int end = BLOCK + header.blockLength();
+        int request = end + HelloDecoder.requestHeaderLength();
         return switch (header.templateId()) {
             case HelloDecoder.TEMPLATE_ID ->
-                header.blockLength() == HelloDecoder.BLOCK_LENGTH
-                        && end + HelloDecoder.requestHeaderLength() + frame.getChar(end, ByteOrder.LITTLE_ENDIAN)
-                                == length;
-            case ResponseDecoder.TEMPLATE_ID -> header.blockLength() == ResponseDecoder.BLOCK_LENGTH && end == length;
+                request <= length
+                        && fits(header.blockLength(), HelloDecoder.BLOCK_LENGTH)
+                        && fits(length, request + frame.getChar(end, ByteOrder.LITTLE_ENDIAN));
+            case ResponseDecoder.TEMPLATE_ID ->
+                fits(header.blockLength(), ResponseDecoder.BLOCK_LENGTH) && fits(length, end);
             default -> end <= length;
         };
+    }
+
+    /** A version that no earlier release has had may append fields and data, which are skipped. */
+    private boolean fits(int length, int knownLength) {
+        return length == knownLength || length > knownLength && header.version() > LAST_EXACT_VERSION;
     }
 
     private boolean takeResponse(DirectBuffer frame) {

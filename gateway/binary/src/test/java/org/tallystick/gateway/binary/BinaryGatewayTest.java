@@ -51,9 +51,12 @@ import org.tallystick.codecs.entry.ExecutionReportDecoder;
 import org.tallystick.codecs.feed.EntryChangedDecoder;
 import org.tallystick.codecs.feed.FeedPacketDecoder;
 import org.tallystick.codecs.feed.ReaderRequestDecoder;
+import org.tallystick.codecs.gateway.ConnectedDecoder;
 import org.tallystick.codecs.gateway.HelloEncoder;
+import org.tallystick.codecs.gateway.MessageHeaderEncoder;
 import org.tallystick.codecs.gateway.ResponseEncoder;
 import org.tallystick.codecs.gateway.SnapshotBeginDecoder;
+import org.tallystick.codecs.internal.GatewayFrames;
 import org.tallystick.codecs.keys.KeyRole;
 import org.tallystick.codecs.types.ExecType;
 import org.tallystick.codecs.types.RejectReason;
@@ -176,6 +179,33 @@ class BinaryGatewayTest {
                 trader.send(trader.bid(1, 1, TimeInForce.GTC))
                         .await(new ExecutionReportDecoder())
                         .execType());
+    }
+
+    /** Four more bytes in its block, and some behind its request. */
+    private static byte[] longerHello(int version, int trailingLength) {
+        byte[] usual = BinaryClient.hello(ORDERS, alice, hello -> hello.clientVersion(99));
+        int blockEnd = usual.length - HelloEncoder.requestHeaderLength();
+        UnsafeBuffer frame = new UnsafeBuffer(Arrays.copyOf(usual, usual.length + Integer.BYTES + trailingLength));
+        frame.putInt(blockEnd, -1);
+        GatewayFrames.putHeader(frame, 0, frame.capacity() - GatewayFrames.HEADER_LENGTH);
+        new MessageHeaderEncoder()
+                .wrap(frame, GatewayFrames.HEADER_LENGTH)
+                .blockLength(HelloEncoder.BLOCK_LENGTH + Integer.BYTES)
+                .version(version);
+        return frame.byteArray();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"4, 0", "99, 2"})
+    void shouldSkipWhatALaterVersionAddsToHello(int version, int trailingLength) throws IOException {
+        BinaryClient client = connect().send(longerHello(version, trailingLength));
+        client.respond(alice, null).await(new ConnectedDecoder());
+        assertTrades(client.attach("ALICE", name()));
+    }
+
+    @Test
+    void shouldRejectALongerHelloOfAVersionThatHasNone() throws IOException {
+        assertEquals("BAD_FRAME", connect().send(longerHello(3, 0)).goodbye());
     }
 
     @ParameterizedTest
