@@ -476,6 +476,10 @@
         <field name="sessionId" id="5005" type="Id"/>
         <field name="participantId" id="453" type="Id"/>
     </sbe:message>
+    <sbe:message name="ReportsCounted" id="161" sinceVersion="4" description="A session's last report follows from an event, and its next one does not. A history numbers the earlier reports from here">
+        <field name="nextReportSeq" id="5003" type="Sequence"/>
+        <field name="sessionId" id="5005" type="Id"/>
+    </sbe:message>
 
     <!-- Topic CONTROLS -->
     <sbe:message name="GenesisApplied" id="70">

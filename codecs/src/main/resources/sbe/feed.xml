@@ -22,6 +22,7 @@
             <validValue name="END" description="Nothing; the past is complete">9</validValue>
             <validValue name="TRANSACTION" description="An OwnTransaction, its OwnRecords, then items with EntryChanged">10</validValue>
             <validValue name="RELAYED_REQUEST" description="From a binary gateway: a ReaderRequest that needs a key and its roles, even where keys are optional">11</validValue>
+            <validValue name="REJECTED" sinceVersion="4" description="One byte: the RejectReason for a ReportsRequest">12</validValue>
         </enum>
         <enum name="ReaderRequestKind" encodingType="uint8" description="What a reader wants">
             <validValue name="MARKET_STATE" description="A saved MarketFeed of the whole market; needs the role view">1</validValue>
@@ -29,6 +30,7 @@
             <validValue name="FOLLOW" description="The market as a participant sees it: a state, its past, then transactions">3</validValue>
             <validValue name="ORDER" description="The reports of one order">4</validValue>
             <validValue name="OLDEST_STATE" description="A STATE frame with one int64: the last event of the oldest saved state; needs the role view">5</validValue>
+            <validValue name="REPORTS" sinceVersion="4" description="Reports of one session, by its numbers. The request is a ReportsRequest">6</validValue>
         </enum>
     </types>
 
@@ -143,7 +145,7 @@
         <field name="previous" id="5" type="int32" description="In the history: where the order's record before it begins; -1 for none"/>
         <field name="previousOfClOrdId" id="6" type="int32"/>
         <field name="previousOfText" id="7" type="int32"/>
-        <field name="topic" id="8" type="uint8" description="Of an event"/>
+        <field name="topic" id="8" type="uint8" description="Of an event. Meaningless for a report"/>
     </sbe:message>
     <sbe:message name="OwnTransaction" id="23" description="Begins what a participant may see of a transaction">
         <field name="lastSeq" id="1" type="Sequence"/>
@@ -152,5 +154,16 @@
         <field name="causeClientSeq" id="4" type="OptionalSequence" description="Absent unless the session is the participant's"/>
         <field name="causeSessionId" id="5" type="OptionalId"/>
         <field name="recordsLength" id="6" type="int32"/>
+    </sbe:message>
+    <sbe:message name="ReportsRequest" id="24" sinceVersion="4" description="A ReaderRequest of the kind REPORTS. Its length is the same, and so are the places of version, participant, kind and key">
+        <field name="toReportSeq" id="1" type="Sequence" description="The session's report number after the last that is wanted"/>
+        <field name="clientVersion" id="2" type="Count" description="The reader's schema version"/>
+        <field name="knownLogPosition" id="3" type="Count" description="Of the last report that the reader has of this session; 0 if it has none"/>
+        <field name="fromReportSeq" id="4" type="Sequence" description="The first that is wanted"/>
+        <field name="knownClientSeq" id="10" type="Count" description="The greatest clientSeq in the reports that it has; 0 for none"/>
+        <field name="sessionId" id="5005" type="Id" offset="48"/>
+        <field name="participantId" id="6" type="int32" description="0 for that of the session"/>
+        <field name="kind" id="7" type="ReaderRequestKind"/>
+        <field name="publicKey" id="9" type="PublicKey" offset="93"/>
     </sbe:message>
 </sbe:messageSchema>

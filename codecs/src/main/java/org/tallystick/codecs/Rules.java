@@ -47,6 +47,8 @@ public record Rules(int version) {
         MEMOS(4),
         /** Definitions can be changed and removed. Capacity limits count what exists, and no longer limit ids. */
         CHANGES(4),
+        /** An event gives a session's report number wherever reports without an event follow one that has an event. */
+        COUNTED_REPORTS(5),
         /** All that one entry of the log causes shares one budget, and what exceeds it waits for the timer. */
         WORK_BUDGET(5);
 

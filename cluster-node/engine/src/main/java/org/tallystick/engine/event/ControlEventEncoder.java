@@ -55,6 +55,7 @@ abstract class ControlEventEncoder extends OrderEventEncoder {
 
     @Override
     public void quoteBegins(MassQuote quote) {
+        reports.count(quote.sessionId);
         reports.mute(quote.sessionId);
     }
 
@@ -79,7 +80,7 @@ abstract class ControlEventEncoder extends OrderEventEncoder {
                         .reason(quote.reasons[side]);
             }
         }
-        reports.append(quote.sessionId, quoteReport);
+        reports.appendCounted(quote.sessionId, quoteReport);
     }
 
     @Override

@@ -44,6 +44,7 @@ abstract class ExecutionReports implements EventSink {
     private static final int VALUE_LENGTH = HEADER_LENGTH + TradedValueEncoder.BLOCK_LENGTH;
 
     final ReportSink sink;
+    final ReportCounts counts = new ReportCounts();
     Transaction transaction;
     FrameWriter events;
     /** Null while reports are written at once. */
@@ -94,6 +95,14 @@ abstract class ExecutionReports implements EventSink {
         mutedSessionId = sessionId;
     }
 
+    /** Precedes a report that does not follow from an event. */
+    final void count(int sessionId) {
+        ReportRing ring = ringOf(sessionId);
+        if (ring != null && rules.has(Rules.Feature.COUNTED_REPORTS)) {
+            counts.endSeries(ring, sessionId, events);
+        }
+    }
+
     /** Null where a report goes to nobody. */
     final ReportRing ringOf(int sessionId) {
         if (sessionId <= 0 || sessionId == mutedSessionId) {
@@ -133,6 +142,7 @@ abstract class ExecutionReports implements EventSink {
     /** Answers the session that asked, which need not be the one that entered the order. */
     @Override
     public void orderStatus(int order) {
+        count(transaction.sessionId);
         report(transaction.sessionId, order, ExecType.ORDER_STATUS);
     }
 

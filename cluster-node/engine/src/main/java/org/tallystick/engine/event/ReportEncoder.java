@@ -227,6 +227,14 @@ public final class ReportEncoder extends ExecutionReports {
     }
 
     public void append(int sessionId, MessageEncoderFlyweight report) {
+        if (!counts.followsFromEvent(buffer)) {
+            count(sessionId);
+        }
+        appendCounted(sessionId, report);
+    }
+
+    /** For a report before which the session was counted already, if need be. */
+    void appendCounted(int sessionId, MessageEncoderFlyweight report) {
         ReportRing ring = ringOf(sessionId);
         if (ring != null) {
             putReportHeader(buffer.byteArray(), BLOCK, sessionId, ring.nextSeq());

@@ -271,6 +271,11 @@ public final class ReportRing {
         return true;
     }
 
+    /** Whether the newest report is deferred, and so an execution report of an event. */
+    public boolean endsDeferred() {
+        return nextSeq > oldestSeq && reference(nextSeq - 1) != 0;
+    }
+
     /** Gives an untouched ring the capacity and the numbers it had; false where it cannot have had them. */
     boolean restore(long savedCapacity, long savedOldestSeq, long savedNextSeq) {
         if (savedCapacity == 0) {

@@ -63,9 +63,8 @@ final class HistoryCompletion implements AutoCloseable {
         History history = new History(folder.history(), feed.seq(), History.SEGMENT_LENGTH);
         feed.tap((seq, topic, templateId, buffer, offset, length) ->
                         history.ended.onEvent(feed, templateId, buffer, offset))
-                .tap(new Followers(state, history))
-                .dropCopy()
-                .subscribeAll(new HistoryReports(feed, history));
+                .tap(new Followers(state, history));
+        HistoryReports.follow(feed, history);
         boolean hasMore = true;
         while (hasMore && !isClosed) {
             long saveSeq = feed.seq() + EVENTS_A_SAVE;

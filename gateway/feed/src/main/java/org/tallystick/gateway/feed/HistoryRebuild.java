@@ -79,7 +79,7 @@ final class HistoryRebuild implements AutoCloseable {
         ReaderState state = new ReaderState();
         state.kept().takeOrders();
         try (MarketFeed feed = state.feed()) {
-            feed.tap(new Followers(state, rebuilt)).dropCopy().subscribeAll(new HistoryReports(feed, rebuilt));
+            HistoryReports.follow(feed.tap(new Followers(state, rebuilt)), rebuilt);
             config.read(feed, lastSeq, () -> isClosed || feed.seq() >= lastSeq);
         }
         return !isClosed;

@@ -53,6 +53,34 @@ final class HistorySearch {
         return firstSeq;
     }
 
+    /** The oldest first. */
+    List<Segment> segments() {
+        return segments;
+    }
+
+    /** Visits all records of a segment, and throws at damage. */
+    void scan(Segment segment, Segment.Visitor visitor) throws IOException {
+        long length = history.lengthOf(segment);
+        int end = segment.scan(visitor);
+        if (end < length) {
+            throw segment.damageAt(end);
+        }
+    }
+
+    /** The last report number that an event has stated as a session's next; 0 for none. */
+    long countOf(int sessionId) throws IOException {
+        return walk(Chain.TEXT, Chain.keyOfSession(sessionId, salt), bytes -> true) == null
+                ? 0
+                : record.nextReportSeq();
+    }
+
+    /** The session that entered an order; {@link Records#NONE} if the history does not show it. */
+    int sessionOf(long orderId) throws IOException {
+        return walk(Chain.ORDER_ID, Chain.ORDER_ID.key(orderId, salt), bytes -> record.execution() != null) == null
+                ? Records.NONE
+                : record.reportHeader().sessionId();
+    }
+
     /** Whether it has all that a request wants of the past before a state. */
     boolean covers(ReaderRequestDecoder request, ServedMarket.Cut state) throws IOException {
         if (request.fromSeq() >= firstSeq || request.fromReportSeq() > state.reportSeq()) {

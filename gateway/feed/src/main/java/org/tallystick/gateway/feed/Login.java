@@ -167,7 +167,7 @@ final class Login {
         int kind = content.capacity() < ReaderRequestDecoder.BLOCK_LENGTH
                 ? 0
                 : content.get(ReaderRequestDecoder.kindEncodingOffset());
-        if (kind < ReaderRequestKind.MARKET_STATE.value() || kind > ReaderRequestKind.OLDEST_STATE.value()) {
+        if (kind < ReaderRequestKind.MARKET_STATE.value() || kind > ReaderRequestKind.REPORTS.value()) {
             end("it does not know this request");
             return;
         }
@@ -238,7 +238,7 @@ final class Login {
         int holderId = entry == null ? 0 : entry.participantId();
         // A bootstrap key has no participant, and behind a gateway it cannot read the event stream instead.
         int ownId = holderId == 0 && isRelayed && !wantsAll() ? OPERATOR_ID : holderId;
-        int participantId = request.participantId() > 0 ? request.participantId() : ownId;
+        int participantId = request.participantId() > 0 ? request.participantId() : impliedId(ownId);
         RejectReason refusal = refusal(entry, participantId);
         if (refusal == RejectReason.UNKNOWN_KEY || refusal == RejectReason.KEY_REVOKED) {
             fail(refusal);
@@ -257,6 +257,15 @@ final class Login {
         } else {
             end("it has too many connections; a participant may have " + Readers.MOST_OF_PARTICIPANT);
         }
+    }
+
+    /** A request for a session's reports is for the participant of that session, or is rejected later if there is none. */
+    private int impliedId(int ownId) {
+        if (request.kind() != ReaderRequestKind.REPORTS) {
+            return ownId;
+        }
+        int ownerId = market.owners.of(ReaderSession.asReports(request).sessionId());
+        return ownerId > 0 ? ownerId : Math.max(ownId, OPERATOR_ID);
     }
 
     private RejectReason refusal(KeyTable.Entry entry, int participantId) {

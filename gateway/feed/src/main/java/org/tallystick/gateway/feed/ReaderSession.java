@@ -21,8 +21,10 @@ import org.tallystick.codecs.Rules;
 import org.tallystick.codecs.feed.ReaderFrame;
 import org.tallystick.codecs.feed.ReaderRequestDecoder;
 import org.tallystick.codecs.feed.ReaderRequestKind;
+import org.tallystick.codecs.feed.ReportsRequestDecoder;
 import org.tallystick.codecs.internal.MessageVersions;
 import org.tallystick.codecs.keys.VerifyingKey;
+import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.gateway.common.KeyLookup;
 
 /** One admitted connection, on a thread of its own. It answers the one request. */
@@ -69,6 +71,11 @@ final class ReaderSession implements Runnable, Recipient {
      */
     record Reader(VerifyingKey key, int holderId, int participantId) {}
 
+    @FunctionalInterface
+    private interface Search {
+        void run(HistorySearch.Sink sink) throws IOException;
+    }
+
     /** This feed cannot answer now. The reader hears why, and tries another. */
     private static final class UnavailableException extends IOException {
         private static final long serialVersionUID = 1;
@@ -99,7 +106,14 @@ final class ReaderSession implements Runnable, Recipient {
     }
 
     static boolean isForWholeState(ReaderRequestDecoder request) {
-        return request.kind() != ReaderRequestKind.FOLLOW && request.kind() != ReaderRequestKind.ORDER;
+        return request.kind() != ReaderRequestKind.FOLLOW
+                && request.kind() != ReaderRequestKind.ORDER
+                && request.kind() != ReaderRequestKind.REPORTS;
+    }
+
+    static ReportsRequestDecoder asReports(ReaderRequestDecoder request) {
+        return new ReportsRequestDecoder()
+                .wrap(request.buffer(), request.offset(), ReportsRequestDecoder.BLOCK_LENGTH, 0);
     }
 
     @Override
@@ -110,7 +124,11 @@ final class ReaderSession implements Runnable, Recipient {
                 answer();
             } catch (DamageException e) {
                 market.history.report(participantId(), e);
-                sendText("its history is damaged, and is being rebuilt");
+                if (request.kind() == ReaderRequestKind.REPORTS) {
+                    reject(RejectReason.HISTORY_LOST);
+                } else {
+                    sendText("its history is damaged, and is being rebuilt");
+                }
             } catch (UnavailableException e) {
                 sendText(e.getMessage());
             }
@@ -135,6 +153,10 @@ final class ReaderSession implements Runnable, Recipient {
         }
         if (isForWholeState(request)) {
             sendWholeState();
+            return;
+        }
+        if (request.kind() == ReaderRequestKind.REPORTS) {
+            answerReports(asReports(request));
             return;
         }
         if (!await(PATIENCE_NS, () -> market.isCaughtUp() && market.checkedSeq() >= request.leastSeq())) {
@@ -197,6 +219,36 @@ final class ReaderSession implements Runnable, Recipient {
         send(ReaderFrame.PAST, all.array());
     }
 
+    /** It does not wait for events that it lacks, because another feed process may have them. */
+    private void answerReports(ReportsRequestDecoder wanted) throws IOException {
+        if (wanted.fromReportSeq() < 1 || wanted.toReportSeq() <= wanted.fromReportSeq()) {
+            reject(RejectReason.BAD_VALUE);
+        } else if (market.owners.of(wanted.sessionId()) != participantId()) {
+            reject(RejectReason.UNKNOWN_SESSION);
+        } else {
+            searchInTurns(sink -> sendReports(wanted, sink));
+        }
+    }
+
+    private void sendReports(ReportsRequestDecoder wanted, HistorySearch.Sink sink) throws IOException {
+        SessionSearch search = new SessionSearch(market.history.search(participantId()), wanted);
+        if (!search.isCounted()) {
+            reject(RejectReason.BAD_SEQUENCE);
+            return;
+        }
+        long firstReportSeq = search.seek(sink);
+        if (firstReportSeq > wanted.fromReportSeq()) {
+            send(ReaderFrame.GONE, bytesOf(firstReportSeq));
+        } else {
+            search.read(sink);
+            send(ReaderFrame.END, NOTHING);
+        }
+    }
+
+    private void reject(RejectReason reason) throws IOException {
+        send(ReaderFrame.REJECTED, new byte[] {(byte) reason.value()});
+    }
+
     private void sendGone(HistorySearch search) throws IOException {
         send(ReaderFrame.GONE, bytesOf(search.firstSeq()));
     }
@@ -245,14 +297,21 @@ final class ReaderSession implements Runnable, Recipient {
         return true;
     }
 
-    /** The turn is given up for each write, so a slow reader does not hold up the other searches of its participant. */
     private void sendPast(HistorySearch search, ServedMarket.Cut state) throws IOException {
+        searchInTurns(sink -> search.readPast(
+                request,
+                state,
+                records -> sink.accept(
+                        older == null ? market.history.ended.prependTo(records, participantId()) : records)));
+    }
+
+    /** The turn is given up for each write, so a slow reader does not hold up the other searches of its participant. */
+    private void searchInTurns(Search search) throws IOException {
         ReentrantLock turn = takeTurn();
         try {
-            search.readPast(request, state, records -> {
-                byte[] named = older == null ? market.history.ended.prependTo(records, participantId()) : records;
+            search.run(records -> {
                 turn.unlock();
-                send(named.length == 0 ? ReaderFrame.WAIT : ReaderFrame.PAST, named);
+                send(records.length == 0 ? ReaderFrame.WAIT : ReaderFrame.PAST, records);
                 takeTurn();
             });
         } finally {

@@ -2,19 +2,25 @@ package org.tallystick.gateway.feed;
 
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteOrder;
+import java.util.Arrays;
 import java.util.List;
 import java.util.function.ObjLongConsumer;
 import java.util.zip.CRC32C;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.collections.Long2LongHashMap;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.agrona.sbe.MessageDecoderFlyweight;
 import org.tallystick.codecs.EventStreamFormat;
 import org.tallystick.codecs.Xxh64;
 import org.tallystick.codecs.entry.ExecutionReportDecoder;
 import org.tallystick.codecs.entry.LiquidationReportDecoder;
 import org.tallystick.codecs.entry.MessageHeaderDecoder;
 import org.tallystick.codecs.entry.ReportHeaderDecoder;
+import org.tallystick.codecs.entry.ReportHeaderEncoder;
 import org.tallystick.codecs.entry.TradeBustReportDecoder;
+import org.tallystick.codecs.events.ReportsCountedDecoder;
+import org.tallystick.codecs.events.SessionAttachedDecoder;
 import org.tallystick.codecs.feed.OwnRecordDecoder;
 import org.tallystick.codecs.feed.OwnRecordEncoder;
 import org.tallystick.codecs.schema.FieldKind;
@@ -23,6 +29,7 @@ import org.tallystick.codecs.schema.WireMessage;
 import org.tallystick.codecs.schema.WireSchema;
 import org.tallystick.codecs.types.ExecType;
 import org.tallystick.codecs.types.OrderTermsDecoder;
+import org.tallystick.codecs.types.Topic;
 
 /** Writes and reads the {@code OwnRecord}s that hold a participant's reports and events. One thread at a time. */
 final class Records {
@@ -32,6 +39,12 @@ final class Records {
     /** For an offset, and for a key that a record does not have. */
     static final int NONE = -1;
 
+    /** The topic of a record that serves only to recover a session's reports. No view and no drop copy has it. */
+    static final int OF_SESSION = Topic.SESSIONS.value();
+
+    /** In the topic of a report: under its rules, a {@code ReportsCounted} precedes the next report that no history has. */
+    static final int COUNTED = 0x80;
+
     private static final int CHECKED = OwnRecordDecoder.eventSeqEncodingOffset();
     private static final int BODY = MESSAGE + MessageHeaderDecoder.ENCODED_LENGTH;
 
@@ -40,6 +53,8 @@ final class Records {
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final ReportHeaderDecoder reportHeader = new ReportHeaderDecoder();
     private final ExecutionReportDecoder execution = new ExecutionReportDecoder();
+    private final SessionAttachedDecoder attached = new SessionAttachedDecoder();
+    private final ReportsCountedDecoder counted = new ReportsCountedDecoder();
     private final CRC32C crc = new CRC32C();
     private DirectBuffer buffer;
     private int offset;
@@ -61,6 +76,11 @@ final class Records {
             long mixed = (value + salt + ordinal() * 0x9E37_79B9_7F4A_7C15L) * 0xBF58_476D_1CE4_E5B9L;
             mixed = (mixed ^ mixed >>> 29 ^ salt) * 0x94D0_49BB_1331_11EBL;
             return (mixed ^ mixed >>> 32) & Long.MAX_VALUE | 1;
+        }
+
+        /** Of the events that state a session's report number. No request for an order has this key. */
+        static long keyOfSession(int sessionId, long salt) {
+            return TEXT.key(sessionId, salt);
         }
 
         static long keyOfText(DirectBuffer buffer, int offset, long salt) {
@@ -128,13 +148,54 @@ final class Records {
 
     /** Whether a drop copy that resumes at this number has it; 0 also asks for events. */
     boolean isFrom(long fromReportSeq) {
-        return statedReportSeq() + (isReport(LiquidationReportDecoder.TEMPLATE_ID) ? 1 : 0) >= fromReportSeq;
+        return !isOfSession()
+                && statedReportSeq() + (isReport(LiquidationReportDecoder.TEMPLATE_ID) ? 1 : 0) >= fromReportSeq;
     }
 
     private long statedReportSeq() {
-        return header.schemaId() == MessageHeaderDecoder.SCHEMA_ID
-                ? reportHeader.wrap(buffer, offset + BODY).reportSeq()
-                : 0;
+        return isOfSession() || reportHeader() == null ? 0 : reportHeader.reportSeq();
+    }
+
+    private boolean isOfSession() {
+        return (decoder.topic() & ~COUNTED) == OF_SESSION;
+    }
+
+    boolean isCounted() {
+        return (decoder.topic() & COUNTED) != 0;
+    }
+
+    /** Null for an event. */
+    ReportHeaderDecoder reportHeader() {
+        return header.schemaId() == MessageHeaderDecoder.SCHEMA_ID ? reportHeader.wrap(buffer, offset + BODY) : null;
+    }
+
+    /** Wraps the decoder around the message, if that is of its kind. */
+    boolean holds(MessageDecoderFlyweight message) {
+        boolean isSame = header.schemaId() == message.sbeSchemaId() && header.templateId() == message.sbeTemplateId();
+        if (isSame) {
+            message.wrap(buffer, offset + BODY, header.blockLength(), header.version());
+        }
+        return isSame;
+    }
+
+    /** Whether it is an event that states a session's next report number. */
+    boolean isCount() {
+        return holds(attached) || holds(counted);
+    }
+
+    int countedSessionId() {
+        return holds(attached) ? attached.sessionId() : counted.sessionId();
+    }
+
+    long nextReportSeq() {
+        return holds(attached) ? attached.nextReportSeq() : counted.nextReportSeq();
+    }
+
+    /** Copies a report as its session got it. */
+    void copyTo(ByteArrayOutputStream out, int sessionId, long reportSeq) {
+        UnsafeBuffer copy = new UnsafeBuffer(Arrays.copyOfRange(buffer.byteArray(), offset, offset + length()));
+        new ReportHeaderEncoder().wrap(copy, BODY).sessionId(sessionId).reportSeq(reportSeq);
+        out.writeBytes(copy.byteArray());
     }
 
     /** Null where it holds anything else. */
@@ -175,6 +236,9 @@ final class Records {
 
     /** {@link #NONE} where the record is not found by that name. */
     long key(Chain chain, long salt) {
+        if (isOfSession()) {
+            return chain == Chain.TEXT && isCount() ? Chain.keyOfSession(countedSessionId(), salt) : NONE;
+        }
         ExecutionReportDecoder report = execution();
         if (report == null) {
             return chain == Chain.ORDER_ID && isReport(TradeBustReportDecoder.TEMPLATE_ID)

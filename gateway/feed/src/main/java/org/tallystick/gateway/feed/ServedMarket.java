@@ -34,6 +34,7 @@ final class ServedMarket implements AutoCloseable {
 
     // For any thread.
     final KeyLookup keys;
+    final SessionOwners owners = new SessionOwners();
 
     final FeedFolder folder;
     final History history;
@@ -94,11 +95,13 @@ final class ServedMarket implements AutoCloseable {
         KeyTable logged = new KeyTable();
         keys = readers.keysWith(logged);
         state.kept().replay(logged);
+        state.kept().replay(owners);
         readers.lag.advance(firstSeq, 0);
         feed.tap(readers.lag.after(logged))
                 .tap((seq, topic, templateId, buffer, offset, length) -> onEvent(seq, templateId, buffer, offset))
+                .tap(owners)
                 .tap(followers);
-        feed.dropCopy().subscribeAll(new HistoryReports(feed, history));
+        HistoryReports.follow(feed, history);
         EventStreamConfig events = config.exchange().eventStreamConfig();
         publisher = new PublicFeedPublisher(state, events.aeronFolder(), config.channel(), events.idle());
     }

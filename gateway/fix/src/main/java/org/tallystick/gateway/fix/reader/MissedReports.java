@@ -8,10 +8,8 @@ import org.tallystick.client.EventsPurgedException;
 import org.tallystick.client.market.MarketFeed;
 import org.tallystick.client.order.OrderBuilder;
 import org.tallystick.codecs.entry.ExecutionReportDecoder;
-import org.tallystick.codecs.entry.ReportHeaderDecoder;
 import org.tallystick.codecs.entry.TradeBustReportDecoder;
-import org.tallystick.codecs.types.CancelReason;
-import org.tallystick.codecs.types.RestateReason;
+import org.tallystick.gateway.common.QuoteSides;
 import org.tallystick.gateway.fix.message.ExchangeReport;
 
 /**
@@ -141,17 +139,6 @@ public final class MissedReports {
                     == OrderBuilder.givenId(sessionId, 0) >>> SESSION_BITS;
         }
         ExecutionReportDecoder order = report.execution();
-        return report.header().sessionId() == sessionId && (order == null || !isInQuoteReport(order));
-    }
-
-    /** A session gets one report for a mass quote, where the history has one for each side. */
-    private static boolean isInQuoteReport(ExecutionReportDecoder order) {
-        return order.flags().quote()
-                && order.header().clientSeq() != ReportHeaderDecoder.clientSeqNullValue()
-                && switch (order.execType()) {
-                    case NEW, REJECTED -> true;
-                    case RESTATED -> order.restateReason() == RestateReason.NULL_VAL;
-                    default -> order.cancelReason() == CancelReason.QUOTE_REPLACED;
-                };
+        return report.header().sessionId() == sessionId && (order == null || !QuoteSides.isInQuoteReport(order));
     }
 }
