@@ -46,12 +46,13 @@ std::int64_t generationOf(entry::NegotiationResponse& response) {
 
 }  // namespace
 
-Dialog::Dialog(const SessionConfig& config, Wire& wire, SessionListener& listener)
+Dialog::Dialog(const SessionConfig& config, Wire& wire, SessionListener& listener, History* history)
     : config_(config),
       wire_(wire),
       listener_(listener),
       outbox_(config, wire, listener),
       reports_(listener),
+      recovery_(history),
       point_(config.resume) {}
 
 void Dialog::onConnected(std::int64_t connectionToken, const std::string& participant) {
@@ -94,6 +95,7 @@ void Dialog::end(const Ending& ending) {
     if (state_ != State::ENDED) {
         state_ = State::ENDED;
         ending_ = ending;
+        recovery_.stop();
         listener_.onEnded(ending_);
     }
 }
@@ -145,7 +147,7 @@ void Dialog::ask() {
         wire_.put(out.message());
     } else if (state_ == State::ESTABLISHING) {
         Encoded<entry::Establish> out;
-        out.attachId(attachId_).token(token()).sessionId(point_.sessionId).nextReportSeq(point_.nextReportSeq);
+        out.attachId(attachId_).token(token()).sessionId(point_.sessionId).nextReportSeq(expectedReport());
         out.cancelOnDisconnect(config_.cancelOnDisconnect).cancelWindowNs(config_.cancelWindow.count());
         wire_.put(out.message());
     } else if (state_ == State::ESTABLISHED) {
@@ -164,7 +166,7 @@ void Dialog::ask() {
 
 void Dialog::requestReports() {
     Encoded<entry::RetransmitRequest> out;
-    out.token(token()).sessionId(point_.sessionId).fromReportSeq(point_.nextReportSeq);
+    out.token(token()).sessionId(point_.sessionId).fromReportSeq(expectedReport());
     wire_.put(out.message());
 }
 
@@ -211,6 +213,7 @@ void Dialog::onNegotiationResponse(const Message& message) {
     }
     if (continuesWith(response.nextClientSeq())) {
         const Seq wanted = point_.nextReportSeq == 0 ? checkedSeq(response.nextReportSeq()) : point_.nextReportSeq;
+        countedSeq_ = response.nextReportSeq();
         point_ = {wanted, response.sessionId(), generation};
         enter(State::ESTABLISHING);
     }
@@ -254,7 +257,7 @@ void Dialog::onEstablishmentAck(const Message& message) {
     outbox_.onAttached(token(), point_.sessionId, takesBundles ? ack.maxBundleCount() : 0);
     hasBeenEstablished_ = true;
     enter(State::ESTABLISHED);
-    onLostBelow(ack.oldestReportSeq());
+    onEvictedBelow(ack.oldestReportSeq());
     if (std::exchange(isNewConnection_, false)) {
         outbox_.send();
         listener_.onEstablished();
@@ -295,15 +298,19 @@ void Dialog::onRecovery(const Message& message) {
     } else if (message.is<entry::RetransmitReject>()) {
         const auto reject = message.as<entry::RetransmitReject>();
         if (reject.reason() == RejectReason::HISTORY_LOST) {
-            onLostBelow(reject.oldestReportSeq());
+            onEvictedBelow(reject.oldestReportSeq());
         }
     }
 }
 
 void Dialog::onSequence(Seq nextReportSeq) {
-    if (nextReportSeq > point_.nextReportSeq) {
-        onReportsMissing();
-    } else if (outbox_.size() > 0) {
+    if (nextReportSeq > expectedReport()) {
+        return onReportsMissing();
+    }
+    if (recovery_.isActive()) {
+        return;
+    }
+    if (outbox_.size() > 0) {
         // All reports are here, so those of the unanswered commands may have been lost for good.
         outbox_.probe();
     } else if (isConfirmingEnd_) {
@@ -350,35 +357,70 @@ void Dialog::onReport(const Message& report) {
         return;
     }
     const entry::ReportHeader header(report.data(), HEADER_BYTES, report.size(), SCHEMA_VERSION);
-    if (header.sessionId() != point_.sessionId || header.reportSeq() < point_.nextReportSeq) {
+    const Seq expected = expectedReport();
+    if (header.sessionId() != point_.sessionId || header.reportSeq() < expected) {
         return;
     }
-    if (header.reportSeq() > point_.nextReportSeq) {
+    if (header.reportSeq() > expected) {
         return onReportsMissing();
     }
+    isMissingReports_ = false;
+    if (recovery_.isActive()) {
+        recovery_.hold(report);
+    } else {
+        deliver(report);
+    }
+}
+
+void Dialog::deliver(const Message& report) {
+    const entry::ReportHeader header(report.data(), HEADER_BYTES, report.size(), SCHEMA_VERSION);
     const std::size_t waiting = outbox_.size();
+    knownLogPosition_ = header.logPosition();
     if (header.clientSeq() != ABSENT) {
-        outbox_.acknowledgeBelow(checkedSeq(header.clientSeq()) + 1);
+        knownClientSeq_ = checkedSeq(header.clientSeq());
+        outbox_.acknowledgeBelow(knownClientSeq_ + 1);
     }
     // A stream of fills must not put off the question about a lost command or answer.
     if (outbox_.size() < waiting || (waiting == 0 && isEstablished() && !isClosing_)) {
         progressAt_ = wire_.now();
     }
-    isMissingReports_ = false;
     reports_.deliver(header, report, point_.nextReportSeq);
 }
 
+bool Dialog::recover() {
+    using Kind = Recovery::Step::Kind;
+    if (!recovery_.isActive()) {
+        return false;
+    }
+    const auto step = recovery_.next({point_.sessionId, point_.nextReportSeq, 0, knownLogPosition_, knownClientSeq_});
+    if (step.report) {
+        deliver(*step.report);
+    } else if (step.kind == Kind::LOSE) {
+        onLostBelow(step.seq);
+    } else if (step.kind == Kind::ATTACH && isEstablished() && countedSeq_ < step.seq) {
+        attach();
+    } else if (step.kind == Kind::END) {
+        // The answer to Sequence shows what was not held.
+        isDue_ = true;
+    }
+    return step.kind != Kind::WAIT;
+}
+
 void Dialog::onReportsMissing() {
-    if (isEstablished() && !isMissingReports_) {
+    if (isEstablished() && !isMissingReports_ && !recovery_.isFull()) {
         isMissingReports_ = true;
         requestReports();
     }
 }
 
-void Dialog::onLostBelow(Seq oldest) {
-    if (oldest > point_.nextReportSeq) {
-        listener_.onReportsLost(std::exchange(point_.nextReportSeq, checkedSeq(oldest)), oldest);
+void Dialog::onEvictedBelow(Seq oldest) {
+    if (oldest > expectedReport() && !recovery_.skipTo(checkedSeq(oldest))) {
+        onLostBelow(oldest);
     }
+}
+
+void Dialog::onLostBelow(Seq seq) {
+    listener_.onReportsLost(std::exchange(point_.nextReportSeq, seq), seq);
 }
 
 }  // namespace tallystick::detail

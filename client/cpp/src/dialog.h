@@ -1,6 +1,7 @@
 #pragma once
 
 #include "outbox.h"
+#include "recovery.h"
 #include "reports.h"
 
 namespace tallystick::detail {
@@ -8,7 +9,7 @@ namespace tallystick::detail {
 /// The session layer: attaches a session, keeps its two sequences, and recovers what was lost. It does no I/O.
 class Dialog {
 public:
-    Dialog(const SessionConfig& config, Wire& wire, SessionListener& listener);
+    Dialog(const SessionConfig& config, Wire& wire, SessionListener& listener, History* history = nullptr);
 
     void onConnected(std::int64_t connectionToken, const std::string& participant);
     void onDisconnected(const std::string& why);
@@ -16,6 +17,8 @@ public:
     void onMessage(const Message& message);
     /// Sends what is due.
     void work();
+    /// Takes one step of getting missing reports from the history. Returns whether there was one.
+    bool recover();
 
     Sent submit(const Message& command, std::int64_t transactTimeNs);
     /// Sends the submitted commands, without calling the listener.
@@ -32,6 +35,7 @@ private:
     enum class State { DETACHED, NEGOTIATING, ESTABLISHING, ESTABLISHED, TERMINATING, ENDED };
 
     std::int64_t token() const { return connectionToken_ ^ attachId_; }
+    Seq expectedReport() const { return recovery_.isActive() ? recovery_.expected() : point_.nextReportSeq; }
     void enter(State state);
     void attach();
     void ask();
@@ -47,15 +51,23 @@ private:
     void onTerminate(TerminationReason::Value reason);
     void onMessageReject(entry::MessageReject reject);
     void onReport(const Message& report);
+    void deliver(const Message& report);
     void onReportsMissing();
-    void onLostBelow(Seq oldest);
+    void onEvictedBelow(Seq oldest);
+    void onLostBelow(Seq seq);
 
     SessionConfig config_;
     Wire& wire_;
     SessionListener& listener_;
     Outbox outbox_;
     Reports reports_;
+    Recovery recovery_;
     ResumePoint point_;
+    /// The exchange's next report when the attachment was negotiated. A history can number those before it.
+    Seq countedSeq_ = 0;
+    // Of the reports that the listener has got.
+    std::int64_t knownLogPosition_ = 0;
+    Seq knownClientSeq_ = 0;
     Ending ending_{};
     State state_ = State::DETACHED;
     std::int64_t connectionToken_ = 0;

@@ -25,6 +25,7 @@ constexpr Nanos LONGEST_PAUSE = std::chrono::seconds(1);
 
 // Format 1, not a rejection, for order entry.
 constexpr std::string_view CHALLENGE_START("\1\0\0", 3);
+constexpr std::string_view VIEW_CHALLENGE_START("\1\0\1", 3);
 constexpr std::size_t CHALLENGE_NAME_OFFSET = 43;
 
 std::string printable(std::string_view text) {
@@ -45,6 +46,14 @@ GatewayLink::GatewayLink(const GatewayConfig& config, std::optional<Key> key, st
     if (config.timeout <= Nanos::zero()) {
         throw std::invalid_argument("the gateway's timeout must be positive");
     }
+}
+
+void GatewayLink::openView(const std::string& request, std::uint8_t feedIndex) {
+    request_ = request;
+    feedIndex_ = feedIndex;
+    in_.clear();
+    state_ = State::PAUSED;
+    attemptAt_ = now();
 }
 
 GatewayLink::Event GatewayLink::next() {
@@ -135,9 +144,10 @@ void GatewayLink::sendHello() {
     Encoded<gateway::Hello> hello;
     hello.shard(config_.shard).clientVersion(SCHEMA_VERSION).service(gateway::GatewayService::PUBLIC_FEED);
     if (key_) {
-        hello.service(gateway::GatewayService::ORDERS).putPublicKey(key_->publicKey()).putParticipant(participant_);
+        hello.service(request_.empty() ? gateway::GatewayService::ORDERS : gateway::GatewayService::OWN_VIEW);
+        hello.putPublicKey(key_->publicKey()).putParticipant(participant_);
     }
-    hello.putRequest("", 0);
+    hello.feedIndex(feedIndex_).putRequest(request_);
     put(hello.message());
 }
 
@@ -146,11 +156,13 @@ void GatewayLink::onChallenge(std::string_view challenge) {
         throw ProtocolError("it sent an unexpected challenge");
     }
     const std::string_view name = challenge.substr(CHALLENGE_NAME_OFFSET);
-    if (challenge.substr(0, CHALLENGE_START.size()) != CHALLENGE_START ||
+    if (challenge.substr(0, CHALLENGE_START.size()) != (request_.empty() ? CHALLENGE_START : VIEW_CHALLENGE_START) ||
         name.size() > gateway::Hello::participantLength() || (!participant_.empty() && name != participant_)) {
         throw WrongPeer("its challenge is not for the logon that was asked for");
     }
-    if (!acceptCluster(static_cast<std::int64_t>(readLittleEndian(&challenge[CHALLENGE_START.size()], 8)))) {
+    // A feed process names no cluster.
+    if (request_.empty() &&
+        !acceptCluster(static_cast<std::int64_t>(readLittleEndian(&challenge[CHALLENGE_START.size()], 8)))) {
         return;
     }
     const Key::Proof proof = key_->prove(challenge, socket_.certificateHash());

@@ -16,9 +16,11 @@ public:
     /// With a key it asks for order entry, otherwise for the public feed.
     GatewayLink(const GatewayConfig& config, std::optional<Key> key, std::string participant);
 
+    /// Makes a closed link ask a feed process, with the block of a ReaderRequest.
+    void openView(const std::string& request, std::uint8_t feedIndex);
     /// Takes one step. After REFUSED it is closed.
     Event next();
-    /// Of the last MESSAGE.
+    /// Of the last MESSAGE or CONNECTED.
     const Message& message() const { return *message_; }
     /// Of the last LOST or REFUSED.
     const Ending& failure() const { return failure_; }
@@ -57,6 +59,9 @@ private:
     GatewayList gateways_;
     std::optional<Key> key_;
     std::string participant_;
+    /// Empty unless it asks for a view.
+    std::string request_;
+    std::uint8_t feedIndex_ = 0;
     Socket socket_;
     Frames in_;
     Frames out_;

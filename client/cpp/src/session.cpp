@@ -4,6 +4,7 @@
 #include <org_tallystick_codecs_gateway/NewLeader.h>
 
 #include "dialog.h"
+#include "feed_history.h"
 #include "gateway_link.h"
 #include "polling.h"
 
@@ -34,6 +35,7 @@ const SessionConfig& validated(const SessionConfig& config) {
     checkRange("cancelWindow must be 0 to 1 h", config.cancelWindow, Nanos(0), hour);
     checkRange("retryAfter must be 1 ns to 1 h", config.retryAfter, Nanos(1), hour);
     checkRange("idleInterval must be 1 ns to 1 h", config.idleInterval, Nanos(1), hour);
+    checkRange("recoveryTimeout must be 0 to 24 h", config.recoveryTimeout, Nanos(0), 24 * hour);
     checkRange("maxAge must not be negative", config.maxAge, Nanos(0), Nanos::max());
     if (config.maxUnacknowledged < 1 || config.maxUnacknowledged > 65'536) {
         throw std::invalid_argument("maxUnacknowledged must be 1 to 65,536");
@@ -50,7 +52,9 @@ struct Session::Parts {
     using Event = detail::GatewayLink::Event;
 
     Parts(const SessionConfig& config, SessionListener& listener)
-        : link(config.gateway, detail::Key(config.keyFile), config.participant), dialog(config, link, listener) {}
+        : link(config.gateway, detail::Key(config.keyFile), config.participant),
+          history(config),
+          dialog(config, link, listener, config.recoveryTimeout > Nanos(0) ? &history : nullptr) {}
 
     bool step() {
         if (const auto bundled = bundle.take()) {
@@ -84,6 +88,7 @@ struct Session::Parts {
     }
 
     detail::GatewayLink link;
+    detail::FeedHistory history;
     detail::Dialog dialog;
     detail::BundleReader bundle;
     std::int64_t transactTimeNs = 0;
@@ -101,6 +106,9 @@ int Session::poll() {
     int work = 0;
     try {
         while (work < detail::MAX_POLL_WORK && ending() == nullptr && parts_->step()) {
+            ++work;
+        }
+        for (int steps = 0; steps < detail::MAX_POLL_WORK && parts_->dialog.recover(); ++steps) {
             ++work;
         }
     } catch (const ProtocolError& e) {
@@ -145,11 +153,13 @@ void Session::close() {
 }
 
 bool Session::resolve() {
+    parts_->history.link().gateways().resolve();
     return parts_->link.gateways().resolve().empty();
 }
 
 pollfd Session::descriptor() const {
-    return parts_->link.descriptor();
+    const pollfd ofHistory = parts_->history.link().descriptor();
+    return ofHistory.fd >= 0 ? ofHistory : parts_->link.descriptor();
 }
 
 bool Session::isEstablished() const {

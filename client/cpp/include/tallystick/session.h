@@ -22,6 +22,7 @@ public:
     /// Never blocks. Returns 0 if there was nothing to do. Call it at least every 100 ms.
     int poll();
     /// What to wait for after poll() returned 0. Each attempt to connect has a new socket; between them, fd is -1.
+    /// While reports come from the history, it is the socket of that connection.
     pollfd descriptor() const;
 
     Sent sendRaw(const Message& message) override;

@@ -35,6 +35,9 @@ struct SessionConfig {
     /// Silence after which the session asks what was lost: while it waits for an answer, and otherwise.
     Nanos retryAfter = std::chrono::milliseconds(500);
     Nanos idleInterval = std::chrono::seconds(1);
+    /// Reports that the exchange no longer holds come from a feed process. One that is behind or has failed gets this
+    /// long for the next report, up to a day. With 0, nothing is recovered.
+    Nanos recoveryTimeout = std::chrono::seconds(30);
 };
 
 }  // namespace tallystick

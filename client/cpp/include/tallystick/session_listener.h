@@ -53,7 +53,8 @@ public:
     virtual void onTradeBust(entry::TradeBustReport& /*report*/) {}
     virtual void onBusinessReject(entry::BusinessMessageReject& /*reject*/) {}
 
-    /// The exchange no longer has the reports from `from` to before `to`. They may include fills: reconcile.
+    /// Neither the exchange nor a feed process has given the reports from `from` to before `to`. They may include
+    /// fills: reconcile. No history has lists, status or a MassQuoteReport.
     virtual void onReportsLost(Seq /*from*/, Seq /*to*/) {}
     virtual void onGivenUp(const GivenUp& /*givenUp*/) {}
     /// For the log: the session layer deals with it.

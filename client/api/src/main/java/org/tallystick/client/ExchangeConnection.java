@@ -4,7 +4,10 @@ import io.aeron.exceptions.TimeoutException;
 import io.aeron.security.AuthenticationException;
 import java.security.SecureRandom;
 import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.EpochNanoClock;
 import org.agrona.concurrent.HighResolutionClock;
@@ -44,6 +47,7 @@ public final class ExchangeConnection implements AutoCloseable {
     private final EpochNanoClock wallClock;
     private final LongSupplier tokens;
     private final OpenSessions sessions = new OpenSessions();
+    private final Recoveries recoveries = new Recoveries();
     private final PendingGenesis pendingGenesis = new PendingGenesis();
     private final UnsafeBuffer out = new UnsafeBuffer(new byte[512]);
     private final Outbound outbound = new Sending();
@@ -128,6 +132,11 @@ public final class ExchangeConnection implements AutoCloseable {
                 SystemNanoClock.INSTANCE,
                 listener);
         connection.shard = config.shard();
+        if (GatewayAddress.isOne(config.ingressChannel())) {
+            connection.recoverFrom(() -> EventStreamConfig.of("", List.of(config.ingressChannel()))
+                    .feeds(GatewayAddress.ofChannel(config.ingressChannel()).hosts())
+                    .key(config.key()));
+        }
         return connection;
     }
 
@@ -168,6 +177,33 @@ public final class ExchangeConnection implements AutoCloseable {
             }
             idle.idle(work);
         }
+    }
+
+    /**
+     * Names the feed processes from which its sessions recover reports that the exchange no longer holds. A connection through
+     * binary gateways, and one that an {@code ExchangeEndpoint} has made, knows them already.
+     *
+     * @param history asked whenever reports are missing; its feeds and its key count
+     * @return this connection
+     */
+    public ExchangeConnection recoverFrom(Supplier<EventStreamConfig> history) {
+        recoveries.source = Objects.requireNonNull(history, "history");
+        return this;
+    }
+
+    /**
+     * Changes how long a session waits for the next report from a feed process that is behind or has failed. Newer reports wait
+     * meanwhile. Then {@link SessionListener#onReportsLost} names what is left.
+     *
+     * @param limit 30 s by default, a day at most; 0 to recover nothing
+     * @return this connection
+     */
+    public ExchangeConnection recoveryTimeout(Duration limit) {
+        if (limit.isNegative() || limit.compareTo(Duration.ofDays(1)) > 0) {
+            throw new IllegalArgumentException("the recovery timeout must be 0 to a day, not " + limit);
+        }
+        recoveries.timeout = limit;
+        return this;
     }
 
     /**
@@ -263,7 +299,7 @@ public final class ExchangeConnection implements AutoCloseable {
         if (events.undelivered > 0) {
             events.deliverBundle();
         }
-        int work = link.poll(nowNs);
+        int work = link.poll(nowNs) + recoveries.poll();
         if (!link.isConnected()) {
             return work;
         }
@@ -322,6 +358,7 @@ public final class ExchangeConnection implements AutoCloseable {
     @Override
     public void close() {
         hasEnded = true;
+        recoveries.close();
         link.beginClose();
         sender.end();
         link.close();
@@ -381,6 +418,11 @@ public final class ExchangeConnection implements AutoCloseable {
         @Override
         public boolean isAhead(long attachId) {
             return attachId > wallClock.nanoTime() && attachId < MessageLimits.MAX_SEQUENCE - Integer.MAX_VALUE;
+        }
+
+        @Override
+        public ReportRecovery recover(ReportRecovery.Session session, long fromReportSeq) {
+            return recoveries.begin(session, fromReportSeq);
         }
 
         @Override

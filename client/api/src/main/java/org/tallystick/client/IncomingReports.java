@@ -66,7 +66,7 @@ final class IncomingReports {
         this.listener = listener;
     }
 
-    /** Number of the next report; 0 before it is known. */
+    /** Number of the next report that the exchange should send; 0 before it is known. */
     long nextSeq() {
         return nextSeq;
     }
@@ -115,14 +115,15 @@ final class IncomingReports {
         return !isRequestDue;
     }
 
-    /** What is older is gone for good. */
-    void onLostBelow(long oldestSeq) {
-        if (oldestSeq > nextSeq) {
-            long from = nextSeq;
-            nextSeq = oldestSeq;
-            losses++;
-            listener.onReportsLost(from, oldestSeq);
-        }
+    /** The exchange continues with a later report. */
+    void skipTo(long seq) {
+        nextSeq = seq;
+    }
+
+    /** These are gone for good. */
+    void onLost(long fromSeq, long toSeq) {
+        losses++;
+        listener.onReportsLost(fromSeq, toSeq);
     }
 
     /** The next report has come. */

@@ -41,6 +41,11 @@ interface Outbound {
     /** The dialog is established under this number: what is said to that session goes to it from now on. */
     void onEstablished(SessionDialog dialog);
 
+    /** Begins to get a session's reports from the history; null if there is none to ask. */
+    default ReportRecovery recover(ReportRecovery.Session session, long fromReportSeq) {
+        return null;
+    }
+
     /** Whether the connection proved a key; then a new token follows from the newest attach id. */
     default boolean hasKey() {
         return false;

@@ -3,6 +3,7 @@ package org.tallystick.client;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
+import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 import org.tallystick.codecs.entry.AlreadyAppliedDecoder;
 import org.tallystick.codecs.entry.EstablishmentAckDecoder;
@@ -16,6 +17,7 @@ import org.tallystick.codecs.entry.ReportHeaderDecoder;
 import org.tallystick.codecs.entry.RetransmitRejectDecoder;
 import org.tallystick.codecs.entry.SequenceDecoder;
 import org.tallystick.codecs.entry.TerminateDecoder;
+import org.tallystick.codecs.feed.ReportsRequestEncoder;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.codecs.types.TerminationReason;
 
@@ -65,6 +67,16 @@ final class SessionDialog {
     private boolean isAskingForEnd;
     private boolean isDue;
     private long deadlineNs;
+
+    /** Null unless reports come from the history. */
+    private ReportRecovery recovery;
+
+    /** The exchange's next report when the attachment was negotiated. A history can number those before it. */
+    private long countedSeq;
+
+    // Of the reports that the listener has got.
+    private long knownLogPosition;
+    private long knownClientSeq;
 
     /** When the table of sessions looks at this one next; its own. */
     long scheduledNs;
@@ -153,7 +165,7 @@ final class SessionDialog {
     }
 
     long nextReportSeq() {
-        return reports.nextSeq();
+        return recovery == null ? reports.nextSeq() : recovery.nextSeq();
     }
 
     long deadlineNs() {
@@ -193,6 +205,7 @@ final class SessionDialog {
         switch (state) {
             case ESTABLISHED, ESTABLISHING -> {
                 state = State.TERMINATING;
+                CloseHelper.close(recovery);
                 isDue = true;
                 workOrWake();
             }
@@ -342,6 +355,7 @@ final class SessionDialog {
             }
         }
         sessionId = response.sessionId();
+        countedSeq = response.nextReportSeq();
         reports.beginAt(response.nextReportSeq());
         state = State.ESTABLISHING;
         isDue = true;
@@ -380,7 +394,7 @@ final class SessionDialog {
                 ack.maxBundleCount() != EstablishmentAckDecoder.maxBundleCountNullValue(),
                 ack.maxRowCount() != EstablishmentAckDecoder.maxRowCountNullValue());
         connection.onEstablished(this);
-        reports.onLostBelow(ack.oldestReportSeq());
+        onEvictedBelow(ack.oldestReportSeq());
         if (isFirst) {
             listener.onEstablished(session);
         } else if (isBack) {
@@ -425,6 +439,9 @@ final class SessionDialog {
             onReportsGivenBelow(sequence.nextSeq());
             return;
         }
+        if (recovery != null) {
+            return;
+        }
         isAskingForEnd = false;
         if (sequence.nextSeq() == reports.nextSeq()) {
             observer.onReportedBelow(unacknowledged.firstSeq());
@@ -439,7 +456,21 @@ final class SessionDialog {
     void onRetransmitReject(RetransmitRejectDecoder reject) {
         if (reject.reason() == RejectReason.HISTORY_LOST && hasBeenEstablished) {
             // Everything from the oldest follows by itself.
-            reports.onLostBelow(reject.oldestReportSeq());
+            onEvictedBelow(reject.oldestReportSeq());
+        }
+    }
+
+    private void onEvictedBelow(long oldestSeq) {
+        long from = reports.nextSeq();
+        if (oldestSeq <= from) {
+            return;
+        }
+        reports.skipTo(oldestSeq);
+        if (recovery == null && !isOver() && state != State.TERMINATING) {
+            recovery = connection.recover(new Recovering(), from);
+        }
+        if (recovery == null) {
+            reports.onLost(from, oldestSeq);
         }
     }
 
@@ -502,9 +533,21 @@ final class SessionDialog {
             }
             return;
         }
-        reports.onNext();
+        if (recovery == null) {
+            reports.onNext();
+            deliver(buffer, offset, templateId);
+        } else if (!recovery.isFull()) {
+            reports.onNext();
+            recovery.hold(buffer);
+        }
+    }
+
+    /** Hands on the report whose header is at hand. */
+    private void deliver(DirectBuffer buffer, int offset, int templateId) {
         long clientSeq = reportHeader.clientSeq();
+        knownLogPosition = reportHeader.logPosition();
         if (clientSeq != ReportHeaderDecoder.clientSeqNullValue()) {
+            knownClientSeq = clientSeq;
             acknowledgeBelow(clientSeq + 1);
         }
         progress();
@@ -521,7 +564,7 @@ final class SessionDialog {
     }
 
     private void onReportsGivenBelow(long seq) {
-        if (reports.onGivenBelow(seq)) {
+        if ((recovery == null || !recovery.isFull()) && reports.onGivenBelow(seq)) {
             progress();
             workOrWake();
         }
@@ -538,12 +581,14 @@ final class SessionDialog {
 
     private void refuse(RejectReason reason) {
         state = State.REFUSED;
+        CloseHelper.close(recovery);
         endReason = reason;
         listener.onRefused(reason);
     }
 
     private void end(TerminationReason reason) {
         state = State.TERMINATED;
+        CloseHelper.close(recovery);
         endReason = reason;
         listener.onTerminated(reason);
     }
@@ -552,5 +597,45 @@ final class SessionDialog {
         boolean isIdle =
                 state == State.ESTABLISHED && unacknowledged.isEmpty() && !reports.isMissing() && !isAskingForEnd;
         deadlineNs = connection.nowNs() + (isIdle ? idleIntervalNs : retryAfterNs);
+    }
+
+    private final class Recovering implements ReportRecovery.Session {
+        private final MessageHeaderDecoder header = new MessageHeaderDecoder();
+
+        @Override
+        public void describe(ReportsRequestEncoder request) {
+            request.sessionId(sessionId).knownLogPosition(knownLogPosition).knownClientSeq(knownClientSeq);
+        }
+
+        @Override
+        public void onUncounted(long toReportSeq) {
+            if (state == State.ESTABLISHED && countedSeq < toReportSeq) {
+                attach();
+            }
+        }
+
+        @Override
+        public long expectedSeq() {
+            return reports.nextSeq();
+        }
+
+        @Override
+        public void deliver(DirectBuffer report) {
+            reportHeader.wrap(report, HEADER_LENGTH);
+            SessionDialog.this.deliver(report, 0, header.wrap(report, 0).templateId());
+        }
+
+        @Override
+        public void onLost(long fromReportSeq, long nextReportSeq) {
+            reports.onLost(fromReportSeq, nextReportSeq);
+        }
+
+        @Override
+        public void onRecovered() {
+            recovery = null;
+            // The answer to a Sequence shows what was not held.
+            isDue = true;
+            connection.wake(SessionDialog.this);
+        }
     }
 }

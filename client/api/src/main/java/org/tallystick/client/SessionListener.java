@@ -354,7 +354,9 @@ public interface SessionListener {
     default void onResend(long fromClientSeq) {}
 
     /**
-     * Reports are gone: the exchange does not hold them any more. The next report is the oldest that it holds.
+     * Reports are gone: the exchange does not hold them any more, and no feed process has given them. A history has the reports
+     * of orders, alerts and liquidations, but no lists, status, {@code MassQuoteReport} or answers to administration. The call
+     * takes their place in the order of the reports.
      *
      * @param fromReportSeq the first lost
      * @param nextReportSeq the first that follows

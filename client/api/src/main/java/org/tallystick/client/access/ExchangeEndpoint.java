@@ -45,7 +45,7 @@ public interface ExchangeEndpoint {
      * @return the connection
      */
     default ExchangeConnection connect(String principal, ConnectionListener listener) {
-        return ExchangeConnection.connect(connectionConfig(principal), listener);
+        return ExchangeConnection.connect(connectionConfig(principal), listener).recoverFrom(this::eventStreamConfig);
     }
 
     /**
@@ -55,7 +55,7 @@ public interface ExchangeEndpoint {
      * @param listener  hears what concerns no session
      */
     default ExchangeConnection open(String principal, ConnectionListener listener) {
-        return ExchangeConnection.open(connectionConfig(principal), listener);
+        return ExchangeConnection.open(connectionConfig(principal), listener).recoverFrom(this::eventStreamConfig);
     }
 
     /**

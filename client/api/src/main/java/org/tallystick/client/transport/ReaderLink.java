@@ -153,7 +153,9 @@ public final class ReaderLink implements AutoCloseable {
         int kind = in.get(in.position() + Integer.BYTES);
         // Another kind of server must not be taken for one with a huge state.
         boolean isTooLong = length > (isAdmitted ? MAX_FRAME_LENGTH : USUAL_LENGTH);
-        if (length < 0 || isTooLong || kind < ReaderFrame.CHALLENGE.value() || kind > ReaderFrame.TRANSACTION.value()) {
+        boolean isAnswer = kind >= ReaderFrame.CHALLENGE.value() && kind <= ReaderFrame.TRANSACTION.value()
+                || kind == ReaderFrame.REJECTED.value();
+        if (length < 0 || isTooLong || !isAnswer) {
             throw new IOException("it is not a Tallystick feed process");
         }
         if (in.remaining() < PREFIX + length) {

@@ -2,6 +2,7 @@ package org.tallystick.gateway.fix;
 
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -110,6 +111,8 @@ public final class FixGateway implements AutoCloseable {
         ExchangeEndpoint exchange = config.exchange();
         SessionLease lease = own(exchange.leaseSession(MessageLimits.FIX_GATEWAY_SESSION));
         connection = own(exchange.connect(config.principal(), new News()));
+        // A FIX session resends what its client asks for, by its own numbers.
+        connection.recoveryTimeout(Duration.ZERO);
         lists = new ExchangeLists(
                 connection, config.principal(), lease.name(), config.exchange().shard());
         CompletableFuture<ListEndDecoder> bounds = lists.readBounds();

@@ -15,6 +15,8 @@ import org.tallystick.client.ConnectionConfig;
 import org.tallystick.client.ConnectionListener;
 import org.tallystick.client.EventStreamConfig;
 import org.tallystick.client.ExchangeSession;
+import org.tallystick.client.GenesisParameters;
+import org.tallystick.client.RequestOutcome;
 import org.tallystick.client.SessionConfig;
 import org.tallystick.client.SessionListener;
 import org.tallystick.client.access.ClientKey;
@@ -22,7 +24,9 @@ import org.tallystick.client.access.ExchangeEndpoint;
 import org.tallystick.client.access.GatewayEndpoint;
 import org.tallystick.client.market.PublicFeedConfig;
 import org.tallystick.client.trading.MarketSetup;
+import org.tallystick.codecs.entry.ListEndDecoder;
 import org.tallystick.codecs.keys.KeyRole;
+import org.tallystick.codecs.types.ListKind;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.embedded.EmbeddedConfig;
 import org.tallystick.embedded.EmbeddedExchange;
@@ -37,8 +41,7 @@ import org.tallystick.testing.Polling;
 
 /** An exchange with two feed processes that require no keys, and gateways in front. It is set up through a gateway. */
 final class GatewayVenue implements AutoCloseable {
-    final EmbeddedExchange exchange =
-            EmbeddedExchange.launch(EmbeddedConfig.defaults().durability(Durability.MEMORY));
+    final EmbeddedExchange exchange;
     final List<String> feeds = List.of("127.0.0.1:" + TestPorts.next(), "127.0.0.1:" + TestPorts.next());
     final ServerCertificate certificate;
     final Path pem;
@@ -46,21 +49,35 @@ final class GatewayVenue implements AutoCloseable {
     final GatewayEndpoint admin;
     final MarketSetup market;
 
-    private final List<FeedServer> servers = new ArrayList<>();
+    final List<FeedServer> servers = new ArrayList<>();
+
+    private final Path folder;
     private int names;
 
     GatewayVenue(Path folder) throws IOException {
+        this(folder, null);
+    }
+
+    /** With a genesis, only its rings hold reports: the leader keeps no backlog. */
+    GatewayVenue(Path folder, GenesisParameters genesis) throws IOException {
+        this.folder = folder;
+        EmbeddedConfig usual = EmbeddedConfig.defaults().durability(Durability.MEMORY);
+        exchange = EmbeddedExchange.launch(genesis == null ? usual : usual.reportBacklog(0));
         certificate = ServerCertificate.development(folder);
         pem = folder.resolve(ServerCertificate.DEVELOPMENT_PEM);
         gateway = launch(certificate);
         admin = at(gateway.url()).withKey(exchange.developmentKey());
-        market = MarketSetup.on(admin);
-        for (String address : feeds) {
-            servers.add(FeedServer.launch(
-                    FeedConfig.of(exchange.withKey(exchange.developmentKey()), folder.resolve(name()), address)
-                            .open(true)
-                            .build()));
-        }
+        market = genesis == null ? MarketSetup.on(admin) : MarketSetup.on(admin, genesis);
+        feeds.forEach(address -> servers.add(launchFeed(address)));
+    }
+
+    /** With an empty directory. It takes the snapshot of the other feed process if that runs, and else reads all events. */
+    FeedServer launchFeed(String address) {
+        return FeedServer.launch(
+                FeedConfig.of(withFeeds().withKey(exchange.developmentKey()), folder.resolve(name()), address)
+                        .open(true)
+                        .fromPeer(servers.size() == feeds.size())
+                        .build());
     }
 
     /** Another gateway, which the caller closes; plain without a certificate. */
@@ -110,17 +127,24 @@ final class GatewayVenue implements AutoCloseable {
         return key;
     }
 
-    void operate(ToLongFunction<ExchangeSession> command) {
+    RequestOutcome operate(ToLongFunction<ExchangeSession> command) {
         try (BlockingClient<IllegalStateException> operator = new BlockingClient<>(
                 admin.connect("OPERATOR", new ConnectionListener() {}),
                 admin.idleStrategy()::idle,
                 Polling.TIMEOUT,
                 IllegalStateException::new)) {
             ExchangeSession session = operator.attach(SessionConfig.of("OPERATOR", name()), new SessionListener() {});
-            assertEquals(
-                    RejectReason.NONE,
-                    operator.request(() -> command.applyAsLong(session)).reason());
+            RequestOutcome outcome = operator.request(() -> command.applyAsLong(session));
+            assertEquals(RejectReason.NONE, outcome.reason());
+            return outcome;
         }
+    }
+
+    /** The number of the newest event. */
+    long eventSeq() {
+        return operate(session -> session.listing().begin(ListKind.NOTHING).requestPage())
+                .first(ListEndDecoder::new)
+                .eventSeq();
     }
 
     @Override

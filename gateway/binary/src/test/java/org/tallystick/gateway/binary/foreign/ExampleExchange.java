@@ -8,6 +8,8 @@ import java.util.function.Consumer;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.sbe.MessageEncoderFlyweight;
+import org.tallystick.client.FrameReader;
+import org.tallystick.client.market.ReaderState;
 import org.tallystick.codecs.MessageLimits;
 import org.tallystick.codecs.entry.AccountDefinitionEncoder;
 import org.tallystick.codecs.entry.CommandHeaderEncoder;
@@ -42,7 +44,12 @@ final class ExampleExchange implements EgressSink {
     private static final long TIME_NS = 1_800_000_000_000_000_000L;
     private static final int HEADER = MessageHeaderEncoder.ENCODED_LENGTH;
 
-    private final ExchangeEngine engine = new ExchangeEngine((buffer, offset, length) -> {}, this, 0);
+    /** Of the public feed. */
+    final List<byte[]> packets = new ArrayList<>();
+
+    private final ReaderState market = new ReaderState();
+    private final ExchangeEngine engine =
+            new ExchangeEngine(new FrameReader(market.feed().input())::onFrame, this, 0);
     private final List<byte[]> answers = new ArrayList<>();
     private final int schemaVersion;
     private long connectionId;
@@ -54,6 +61,10 @@ final class ExampleExchange implements EgressSink {
 
     ExampleExchange(int rulesVersion, VerifyingKey alice) {
         schemaVersion = rulesVersion - 1;
+        market.onPacket(packet -> {
+            packets.add(new byte[packet.capacity()]);
+            packet.getBytes(0, packets.get(packets.size() - 1));
+        });
         connect(new KeyPrincipal("OPERATOR", SigningKey.generate().publicKey().hex(), true, 0).encode(), 0);
         send(request(new GenesisEncoder(), genesis -> {
             genesis.clusterId(CLUSTER_ID).transactTime(TIME_NS).rulesVersion(rulesVersion);
@@ -148,6 +159,24 @@ final class ExampleExchange implements EgressSink {
             order.side(side).orderQty(100).price(10_05).ordType(OrdType.LIMIT).timeInForce(TimeInForce.DAY);
             order.stopPx(ABSENT).displayQty(ABSENT).expireTime(ABSENT);
         });
+    }
+
+    /** ALICE bids 10.00 for 10. */
+    byte[] bid(long clOrdId) {
+        byte[] order = order(1, Side.BUY);
+        new NewOrderSingleEncoder()
+                .wrap(new UnsafeBuffer(order), HEADER)
+                .clOrdId(clOrdId)
+                .price(10_00)
+                .orderQty(10);
+        // Only an order that states version 0 is plain.
+        new MessageHeaderEncoder().wrap(new UnsafeBuffer(order), 0).version(0);
+        return order;
+    }
+
+    /** How many commands the present session has numbered. */
+    long commands() {
+        return clientSeq;
     }
 
     byte[] terminate() {

@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.tallystick.gateway.binary.foreign.ExampleExchange.encode;
 
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.PublicKey;
@@ -18,14 +20,19 @@ import java.util.Set;
 import java.util.StringJoiner;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import java.util.zip.CRC32;
+import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.tallystick.codecs.Rules;
+import org.tallystick.codecs.bundle.BundleWriter;
+import org.tallystick.codecs.bundle.internal.RowWriter;
 import org.tallystick.codecs.entry.ListRequestEncoder;
 import org.tallystick.codecs.entry.MessageHeaderDecoder;
 import org.tallystick.codecs.entry.NewOrderSingleEncoder;
+import org.tallystick.codecs.feed.BookChecksumDecoder;
 import org.tallystick.codecs.gateway.ChallengeEncoder;
 import org.tallystick.codecs.gateway.ConnectedEncoder;
 import org.tallystick.codecs.gateway.GatewayService;
@@ -126,6 +133,51 @@ final class SessionBytesTest {
         String session = String.join("\n", lines) + "\n";
         assertTrue(session.contains("execType TRADE"), session);
         Golden.check(ProtocolPage.FILE, ProtocolPage.text().replace(ProtocolPage.block("private key"), session));
+    }
+
+    @Test
+    void shouldShowTheBytesOfABundleRowsAndAFeedPacket() throws IOException {
+        ExampleExchange exchange = new ExampleExchange(Rules.NEWEST.version(), KEY.publicKey());
+        logOn(exchange);
+        exchange.send(exchange.negotiate("ALICE"));
+        exchange.send(exchange.establish());
+        lines.clear();
+
+        BundleWriter bundle = new BundleWriter();
+        RowWriter rows = new RowWriter();
+        for (int clOrdId = 7; clOrdId <= 8; clOrdId++) {
+            UnsafeBuffer bid = new UnsafeBuffer(exchange.bid(clOrdId));
+            assertTrue(bundle.add(bid, 0, bid.capacity()) && rows.add(bid, 0, bid.capacity()));
+        }
+        show("> Bundle: count 2, then each order as a length and its differences", bytesOf(bundle.message()), 1, 2);
+        byte[] asRows = bytesOf(rows.message());
+        show("> CommandRows: the same two orders", asRows, 8, 8, 4, 2, 2, 1, 1, 2, 4, 8, 8, 8, 1, 1, 2, 4, 8, 8);
+        assertEquals(2, exchange.send(asRows).size());
+        for (int clOrdId = 9; exchange.packets.size() < 16; clOrdId++) {
+            exchange.send(exchange.bid(clOrdId));
+        }
+        byte[] packet = exchange.packets.get(15);
+        int[] fields = {8, 8, 8, 4, 1, 2, 8, 8, 8, 8, 4, 1, 2, 8, 8};
+        show("< FeedPacket: packetSeq 16, with an EntryChanged and a BookChecksum", packet, fields);
+
+        ByteBuffer levels = ByteBuffer.allocate(6 * Long.BYTES).order(ByteOrder.LITTLE_ENDIAN);
+        long bids = exchange.commands();
+        levels.asLongBuffer().put(new long[] {10_00, 10 * bids, bids, 10_05, 100, 1});
+        CRC32 crc = new CRC32();
+        crc.update(levels.array());
+        assertEquals(
+                crc.getValue(), new UnsafeBuffer(packet).getLong(packet.length - BookChecksumDecoder.BLOCK_LENGTH));
+        lines.add("checksum %d: bids 1000, %d, %d; asks 1005, 100, 1".formatted(crc.getValue(), 10 * bids, bids));
+        lines.add("  " + HEX.formatHex(levels.array()).replaceAll("(.{16})(?!$)", "$1 "));
+
+        String example = String.join("\n", lines) + "\n";
+        Golden.check(ProtocolPage.FILE, ProtocolPage.text().replace(ProtocolPage.block("> Bundle"), example));
+    }
+
+    private static byte[] bytesOf(DirectBuffer message) {
+        byte[] bytes = new byte[message.capacity()];
+        message.getBytes(0, bytes);
+        return bytes;
     }
 
     @ParameterizedTest

@@ -1,0 +1,87 @@
+package org.tallystick.terminal.web;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.agrona.CloseHelper;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.CleanupMode;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.tallystick.codecs.types.CancelOnDisconnect;
+import org.tallystick.terminal.web.SellersVenue.Client;
+
+/** Clients get every report of one large sweep and of one large mass cancel, on three nodes. */
+@Tag("process")
+@Timeout(value = 20, unit = TimeUnit.MINUTES)
+class LargeCommandTest {
+    private static final int ORDERS = SellersVenue.IS_FULL ? 100_000 : 6_000;
+
+    private static SellersVenue venue;
+
+    @BeforeAll
+    @Timeout(value = 15, unit = TimeUnit.MINUTES)
+    static void start(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path folder) throws IOException, InterruptedException {
+        venue = new SellersVenue(folder, 3, "256m", Duration.ofSeconds(60));
+    }
+
+    @AfterEach
+    void stopClients() {
+        venue.clear();
+    }
+
+    @AfterAll
+    static void stop() {
+        CloseHelper.close(venue);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void shouldGiveCppAWholeSweepAndMassCancel(boolean hasFeed) {
+        venue.define(hasFeed ? venue.withFeed : venue.withoutFeed, Client.CPP);
+        venue.rest(ORDERS, CancelOnDisconnect.NEVER);
+        venue.buy(ORDERS);
+
+        venue.forAll(firm -> {
+            firm.assertGets(ORDERS, 0);
+            firm.seller.rest(ORDERS);
+            firm.seller.cancelAll();
+            firm.assertGets(ORDERS, ORDERS);
+        });
+    }
+
+    @Test
+    void shouldLoseNothingWhenTheLeaderIsKilledHalfway() {
+        venue.define(venue.withFeed, Client.DIRECT, Client.TLS, Client.CPP, Client.TRADER);
+        venue.rest(ORDERS, CancelOnDisconnect.NEVER);
+        CompletableFuture<Void> bought = SellersVenue.inThread(() -> venue.buy(ORDERS));
+        venue.forAll(firm -> firm.seller.read(ORDERS / 2));
+        killLeader();
+        venue.forAll(firm -> firm.assertGets(ORDERS, 0));
+        bought.join();
+
+        venue.cluster.startMissing();
+        venue.cluster.awaitReady(Seller.PATIENCE);
+        venue.forAll(firm -> {
+            firm.seller.rest(ORDERS);
+            firm.seller.cancelAll();
+            firm.seller.read(ORDERS + ORDERS / 2);
+        });
+        killLeader();
+        venue.forAll(firm -> firm.assertGets(ORDERS, ORDERS));
+        venue.cluster.startMissing();
+        venue.cluster.awaitReady(Seller.PATIENCE);
+    }
+
+    private static void killLeader() {
+        venue.cluster.kill(venue.cluster.awaitLeader(Seller.PATIENCE));
+    }
+}

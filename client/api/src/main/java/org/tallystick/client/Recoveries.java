@@ -1,0 +1,66 @@
+package org.tallystick.client;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Supplier;
+import org.tallystick.client.transport.GapReader;
+
+/** The sessions of a connection that recover reports, and where they get them. */
+final class Recoveries implements AutoCloseable {
+    /** Others wait, because a feed process and a gateway limit the connections of one key. */
+    private static final int MAX_ACTIVE = 4;
+
+    /** Gives null if there is no history. */
+    Supplier<EventStreamConfig> source = () -> null;
+
+    Duration timeout = Duration.ofSeconds(30);
+
+    private final List<ReportRecovery> running = new ArrayList<>();
+
+    /** Returns null if there is no history to ask. */
+    ReportRecovery begin(ReportRecovery.Session session, long fromReportSeq) {
+        EventStreamConfig config = timeout.isZero() ? null : history();
+        if (config == null || config.feeds().isEmpty()) {
+            return null;
+        }
+        ReportRecovery recovery = new ReportRecovery(session, fromReportSeq, to -> open(config, session, to));
+        running.add(recovery);
+        return recovery;
+    }
+
+    private EventStreamConfig history() {
+        try {
+            return source.get();
+        } catch (UnsupportedOperationException e) {
+            // A program's own endpoint may offer nothing but connections.
+            return null;
+        }
+    }
+
+    private GapReader open(EventStreamConfig config, GapReader.Gap gap, long to) {
+        try {
+            return new GapReader(config, timeout, gap, to);
+        } catch (IllegalArgumentException e) {
+            // The file of trusted certificates has become unreadable.
+            return null;
+        }
+    }
+
+    int poll() {
+        if (running.isEmpty()) {
+            return 0;
+        }
+        running.removeIf(ReportRecovery::isClosed);
+        int work = 0;
+        for (int i = 0; i < Math.min(running.size(), MAX_ACTIVE); i++) {
+            work += running.get(i).poll();
+        }
+        return work;
+    }
+
+    @Override
+    public void close() {
+        running.forEach(ReportRecovery::close);
+    }
+}

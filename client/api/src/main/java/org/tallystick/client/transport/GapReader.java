@@ -1,0 +1,204 @@
+package org.tallystick.client.transport;
+
+import java.io.IOException;
+import java.nio.ByteOrder;
+import java.time.Duration;
+import java.util.concurrent.TimeUnit;
+import org.agrona.CloseHelper;
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.tallystick.client.EventStreamConfig;
+import org.tallystick.client.access.AccessRefusedException;
+import org.tallystick.codecs.InternalApi;
+import org.tallystick.codecs.Rules;
+import org.tallystick.codecs.entry.MessageHeaderDecoder;
+import org.tallystick.codecs.entry.ReportHeaderDecoder;
+import org.tallystick.codecs.feed.OwnRecordDecoder;
+import org.tallystick.codecs.feed.ReaderFrame;
+import org.tallystick.codecs.feed.ReaderRequestEncoder;
+import org.tallystick.codecs.feed.ReaderRequestKind;
+import org.tallystick.codecs.feed.ReportsRequestEncoder;
+
+/** Reads one gap in a session's reports from the feed processes, which it asks in turn. It never waits. */
+@InternalApi
+public final class GapReader implements AutoCloseable {
+    /** Result of {@link #poll}. */
+    public static final long NOT_YET = 0;
+
+    private static final int RECORD = OwnRecordDecoder.BLOCK_LENGTH;
+    private static final int HEADER = MessageHeaderDecoder.ENCODED_LENGTH;
+    private static final Duration SILENCE = Duration.ofSeconds(5);
+    private static final long PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(200);
+
+    /** A pause of the program counts as no more than this. */
+    private static final long LONGEST_STEP_NS = TimeUnit.SECONDS.toNanos(1);
+
+    private final FeedRoutes routes;
+    private final long timeoutNs;
+    private final Gap gap;
+    private final long to;
+    private final UnsafeBuffer records = new UnsafeBuffer(0, 0);
+    private final UnsafeBuffer report = new UnsafeBuffer(0, 0);
+    private final MessageHeaderDecoder header = new MessageHeaderDecoder();
+    private final ReportHeaderDecoder reportHeader = new ReportHeaderDecoder();
+    private ReaderLink link;
+    private int at;
+
+    /** No history has the reports below this number. */
+    private long floor;
+
+    // Of the present round over all feed processes.
+    private int failures;
+    private boolean isAnyBehind;
+
+    // Of the histories that begin too late.
+    private boolean isAnyGone;
+    private long leastGone;
+
+    private boolean hasBeenAnswered;
+    private long waitedNs;
+    private long polledNs = System.nanoTime();
+    private long attemptNs = polledNs;
+
+    /** The session whose reports are missing. */
+    public interface Gap {
+        /** Sets the session, and what is known of it. */
+        void describe(ReportsRequestEncoder request);
+
+        /** A feed process has no event that counts the session's reports up to this number. An attachment makes one. */
+        void onUncounted(long toReportSeq);
+    }
+
+    /** For the reports below {@code to}. It gives up after the timeout without any. */
+    public GapReader(EventStreamConfig config, Duration timeout, Gap gap, long to) {
+        routes = new FeedRoutes(config.timeout(SILENCE));
+        timeoutNs = timeout.toNanos();
+        this.gap = gap;
+        this.to = to;
+        leastGone = to;
+    }
+
+    /** The number after the gap. */
+    public long end() {
+        return to;
+    }
+
+    /**
+     * Returns the first number from {@code from} on that is not lost, or {@link #NOT_YET}. Unless that is the {@link #end},
+     * {@link #take} has its report.
+     */
+    public long poll(long from) {
+        try {
+            if (at == records.capacity() && floor < to) {
+                receive(Math.max(from, floor));
+            }
+            return at < records.capacity() ? peek(from) : floor < to ? NOT_YET : to;
+        } catch (AccessRefusedException e) {
+            // Another feed process may know the key.
+            onFailure(new IOException(e));
+        } catch (IOException e) {
+            onFailure(e);
+        }
+        return NOT_YET;
+    }
+
+    /** The report at hand, alone in its buffer, until the next poll. */
+    public DirectBuffer take() {
+        at += RECORD + report.capacity();
+        waitedNs = 0;
+        return report;
+    }
+
+    private long peek(long from) throws IOException {
+        int left = records.capacity() - at;
+        int length = left < RECORD ? 0 : records.getInt(at, ByteOrder.LITTLE_ENDIAN);
+        if (length < RECORD + HEADER + ReportHeaderDecoder.ENCODED_LENGTH || length > left) {
+            throw new IOException("a record is cut off");
+        }
+        report.wrap(records, at + RECORD, length - RECORD);
+        long reportSeq = reportHeader.wrap(report, HEADER).reportSeq();
+        if (reportSeq < from
+                || reportSeq >= to
+                || HEADER + header.wrap(report, 0).blockLength() > report.capacity()) {
+            throw new IOException("it has sent a report that was not asked for");
+        }
+        return reportSeq;
+    }
+
+    private void receive(long from) throws IOException {
+        long nowNs = System.nanoTime();
+        waitedNs += Math.min(nowNs - polledNs, LONGEST_STEP_NS);
+        polledNs = nowNs;
+        if (waitedNs > timeoutNs) {
+            close();
+            skipToShortHistory();
+        } else if (link != null) {
+            onFrame(link.poll(), from);
+        } else if (nowNs - attemptNs >= 0) {
+            link = routes.open(request(from));
+        }
+    }
+
+    private ReaderRequestEncoder request(long from) {
+        UnsafeBuffer bytes = new UnsafeBuffer(new byte[ReportsRequestEncoder.BLOCK_LENGTH]);
+        gap.describe(new ReportsRequestEncoder()
+                .wrap(bytes, 0)
+                .kind(ReaderRequestKind.REPORTS)
+                .clientVersion(Rules.NEWEST.schemaVersion())
+                .fromReportSeq(from)
+                .toReportSeq(to));
+        return new ReaderRequestEncoder().wrap(bytes, 0);
+    }
+
+    private void onFrame(ReaderFrame kind, long from) throws IOException {
+        if (kind == null) {
+            return;
+        }
+        hasBeenAnswered = true;
+        if (kind == ReaderFrame.PAST) {
+            records.wrap(link.payload(), 0, link.payload().capacity());
+            at = 0;
+        } else if (kind == ReaderFrame.END) {
+            floor = to;
+        } else if (kind == ReaderFrame.GONE && link.payload().capacity() >= Long.BYTES) {
+            leastGone = Math.min(leastGone, Math.max(from + 1, link.payload().getLong(0, ByteOrder.LITTLE_ENDIAN)));
+            isAnyGone = true;
+            throw new IOException("its history begins later");
+        } else {
+            isAnyBehind = true;
+            gap.onUncounted(to);
+            throw new IOException("it does not have these reports yet");
+        }
+    }
+
+    private void onFailure(IOException cause) {
+        close();
+        failures++;
+        if (routes.onFailure(cause) != null) {
+            floor = to;
+        } else if (failures >= routes.count()) {
+            if (!isAnyBehind && (isAnyGone || !hasBeenAnswered)) {
+                skipToShortHistory();
+            } else {
+                attemptNs = System.nanoTime() + PAUSE_NS;
+            }
+            failures = 0;
+            isAnyBehind = false;
+        }
+    }
+
+    /** Gives up the reports before the longest history that it has heard of, or else all. */
+    private void skipToShortHistory() {
+        floor = leastGone;
+        leastGone = to;
+        isAnyGone = false;
+        waitedNs = 0;
+    }
+
+    @Override
+    public void close() {
+        CloseHelper.close(link);
+        link = null;
+        at = records.capacity();
+    }
+}

@@ -1,0 +1,179 @@
+#include "feed_history.h"
+
+#include <org_tallystick_codecs_entry/ReportHeader.h>
+#include <org_tallystick_codecs_feed/OwnRecord.h>
+#include <org_tallystick_codecs_feed/ReaderPrefix.h>
+#include <org_tallystick_codecs_feed/ReportsRequest.h>
+#include <org_tallystick_codecs_gateway/Connected.h>
+#include <org_tallystick_codecs_gateway/ViewData.h>
+
+#include <utility>
+
+#include "bytes.h"
+
+namespace tallystick::detail {
+
+namespace {
+
+namespace view = org::tallystick::codecs::feed;
+namespace relay = org::tallystick::codecs::gateway;
+
+constexpr std::size_t PREFIX_BYTES = view::ReaderPrefix::SBE_BLOCK_LENGTH;
+constexpr std::size_t RECORD_BYTES = view::OwnRecord::SBE_BLOCK_LENGTH;
+constexpr std::size_t MAX_VIEW_FRAME_BYTES = 1 << 20;
+constexpr Nanos ROUND_PAUSE = std::chrono::milliseconds(200);
+// A pause of the program counts as no more than this.
+constexpr Nanos LONGEST_STEP = std::chrono::seconds(1);
+
+}  // namespace
+
+FeedHistory::FeedHistory(const SessionConfig& config)
+    : link_(config.gateway, Key(config.keyFile), ""), timeout_(config.recoveryTimeout) {
+    link_.close();
+}
+
+Seq FeedHistory::poll(const Gap& gap) {
+    try {
+        for (bool goesOn = true; goesOn && at_ >= recordsEnd_ && search_.floor < gap.to;) {
+            goesOn = receive(gap);
+        }
+        if (at_ < recordsEnd_) {
+            return peek(gap);
+        }
+    } catch (const std::runtime_error& e) {
+        link_.drop(e.what());
+        onFailure(gap);
+    }
+    if (search_.floor >= gap.to) {
+        return gap.to;
+    }
+    return std::exchange(isUncounted_, false) ? UNCOUNTED : NOT_YET;
+}
+
+Message FeedHistory::take() {
+    at_ += RECORD_BYTES + report_->size();
+    search_.waited = {};
+    return *report_;
+}
+
+Seq FeedHistory::peek(const Gap& gap) {
+    const std::size_t left = recordsEnd_ - at_;
+    const std::size_t length = left < RECORD_BYTES ? 0 : readLittleEndian(&stream_[at_], 4);
+    if (length < RECORD_BYTES + HEADER_BYTES + entry::ReportHeader::encodedLength() || length > left) {
+        throw ProtocolError("a record is cut off");
+    }
+    report_.emplace(&stream_[at_ + RECORD_BYTES], length - RECORD_BYTES);
+    const Seq seq = entry::ReportHeader(report_->data(), HEADER_BYTES, report_->size(), SCHEMA_VERSION).reportSeq();
+    if (seq < gap.from || seq >= gap.to) {
+        throw ProtocolError("it sent a report that was not asked for");
+    }
+    return seq;
+}
+
+bool FeedHistory::receive(const Gap& gap) {
+    const Nanos now = link_.now();
+    search_.waited += search_.polledAt == Nanos{} ? Nanos{} : std::min(now - search_.polledAt, LONGEST_STEP);
+    search_.polledAt = now;
+    if (search_.waited > timeout_) {
+        disconnect();
+        skipToShortHistory(gap);
+        return false;
+    }
+    if (!isAsking_ && now >= search_.attemptAt) {
+        ask(gap);
+    }
+    return isAsking_ && (takeFrame(gap) || readLink(gap));
+}
+
+void FeedHistory::ask(const Gap& gap) {
+    std::string bytes(view::ReportsRequest::SBE_BLOCK_LENGTH, '\0');
+    view::ReportsRequest request;
+    request.wrapForEncode(bytes.data(), 0, bytes.size()).kind(view::ReaderRequestKind::REPORTS);
+    request.clientVersion(SCHEMA_VERSION).sessionId(gap.sessionId);
+    request.fromReportSeq(std::max(gap.from, search_.floor)).toReportSeq(gap.to);
+    request.knownLogPosition(gap.knownLogPosition).knownClientSeq(gap.knownClientSeq);
+    link_.openView(bytes, static_cast<std::uint8_t>(search_.attempts / link_.gateways().turns() % feedCount_));
+    isAsking_ = true;
+}
+
+bool FeedHistory::readLink(const Gap& gap) {
+    const GatewayLink::Event event = link_.next();
+    link_.flush();
+    if (event == GatewayLink::Event::CONNECTED) {
+        feedCount_ = std::max<std::size_t>(feedCount_, link_.message().as<relay::Connected>().feedCount());
+    } else if (event == GatewayLink::Event::MESSAGE && link_.message().is<relay::ViewData>()) {
+        stream_.erase(0, std::exchange(at_, 0));
+        recordsEnd_ = 0;
+        stream_ += link_.message().as<relay::ViewData>().getContentAsStringView();
+    } else if (event == GatewayLink::Event::LOST || event == GatewayLink::Event::REFUSED) {
+        onFailure(gap);
+    }
+    return event != GatewayLink::Event::NONE;
+}
+
+bool FeedHistory::takeFrame(const Gap& gap) {
+    if (stream_.size() - at_ < PREFIX_BYTES) {
+        return false;
+    }
+    const std::size_t length = readLittleEndian(&stream_[at_], 4);
+    if (length > MAX_VIEW_FRAME_BYTES) {
+        throw ProtocolError("a frame of the feed process is too long");
+    }
+    if (stream_.size() - at_ < PREFIX_BYTES + length) {
+        return false;
+    }
+    const auto kind = static_cast<unsigned char>(stream_[at_ + 4]);
+    at_ += PREFIX_BYTES;
+    search_.hasBeenAnswered |= kind != view::ReaderFrame::WAIT && kind != view::ReaderFrame::UNAVAILABLE;
+    if (kind == view::ReaderFrame::PAST) {
+        recordsEnd_ = at_ + length;
+    } else if (kind == view::ReaderFrame::WAIT) {
+        at_ += length;
+    } else if (kind == view::ReaderFrame::END) {
+        search_.floor = gap.to;
+    } else {
+        if (kind == view::ReaderFrame::GONE && length >= 8) {
+            const auto first = static_cast<Seq>(readLittleEndian(&stream_[at_], 8));
+            const Seq least = search_.leastGone == 0 ? gap.to : search_.leastGone;
+            search_.leastGone = std::min(least, std::max(first, std::max(gap.from, search_.floor) + 1));
+        } else if (kind != view::ReaderFrame::UNAVAILABLE) {
+            search_.isAnyBehind = isUncounted_ = true;
+        }
+        throw std::runtime_error("the feed process does not have these reports");
+    }
+    return true;
+}
+
+void FeedHistory::onFailure(const Gap& gap) {
+    disconnect();
+    if (++search_.attempts % (link_.gateways().turns() * feedCount_) != 0) {
+        return;
+    }
+    if (!std::exchange(search_.isAnyBehind, false) && (search_.leastGone != 0 || !search_.hasBeenAnswered)) {
+        skipToShortHistory(gap);
+    } else {
+        search_.attemptAt = link_.now() + ROUND_PAUSE;
+    }
+}
+
+// Gives up the reports before the longest history that it has heard of, or else all.
+void FeedHistory::skipToShortHistory(const Gap& gap) {
+    search_.floor = search_.leastGone == 0 ? gap.to : search_.leastGone;
+    search_.leastGone = 0;
+    search_.waited = {};
+}
+
+void FeedHistory::disconnect() {
+    link_.close();
+    stream_.clear();
+    at_ = recordsEnd_ = 0;
+    isAsking_ = false;
+}
+
+void FeedHistory::close() {
+    disconnect();
+    search_ = {};
+    isUncounted_ = false;
+}
+
+}  // namespace tallystick::detail
