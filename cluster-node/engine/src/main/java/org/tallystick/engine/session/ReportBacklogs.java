@@ -182,9 +182,7 @@ public final class ReportBacklogs {
     }
 
     private void reclaim() {
-        for (int i = 0; i < holders.size(); i++) {
-            holders.get(i).dropSent();
-        }
+        holders.forEach(ReportBacklog::dropSent);
         if (usedChunks == maxChunks) {
             shrinkHeaviest(false);
         }
@@ -197,14 +195,12 @@ public final class ReportBacklogs {
     private void shrinkHeaviest(boolean areRead) {
         int heaviest = heaviestParticipant(areRead);
         int largest = 0;
-        for (int i = 0; i < holders.size(); i++) {
-            ReportBacklog backlog = holders.get(i);
+        for (ReportBacklog backlog : holders) {
             if (backlog.participantId == heaviest && backlog.isRead() == areRead) {
                 largest = Math.max(largest, backlog.chunks);
             }
         }
-        for (int i = 0; i < holders.size(); i++) {
-            ReportBacklog backlog = holders.get(i);
+        for (ReportBacklog backlog : holders) {
             if (backlog.participantId == heaviest && backlog.isRead() == areRead && backlog.chunks > largest / 2) {
                 backlog.dropOldest(Math.max(1, backlog.chunks / LOST_PART));
             }
@@ -215,8 +211,7 @@ public final class ReportBacklogs {
         chunksByParticipant.clear();
         int heaviest = 0;
         long most = 0;
-        for (int i = 0; i < holders.size(); i++) {
-            ReportBacklog backlog = holders.get(i);
+        for (ReportBacklog backlog : holders) {
             if (backlog.chunks > 0 && backlog.isRead() == areRead) {
                 long held = chunksByParticipant.addAndGet(backlog.participantId, backlog.chunks);
                 if (held > most) {
