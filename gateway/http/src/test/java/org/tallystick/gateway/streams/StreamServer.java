@@ -106,8 +106,8 @@ final class StreamServer implements AutoCloseable, Entrance {
             long seq = market.read(() -> kind.of(market, market.asset(words[1]), Timescale.named(words[2]), user.id())
                     .seq());
             while (watcher.seqs.get(name) < seq) {
-                long before = watcher.seqs.get(name);
-                watcher.until(message -> watcher.seqs.get(name) > before);
+                // Another channel may have to catch up first.
+                watcher.until(message -> message.has("channel"));
             }
         }
     }
