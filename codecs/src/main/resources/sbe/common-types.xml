@@ -363,6 +363,7 @@
         <validValue name="DECREMENTED" description="Self-trade prevention reduced its quantity">8</validValue>
         <validValue name="OTHER_FILLED" description="The linked order traded, which reduced this one by the same quantity" sinceVersion="2">9</validValue>
         <validValue name="POSITION_REDUCED" description="A reduce-only order shrank to its position" sinceVersion="3">10</validValue>
+        <validValue name="DEFERRED" description="A pegged order or a triggered stop waits outside the book for the work budget" sinceVersion="4">11</validValue>
     </enum>
     <enum name="OrderField" encodingType="uint8" description="A field of an order: the one that caused a reject (compare FIX 371), or the tag of a tagged attribute">
         <validValue name="INSTRUMENT">1</validValue>

@@ -510,6 +510,26 @@
         <field name="valueLow" id="6503" type="int64"/>
         <field name="valueHigh" id="6504" type="int64"/>
     </sbe:message>
+    <sbe:message name="BudgetRecord" id="92" sinceVersion="4" description="What all participants share of the work budget; only if one of its values is not 0">
+        <field name="turnEvents" id="6600" type="Count" description="Of pegs and stops, since the last timer event"/>
+        <field name="dueEvents" id="6601" type="Count" description="Of expiries, triggers, scheduled steps and timed marks, since the last timer event"/>
+        <field name="firstInstrumentId" id="6602" type="int32" description="Where the cascades of the next timer event begin"/>
+    </sbe:message>
+    <sbe:message name="WorkUsageRecord" id="93" sinceVersion="4" description="A participant that has used some of the work budget; in order of participant id">
+        <field name="debt" id="6603" type="Count" description="Events of its commands that timer events have not refilled yet"/>
+        <field name="turnEvents" id="6600" type="Count" description="Of its pegs and stops, since the last timer event began"/>
+        <field name="participantId" id="453" type="Id"/>
+    </sbe:message>
+    <sbe:message name="UncrossRecord" id="94" sinceVersion="4" description="An uncross that timer events continue; in order of instrument id">
+        <field name="price" id="44" type="Price"/>
+        <field name="instrumentId" id="1" type="Id"/>
+        <field name="nextPhase" id="6604" type="TradingPhase" presence="optional" description="The phase that follows it"/>
+        <field name="phaseReason" id="6605" type="PhaseReason" presence="optional"/>
+    </sbe:message>
+    <sbe:message name="DeferredTrailRecord" id="95" sinceVersion="4" description="A trailing stop that has yet to follow a trade; by instrument id, then order id">
+        <field name="orderId" id="37" type="OrderId"/>
+        <field name="price" id="44" type="Price" description="The best trade price"/>
+    </sbe:message>
     <sbe:message name="SnapshotFooter" id="10" description="Last message: what must have been read">
         <field name="participants" id="1" type="Count"/>
         <field name="accounts" id="2" type="Count"/>

@@ -66,8 +66,8 @@ final class FlowRunCommandTest {
                                 + " haircuts 0.00 USD, budget spent 0.00 USD"),
                 out.toString().lines().filter(line -> line.startsWith("NEAR")).toList());
         assertTrue(Files.readString(results.resolve("summary.json")).contains("\"deleveraged_lots\" : \"3\""));
-        assertEquals(CommandLine.ExitCode.USAGE, run(example, "--out", results, "--rules", "5"));
-        assertTrue(err.toString().contains("expected 3 or 4 but was '5'"), err::toString);
+        assertEquals(CommandLine.ExitCode.USAGE, run(example, "--out", results, "--rules", "6"));
+        assertTrue(err.toString().contains("expected 3 to 5 but was '6'"), err::toString);
     }
 
     @Test

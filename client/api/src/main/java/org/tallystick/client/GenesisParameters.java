@@ -16,7 +16,7 @@ import org.tallystick.codecs.types.ClockMode;
  * @param transactTimeNs      time of the command in clock mode FLOW, else {@link ExchangeCommands#ABSENT}
  * @param operator            name of participant 1
  * @param maxOpenOrders       live orders in all
- * @param maxFillsPerCommand  fills of one aggressor
+ * @param maxFillsPerCommand  fills of one transaction; before version 5 of the rules, of one aggressor
  * @param maxAuctionOrders    orders that rest in one book in a call phase
  * @param maxWorkPerStep      orders that pending work handles in one step
  * @param ringBytesPerSession reports kept for one session, bytes

@@ -117,6 +117,8 @@ final class AdminCommands {
                 entityId = indicativeRequest.instrumentId();
                 reason = exchange.indicative(entityId);
                 if (reason == RejectReason.NONE) {
+                    exchange.budget()
+                            .report(session.participantId(), exchange.phases().searchCost());
                     return;
                 }
             }

@@ -125,18 +125,6 @@ public final class BookSide {
         return level;
     }
 
-    /** Whether so much is open at this limit or better. */
-    public boolean holds(long quantity, long limit) {
-        long needed = quantity;
-        for (int level = best; level != Levels.NONE && isWithin(limit, price(level)); level = worse(level)) {
-            needed -= levels.quantity(level);
-            if (needed <= 0) {
-                return true;
-            }
-        }
-        return false;
-    }
-
     /** Visits all orders from the best level on, each level by priority. */
     public void forEachOrder(IntConsumer visitor) {
         for (int level = best; level != Levels.NONE; level = worse(level)) {

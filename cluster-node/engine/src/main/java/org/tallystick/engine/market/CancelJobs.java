@@ -27,6 +27,7 @@ public final class CancelJobs {
     private final Orders orders;
     private final Cancellations cancellations;
     private final MarketEvents events;
+    private final WorkBudget workBudget;
     private final Deque<CancelJob> turns = new ArrayDeque<>();
 
     /** By {@link CancelJob#target}; looked up, and never walked through. */
@@ -39,7 +40,8 @@ public final class CancelJobs {
     private int kills;
     private long stepBudget;
 
-    CancelJobs(LiveOrders live, Cancellations cancellations, MarketEvents events) {
+    CancelJobs(LiveOrders live, Cancellations cancellations, WorkBudget workBudget, MarketEvents events) {
+        this.workBudget = workBudget;
         this.live = live;
         this.orders = live.orders();
         this.cancellations = cancellations;
@@ -78,7 +80,8 @@ public final class CancelJobs {
             job.next = live.accounts().first(filter.accountId);
         }
         enlist(job, 1);
-        run(job, stepBudget);
+        long visits = workBudget.visitLimit(filter.askerId, stepBudget);
+        workBudget.chargeVisits(filter.askerId, visits - run(job, visits));
         return RejectReason.NONE;
     }
 

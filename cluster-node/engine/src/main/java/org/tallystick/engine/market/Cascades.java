@@ -1,5 +1,6 @@
 package org.tallystick.engine.market;
 
+import org.agrona.collections.IntArrayList;
 import org.tallystick.codecs.types.RestateReason;
 import org.tallystick.codecs.types.Standing;
 import org.tallystick.codecs.types.TradingPhase;
@@ -17,7 +18,13 @@ final class Cascades {
     private final TradingPhases phases;
     private final TrailingStops trailingStops;
     private final MarketEvents events;
-    private long budget;
+    private final WorkBudget budget;
+
+    /** Triggered orders whose participants have no budget. They have no place until the instrument is settled. */
+    private final IntArrayList skipped = new IntArrayList();
+
+    private long stepBudget;
+    private long skipsLeft;
     private long workBefore;
     private long electionsLeft;
 
@@ -27,7 +34,9 @@ final class Cascades {
             LinkedOrders links,
             Pegs pegs,
             TradingPhases phases,
+            WorkBudget budget,
             MarketEvents events) {
+        this.budget = budget;
         this.phases = phases;
         this.live = live;
         this.instruments = live.instruments();
@@ -36,45 +45,69 @@ final class Cascades {
         this.links = links;
         this.pegs = pegs;
         this.events = events;
-        trailingStops = new TrailingStops(live, executions);
+        trailingStops = new TrailingStops(live, executions, budget);
     }
 
-    void bound(long stepBudget) {
-        budget = stepBudget;
+    void bound(long visits) {
+        stepBudget = visits;
     }
 
     void afterCommand() {
         if (!unsettled.isEmpty()) {
-            settle(false);
+            long before = events.eventSeq();
+            begin();
+            budget.chargeCommand(events.eventSeq() - before);
+            settle(0, Integer.MAX_VALUE, false, false);
+            unsettled.clear();
         }
     }
 
-    void onTimer() {
+    /** With a budget, the instruments take turns at being first, and in each its pegs and its stops do. */
+    void onTimer(long firing) {
         for (int id = instruments.next(0); id != 0; id = instruments.next(id)) {
             if (instruments.get(id).special() != null) {
                 unsettled.add(id);
             }
         }
-        settle(true);
-    }
-
-    private void settle(boolean isTimer) {
-        executions.followPositions();
-        workBefore = executions.work();
-        electionsLeft = budget;
-        for (int id = unsettled.next(0); id != 0; id = unsettled.next(id)) {
-            Instrument instrument = instruments.get(id);
-            if (instrument != null && !instrument.hasDueOrders() && !live.isMoneyHeld(instrument)) {
-                settle(instrument, isTimer || !instrument.hasCascade());
-            }
+        begin();
+        boolean areStopsFirst = budget.isInForce() && firing % 2 == 1;
+        int last = Math.max(0, budget.shared().firstInstrumentId - 1);
+        int busy = settle(last, Integer.MAX_VALUE, true, areStopsFirst);
+        int busyBelow = settle(0, last, true, areStopsFirst);
+        if (budget.isInForce() && !areStopsFirst) {
+            int firstBusy = busy == 0 ? busyBelow : busy;
+            budget.shared().firstInstrumentId = firstBusy == 0 ? 0 : firstBusy + 1;
         }
         unsettled.clear();
     }
 
-    private void settle(Instrument instrument, boolean mayRun) {
+    private void begin() {
+        executions.followPositions();
+        workBefore = executions.work();
+        electionsLeft = budget.dueLimit(stepBudget);
+        skipsLeft = budget.skipLimit();
+    }
+
+    /** Settles the instruments above one id, up to another. Answers the first that had events, or 0. */
+    private int settle(int aboveId, int lastId, boolean isTimer, boolean areStopsFirst) {
+        long before = events.eventSeq();
+        int firstBusy = 0;
+        for (int id = unsettled.next(aboveId); id != 0 && id <= lastId; id = unsettled.next(id)) {
+            Instrument instrument = instruments.get(id);
+            if (instrument != null && !instrument.hasDueOrders() && !live.isMoneyHeld(instrument)) {
+                settle(instrument, isTimer || !instrument.hasCascade(), !(areStopsFirst && instrument.hasCascade()));
+            }
+            if (firstBusy == 0 && events.eventSeq() > before) {
+                firstBusy = id;
+            }
+        }
+        return firstBusy;
+    }
+
+    private void settle(Instrument instrument, boolean mayRun, boolean mayPegsTrade) {
         SpecialOrders special = instrument.special();
         if (isTrading(instrument)) {
-            runCascade(instrument, mayRun);
+            runCascade(instrument, mayRun, mayPegsTrade);
         }
         // An order of the cascade may have been interrupted. Those that are elected then wait for continuous trading.
         if (!isTrading(instrument)) {
@@ -83,7 +116,10 @@ final class Cascades {
         }
         if (special.isInterrupted) {
             special.isInterrupted = false;
-            phases.followPhase(instrument);
+            phases.followInterruption(instrument);
+        }
+        if (instrument.isCall()) {
+            pegs.follow(instrument, false);
         }
     }
 
@@ -91,10 +127,10 @@ final class Cascades {
         return instrument.phase() == TradingPhase.CONTINUOUS;
     }
 
-    private void runCascade(Instrument instrument, boolean mayRun) {
+    private void runCascade(Instrument instrument, boolean mayRun, boolean mayPegsTrade) {
         SpecialOrders special = instrument.special();
-        if (hasBudget()) {
-            pegs.follow(instrument);
+        if (isWithinStep()) {
+            pegs.follow(instrument, mayPegsTrade);
             executions.followPositions();
         }
         do {
@@ -102,19 +138,40 @@ final class Cascades {
             int order;
             while (mayRun
                     && isTrading(instrument)
-                    && hasBudget()
+                    && isWithinStep()
+                    && budget.mayTradeAny()
+                    && skipsLeft > 0
                     && (order = special.waiting.firstElected()) != Orders.NONE) {
-                live.leave(instrument, order);
-                executions.move(instrument, order, Standing.ACTIVE, RestateReason.ACTIVATED);
-                executions.followPositions();
-                elect(instrument);
+                execute(instrument, order);
             }
         } while (trailingStops.trail(instrument));
+        for (int i = 0; i < skipped.size(); i++) {
+            if (live.orders().isLive(skipped.getInt(i)) && !live.orders().isResting(skipped.getInt(i))) {
+                live.rest(instrument, skipped.getInt(i));
+            }
+        }
+        skipped.clear();
         special.hasCascade = special.waiting.firstElected() != Orders.NONE;
     }
 
-    private boolean hasBudget() {
-        return executions.work() - workBefore < budget;
+    private void execute(Instrument instrument, int order) {
+        live.leave(instrument, order);
+        int participantId = live.participantOf(order);
+        if (!budget.mayTrade(participantId, executions.isAllOrNothing(order))) {
+            skipped.addInt(order);
+            skipsLeft--;
+            return;
+        }
+        budget.beginTurn(participantId);
+        executions.move(instrument, order, Standing.ACTIVE, RestateReason.ACTIVATED);
+        executions.followPositions();
+        budget.endTurn();
+        elect(instrument);
+    }
+
+    /** The limit of the rules that have no work budget. */
+    private boolean isWithinStep() {
+        return budget.isInForce() || executions.work() - workBefore < stepBudget;
     }
 
     private void elect(Instrument instrument) {
@@ -126,11 +183,13 @@ final class Cascades {
                 && isTrading(instrument)
                 && (order = instrument.special().waiting.firstReachedBy(instrument.lastPrice(), mark)) != Orders.NONE) {
             electionsLeft--;
+            long before = events.eventSeq();
             live.leave(instrument, order);
             live.orders().terms().standing(order, Standing.ELECTED);
             live.rest(instrument, order);
             events.orderRestated(order, live.orders().leavesQty(order), RestateReason.TRIGGERED);
             links.elected(order);
+            budget.onDue(before);
             instrument.touched();
         }
     }

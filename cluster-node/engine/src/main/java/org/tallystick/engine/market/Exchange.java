@@ -63,6 +63,7 @@ public final class Exchange {
     private final Listings listings;
     private final Clearing clearing;
     private final Prefetch prefetch;
+    private final WorkBudget budget;
     private long stepBudget;
     private boolean isTimerClock;
 
@@ -71,6 +72,7 @@ public final class Exchange {
         live = new LiveOrders(orders, indexSeed, events);
         this.events = events;
         prefetch = new Prefetch(live);
+        budget = new WorkBudget(live, events);
         clock = live.clock();
         blocks = live.blocks();
         ledger = live.ledger();
@@ -84,21 +86,21 @@ public final class Exchange {
         cancellations = new Cancellations(live, checks, events);
         effects = new PostTradeEffects(live, cancellations.links(), events);
         timetable = new Timetable(instruments, clock, events);
-        executions = new Executions(live, cancellations, selfTrades, checks, effects, timetable, events);
-        Pegs pegs = new Pegs(live, pegPrices, executions);
-        work = new PendingWork(live, cancellations, events);
+        executions = new Executions(live, cancellations, selfTrades, checks, effects, timetable, budget, events);
+        Pegs pegs = new Pegs(live, pegPrices, executions, budget);
+        work = new PendingWork(live, cancellations, budget, events);
         frequent = new FrequentRequests(live, executions, events);
         entry = new OrderEntry(live, executions, cancellations.links(), pegPrices, events);
         changes = new OrderChanges(live, executions, cancellations, replaces, events);
-        phases = new TradingPhases(live, executions, cancellations, pegs, work, timetable, events);
-        cascades = new Cascades(live, executions, cancellations.links(), pegs, phases, events);
-        jobs = new CancelJobs(live, cancellations, events);
+        phases = new TradingPhases(live, executions, cancellations, pegs, work, timetable, budget, events);
+        cascades = new Cascades(live, executions, cancellations.links(), pegs, phases, budget, events);
+        jobs = new CancelJobs(live, cancellations, budget, events);
         quotes = new Quotes(live, checks, executions, cancellations, changes, events);
-        steps = new ScheduledSteps(timetable, phases, cascades, expiries, work, events);
+        steps = new ScheduledSteps(timetable, phases, cascades, expiries, work, budget, events);
         calendars = new Calendars(instruments, timetable, steps, events);
         controls = new Controls(live, blocks, jobs, effects, events);
         DistressedOrders distressed = new DistressedOrders(live, cancellations, checks.funds(), events);
-        runs = new Runs(live, distressed, frequent, phases, calendars, cascades, cancellations.links(), events);
+        runs = new Runs(live, distressed, frequent, phases, calendars, cascades, cancellations.links(), budget, events);
         listings = new Listings(live, cancellations, runs, work, timetable, events);
         clearing = new Clearing(live, effects.bookings().rates(), runs, listings, events);
     }
@@ -122,7 +124,7 @@ public final class Exchange {
     public void bound(int maxInstruments, long maxOpenOrders, long maxFillsPerCommand, long maxWorkPerStep) {
         live.shares().bound(maxOpenOrders);
         listings.bound(maxInstruments);
-        executions.begin(maxFillsPerCommand);
+        budget.bound(maxFillsPerCommand, maxWorkPerStep);
         stepBudget = isTimerClock ? maxWorkPerStep : Long.MAX_VALUE;
         work.bound(stepBudget);
         cascades.bound(stepBudget);
@@ -143,6 +145,7 @@ public final class Exchange {
         live.follow(newOrders.rules, owners);
         effects.follow(newOrders.rules);
         timetable.rules = newOrders.rules;
+        budget.enforce(isTimerClock && newOrders.rules.has(Rules.Feature.WORK_BUDGET));
         selfTrades.owners(newOrders.rules.has(Rules.Feature.SELF_TRADE_PREVENTION) ? owners : null);
     }
 
@@ -193,15 +196,21 @@ public final class Exchange {
     private void expire(long nowNs) {
         clock.nowNs = nowNs;
         if (expiries.areDue(nowNs)) {
-            expiries.expire(nowNs, stepBudget, cancellations);
+            long before = events.eventSeq();
+            expiries.expire(nowNs, budget.dueLimit(stepBudget), cancellations);
+            budget.onDue(before);
         }
     }
 
     /** As {@link #advance}, with the due orders and steps that earlier transactions have left. */
     public void advanceByTimer(long nowNs) {
         long hash = events.runningHash();
+        budget.beginTimer();
         expiries.resume();
         expire(nowNs);
+        if (phases.continueUncrosses()) {
+            cascades.afterCommand();
+        }
         steps.onTimer(hash);
         if (isTimerClock && clock.firstMarkNs <= nowNs) {
             runs.takeTimedMarks(nowNs);
@@ -211,6 +220,7 @@ public final class Exchange {
     /** Ends a transaction: pegs follow, stops run, and the ledger checks the accounts. */
     public void settle() {
         cascades.afterCommand();
+        budget.endTransaction();
         ledger.endTransaction();
     }
 
@@ -233,6 +243,10 @@ public final class Exchange {
     /** Where a further effect of a trade is added. */
     public PostTradeEffects effects() {
         return effects;
+    }
+
+    public WorkBudget budget() {
+        return budget;
     }
 
     public Prefetch prefetch() {
@@ -437,13 +451,15 @@ public final class Exchange {
     }
 
     public void onTimer(long firing) {
+        work.beginRequested();
         long forJobs = work.count() == 0 ? stepBudget : stepBudget - stepBudget / 2;
         work.step(stepBudget - jobs.step(forJobs));
         if (isTimerClock) {
-            cascades.onTimer();
+            cascades.onTimer(firing);
         }
         phases.publishIndicatives(firing);
         clearing.onTimer();
+        budget.endTimer();
         ledger.endTransaction();
     }
 

@@ -6,6 +6,7 @@ import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 import org.agrona.collections.IntIntConsumer;
 import org.agrona.collections.LongArrayList;
+import org.agrona.collections.LongLongConsumer;
 import org.tallystick.codecs.TaggedTerms;
 import org.tallystick.codecs.types.InstrumentKind;
 import org.tallystick.codecs.types.OrdType;
@@ -210,6 +211,44 @@ public final class ExchangeState {
         if (hasDueOrders) {
             live.expiries().postpone(instrument);
         }
+    }
+
+    /** Visits order id and trade price of the trailing stops that have yet to follow a trade. */
+    public void forEachDeferredTrail(LongLongConsumer visitor) {
+        exchange.instruments().forEach(instrument -> {
+            if (instrument.special() == null || !instrument.special().hasDeferredTrails) {
+                return;
+            }
+            EntryList stops = instrument.special().trailingStops;
+            for (int order = stops.first(); order != Orders.NONE; order = stops.next(order)) {
+                long price = TrailingStops.deferredPrice(orders.terms(), order);
+                if (price != Instrument.NO_PRICE) {
+                    visitor.accept(orders.orderId(order), price);
+                }
+            }
+        });
+    }
+
+    public void restoreDeferredTrail(long orderId, long price) {
+        finish();
+        int order = live.find(orderId);
+        require(
+                order != Orders.NONE && orders.ordType(order) == OrdType.TRAILING_STOP && price != Instrument.NO_PRICE,
+                "trailing stop that waits",
+                orderId);
+        TrailingStops.defer(live.instruments().of(order), orders.terms(), order, price);
+    }
+
+    public void restoreUncross(int instrumentId, Uncrosses.Unfinished uncross) {
+        Instrument instrument = exchange.instruments().get(instrumentId);
+        require(
+                instrument != null
+                        && instrument.hasDueOrders()
+                        && uncross.price() != Instrument.NO_PRICE
+                        && instrument.allowsSignOf(uncross.price()),
+                "unfinished uncross of instrument",
+                instrumentId);
+        exchange.phases().uncrosses().suspend(instrument, uncross);
     }
 
     /** Adds pending work; all of it oldest first, and after {@link #finish}. */

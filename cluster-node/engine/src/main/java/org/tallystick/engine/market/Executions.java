@@ -3,6 +3,7 @@ package org.tallystick.engine.market;
 import org.tallystick.codecs.PriceProtection;
 import org.tallystick.codecs.types.AggressorSide;
 import org.tallystick.codecs.types.CancelReason;
+import org.tallystick.codecs.types.OrdType;
 import org.tallystick.codecs.types.PhaseReason;
 import org.tallystick.codecs.types.RestateReason;
 import org.tallystick.codecs.types.SelfTradePrevention;
@@ -32,9 +33,12 @@ final class Executions {
     private final PostTradeEffects effects;
     private final Timetable timetable;
     private final Sum128 volume = new Sum128();
-    private long maxFillsPerCommand;
+    private final WorkBudget budget;
     private long work;
     private long volatilityAuctions;
+
+    /** The orders and levels that forecasts have visited for the present aggressor. */
+    private long searched;
 
     Executions(
             LiveOrders live,
@@ -43,7 +47,9 @@ final class Executions {
             PreTradeChecks checks,
             PostTradeEffects effects,
             Timetable timetable,
+            WorkBudget budget,
             MarketEvents events) {
+        this.budget = budget;
         this.timetable = timetable;
         this.checks = checks;
         this.effects = effects;
@@ -59,10 +65,6 @@ final class Executions {
 
     long volatilityAuctions() {
         return volatilityAuctions;
-    }
-
-    void begin(long maxFillsPerCommand) {
-        this.maxFillsPerCommand = maxFillsPerCommand;
     }
 
     /** Rises with every order that is met or moved; only differences mean anything. */
@@ -96,12 +98,16 @@ final class Executions {
         } else {
             orders.reprice(order, price, open);
         }
-        terms.standing(order, standing);
-        live.limits().changed(order, open);
-        events.orderRestated(order, open, reason);
-        live.recount(instrument, order);
+        restate(instrument, order, standing, open, reason);
         place(instrument, order);
         instrument.touched();
+    }
+
+    private void restate(Instrument instrument, int order, Standing standing, long previousOpen, RestateReason reason) {
+        terms.standing(order, standing);
+        live.limits().changed(order, previousOpen);
+        events.orderRestated(order, previousOpen, reason);
+        live.recount(instrument, order);
     }
 
     /** Lets an admitted order without a place trade, rest or wait, as its standing and the phase say. */
@@ -140,15 +146,23 @@ final class Executions {
         long price = orders.price(taker);
         long limit = price != Instrument.NO_PRICE ? price : buy ? Long.MAX_VALUE : -Long.MAX_VALUE;
         long furthest = instrument.protection() == null ? limit : furthestPrice(instrument, buy, limit);
+        int accountId = orders.accountId(taker);
+        long workBefore = work;
+        long seqBefore = events.eventSeq();
+        boolean isWhole = isAllOrNothing(taker);
         CancelReason ended = null;
-        if (orders.timeInForce(taker) == TimeInForce.FOK || terms.has(taker, Term.MIN_QTY)) {
-            ended = whyNotFillable(instrument.book(), taker, furthest, limit);
+        if (isWhole) {
+            ended = matchWhole(instrument, taker, furthest, limit);
+        } else if (furthest != Instrument.NO_PRICE) {
+            ended = match(
+                    instrument, taker, furthest, budget.fillLimit(accountId), seqBefore + budget.eventLimit(accountId));
         }
-        if (ended == null && furthest != Instrument.NO_PRICE) {
-            ended = match(instrument, taker, buy, furthest);
-        }
+        budget.onMatched(accountId, work - workBefore, events.eventSeq() - seqBefore, isWhole ? searched : 0);
         if (orders.leavesQty(taker) == 0) {
             return false;
+        }
+        if (ended == CancelReason.FILL_LIMIT && !isWhole && defer(instrument, taker)) {
+            return true;
         }
         if (furthest != limit && ended == null && instrument.book().isMarketable(buy, limit)) {
             ended = stopAtBand(instrument, taker);
@@ -161,6 +175,39 @@ final class Executions {
             cancellations.end(taker, ended);
         }
         return ended == null;
+    }
+
+    boolean isAllOrNothing(int order) {
+        return orders.timeInForce(order) == TimeInForce.FOK || terms.has(order, Term.MIN_QTY);
+    }
+
+    private CancelReason matchWhole(Instrument instrument, int taker, long furthest, long limit) {
+        long mostFills = budget.wholeFillLimit(orders.accountId(taker));
+        CancelReason ended = whyNotFillable(instrument.book(), taker, furthest, limit, mostFills);
+        if (ended != null) {
+            return ended;
+        }
+        searched = 0;
+        return match(instrument, taker, furthest, mostFills, Long.MAX_VALUE);
+    }
+
+    /** Lets the remainder of a peg, or of a triggered order, wait outside the book. False for any other order. */
+    private boolean defer(Instrument instrument, int taker) {
+        boolean isPeg = orders.ordType(taker) == OrdType.PEGGED;
+        if (!budget.isInForce() || !isPeg && !budget.isInTurn()) {
+            return false;
+        }
+        instrument.special().havePegsFollowed &= !isPeg;
+        // The funds check gives a market order a limit, and must do so again.
+        long price = isPeg || !OrderRules.hasLimit(orders.ordType(taker)) ? Instrument.NO_PRICE : orders.price(taker);
+        orders.reprice(taker, price, orders.leavesQty(taker));
+        restate(
+                instrument,
+                taker,
+                isPeg ? Standing.PARKED : Standing.ELECTED,
+                orders.leavesQty(taker),
+                RestateReason.DEFERRED);
+        return true;
     }
 
     /** The worst price at which an aggressor with this limit may trade within the bands; {@link Instrument#NO_PRICE} for none. */
@@ -181,11 +228,15 @@ final class Executions {
         return best > upper ? Instrument.NO_PRICE : Math.max(limit, lower);
     }
 
-    private CancelReason whyNotFillable(OrderBook book, int taker, long furthest, long limit) {
-        CancelReason reason = forecast.whyNotFillable(book, taker, furthest, maxFillsPerCommand);
-        boolean isForBand = reason != null
-                && furthest != limit
-                && forecast.whyNotFillable(book, taker, limit, maxFillsPerCommand) == null;
+    private CancelReason whyNotFillable(OrderBook book, int taker, long furthest, long limit, long mostFills) {
+        long mostLevels = budget.isInForce() ? mostFills : Long.MAX_VALUE;
+        CancelReason reason = forecast.whyNotFillable(book, taker, furthest, mostFills, mostLevels);
+        searched = forecast.visited();
+        if (reason == null || furthest == limit) {
+            return reason;
+        }
+        boolean isForBand = forecast.whyNotFillable(book, taker, limit, mostFills, mostLevels) == null;
+        searched += forecast.visited();
         return isForBand ? CancelReason.PRICE_BAND : reason;
     }
 
@@ -214,11 +265,12 @@ final class Executions {
     }
 
     /** Answers why the rest of the taker ends although more could trade, or null. */
-    private CancelReason match(Instrument instrument, int taker, boolean buy, long limit) {
+    private CancelReason match(Instrument instrument, int taker, long limit, long mostFills, long lastEventSeq) {
+        boolean buy = orders.isBuy(taker);
         OrderBook book = instrument.book();
         BookSide opposite = book.side(!buy);
         for (long fills = 0; orders.leavesQty(taker) > 0 && opposite.isReachedBy(limit); fills++) {
-            if (fills == maxFillsPerCommand) {
+            if (fills == mostFills || events.eventSeq() >= lastEventSeq) {
                 return CancelReason.FILL_LIMIT;
             }
             work++;
@@ -303,19 +355,28 @@ final class Executions {
         live.recount(live.instruments().of(order), order);
     }
 
-    /** Lets both sides meet at one price, best first, while both have orders at it, and tells the result. */
-    void uncross(Instrument instrument, long price) {
+    /**
+     * Lets both sides meet at one price, best first, while both have orders at it, and tells the result. Answers false if the
+     * budget has stopped it: the transaction's trades, or the event with this number.
+     */
+    boolean uncross(Instrument instrument, long price, boolean isBySlices, long lastEventSeq) {
         volume.clear();
+        boolean isComplete = true;
         long trades = 0;
         int buy;
         int sell;
         while ((buy = firstAt(instrument, true, price)) != Orders.NONE
                 && (sell = firstAt(instrument, false, price)) != Orders.NONE) {
+            if (budget.fillsLeft() == 0 || events.eventSeq() >= lastEventSeq) {
+                isComplete = false;
+                break;
+            }
+            budget.onUncrossed(1);
             if (links.keepApart(sell, buy) || !links.followPosition(buy) || !links.followPosition(sell)) {
                 continue;
             }
             // Small slices of two large icebergs would make trades without a bound.
-            long quantity = trades < maxFillsPerCommand
+            long quantity = isBySlices && budget.allowsSlices(trades)
                     ? Math.min(terms.displayedQty(buy), terms.displayedQty(sell))
                     : Math.min(orders.leavesQty(buy), orders.leavesQty(sell));
             fillResting(instrument, buy, quantity);
@@ -328,7 +389,10 @@ final class Executions {
             trades++;
         }
         instrument.touched();
-        events.auctionUncrossed(instrument, price, volume.saturated(), trades);
+        if (isComplete || trades > 0) {
+            events.auctionUncrossed(instrument, price, volume.saturated(), trades);
+        }
+        return isComplete;
     }
 
     private static int firstAt(Instrument instrument, boolean buy, long price) {

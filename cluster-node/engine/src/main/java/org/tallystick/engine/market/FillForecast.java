@@ -28,6 +28,7 @@ final class FillForecast {
     private long open;
     private long missing;
     private long fillsLeft;
+    private long visited;
 
     FillForecast(Orders orders, SelfTrades selfTrades, LinkedOrders links, ReduceOnlyOrders reduceOnly) {
         this.reduceOnly = reduceOnly;
@@ -38,14 +39,16 @@ final class FillForecast {
     }
 
     /** Null where enough would trade; else why the order is cancelled whole. */
-    CancelReason whyNotFillable(OrderBook book, int taker, long limit, long maxFills) {
+    CancelReason whyNotFillable(OrderBook book, int taker, long limit, long maxFills, long maxLevels) {
         boolean isWhole = orders.timeInForce(taker) == TimeInForce.FOK;
         BookSide side = book.side(!orders.isBuy(taker));
         search++;
         fillsLeft = maxFills;
         open = orders.leavesQty(taker);
         missing = isWhole ? open : Math.min(open, terms.get(taker, Term.MIN_QTY));
-        int level = limit != Instrument.NO_PRICE && side.holds(missing, limit) ? side.best() : Levels.NONE;
+        visited = 0;
+        boolean holdsEnough = limit != Instrument.NO_PRICE && holds(book, side, limit, maxLevels);
+        int level = holdsEnough ? side.best() : Levels.NONE;
         for (; goesOn() && level != Levels.NONE && side.isWithin(limit, side.price(level)); level = side.worse(level)) {
             icebergs.clear();
             for (int maker = book.levels().head(level); goesOn() && maker != Orders.NONE; maker = orders.next(maker)) {
@@ -55,10 +58,34 @@ final class FillForecast {
             }
             meetSlices(taker);
         }
+        if (holdsEnough) {
+            visited = maxFills - Math.max(0, fillsLeft);
+        }
         if (fillsLeft < 0) {
             return CancelReason.FILL_LIMIT;
         }
         return missing <= 0 ? null : isWhole ? CancelReason.FOK_NOT_FILLABLE : CancelReason.MIN_QTY_NOT_FILLABLE;
+    }
+
+    /** The orders that the last forecast has met, or the levels that it has added up if they held too little. */
+    long visited() {
+        return visited;
+    }
+
+    private boolean holds(OrderBook book, BookSide side, long limit, long maxLevels) {
+        long needed = missing;
+        int level = side.best();
+        for (;
+                needed > 0 && level != Levels.NONE && side.isWithin(limit, side.price(level));
+                level = side.worse(level)) {
+            if (visited == maxLevels) {
+                fillsLeft = -1;
+                return false;
+            }
+            visited++;
+            needed -= book.levels().quantity(level);
+        }
+        return needed <= 0;
     }
 
     private boolean goesOn() {

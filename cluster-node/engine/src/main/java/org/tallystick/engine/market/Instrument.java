@@ -333,6 +333,11 @@ public final class Instrument {
         return special != null && special.hasCascade;
     }
 
+    /** The uncross that timer events continue, or null. */
+    public Uncrosses.Unfinished unfinishedUncross() {
+        return special == null ? null : special.uncross;
+    }
+
     /** Level of the market orders of one side that wait for the uncross, or {@link Levels#NONE}. */
     int marketOrders(boolean buy) {
         return special == null ? Levels.NONE : special.waiting.queue(Standing.IN_AUCTION, buy);

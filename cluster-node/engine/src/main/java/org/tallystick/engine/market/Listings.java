@@ -63,6 +63,9 @@ public final class Listings {
         if (live.isMoneyHeld(instrument)) {
             return Problem.of(RejectReason.MONEY_HELD);
         }
+        if (instrument.unfinishedUncross() != null) {
+            return Problem.of(RejectReason.WORK_PENDING);
+        }
         InstrumentDefinition old = instrument.definition();
         InstrumentDefinition next = amendment.applyTo(old);
         Problem problem = check(instrument, amendment, next);

@@ -122,7 +122,7 @@ final class OrderChanges {
             }
             if (isNewStop) {
                 terms.set(order, Term.STOP_PRICE, request.stopPrice);
-                instrument.special().trailAnew();
+                TrailingStops.onNewStop(instrument, terms, order);
             }
             live.limits().replaced(order, previousOpen);
         }

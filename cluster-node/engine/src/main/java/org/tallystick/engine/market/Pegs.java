@@ -3,6 +3,7 @@ package org.tallystick.engine.market;
 import org.agrona.collections.IntArrayList;
 import org.tallystick.codecs.types.RestateReason;
 import org.tallystick.codecs.types.Standing;
+import org.tallystick.engine.book.EntryList;
 import org.tallystick.engine.book.Orders;
 
 /** Lets pegged orders follow the best unpegged bid and ask. */
@@ -13,9 +14,11 @@ final class Pegs {
     private final Orders orders;
     private final PegPrices prices;
     private final Executions executions;
+    private final WorkBudget budget;
     private final IntArrayList moving = new IntArrayList();
 
-    Pegs(LiveOrders live, PegPrices prices, Executions executions) {
+    Pegs(LiveOrders live, PegPrices prices, Executions executions, WorkBudget budget) {
+        this.budget = budget;
         this.live = live;
         this.orders = live.orders();
         this.prices = prices;
@@ -26,37 +29,85 @@ final class Pegs {
         return price == NO_PRICE ? Standing.PARKED : Standing.ACTIVE;
     }
 
-    /** Moves the pegs whose price has changed; in a call phase that parks them all. */
-    void follow(Instrument instrument) {
+    /** Moves the pegs whose price has changed; in a call phase that parks them all. Those without budget wait. */
+    void follow(Instrument instrument, boolean mayTrade) {
+        if (mustFollow(instrument)) {
+            leave(instrument, false);
+            for (int i = 0; i < moving.size(); i++) {
+                if (orders.isLive(moving.getInt(i))) {
+                    follow(instrument, moving.getInt(i), mayTrade);
+                }
+            }
+        }
+    }
+
+    /** In a call phase: parks every peg, whatever its participant has used. */
+    void parkAll(Instrument instrument) {
+        if (mustFollow(instrument)) {
+            leave(instrument, true);
+            for (int i = 0; i < moving.size(); i++) {
+                executions.move(instrument, moving.getInt(i), Standing.PARKED, NO_PRICE, RestateReason.PARKED);
+            }
+        }
+    }
+
+    private boolean mustFollow(Instrument instrument) {
         SpecialOrders special = instrument.special();
         if (special == null || special.pegs.size() == 0 || !special.isBookChanged) {
-            return;
+            return false;
         }
         special.isBookChanged = false;
         prices.lookAtBook(instrument);
-        if (special.havePegsFollowed) {
-            return;
-        }
+        boolean haveFollowed = special.havePegsFollowed;
         special.havePegsFollowed = true;
-        // All leave before one returns: none trades at a price that it is about to give up.
+        return !haveFollowed;
+    }
+
+    /** All leave the book before one returns: none trades at a price that it is about to give up. */
+    private void leave(Instrument instrument, boolean isForced) {
+        EntryList pegs = instrument.special().pegs;
         moving.clear();
-        for (int peg = special.pegs.first(); peg != Orders.NONE; peg = special.pegs.next(peg)) {
-            if (prices.price(instrument, peg) != orders.price(peg)) {
+        for (int peg = pegs.first(); peg != Orders.NONE; peg = pegs.next(peg)) {
+            if (prices.price(instrument, peg) == orders.price(peg)) {
+                continue;
+            }
+            if (orders.price(peg) == NO_PRICE) {
+                moving.addInt(peg);
+            } else if (isForced || budget.mayPark(live.participantOf(peg))) {
                 live.leave(instrument, peg);
                 moving.addInt(peg);
+            } else {
+                retryLater(instrument);
             }
         }
-        for (int i = 0; i < moving.size(); i++) {
-            int peg = moving.getInt(i);
-            if (orders.isLive(peg)) {
-                long price = prices.price(instrument, peg);
-                executions.move(
-                        instrument,
-                        peg,
-                        standingAt(price),
-                        price,
-                        price == NO_PRICE ? RestateReason.PARKED : RestateReason.REPEGGED);
+    }
+
+    private void follow(Instrument instrument, int peg, boolean mayTrade) {
+        int participantId = live.participantOf(peg);
+        long price = prices.price(instrument, peg);
+        RestateReason reason = price == NO_PRICE ? RestateReason.PARKED : RestateReason.REPEGGED;
+        if (price != NO_PRICE && !hasBudget(instrument, peg, price, mayTrade)) {
+            retryLater(instrument);
+            if (orders.price(peg) == NO_PRICE) {
+                return;
             }
+            price = NO_PRICE;
+            reason = RestateReason.DEFERRED;
         }
+        live.leave(instrument, peg);
+        budget.beginTurn(participantId);
+        executions.move(instrument, peg, standingAt(price), price, reason);
+        budget.endTurn();
+    }
+
+    private boolean hasBudget(Instrument instrument, int peg, long price, boolean mayTrade) {
+        return instrument.book().isMarketable(orders.isBuy(peg), price)
+                ? mayTrade && budget.mayTrade(live.participantOf(peg), false)
+                : budget.mayMove(live.participantOf(peg));
+    }
+
+    private static void retryLater(Instrument instrument) {
+        instrument.special().isBookChanged = true;
+        instrument.special().havePegsFollowed = false;
     }
 }

@@ -1,8 +1,11 @@
 package org.tallystick.engine.market;
 
 import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.function.Consumer;
 import org.agrona.collections.Int2ObjectHashMap;
+import org.agrona.collections.IntArrayList;
 import org.tallystick.engine.book.Orders;
 import org.tallystick.engine.request.MassCancel;
 
@@ -17,6 +20,12 @@ final class PendingWork {
     private final Orders orders;
     private final Cancellations cancellations;
     private final MarketEvents events;
+    private final WorkBudget workBudget;
+
+    /** With a budget, the cancels that this transaction has asked for. They join the queue if their first step does not end them. */
+    private final List<LongWork> requested = new ArrayList<>();
+
+    private final IntArrayList visiting = new IntArrayList();
     private final ArrayDeque<LongWork> queue = new ArrayDeque<>();
 
     /** Cancels on disconnect that are pending, by session; looked up, and never walked through. */
@@ -30,7 +39,8 @@ final class PendingWork {
     /** Order that the oldest work visits next. */
     private int next = Orders.NONE;
 
-    PendingWork(LiveOrders live, Cancellations cancellations, MarketEvents events) {
+    PendingWork(LiveOrders live, Cancellations cancellations, WorkBudget workBudget, MarketEvents events) {
+        this.workBudget = workBudget;
         this.live = live;
         this.orders = live.orders();
         this.cancellations = cancellations;
@@ -80,8 +90,12 @@ final class PendingWork {
     }
 
     private void add(LongWork work) {
-        isNew |= queue.isEmpty();
-        queue.add(work);
+        if (workBudget.isInForce() && work.kind != WorkState.Kind.EXPIRY) {
+            requested.add(work);
+        } else {
+            isNew |= queue.isEmpty();
+            queue.add(work);
+        }
     }
 
     /** Lets work that was added have one step together, where none was pending before. */
@@ -89,6 +103,40 @@ final class PendingWork {
         if (isNew) {
             step(stepBudget);
         }
+        beginRequested();
+    }
+
+    /** The first step does not wait for older work, so that nobody's orders stay because somebody else has many. */
+    void beginRequested() {
+        long left = stepBudget;
+        for (int i = 0; i < requested.size(); i++) {
+            left -= takeFirstStep(requested.get(i), left);
+        }
+        requested.clear();
+    }
+
+    /** Answers how many orders it visited. Work that is not finished begins again with its first order when its turn comes. */
+    private int takeFirstStep(LongWork work, long most) {
+        int order = work.first();
+        int participantId = order == Orders.NONE ? 0 : live.participantOf(order);
+        long visits = workBudget.visitLimit(participantId, most);
+        visiting.clear();
+        for (; order != Orders.NONE && visiting.size() < visits; order = work.after(order)) {
+            visiting.addInt(order);
+        }
+        for (int i = 0; i < visiting.size(); i++) {
+            if (orders.isLive(visiting.getInt(i)) && work.reaches(visiting.getInt(i))) {
+                work.end(visiting.getInt(i));
+                work.affected++;
+            }
+        }
+        if (order == Orders.NONE) {
+            work.finish();
+        } else {
+            queue.add(work);
+        }
+        workBudget.chargeVisits(participantId, visiting.size());
+        return visiting.size();
     }
 
     void step(long visits) {

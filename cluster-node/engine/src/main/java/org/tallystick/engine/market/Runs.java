@@ -1,5 +1,6 @@
 package org.tallystick.engine.market;
 
+import org.agrona.collections.IntArrayList;
 import org.tallystick.codecs.clearing.Contract;
 import org.tallystick.codecs.clearing.ExactNumber;
 import org.tallystick.codecs.clearing.MarginTerms;
@@ -40,7 +41,9 @@ public final class Runs {
     private final Cascades cascades;
     private final MarketEvents events;
     private final NewOrder[] houseOrders = NewOrder.bySide();
-    private final IdSet due = new IdSet();
+    private final IntArrayList due = new IntArrayList();
+    private final IdSet dueById = new IdSet();
+    private final WorkBudget budget;
     private final ExactNumber scratch = new ExactNumber();
     private long count;
     private long closeOuts;
@@ -54,7 +57,9 @@ public final class Runs {
             Calendars calendars,
             Cascades cascades,
             LinkedOrders links,
+            WorkBudget budget,
             MarketEvents events) {
+        this.budget = budget;
         this.links = links;
         this.live = live;
         this.distressed = distressed;
@@ -220,25 +225,46 @@ public final class Runs {
     }
 
     void takeTimedMarks(long nowNs) {
-        while (timedMarks.isDue(nowNs)) {
-            due.add(timedMarks.first());
-            timedMarks.remove(timedMarks.first());
+        if (!budget.mayTakeDue()) {
+            return;
         }
-        for (int id = due.next(0); id != 0; id = due.next(id)) {
-            Instrument instrument = live.instruments().get(id);
-            if (instrument.hasDueOrders()
+        findDueMarks(nowNs);
+        long begin = events.eventSeq();
+        for (int i = 0; i < due.size(); i++) {
+            Instrument instrument = live.instruments().get(due.getInt(i));
+            if (!budget.mayTakeDue()
+                    || !budget.isWithinStep(begin)
+                    || instrument.hasDueOrders()
                     || instrument.phase() != TradingPhase.CONTINUOUS
                     || live.isMoneyHeld(instrument)) {
                 instrument.cleared().scheduleMark();
                 continue;
             }
+            long before = events.eventSeq();
             run(instrument, median(instrument), MarkKind.TIMED, NewOrder.ABSENT);
+            budget.onDue(before);
             // Where the house has met a band, the orders must follow the new phase before a command sees them.
             if (instrument.isCall()) {
                 cascades.afterCommand();
             }
         }
+    }
+
+    /** By id. With a budget some may have to wait, so then those that have waited longest come first. */
+    private void findDueMarks(long nowNs) {
         due.clear();
+        while (timedMarks.isDue(nowNs)) {
+            if (budget.isInForce()) {
+                due.addInt(timedMarks.first());
+            } else {
+                dueById.add(timedMarks.first());
+            }
+            timedMarks.remove(timedMarks.first());
+        }
+        for (int id = dueById.next(0); id != 0; id = dueById.next(id)) {
+            due.addInt(id);
+        }
+        dueById.clear();
     }
 
     public Problem index(Instrument instrument, long price) {
@@ -329,6 +355,7 @@ public final class Runs {
 
     /** Closes an instrument without orders, so that no schedule opens it again. */
     void close(Instrument instrument) {
+        phases.uncrosses().remove(instrument);
         if (instrument.calendar() != null) {
             calendars.follow(instrument, "");
         }

@@ -12,6 +12,7 @@ final class ScheduledSteps {
     private final Expiries expiries;
     private final PendingWork work;
     private final MarketEvents events;
+    private final WorkBudget workBudget;
     private long budget;
     private long left;
 
@@ -21,7 +22,9 @@ final class ScheduledSteps {
             Cascades cascades,
             Expiries expiries,
             PendingWork work,
+            WorkBudget workBudget,
             MarketEvents events) {
+        this.workBudget = workBudget;
         this.timetable = timetable;
         this.phases = phases;
         this.cascades = cascades;
@@ -69,7 +72,11 @@ final class ScheduledSteps {
     }
 
     private boolean mayStep(Instrument instrument) {
-        return left > 0 && !instrument.isExpiring() && !instrument.hasDueOrders() && !phases.isMoneyHeld(instrument);
+        return left > 0
+                && workBudget.mayTakeDue()
+                && !instrument.isExpiring()
+                && !instrument.hasDueOrders()
+                && !phases.isMoneyHeld(instrument);
     }
 
     private void take(Instrument instrument) {
@@ -87,6 +94,7 @@ final class ScheduledSteps {
         timetable.update(instrument);
         cascades.afterCommand();
         left -= 1 + events.eventSeq() - before;
+        workBudget.onDue(before);
     }
 
     private void follow(Instrument instrument, TradingPhase phase, boolean endsCall) {
@@ -98,9 +106,10 @@ final class ScheduledSteps {
             }
         } else if ((endsCall || phase != instrument.phase()) && !(opens && schedule.endsAuction())) {
             if (endsCall || opens && instrument.book().isCrossedOrLocked()) {
-                phases.uncrossBefore(instrument, phase);
+                phases.leaveCall(instrument, phase, PhaseReason.SCHEDULE);
+            } else {
+                phases.enter(instrument, phase, PhaseReason.SCHEDULE);
             }
-            phases.enter(instrument, phase, PhaseReason.SCHEDULE);
         }
     }
 
@@ -112,9 +121,7 @@ final class ScheduledSteps {
             timetable.timeAuction(instrument, instrument.settings().auctionSeconds());
             schedule.isProlonged = true;
         } else {
-            PhaseReason reason = schedule.next.reason();
-            phases.uncrossBefore(instrument, TradingPhase.CONTINUOUS);
-            phases.enter(instrument, TradingPhase.CONTINUOUS, reason);
+            phases.leaveCall(instrument, TradingPhase.CONTINUOUS, schedule.next.reason());
         }
     }
 

@@ -23,6 +23,12 @@ final class SpecialOrders {
     boolean hasDueOrders;
     boolean hasCascade;
 
+    /** Null unless timer events continue an uncross. */
+    Uncrosses.Unfinished uncross;
+
+    /** Whether a trailing stop may have yet to follow a trade. */
+    boolean hasDeferredTrails;
+
     /** Matching was interrupted, and this transaction is not settled yet. */
     boolean isInterrupted;
 

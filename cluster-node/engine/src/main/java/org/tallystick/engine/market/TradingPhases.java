@@ -33,6 +33,8 @@ public final class TradingPhases {
     private final PendingWork work;
     private final Timetable timetable;
     private final MarketEvents events;
+    private final WorkBudget budget;
+    private final Uncrosses uncrosses;
     private final EquilibriumPrice auction = new EquilibriumPrice();
     private final IntArrayList auctionOrders = new IntArrayList();
     private long indicativeBudget;
@@ -44,7 +46,10 @@ public final class TradingPhases {
             Pegs pegs,
             PendingWork work,
             Timetable timetable,
+            WorkBudget budget,
             MarketEvents events) {
+        this.budget = budget;
+        uncrosses = new Uncrosses(live);
         this.timetable = timetable;
         this.instruments = live.instruments();
         this.live = live;
@@ -53,7 +58,7 @@ public final class TradingPhases {
         this.pegs = pegs;
         this.executions = executions;
         this.work = work;
-        trailingStops = new TrailingStops(live, executions);
+        trailingStops = new TrailingStops(live, executions, budget);
         this.events = events;
     }
 
@@ -67,7 +72,7 @@ public final class TradingPhases {
         if (instruments.refusalOf(instrumentId) != NONE) {
             return instruments.refusalOf(instrumentId);
         }
-        if (instrument.isExpiring()) {
+        if (instrument.isExpiring() || instrument.unfinishedUncross() != null) {
             return RejectReason.WORK_PENDING;
         }
         if (phase == TradingPhase.CONTINUOUS && instrument.book().isCrossedOrLocked()) {
@@ -96,6 +101,7 @@ public final class TradingPhases {
 
     /** The caller updates the timetable. */
     void enter(Instrument instrument, TradingPhase phase, PhaseReason reason) {
+        Uncrosses.Unfinished abandoned = uncrosses.remove(instrument);
         TradingPhase previous = instrument.phase();
         if (instrument.schedule() != null) {
             instrument.schedule().cancelAuctionEnd();
@@ -104,7 +110,7 @@ public final class TradingPhases {
         instrument.touched();
         events.phaseChanged(instrument, previous, reason, Instrument.NO_PRICE);
         followPhase(instrument);
-        if (phase == TradingPhase.CLOSED) {
+        if (phase == TradingPhase.CLOSED || abandoned != null && abandoned.next() == TradingPhase.CLOSED) {
             work.expire(instrument);
         }
     }
@@ -123,26 +129,76 @@ public final class TradingPhases {
         boolean isClosing = instrument.phase() == TradingPhase.CLOSING_AUCTION;
         TradingPhase usual = isClosing ? TradingPhase.CLOSED : TradingPhase.CONTINUOUS;
         TradingPhase next = phase == TradingPhase.NULL_VAL ? usual : phase;
-        uncrossBefore(instrument, next);
-        override(instrument, next);
+        leaveCall(instrument, next, PhaseReason.NULL_VAL);
         return NONE;
     }
 
-    /** Uncrosses until the book is not crossed: the cancels of linked orders may leave it so. */
-    void uncrossBefore(Instrument instrument, TradingPhase next) {
-        int searches = 0;
-        do {
-            if (searches < MOST_SEARCHES) {
-                searches++;
-                uncross(instrument, NewOrder.ABSENT);
+    /** Uncrosses, then begins a phase; beyond the budget, timer events do. Unless an operator asks, the caller updates the timetable. */
+    void leaveCall(Instrument instrument, TradingPhase next, PhaseReason reason) {
+        uncrossBefore(instrument, NewOrder.ABSENT, true, next, reason);
+    }
+
+    /** Continues the unfinished uncrosses, as far as the step reaches. Answers whether there were any. */
+    boolean continueUncrosses() {
+        boolean hasAny = uncrosses.above(0) != null;
+        long before = events.eventSeq();
+        for (Instrument each = uncrosses.above(0); each != null; each = uncrosses.above(each.id())) {
+            Uncrosses.Unfinished rest = uncrosses.remove(each);
+            if (each.hasDueOrders() || isMoneyHeld(each) || !budget.isWithinStep(before)) {
+                uncrosses.suspend(each, rest);
             } else {
-                executions.uncross(instrument, instrument.book().asks().bestPrice());
+                uncrossBefore(each, rest.price(), false, rest.next(), rest.reason());
+                timetable.update(each);
             }
-        } while (instrument.book().isCrossedOrLocked());
+        }
+        return hasAny;
+    }
+
+    Uncrosses uncrosses() {
+        return uncrosses;
+    }
+
+    /** Where a phase follows, it uncrosses until the book is not crossed: the cancels of linked orders may leave it so. */
+    private void uncrossBefore(
+            Instrument instrument, long firstPrice, boolean isNew, TradingPhase next, PhaseReason reason) {
+        long lastEventSeq = events.eventSeq() + budget.exchangeEvents();
+        if (instrument.isCall()) {
+            pegs.parkAll(instrument);
+        }
+        int uncrossed = 0;
+        do {
+            boolean isSearched = uncrossed < MOST_SEARCHES;
+            long price = isSearched
+                    ? priceOf(instrument, uncrossed == 0 ? firstPrice : NewOrder.ABSENT)
+                    : instrument.book().asks().bestPrice();
+            if (price == Instrument.NO_PRICE) {
+                events.auctionUncrossed(instrument, Instrument.NO_PRICE, 0, 0);
+            } else if (!executions.uncross(instrument, price, isNew, lastEventSeq)) {
+                uncrosses.suspend(instrument, new Uncrosses.Unfinished(price, next, reason));
+                // It runs no cascade now, and the range of its trades is no part of the state.
+                trailingStops.trail(instrument);
+                return;
+            }
+            if (isSearched) {
+                reviewAuctionOrders(instrument, true);
+            }
+            uncrossed++;
+        } while (next != TradingPhase.NULL_VAL && instrument.book().isCrossedOrLocked());
         // A trailing stop that moved later could pass the expiry of day orders.
         if (next == TradingPhase.CLOSED && instrument.special() != null) {
             trailingStops.trail(instrument);
         }
+        if (reason != PhaseReason.NULL_VAL) {
+            enter(instrument, next, reason);
+        } else if (next != TradingPhase.NULL_VAL) {
+            override(instrument, next);
+        }
+    }
+
+    /** The stated price, or else the computed one; {@link Instrument#NO_PRICE} where nothing can trade at any price. */
+    private long priceOf(Instrument instrument, long stated) {
+        auction.find(instrument);
+        return stated == NewOrder.ABSENT || auction.price == Instrument.NO_PRICE ? auction.price : stated;
     }
 
     public void halt(Instrument instrument) {
@@ -188,12 +244,17 @@ public final class TradingPhases {
     }
 
     /** Lets the orders for one auction and the pegs follow a new phase. */
-    void followPhase(Instrument instrument) {
+    private void followPhase(Instrument instrument) {
+        followInterruption(instrument);
+        if (instrument.isCall()) {
+            pegs.parkAll(instrument);
+        }
+    }
+
+    /** The same for the orders alone, after a price band has begun an auction. */
+    void followInterruption(Instrument instrument) {
         if (instrument.phase() != TradingPhase.HALTED) {
             reviewAuctionOrders(instrument, false);
-        }
-        if (instrument.isCall()) {
-            pegs.follow(instrument);
         }
     }
 
@@ -216,18 +277,8 @@ public final class TradingPhases {
                 return reason;
             }
         }
-        uncross(instrument, price);
+        uncrossBefore(instrument, price, true, TradingPhase.NULL_VAL, PhaseReason.NULL_VAL);
         return NONE;
-    }
-
-    private void uncross(Instrument instrument, long price) {
-        auction.find(instrument);
-        if (auction.price == Instrument.NO_PRICE) {
-            events.auctionUncrossed(instrument, Instrument.NO_PRICE, 0, 0);
-        } else {
-            executions.uncross(instrument, price == NewOrder.ABSENT ? auction.price : price);
-        }
-        reviewAuctionOrders(instrument, true);
     }
 
     /** Orders for one auction join it when it begins, and are cancelled when it is over. */
@@ -266,6 +317,11 @@ public final class TradingPhases {
         auction.find(instrument);
         events.auctionIndicative(instrument, auction.price, auction.volume, auction.surplus);
         return NONE;
+    }
+
+    /** The prices that the last search for an auction's price has compared. */
+    public long searchCost() {
+        return auction.cost();
     }
 
     /** Publishes what changed in auctions in their call, a bounded amount of work a firing, all in turn. */

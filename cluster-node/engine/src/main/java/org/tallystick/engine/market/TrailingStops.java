@@ -18,12 +18,17 @@ final class TrailingStops {
     /** Marks a leg that its entry has just activated. The number of no search is negative. */
     private static final long FRESH = -1;
 
+    /** Marks a stop that had no budget to follow a trade. It keeps that trade's price where a search keeps a quantity. */
+    private static final long DEFERRED = -2;
+
     private final LiveOrders live;
     private final Orders orders;
     private final OrderTerms terms;
     private final Executions executions;
+    private final WorkBudget budget;
 
-    TrailingStops(LiveOrders live, Executions executions) {
+    TrailingStops(LiveOrders live, Executions executions, WorkBudget budget) {
+        this.budget = budget;
         this.live = live;
         this.orders = live.orders();
         this.terms = orders.terms();
@@ -67,11 +72,12 @@ final class TrailingStops {
         long low = special.low;
         special.high = Long.MIN_VALUE;
         special.low = Long.MAX_VALUE;
-        if (high <= special.trailedHigh && low >= special.trailedLow) {
+        if (high <= special.trailedHigh && low >= special.trailedLow && !special.hasDeferredTrails) {
             return false;
         }
         special.trailedHigh = Math.max(special.trailedHigh, high);
         special.trailedLow = Math.min(special.trailedLow, low);
+        special.hasDeferredTrails = false;
         boolean hasMoved = false;
         EntryList stops = special.trailingStops;
         for (int order = stops.first(); order != Orders.NONE; order = stops.next(order)) {
@@ -84,16 +90,51 @@ final class TrailingStops {
                 best = instrument.lastPrice();
                 terms.mark(order, 0);
                 special.trailAnew();
+            } else if (terms.isMarked(order, DEFERRED)) {
+                best = buy ? Math.min(best, deferredPrice(terms, order)) : Math.max(best, deferredPrice(terms, order));
+                terms.mark(order, 0);
+            } else if (high < low) {
+                continue;
             }
             long next = tighter(buy, stop, behind(instrument, buy, best, offset, terms.get(order, Term.TRAIL_UNIT)));
             if (next != stop && terms.standing(order) == Standing.SLEEPING) {
-                live.leave(instrument, order);
-                terms.set(order, Term.STOP_PRICE, next);
-                executions.move(instrument, order, Standing.SLEEPING, RestateReason.TRAILED);
-                hasMoved = true;
+                hasMoved |= move(instrument, order, next, best);
             }
         }
         return hasMoved;
+    }
+
+    /** False where it must wait. While day orders expire, it could pass their walk. */
+    private boolean move(Instrument instrument, int order, long stop, long best) {
+        int participantId = live.participantOf(order);
+        if (!budget.mayMove(participantId) || budget.isInForce() && instrument.isExpiring()) {
+            defer(instrument, terms, order, best);
+            return false;
+        }
+        live.leave(instrument, order);
+        terms.set(order, Term.STOP_PRICE, stop);
+        budget.beginTurn(participantId);
+        executions.move(instrument, order, Standing.SLEEPING, RestateReason.TRAILED);
+        budget.endTurn();
+        return true;
+    }
+
+    static void defer(Instrument instrument, OrderTerms terms, int order, long best) {
+        terms.taken(order, DEFERRED, best);
+        instrument.special().hasDeferredTrails = true;
+    }
+
+    /** The price of the trade that an order has yet to follow, or {@link Instrument#NO_PRICE}. */
+    static long deferredPrice(OrderTerms terms, int order) {
+        return terms.isMarked(order, DEFERRED) ? terms.taken(order, DEFERRED) : Instrument.NO_PRICE;
+    }
+
+    /** A replace has given an order a new stop price, which follows only later trades. */
+    static void onNewStop(Instrument instrument, OrderTerms terms, int order) {
+        if (terms.isMarked(order, DEFERRED)) {
+            terms.mark(order, 0);
+        }
+        instrument.special().trailAnew();
     }
 
     private static long behind(Instrument instrument, boolean buy, long price, long offset, long unit) {

@@ -38,7 +38,8 @@ final class SnapshotParts {
                 new FrameJoiningRecords(venue.sessions()),
                 new ChangeRecords(venue, connections),
                 new RestoreRecords(venue),
-                new MemoRecords(venue, orders, market));
+                new MemoRecords(venue, orders, market),
+                new BudgetRecords(venue.exchange(), market));
     }
 
     /** Hands over a record whose header was written in front of it. */

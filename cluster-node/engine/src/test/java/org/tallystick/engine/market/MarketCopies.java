@@ -25,6 +25,10 @@ public final class MarketCopies {
     /** Fills a market that has begun, and is empty, with what another holds. */
     public static void copy(Exchange from, Exchange to) {
         new MarketCopies(from, to).copy();
+        from.budget().forEachUser(to.budget()::restore);
+        to.budget().shared().turnEvents = from.budget().shared().turnEvents;
+        to.budget().shared().dueEvents = from.budget().shared().dueEvents;
+        to.budget().shared().firstInstrumentId = from.budget().shared().firstInstrumentId;
         for (int id = 1; id <= PARTICIPANTS; id++) {
             to.selfTrades().defaultOf(id, from.selfTrades().defaultOf(id));
         }
@@ -41,7 +45,11 @@ public final class MarketCopies {
             if (instrument.hasDueOrders() || instrument.hasCascade()) {
                 toState.restoreBacklog(instrument.id(), instrument.hasDueOrders(), instrument.hasCascade());
             }
+            if (instrument.unfinishedUncross() != null) {
+                toState.restoreUncross(instrument.id(), instrument.unfinishedUncross());
+            }
         });
+        fromState.forEachDeferredTrail(toState::restoreDeferredTrail);
     }
 
     private void copyInstrument(Instrument instrument) {

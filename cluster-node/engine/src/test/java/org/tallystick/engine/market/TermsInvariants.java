@@ -22,11 +22,14 @@ final class TermsInvariants {
     private final OrderTerms terms;
     private final Instrument instrument;
     /** By order id. */
+    private final boolean mayPegsStay;
+
     private final List<Integer> special = new ArrayList<>();
 
     TermsInvariants(Exchange exchange, Instrument instrument) {
         this.instrument = instrument;
         live = exchange.live();
+        mayPegsStay = exchange.budget().isInForce();
         orders = live.orders();
         terms = orders.terms();
         exchange.forEachOrder(instrument, order -> {
@@ -70,7 +73,9 @@ final class TermsInvariants {
         boolean auction = instrument.isCall() || instrument.phase() == TradingPhase.HALTED;
         return switch (terms.standing(order)) {
             case ACTIVE ->
-                !orders.isImmediate(order) && !(pegged && instrument.isCall()) && (auction || !isForOneAuction(order));
+                !orders.isImmediate(order)
+                        && !(pegged && instrument.isCall() && !mayPegsStay)
+                        && (auction || !isForOneAuction(order));
             case SLEEPING -> terms.has(order, Term.STOP_PRICE);
             case ELECTED ->
                 instrument.phase() != TradingPhase.CONTINUOUS || instrument.hasCascade() || instrument.hasDueOrders();

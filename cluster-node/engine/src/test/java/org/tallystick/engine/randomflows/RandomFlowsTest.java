@@ -94,9 +94,20 @@ class RandomFlowsTest {
 
     private static Flow withMoney(long seed) {
         if (ALL_WITH_CHANGES || seed % 5 == 1) {
-            return FlowMaker.makeWithChanges(seed, REQUESTS);
+            return fromVersion4(FlowMaker.makeWithChanges(seed, REQUESTS), seed);
         }
-        return seed % 5 == 0 ? FlowMaker.makeWithMoney(seed, REQUESTS) : FlowMaker.makeWithCover(seed, REQUESTS);
+        return seed % 5 == 0
+                ? FlowMaker.makeWithMoney(seed, REQUESTS)
+                : fromVersion4(FlowMaker.makeWithCover(seed, REQUESTS), seed);
+    }
+
+    /** A third each stay under version 4, are upgraded from it, and skip it. */
+    private static Flow fromVersion4(Flow flow, long seed) {
+        return switch (Math.floorMod(seed, 3)) {
+            case 0 -> flow;
+            case 1 -> flow.upgradingAt(Math.floorMod(seed, 61));
+            default -> flow.skippingVersion4();
+        };
     }
 
     private static Flow withoutMoney(long seed) {

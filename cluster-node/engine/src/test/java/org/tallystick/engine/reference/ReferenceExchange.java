@@ -61,6 +61,7 @@ public final class ReferenceExchange {
                 market.rulesVersion < request.firstRules() || !market.customers.sessions.contains(request.sessionId());
         market.reports.clear();
         market.rareCases.clear();
+        market.budget.begin(request instanceof Request.Timer);
         if (request instanceof Request.Wait wait) {
             clockNs = wait.untilNs();
         } else if (request instanceof Request.Upgrade upgrade) {
@@ -113,6 +114,9 @@ public final class ReferenceExchange {
         boolean statesTime = !byTimer && !(request instanceof Request.StayAway);
         beginTransaction(statesTime);
         expireDueOrders(byTimer);
+        if (byTimer) {
+            market.phases.continueUncrosses();
+        }
         market.schedules.takeDueSteps(byTimer);
         boolean isNoRow = request instanceof Request.Command command
                 && NO_ROWS.contains(command.fields().message());
@@ -125,10 +129,13 @@ public final class ReferenceExchange {
             market.events.add(new Event.Refused(failed.reason));
             market.tell(failed.detail);
         }
-        new ReferenceSettling(market, byTimer).settle();
         if (byTimer) {
-            market.phases.publishIndicatives(++firings);
+            new ReferenceSettling(market, true).settle(++firings);
+            market.phases.publishIndicatives(firings);
             market.payments.forgetOldReferences();
+            market.budget.endTimer();
+        } else {
+            new ReferenceSettling(market, false).settle();
         }
     }
 
@@ -142,11 +149,11 @@ public final class ReferenceExchange {
                         && order.terms.get(StatedTerm.EXPIRE_TIME) <= market.nowNs
                         && !market.instrumentOf(order).dueOrdersLeft);
         due.sort(Comparator.comparing(order -> order.terms.get(StatedTerm.EXPIRE_TIME)));
-        long left = market.stepBudget();
+        long left = market.budget.dueLimit();
         for (ReferenceOrder order : due) {
             if (order.open > 0 && left > 0) {
                 left--;
-                market.expire(order);
+                market.budget.takeDue(() -> market.expire(order));
             } else if (order.open > 0) {
                 market.instrumentOf(order).dueOrdersLeft = true;
             }

@@ -44,6 +44,9 @@ final class ReferenceInstrument {
     /** Whether it waits for the next timer event, with overdue orders or an overdue step. */
     boolean dueOrdersLeft;
 
+    /** The uncross that timer events continue, or null. */
+    ReferencePhases.Rest uncross;
+
     boolean electedOrdersLeft;
 
     /** Its live orders, in order of entry. */

@@ -40,6 +40,7 @@ final class ReferenceMarket {
     final ReferenceReduceOnly reduceOnly = new ReferenceReduceOnly(this);
     final ReferenceListings listings = new ReferenceListings(this);
     final ReferenceCapacities capacities = new ReferenceCapacities(this);
+    final ReferenceBudget budget = new ReferenceBudget(this);
     final ReferenceCustomers customers;
 
     /** The {@code AssetDefined} of each asset. */

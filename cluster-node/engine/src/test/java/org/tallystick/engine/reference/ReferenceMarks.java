@@ -6,7 +6,9 @@ import static org.tallystick.engine.reference.ReferenceChecks.refuseIf;
 import static org.tallystick.engine.reference.ReferenceContract.big;
 
 import java.math.BigInteger;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import org.tallystick.codecs.types.ClearingKind;
@@ -36,20 +38,32 @@ record ReferenceMarks(ReferenceMarket market) {
     }
 
     void takeTimedMarks() {
-        for (ReferenceInstrument instrument : market.instruments.values()) {
-            ReferenceContract contract = instrument.contract;
-            if (contract != null
-                    && contract.terms.has("markIntervalMs")
-                    && contract.mark != null
-                    && instrument.phase == TradingPhase.CONTINUOUS
+        List<ReferenceInstrument> due = new ArrayList<>(market.instruments.values());
+        due.removeIf(instrument -> instrument.contract == null
+                || !instrument.contract.terms.has("markIntervalMs")
+                || instrument.contract.mark == null
+                || lateNs(instrument) < 0);
+        if (market.budget.applies()) {
+            due.sort(Comparator.comparing(instrument -> -lateNs(instrument)));
+        }
+        long before = market.budget.events();
+        for (ReferenceInstrument instrument : due) {
+            boolean hasBudget = market.budget.mayTakeDue() && market.budget.isWithinStep(before);
+            if (instrument.phase == TradingPhase.CONTINUOUS
                     && !instrument.dueOrdersLeft
-                    && market.nowNs - contract.lastRunNs >= contract.terms.number("markIntervalMs") * MILLISECOND_NS) {
-                new ReferenceRun(market, instrument, MarkKind.TIMED).run(computedMark(instrument), null, ZERO);
+                    && !market.noteIf(!hasBudget, RareCase.TIMED_MARK_WAITS)) {
+                market.budget.takeDue(() ->
+                        new ReferenceRun(market, instrument, MarkKind.TIMED).run(computedMark(instrument), null, ZERO));
                 if (instrument.isCall()) {
                     new ReferenceSettling(market, false).settle();
                 }
             }
         }
+    }
+
+    private long lateNs(ReferenceInstrument instrument) {
+        ReferenceContract contract = instrument.contract;
+        return market.nowNs - contract.lastRunNs - contract.terms.number("markIntervalMs") * MILLISECOND_NS;
     }
 
     private long computedMark(ReferenceInstrument instrument) {

@@ -242,7 +242,7 @@ final class ReferenceMassCancels {
             job.waiting.addAll(those(market.live.values(), order -> owner == null || owner.owns(order)));
             job.waiting.sort(Comparator.comparing(order -> order.request.accountId()));
         }
-        run(job, market.stepBudget());
+        market.budget.firstStep(VenueAccess.participantOf(job.sender), limit -> run(job, limit));
     }
 
     /** The jobs' part of a timer event. Answers how many orders they visited. */

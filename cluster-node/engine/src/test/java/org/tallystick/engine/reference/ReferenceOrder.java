@@ -94,6 +94,10 @@ final class ReferenceOrder {
         return request.ordType() == type;
     }
 
+    boolean isAllOrNothing() {
+        return request.timeInForce() == TimeInForce.FOK || terms.has(StatedTerm.MIN_QTY);
+    }
+
     boolean isReduceOnly() {
         return request.has(Request.New.REDUCE_ONLY);
     }

@@ -18,11 +18,14 @@ import org.tallystick.codecs.types.TradingPhase;
 
 /** Phases, auctions and the orders for one of them: sections 3, 6 and 13 of the matching rules. */
 record ReferencePhases(ReferenceMarket market) {
+    /** What is left of an uncross. The phase and the reason may be null. */
+    record Rest(long price, TradingPhase next, PhaseReason reason) {}
+
     void change(Request.ChangePhase request) {
         TradingPhase phase = request.phase();
         refuseIf(market.rulesVersion < 3 && phase.value() > TradingPhase.CLOSED.value(), RejectReason.BAD_ENUM);
         ReferenceInstrument instrument = ReferenceChecks.instrument(market, request.instrumentId());
-        refuseIf(instrument.expiring, RejectReason.WORK_PENDING);
+        refuseIf(instrument.expiring || instrument.uncross != null, RejectReason.WORK_PENDING);
         refuseIf(phase == TradingPhase.CONTINUOUS && instrument.isCrossedOrLocked(), RejectReason.BOOK_CROSSED);
         enter(instrument, phase, null, null);
         market.schedules.tellNext(instrument);
@@ -30,6 +33,9 @@ record ReferencePhases(ReferenceMarket market) {
 
     /** Sets a phase; the reason is null where an operator does. */
     void enter(ReferenceInstrument instrument, TradingPhase phase, PhaseReason reason, Long triggerPrice) {
+        boolean wouldHaveClosed = market.noteIf(instrument.uncross != null, RareCase.UNCROSS_ABANDONED)
+                && instrument.uncross.next() == TradingPhase.CLOSED;
+        instrument.uncross = null;
         instrument.timetable.auctionEnd = null;
         instrument.timetable.haltedByOperator = phase == TradingPhase.HALTED && reason == null;
         if (!instrument.isCall()) {
@@ -56,26 +62,23 @@ record ReferencePhases(ReferenceMarket market) {
         if (reason != PhaseReason.PRICE_BAND) {
             parkPegs(instrument);
         }
-        if (phase == TradingPhase.CLOSED) {
+        if (phase == TradingPhase.CLOSED || wouldHaveClosed) {
             expireDayOrders(instrument);
         }
     }
 
-    /** Answers how many pegs it parked. */
-    int parkPegs(ReferenceInstrument instrument) {
-        int parked = 0;
+    private void parkPegs(ReferenceInstrument instrument) {
         for (ReferenceOrder peg : instrument.ofType(OrdType.PEGGED)) {
             if (instrument.isCall() && peg.standing == Standing.ACTIVE) {
                 instrument.takeOut(peg);
                 peg.price(null);
                 market.move(peg, Standing.PARKED, RestateReason.PARKED);
-                parked++;
             }
         }
-        return parked;
     }
 
     void closeForGood(ReferenceInstrument instrument) {
+        instrument.uncross = null;
         market.schedules.leaveCalendar(instrument);
         if (instrument.phase != TradingPhase.CLOSED) {
             enter(instrument, TradingPhase.CLOSED, null, null);
@@ -93,15 +96,51 @@ record ReferencePhases(ReferenceMarket market) {
 
     /** Uncrosses until the book is not crossed, and sets the next phase. */
     void leaveCall(ReferenceInstrument instrument, TradingPhase next, PhaseReason reason) {
-        uncross(instrument, null);
-        for (int count = 2; instrument.isCrossedOrLocked(); count++) {
-            market.note(RareCase.SECOND_UNCROSS);
-            uncross(instrument, count < 9 ? null : instrument.sells.firstKey());
+        uncross(instrument, null, true, next, reason);
+    }
+
+    /** The part of a timer event. */
+    void continueUncrosses() {
+        List<ReferenceInstrument> unfinished = market.instruments.values().stream()
+                .filter(each -> each.uncross != null)
+                .toList();
+        long before = market.budget.events();
+        for (ReferenceInstrument instrument : unfinished) {
+            if (instrument.dueOrdersLeft || !market.budget.isWithinStep(before)) {
+                instrument.dueOrdersLeft = true;
+            } else {
+                Rest rest = instrument.uncross;
+                instrument.uncross = null;
+                uncross(instrument, rest.price(), false, rest.next(), rest.reason());
+                market.noteIf(instrument.uncross == null && rest.next() != null, RareCase.CONTINUED_UNCROSS_ENDS_CALL);
+                market.schedules.tellNext(instrument);
+            }
         }
-        if (next == TradingPhase.CLOSED) {
+        if (!unfinished.isEmpty()) {
+            new ReferenceSettling(market, false).settle();
+        }
+    }
+
+    /** The next phase is null where the phase stays. Answers what decided the first price. */
+    private ReferenceAuction.Rule uncross(
+            ReferenceInstrument instrument, Long price, boolean isNew, TradingPhase next, PhaseReason reason) {
+        long mostEvents = market.budget.events() + market.budget.exchangeEvents();
+        parkPegs(instrument);
+        ReferenceAuction.Rule rule = uncrossOnce(instrument, price, isNew, mostEvents);
+        for (int count = 2; instrument.uncross == null && next != null && instrument.isCrossedOrLocked(); count++) {
+            market.note(RareCase.SECOND_UNCROSS);
+            uncrossOnce(instrument, count < 9 ? null : instrument.sells.firstKey(), isNew, mostEvents);
+        }
+        if (instrument.uncross != null || next == TradingPhase.CLOSED) {
             new ReferenceSettling(market, false).trail(instrument);
         }
-        enter(instrument, next, reason, null);
+        if (instrument.uncross != null) {
+            instrument.uncross = new Rest(instrument.uncross.price(), next, reason);
+            instrument.dueOrdersLeft = true;
+        } else if (next != null) {
+            enter(instrument, next, reason, null);
+        }
+        return rule;
     }
 
     /** Answers what decided the price. */
@@ -109,43 +148,52 @@ record ReferencePhases(ReferenceMarket market) {
         ReferenceInstrument instrument = ReferenceChecks.instrument(market, request.instrumentId());
         refuseIf(instrument.dueOrdersLeft || instrument.expiring && market.rulesVersion > 1, RejectReason.WORK_PENDING);
         ReferenceChecks.checkPrice(instrument, request.price(), null);
-        return uncross(instrument, request.price());
+        return uncross(instrument, request.price(), true, null, null);
     }
 
-    private ReferenceAuction.Rule uncross(ReferenceInstrument instrument, Long price) {
+    private ReferenceAuction.Rule uncrossOnce(
+            ReferenceInstrument instrument, Long price, boolean bySlices, long mostEvents) {
         ReferenceAuction auction = ReferenceAuction.best(instrument);
         if (auction.price() == null) {
             market.events.add(new Event.Uncrossed(instrument.id, null, 0, 0));
         } else {
             auction = price == null ? auction : ReferenceAuction.at(instrument, price);
-            allocate(instrument, auction.price());
+            allocate(instrument, auction.price(), bySlices, mostEvents);
         }
         for (ReferenceOrder order : those(instrument.live, ReferenceOrder::isForOneAuction)) {
-            if (order.open > 0 && order.standing != Standing.AWAITING_AUCTION) {
+            if (instrument.uncross == null && order.open > 0 && order.standing != Standing.AWAITING_AUCTION) {
                 market.cancel(order, CancelReason.AUCTION_REMAINDER);
             }
         }
         return auction.rule();
     }
 
-    private void allocate(ReferenceInstrument instrument, long price) {
+    private void allocate(ReferenceInstrument instrument, long price, boolean bySlices, long mostEvents) {
         instrument.touch();
         long trades = 0;
         BigInteger volume = BigInteger.ZERO;
         while (ReferenceAuction.at(instrument, price).volume().signum() > 0) {
+            if (market.budget.fillsLeft() == 0 || market.budget.events() >= mostEvents) {
+                market.note(RareCase.UNCROSS_WAITS);
+                instrument.uncross = new Rest(price, null, null);
+                break;
+            }
+            market.budget.fills++;
             ReferenceOrder buy = instrument.inAuction(true).get(0);
             ReferenceOrder sell = instrument.inAuction(false).get(0);
             if (!market.links.keepApart(sell, buy)
                     && !market.reduceOnly.ends(buy, RareCase.FOLLOWS_IN_AUCTION)
                     && !market.reduceOnly.ends(sell, RareCase.FOLLOWS_IN_AUCTION)) {
-                long quantity = trades++ < market.terms.maxFillsPerCommand()
+                long quantity = trades++ < market.terms.maxFillsPerCommand() && bySlices
                         ? Math.min(buy.displayed(), sell.displayed())
                         : Math.min(buy.open, sell.open);
                 market.trading.trade(buy, sell, price, quantity, AggressorSide.NONE);
                 volume = volume.add(BigInteger.valueOf(quantity));
             }
         }
-        market.events.add(new Event.Uncrossed(instrument.id, price, ReferenceAuction.said(volume), trades));
+        if (instrument.uncross == null || trades > 0) {
+            market.events.add(new Event.Uncrossed(instrument.id, price, ReferenceAuction.said(volume), trades));
+        }
     }
 
     void askIndicative(Request.AskIndicative request) {

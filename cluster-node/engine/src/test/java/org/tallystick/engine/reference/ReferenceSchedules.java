@@ -164,21 +164,20 @@ final class ReferenceSchedules {
     }
 
     private boolean mayStep(ReferenceInstrument instrument) {
-        return !instrument.dueOrdersLeft && !instrument.expiring && work < market.stepBudget();
+        return !instrument.dueOrdersLeft
+                && !instrument.expiring
+                && work < market.stepBudget()
+                && market.budget.mayTakeDue();
     }
 
     private void takeAndSettle(ReferenceInstrument instrument) {
-        int before = market.events.size();
-        take(instrument, instrument.nextStep(market.rulesVersion));
-        tellNext(instrument);
-        new ReferenceSettling(market, false).settle();
-        List<Event> caused = market.events.subList(before, market.events.size());
-        work += 1
-                + caused.stream()
-                        .filter(event -> !(event instanceof Event.Told told
-                                && List.of("cause", "fees")
-                                        .contains(told.fields().message())))
-                        .count();
+        long before = market.budget.events();
+        market.budget.takeDue(() -> {
+            take(instrument, instrument.nextStep(market.rulesVersion));
+            tellNext(instrument);
+            new ReferenceSettling(market, false).settle();
+        });
+        work += 1 + market.budget.events() - before;
     }
 
     /** Tells the next step or end of an auction, if it has changed. */

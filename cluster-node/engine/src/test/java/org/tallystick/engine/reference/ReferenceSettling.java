@@ -5,6 +5,8 @@ import static org.tallystick.engine.reference.ReferenceInstrument.those;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.math.RoundingMode;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import org.tallystick.codecs.types.OrdType;
@@ -19,24 +21,55 @@ final class ReferenceSettling {
 
     private final ReferenceMarket market;
     private final boolean byTimer;
+    private final ReferenceBudget budget;
+
+    /** Triggered orders that have left their queue for want of budget. */
+    private final List<ReferenceOrder> skipped = new ArrayList<>();
+
     private long elections;
+    private long skips;
+
+    /** What is left of the step, where the rules have no work budget. */
     private long work;
+
+    private boolean areStopsFirst;
 
     ReferenceSettling(ReferenceMarket market, boolean byTimer) {
         this.market = market;
         this.byTimer = byTimer;
-        elections = market.stepBudget();
-        work = market.stepBudget();
+        budget = market.budget;
+        elections = budget.dueLimit();
+        skips = 10 * market.terms.maxWorkPerStep();
+        work = budget.applies() ? Long.MAX_VALUE : market.stepBudget();
+    }
+
+    /** The end of the timer event with this number. */
+    void settle(long firing) {
+        areStopsFirst = budget.applies() && firing % 2 == 1;
+        Integer firstBusy = settleFrom(budget.firstInstrumentId);
+        if (budget.applies() && !areStopsFirst) {
+            budget.firstInstrumentId = firstBusy == null ? 0 : firstBusy + 1;
+        }
     }
 
     void settle() {
-        market.reduceOnly.followAll(RareCase.FOLLOWS_POSITION);
-        for (ReferenceInstrument instrument : market.instruments.values()) {
+        settleFrom(0);
+    }
+
+    /** Answers the first instrument that had events, or null. */
+    private Integer settleFrom(int firstId) {
+        budget.chargeCommand(budget.eventsOf(() -> market.reduceOnly.followAll(RareCase.FOLLOWS_POSITION)));
+        List<ReferenceInstrument> inTurn = new ArrayList<>(market.instruments.values());
+        inTurn.sort(Comparator.comparing(instrument -> instrument.id < firstId));
+        Integer firstBusy = null;
+        for (ReferenceInstrument instrument : inTurn) {
             if ((instrument.unsettled || byTimer && !market.terms.flowClock()) && !instrument.dueOrdersLeft) {
-                settle(instrument);
+                boolean isBusy = budget.eventsOf(() -> settle(instrument)) > 0;
+                firstBusy = firstBusy == null && isBusy ? Integer.valueOf(instrument.id) : firstBusy;
             }
             instrument.unsettled = false;
         }
+        return firstBusy;
     }
 
     private void settle(ReferenceInstrument instrument) {
@@ -47,7 +80,15 @@ final class ReferenceSettling {
         do {
             runStops(instrument);
         } while (trail(instrument));
-        work -= market.phases.parkPegs(instrument);
+        for (ReferenceOrder order : skipped) {
+            if (order.open > 0 && !instrument.placed().contains(order)) {
+                instrument.rest(order);
+            }
+        }
+        skipped.clear();
+        if (instrument.isCall()) {
+            followPegs(instrument);
+        }
         instrument.electedOrdersLeft =
                 isTrading(instrument) && !instrument.queue(Standing.ELECTED).isEmpty();
     }
@@ -59,43 +100,76 @@ final class ReferenceSettling {
 
     private void followPegs(ReferenceInstrument instrument) {
         ReferencePegs pegs = ReferencePegs.of(instrument);
-        List<ReferenceOrder> moving =
-                those(instrument.ofType(OrdType.PEGGED), peg -> !Objects.equals(peg.price, pegs.priceOf(peg)));
-        moving.forEach(instrument::takeOut);
+        List<ReferenceOrder> moving = those(
+                instrument.ofType(OrdType.PEGGED),
+                peg -> !Objects.equals(peg.price, pegs.priceOf(peg))
+                        && (peg.price == null || !market.noteIf(!budget.mayPark(peg), RareCase.PEG_STAYS)));
+        those(moving, peg -> peg.price != null).forEach(instrument::takeOut);
         for (ReferenceOrder peg : moving) {
+            Long price = pegs.priceOf(peg);
             if (peg.open == 0) {
                 continue;
             }
-            if (pegs.priceOf(peg) != null && market.massCancels.cancelIfKilled(peg, RareCase.KILLED_WHEN_PEGGED)) {
-                work--;
-                continue;
+            if (price == null || hasBudget(instrument, peg, price)) {
+                work -= budget.inTurnOf(peg, () -> move(peg, price, RestateReason.PARKED));
+            } else if (market.noteIf(peg.price != null, RareCase.PEG_WAITS)) {
+                budget.inTurnOf(peg, () -> move(peg, null, RestateReason.DEFERRED));
             }
-            peg.price(pegs.priceOf(peg));
-            if (peg.price == null) {
-                market.restate(peg, Standing.PARKED, RestateReason.PARKED);
-            } else {
-                market.restate(peg, Standing.ACTIVE, RestateReason.REPEGGED);
-            }
-            work -= 1 + market.trading.place(peg);
         }
+    }
+
+    private boolean hasBudget(ReferenceInstrument instrument, ReferenceOrder peg, long price) {
+        ReferenceOrder best = instrument.bestAgainst(peg.isBuy());
+        if (best == null || (peg.isBuy() ? best.price > price : best.price < price)) {
+            return budget.mayMove(peg);
+        }
+        return budget.mayTrade(peg) && !(areStopsFirst && instrument.electedOrdersLeft);
+    }
+
+    /** Answers the work. */
+    private long move(ReferenceOrder peg, Long price, RestateReason whyParked) {
+        if (price != null && market.massCancels.cancelIfKilled(peg, RareCase.KILLED_WHEN_PEGGED)) {
+            return 1;
+        }
+        market.instrumentOf(peg).takeOut(peg);
+        peg.price(price);
+        if (price == null) {
+            market.restate(peg, Standing.PARKED, whyParked);
+        } else {
+            market.restate(peg, Standing.ACTIVE, RestateReason.REPEGGED);
+        }
+        return 1 + market.trading.place(peg);
     }
 
     private void runStops(ReferenceInstrument instrument) {
         elect(instrument);
         while (work > 0
+                && skips > 0
+                && budget.mayTradeAny()
                 && isTrading(instrument)
                 && (byTimer || !instrument.electedOrdersLeft)
                 && !instrument.queue(Standing.ELECTED).isEmpty()) {
             ReferenceOrder order = instrument.queue(Standing.ELECTED).get(0);
-            work--;
-            if (!market.massCancels.cancelIfKilled(order, RareCase.KILLED_WHEN_ELECTED)
-                    && !market.funds.cancelIfUnfunded(order)) {
-                market.restate(order, Standing.ACTIVE, RestateReason.ACTIVATED);
-                work -= market.trading.place(order);
+            if (market.noteIf(!budget.mayTrade(order), RareCase.STOP_SKIPPED)) {
+                instrument.takeOut(order);
+                skipped.add(order);
+                skips--;
+            } else {
+                work -= budget.inTurnOf(order, () -> execute(order));
+                elect(instrument);
             }
-            work -= market.reduceOnly.followAll(RareCase.FOLLOWS_IN_CASCADE);
-            elect(instrument);
         }
+    }
+
+    /** Answers the work. */
+    private long execute(ReferenceOrder order) {
+        long met = 0;
+        if (!market.massCancels.cancelIfKilled(order, RareCase.KILLED_WHEN_ELECTED)
+                && !market.funds.cancelIfUnfunded(order)) {
+            market.restate(order, Standing.ACTIVE, RestateReason.ACTIVATED);
+            met = market.trading.place(order);
+        }
+        return 1 + met + market.reduceOnly.followAll(RareCase.FOLLOWS_IN_CASCADE);
     }
 
     private void elect(ReferenceInstrument instrument) {
@@ -111,8 +185,10 @@ final class ReferenceSettling {
             if (reached && isTrading(instrument) && stop.open > 0 && elections > 0) {
                 elections--;
                 market.noteIf(stop.isOnMark(), RareCase.STOP_TRIGGERED_BY_MARK);
-                market.move(stop, Standing.ELECTED, RestateReason.TRIGGERED);
-                market.links.endWith(stop);
+                budget.takeDue(() -> {
+                    market.move(stop, Standing.ELECTED, RestateReason.TRIGGERED);
+                    market.links.endWith(stop);
+                });
             }
         }
     }
@@ -122,9 +198,18 @@ final class ReferenceSettling {
         boolean moved = false;
         for (ReferenceOrder stop : instrument.ofType(OrdType.TRAILING_STOP)) {
             stop.isJustWoken = false;
+            Long before = stop.stopPrice();
             if (stop.standing == Standing.SLEEPING && tighten(instrument, stop)) {
-                market.move(stop, Standing.SLEEPING, RestateReason.TRAILED);
-                work--;
+                if (market.noteIf(
+                        !budget.mayMove(stop) || budget.applies() && instrument.expiring,
+                        RareCase.TRAILING_STOP_WAITS)) {
+                    stop.set(StatedTerm.STOP_PRICE, before);
+                    continue;
+                }
+                work -= budget.inTurnOf(stop, () -> {
+                    market.move(stop, Standing.SLEEPING, RestateReason.TRAILED);
+                    return 1;
+                });
                 moved = true;
             }
             stop.bestTrade = null;

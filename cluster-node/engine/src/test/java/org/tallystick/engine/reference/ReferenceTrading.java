@@ -21,6 +21,9 @@ final class ReferenceTrading {
     /** The price at which the bands have stopped the present aggressor, or null. */
     private Long stoppedAt;
 
+    /** The orders and levels that were searched for the present aggressor. */
+    private long searched;
+
     ReferenceTrading(ReferenceMarket market) {
         this.market = market;
     }
@@ -35,6 +38,10 @@ final class ReferenceTrading {
         ReferenceInstrument instrument = market.instrumentOf(order);
         boolean trades = order.standing == Standing.ACTIVE && instrument.phase == TradingPhase.CONTINUOUS;
         CancelReason reason = trades ? run(order) : null;
+        if (reason == CancelReason.FILL_LIMIT && mayWait(order)) {
+            defer(order);
+            return met;
+        }
         if (stoppedAt != null && instrument.protection.settings.has("auctionSeconds")) {
             reason = beginAuction(instrument, order);
         }
@@ -44,6 +51,21 @@ final class ReferenceTrading {
             instrument.rest(order);
         }
         return met;
+    }
+
+    private boolean mayWait(ReferenceOrder order) {
+        return market.budget.applies()
+                && !order.isAllOrNothing()
+                && (order.is(OrdType.PEGGED) || market.budget.inTurn != null);
+    }
+
+    private void defer(ReferenceOrder order) {
+        boolean isPeg = order.is(OrdType.PEGGED);
+        market.note(isPeg ? RareCase.REST_OF_PEG_WAITS : RareCase.REST_OF_STOP_WAITS);
+        if (isPeg || order.request.runsAsMarketOrder()) {
+            order.price(null);
+        }
+        market.move(order, isPeg ? Standing.PARKED : Standing.ELECTED, RestateReason.DEFERRED);
     }
 
     /** Answers why the rest of the aggressor does not take part, or null. */
@@ -81,6 +103,7 @@ final class ReferenceTrading {
     /** Answers why the remainder does not rest, or null. */
     private CancelReason run(ReferenceOrder order) {
         CancelReason reason = null;
+        searched = 0;
         if (order.request.timeInForce() == TimeInForce.FOK) {
             reason = tryOut(order, order.open, CancelReason.FOK_NOT_FILLABLE);
         } else if (order.terms.has(StatedTerm.MIN_QTY)) {
@@ -90,9 +113,17 @@ final class ReferenceTrading {
                     CancelReason.MIN_QTY_NOT_FILLABLE);
         }
         if (reason != null) {
+            market.budget.matched(order, 0, 0, searched);
             return reason;
         }
-        reason = match(order, bandsFor(order));
+        long before = market.budget.events();
+        reason = match(
+                order,
+                bandsFor(order),
+                market.budget.fillLimit(order),
+                before + market.budget.eventLimit(order),
+                Long.MAX_VALUE);
+        market.budget.matched(order, met, market.budget.events() - before, 0);
         if (reason != null) {
             return reason;
         }
@@ -118,19 +149,30 @@ final class ReferenceTrading {
         List<ReferenceOrder> reached = market.instrumentOf(order).wouldMeet(order).stream()
                 .takeWhile(other -> bands == null || bands.has(other.price))
                 .toList();
-        if (ReferenceInstrument.sum(reached).compareTo(BigInteger.valueOf(least)) < 0) {
-            return tooLittle;
+        long mostFills = market.budget.fillLimit(order);
+        List<Long> prices =
+                reached.stream().map(other -> other.price).distinct().toList();
+        List<Long> summed =
+                market.budget.applies() && prices.size() > mostFills ? prices.subList(0, (int) mostFills) : prices;
+        List<ReferenceOrder> seen =
+                reached.stream().filter(other -> summed.contains(other.price)).toList();
+        if (ReferenceInstrument.sum(seen).compareTo(BigInteger.valueOf(least)) < 0) {
+            searched += summed.size();
+            return summed.size() < prices.size() ? CancelReason.FILL_LIMIT : tooLittle;
         }
         ReferenceMarket trial = market.copyFor(order);
         ReferenceOrder copy = trial.live.get(order.id);
-        boolean withinBound = trial.trading.match(copy, bands) != CancelReason.FILL_LIMIT;
+        boolean withinBound =
+                trial.trading.match(copy, bands, mostFills, Long.MAX_VALUE, least) != CancelReason.FILL_LIMIT;
+        searched += trial.trading.met;
         market.noteIf(trial.rareCases.contains(RareCase.FOLLOWS_BEFORE_FILL), RareCase.FOLLOWS_IN_TRIAL);
         return copy.filled >= least ? null : withinBound ? tooLittle : CancelReason.FILL_LIMIT;
     }
 
     /** Answers what has stopped it, the bands or the bound of fills, or null. */
-    private CancelReason match(ReferenceOrder aggressor, ReferenceProtection.Range bands) {
-        while (aggressor.open > 0) {
+    private CancelReason match(
+            ReferenceOrder aggressor, ReferenceProtection.Range bands, long mostFills, long mostEvents, long enough) {
+        while (aggressor.open > 0 && (enough == Long.MAX_VALUE || aggressor.filled < enough)) {
             ReferenceOrder resting = market.instrumentOf(aggressor).bestAgainst(aggressor.isBuy());
             if (resting == null || !aggressor.accepts(resting.price)) {
                 break;
@@ -139,7 +181,7 @@ final class ReferenceTrading {
                 stoppedAt = resting.price;
                 return CancelReason.PRICE_BAND;
             }
-            if (met == market.terms.maxFillsPerCommand()) {
+            if (met == mostFills || market.noteIf(market.budget.events() >= mostEvents, RareCase.EVENTS_USED_UP)) {
                 return CancelReason.FILL_LIMIT;
             }
             met++;

@@ -46,9 +46,39 @@ final class ReferenceWorks {
 
     /** Work begins at once where no other is pending. */
     void begin(ReferenceWork work) {
+        if (market.budget.applies() && work.closed == null) {
+            int participantId = work.waiting.isEmpty() ? 0 : work.waiting.peek().participantId();
+            market.budget.firstStep(participantId, limit -> takeFirstStep(work, limit));
+            return;
+        }
         works.add(work);
         if (works.size() == 1) {
             step(market.stepBudget());
+        }
+    }
+
+    /** It waits for no other work. If that does not end it, it begins again when its turn comes. */
+    private long takeFirstStep(ReferenceWork work, long limit) {
+        List<ReferenceOrder> visited = work.waiting.stream().limit(limit).toList();
+        for (ReferenceOrder order : visited) {
+            if (order.open > 0) {
+                visit(work, order);
+            }
+        }
+        if (visited.size() < work.waiting.size()) {
+            works.add(work);
+        } else {
+            market.noteIf(!works.isEmpty(), RareCase.CANCELS_OVERTAKE);
+            end(work);
+        }
+        return visited.size();
+    }
+
+    private void end(ReferenceWork work) {
+        if (work.closed != null) {
+            work.closed.expiring = false;
+        } else if (work.request != null) {
+            market.events.add(new Event.MassCancelled(work.request, work.affected));
         }
     }
 
@@ -84,12 +114,7 @@ final class ReferenceWorks {
                 work.waiting.removeIf(order -> order.open == 0);
             }
             if (work.waiting.isEmpty()) {
-                works.remove();
-                if (work.closed != null) {
-                    work.closed.expiring = false;
-                } else if (work.request != null) {
-                    market.events.add(new Event.MassCancelled(work.request, work.affected));
-                }
+                end(works.remove());
             }
         }
     }

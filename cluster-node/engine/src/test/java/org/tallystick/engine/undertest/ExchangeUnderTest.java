@@ -261,6 +261,12 @@ public final class ExchangeUnderTest implements MarketUnderTest {
             this.orders = orders;
         }
 
+        /** Only differences within a transaction count. */
+        @Override
+        public long eventSeq() {
+            return events.size();
+        }
+
         private Event.OrderState state(int order) {
             return ExchangeViews.state(orders, order);
         }

@@ -1,0 +1,188 @@
+package org.tallystick.client;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+import org.agrona.CloseHelper;
+import org.agrona.DirectBuffer;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.tallystick.client.market.MarketFeed;
+import org.tallystick.client.order.OrderBuilder;
+import org.tallystick.client.trading.MarketSetup;
+import org.tallystick.client.trading.Trader;
+import org.tallystick.codecs.entry.HashReportDecoder;
+import org.tallystick.codecs.events.FrameHeaderDecoder;
+import org.tallystick.codecs.events.TradeDecoder;
+import org.tallystick.codecs.types.CancelReason;
+import org.tallystick.codecs.types.ClockMode;
+import org.tallystick.codecs.types.PegType;
+import org.tallystick.codecs.types.SelfTradePrevention;
+import org.tallystick.codecs.types.TradingPhase;
+import org.tallystick.embedded.EmbeddedConfig;
+import org.tallystick.embedded.EmbeddedExchange;
+import org.tallystick.node.Durability;
+import org.tallystick.testing.Polling;
+
+/** The work budget as traders and a replica see it. A transaction has 1,000 trades, a turn 100 events, and an allowance 2,000. */
+class WorkBudgetTest implements EventHandler {
+    private static final int FILLS = 1_000;
+    private static final int STEP = 100;
+    private static final String ABC = "ABC";
+
+    private EmbeddedExchange exchange;
+    private MarketSetup market;
+    private MarketFeed feed;
+    private Trader eve;
+    private Trader carol;
+    private long trades;
+    private long allTrades;
+    private long mostTrades;
+
+    @BeforeEach
+    void open() {
+        exchange = EmbeddedExchange.launch(EmbeddedConfig.defaults().durability(Durability.MEMORY));
+        GenesisParameters usual = GenesisParameters.of(1, ClockMode.LOG, "OPERATOR");
+        market = MarketSetup.on(
+                        exchange,
+                        new GenesisParameters(
+                                1,
+                                0,
+                                usual.rulesVersion(),
+                                ClockMode.LOG,
+                                usual.transactTimeNs(),
+                                usual.operator(),
+                                usual.maxOpenOrders(),
+                                FILLS,
+                                usual.maxAuctionOrders(),
+                                STEP,
+                                usual.ringBytesPerSession(),
+                                usual.ringBytesTotal(),
+                                usual.maxInstruments(),
+                                usual.maxParticipants(),
+                                usual.maxAccounts(),
+                                usual.maxSessions(),
+                                usual.maxConnections()))
+                .instrument(ABC);
+        eve = market.trader("EVE");
+        carol = market.trader("CAROL");
+        feed = new MarketFeed().tap(this).connect(exchange.eventStreamConfig());
+    }
+
+    @AfterEach
+    void close() {
+        CloseHelper.closeAll(feed, market, exchange);
+    }
+
+    @Override
+    public void onBegin(FrameHeaderDecoder header) {
+        trades = 0;
+    }
+
+    @Override
+    public void onEvent(long seq, int topic, int templateId, DirectBuffer buffer, int offset, int length) {
+        if (templateId == TradeDecoder.TEMPLATE_ID) {
+            trades++;
+            allTrades++;
+            mostTrades = Math.max(mostTrades, trades);
+        }
+    }
+
+    @Test
+    void shouldFillPegsOverSeveralTimerEvents() {
+        List<Long> pegs = pegsAgainstAnIceberg(3, 100);
+
+        await(() ->
+                allTrades == 300 && pegs.stream().allMatch(id -> eve.dialog(id).isEnded()));
+
+        pegs.forEach(id -> assertEquals(100, eve.dialog(id).filled()));
+        assertEquals(STEP / 2, mostTrades);
+        assertReplicaIsRight();
+    }
+
+    @Test
+    void shouldExecuteAStopWhileAnotherTradersPegsWait() {
+        List<Long> pegs = pegsAgainstAnIceberg(60, 100_000);
+        await(() -> allTrades > 0);
+
+        long stop = carol.order(ABC).buy(200).stop(1_000).send();
+        await(() -> carol.dialog(stop).isEnded());
+
+        assertEquals(200, carol.dialog(stop).filled(), "its remainder has waited, and was not cancelled");
+        assertFalse(eve.dialog(pegs.get(0)).isEnded());
+        eve.await(eve.cancel(eve.cancelWhere()));
+        assertReplicaIsRight();
+    }
+
+    @Test
+    void shouldGiveABundleOneAllowance() {
+        carol.await(carol.place(carol.order(ABC).sell(1_000_000).limit(1_000).display(1)));
+        List<Long> ids = new ArrayList<>();
+
+        eve.together(() -> {
+            for (int i = 0; i < 8; i++) {
+                ids.add(eve.order(ABC).buy(FILLS + 1).limit(1_000).send());
+            }
+        });
+        await(() -> ids.stream().allMatch(id -> eve.dialog(id).isEnded()));
+
+        assertEquals(FILLS, eve.dialog(ids.get(0)).filled());
+        for (long id : ids.subList(1, ids.size())) {
+            assertEquals(CancelReason.FILL_LIMIT, eve.dialog(id).cancelReason());
+            assertTrue(eve.dialog(id).filled() >= 16, "the free events of a command");
+            assertTrue(eve.dialog(id).filled() < FILLS / 2);
+        }
+    }
+
+    @Test
+    void shouldEndALargeUncrossInParts() {
+        market.phase(ABC, TradingPhase.OPENING_AUCTION);
+        for (int i = 0; i < 5 * FILLS / 2; i++) {
+            eve.order(ABC).sell(1).limit(1_000).send();
+        }
+        eve.catchUp();
+        long buy = carol.await(carol.place(carol.order(ABC).buy(5 * FILLS / 2).limit(1_000)))
+                .id();
+
+        market.uncross(ABC);
+        await(() -> carol.dialog(buy).isEnded() && allTrades == 5 * FILLS / 2);
+
+        assertEquals(5 * FILLS / 2, carol.dialog(buy).filled());
+        assertEquals(FILLS, mostTrades);
+        assertReplicaIsRight();
+    }
+
+    private List<Long> pegsAgainstAnIceberg(int count, long lots) {
+        eve.order(ABC).sell(count * lots).limit(1_000).display(1).send();
+        List<Long> pegs = new ArrayList<>();
+        for (int i = 0; i < count; i++) {
+            OrderBuilder peg = eve.order(ABC).buy(lots).pegged(PegType.BID, 1).limit(1_000);
+            pegs.add(peg.selfTrade(SelfTradePrevention.NONE).send());
+        }
+        eve.order(ABC).buy(1).limit(999).send();
+        return pegs;
+    }
+
+    private void await(BooleanSupplier condition) {
+        Polling.await(condition, () -> eve.idle(eve.poll() + carol.poll() + feed.poll()));
+    }
+
+    private void assertReplicaIsRight() {
+        try (BlockingClient<IllegalStateException> operator = new BlockingClient<>(
+                exchange.connect("OPERATOR", new ConnectionListener() {}),
+                exchange.idleStrategy()::idle,
+                Duration.ofSeconds(60),
+                IllegalStateException::new)) {
+            ExchangeSession session = operator.attach(SessionConfig.of("OPERATOR", "hash"), new SessionListener() {});
+            HashReportDecoder report = operator.request(session::hash).first(HashReportDecoder::new);
+            await(() -> feed.seq() >= report.eventSeq());
+            assertEquals(report.marketHash(), feed.market().marketHash());
+        }
+    }
+}

@@ -1,0 +1,354 @@
+package org.tallystick.engine.market;
+
+import org.agrona.collections.Long2LongCounterMap;
+import org.tallystick.codecs.clearing.Contract;
+import org.tallystick.engine.index.IdSet;
+
+/**
+ * Limits the work of a transaction, and of all transactions between two timer events: section 23 of the matching rules.
+ * Work is counted in events, and is charged to the participant whose order causes it.
+ *
+ * <p>A limit for each transaction is not enough: a trader can have hundreds of commands in the log before the first is
+ * applied. But the log never holds two timer events that have not been applied, so what only they refill bounds that backlog.
+ *
+ * <p>Where the rules or the clock mode have no budget, it permits everything, keeps no state, and only reports the charges.
+ */
+public final class WorkBudget {
+    /** Events of a command that cost nothing, so that a participant without allowance can still trade. */
+    private static final long FREE_EVENTS = 32;
+
+    /** An order that must trade whole cannot stop halfway, so each of its fills is reserved at the most that it can cost. */
+    private static final long EVENTS_OF_A_FILL = 16;
+
+    private static final long STEPS_OF_A_BURST = 10;
+    private static final long TURNS_TOGETHER = 5;
+    private static final long UNLIMITED = Long.MAX_VALUE / 2;
+    private static final int NOBODY = -1;
+
+    private final LiveOrders live;
+    private final MarketEvents events;
+    private Charges charges = (participantId, units) -> {};
+
+    private boolean isInForce;
+    private long maxFills;
+    private long step;
+
+    // The state. The maps are by participant id; they are looked up, and never walked through.
+    private final Long2LongCounterMap debts = new Long2LongCounterMap(0);
+    private final Long2LongCounterMap turns = new Long2LongCounterMap(0);
+    private final IdSet users = new IdSet();
+    private final Shared shared = new Shared();
+
+    // Of the present transaction.
+    private final Long2LongCounterMap timerFills = new Long2LongCounterMap(0);
+    private boolean isTimer;
+    private long fills;
+    private long freeUsed;
+    private int payingAccount = NOBODY;
+
+    // Of the peg or stop that the exchange is moving.
+    private int turnOwner = NOBODY;
+    private long turnBegin;
+
+    /** Receives the work that participants cause. It must not touch the engine. */
+    @FunctionalInterface
+    public interface Charges {
+        void onCharge(int participantId, long units);
+    }
+
+    /** Visits what a participant has used of its allowance and of its turn. */
+    @FunctionalInterface
+    public interface UsageVisitor {
+        void visit(int participantId, long debt, long turn);
+    }
+
+    /** The state that belongs to no participant. */
+    public static final class Shared {
+        /** Events of all turns since the last timer event. */
+        public long turnEvents;
+
+        /** Events of the expiries, triggers, scheduled steps and timed marks that commands have brought since then. */
+        public long dueEvents;
+
+        /** Where the cascades of the next timer event begin; 0 for the lowest id. */
+        public int firstInstrumentId;
+    }
+
+    WorkBudget(LiveOrders live, MarketEvents events) {
+        this.live = live;
+        this.events = events;
+    }
+
+    /** The events that a participant's own commands may cause in a burst, under these capacity limits. */
+    public static long allowance(long maxFillsPerCommand, long maxWorkPerStep) {
+        return 2 * Math.max(maxFillsPerCommand, STEPS_OF_A_BURST * maxWorkPerStep);
+    }
+
+    public void reportTo(Charges listener) {
+        charges = listener;
+    }
+
+    public boolean isInForce() {
+        return isInForce;
+    }
+
+    void enforce(boolean isOn) {
+        isInForce = isOn;
+    }
+
+    void bound(long maxFillsPerCommand, long maxWorkPerStep) {
+        maxFills = maxFillsPerCommand;
+        step = maxWorkPerStep;
+    }
+
+    private long allowance() {
+        return allowance(maxFills, step);
+    }
+
+    /** Whether icebergs in an uncross that has made so many trades still trade slice by slice, where there is no budget. */
+    boolean allowsSlices(long trades) {
+        return trades < maxFills;
+    }
+
+    void beginTimer() {
+        isTimer = true;
+        shared.turnEvents = 0;
+        shared.dueEvents = 0;
+        if (users.isEmpty()) {
+            return;
+        }
+        turns.clear();
+        for (int user = users.next(0); user != 0; user = users.next(user)) {
+            debts.addAndGet(user - 1, -Math.min(step, debts.get(user - 1)));
+        }
+        if (debts.isEmpty()) {
+            users.clear();
+        }
+    }
+
+    void endTimer() {
+        isTimer = false;
+        shared.turnEvents = 0;
+        if (!timerFills.isEmpty()) {
+            timerFills.clear();
+        }
+        endTransaction();
+    }
+
+    void endTransaction() {
+        fills = 0;
+        freeUsed = 0;
+        payingAccount = NOBODY;
+    }
+
+    /** The resting orders that an aggressor may meet. */
+    long fillLimit(int accountId) {
+        if (!isInForce || accountId == Contract.HOUSE) {
+            return maxFills;
+        }
+        return turnOwner == NOBODY ? fillsLeft() : fillsOfTurn(turnOwner);
+    }
+
+    /** It meets no further order once it has caused so many events. */
+    long eventLimit(int accountId) {
+        if (!isInForce) {
+            return UNLIMITED;
+        }
+        if (turnOwner != NOBODY) {
+            return eventsOfTurn(turnOwner);
+        }
+        if (accountId == Contract.HOUSE) {
+            return exchangeEvents();
+        }
+        return allowanceLeft(debts.isEmpty() ? NOBODY : live.participantOfAccount(accountId)) + free() - freeUsed;
+    }
+
+    /** The only limit of an aggressor that is fill-or-kill, or has a minimum quantity. */
+    long wholeFillLimit(int accountId) {
+        if (!isInForce) {
+            return maxFills;
+        }
+        return turnOwner == NOBODY
+                ? Math.min(fillsLeft(), Math.max(2, eventLimit(accountId) / EVENTS_OF_A_FILL))
+                : fillsOfWholeStop();
+    }
+
+    /** An aggressor has met so many orders, with so many events, and its forecast has searched so many in vain. */
+    void onMatched(int accountId, long met, long caused, long searched) {
+        if (accountId == Contract.HOUSE) {
+            return;
+        }
+        fills += met;
+        if (turnOwner == NOBODY) {
+            payingAccount = accountId;
+            chargeCommand(caused + searched);
+        } else {
+            turnBegin -= searched;
+            if (isTimer && isInForce) {
+                timerFills.addAndGet(turnOwner, met);
+            }
+        }
+    }
+
+    /** Charges events to the participant whose command has traded, if any. */
+    void chargeCommand(long units) {
+        freeUsed += units;
+        if (freeUsed > free()) {
+            long excess = freeUsed - free();
+            freeUsed = free();
+            if (payingAccount != NOBODY) {
+                charge(live.participantOfAccount(payingAccount), excess);
+            }
+        }
+    }
+
+    /** The orders that the first step of a participant's mass cancel may visit, of so many. */
+    long visitLimit(int participantId, long visits) {
+        return isInForce ? Math.min(visits, allowanceLeft(participantId) + free()) : visits;
+    }
+
+    void chargeVisits(int participantId, long visits) {
+        if (visits > free()) {
+            charge(participantId, visits - free());
+        }
+    }
+
+    /** Work without events that no rule limits. It only counts in the leader's fair queuing. */
+    public void report(int participantId, long units) {
+        charges.onCharge(participantId, units);
+    }
+
+    private void charge(int participantId, long units) {
+        charges.onCharge(participantId, units);
+        if (isInForce) {
+            users.add(participantId + 1);
+            debts.addAndGet(participantId, Math.max(0, Math.min(units, 2 * allowance() - debts.get(participantId))));
+        }
+    }
+
+    private long free() {
+        return Math.min(FREE_EVENTS, step);
+    }
+
+    private long allowanceLeft(int participantId) {
+        return participantId == NOBODY ? allowance() : Math.max(0, allowance() - debts.get(participantId));
+    }
+
+    /** The trades that this transaction may still make. */
+    long fillsLeft() {
+        return isInForce ? Math.max(0, maxFills - fills) : UNLIMITED;
+    }
+
+    /** The events of a liquidation order, and of the part of an uncross that one transaction makes. */
+    long exchangeEvents() {
+        return isInForce ? allowance() / 2 : UNLIMITED;
+    }
+
+    void onUncrossed(long met) {
+        fills += met;
+    }
+
+    /** Whether the exchange may move a peg or a trailing stop of this participant. */
+    boolean mayMove(int participantId) {
+        return !isInForce || eventsOfTurn(participantId) > 0;
+    }
+
+    /** Whether it may let a peg or a stop trade. */
+    boolean mayTrade(int participantId, boolean isWhole) {
+        return !isInForce
+                || mayMove(participantId)
+                        && fillsOfTurn(participantId) > 0
+                        && (!isWhole || fillsLeft() >= fillsOfWholeStop());
+    }
+
+    /** Whether it may for anybody. */
+    boolean mayTradeAny() {
+        return !isInForce || fills < maxFills && shared.turnEvents < TURNS_TOGETHER * step;
+    }
+
+    /** Whether it may at least take a peg out of the book. */
+    boolean mayPark(int participantId) {
+        return !isInForce || turns.get(participantId) < 2 * step;
+    }
+
+    private long eventsOfTurn(int participantId) {
+        return Math.min(step - turns.get(participantId), TURNS_TOGETHER * step - shared.turnEvents);
+    }
+
+    private long fillsOfTurn(int participantId) {
+        return isTimer ? Math.min(fillsLeft(), (maxFills + 1) / 2 - timerFills.get(participantId)) : fillsLeft();
+    }
+
+    private long fillsOfWholeStop() {
+        return Math.max(1, Math.min(maxFills / 2, Math.max(FREE_EVENTS, step / EVENTS_OF_A_FILL)));
+    }
+
+    /** What follows, up to {@link #endTurn}, is the work of a participant's peg or stop. */
+    void beginTurn(int participantId) {
+        turnOwner = participantId;
+        turnBegin = events.eventSeq();
+    }
+
+    void endTurn() {
+        long units = events.eventSeq() - turnBegin;
+        charges.onCharge(turnOwner, units);
+        if (isInForce) {
+            users.add(turnOwner + 1);
+            turns.addAndGet(turnOwner, units);
+            shared.turnEvents += units;
+        }
+        turnOwner = NOBODY;
+    }
+
+    /** Whether the aggressor is a peg or a stop whose remainder can wait. */
+    boolean isInTurn() {
+        return turnOwner != NOBODY;
+    }
+
+    /** Whether this transaction may begin more work that is due by time or by price. */
+    boolean mayTakeDue() {
+        return !isInForce || isTimer || shared.dueEvents < step;
+    }
+
+    /** The orders that this transaction may expire, or trigger, of so many. A few always may, or anybody could hold up the rest. */
+    long dueLimit(long orders) {
+        return mayTakeDue() ? orders : free();
+    }
+
+    /** Such work has caused the events after this number. */
+    void onDue(long sinceEventSeq) {
+        if (isInForce && !isTimer) {
+            shared.dueEvents += events.eventSeq() - sinceEventSeq;
+        }
+    }
+
+    /** Whether work of one kind, begun after this event, has not used up the transaction's step. */
+    boolean isWithinStep(long sinceEventSeq) {
+        return !isInForce || events.eventSeq() - sinceEventSeq < step;
+    }
+
+    /** The orders that a transaction may pass over in the queues of triggered orders. */
+    long skipLimit() {
+        return STEPS_OF_A_BURST * step;
+    }
+
+    public Shared shared() {
+        return shared;
+    }
+
+    /** By participant id. */
+    public void forEachUser(UsageVisitor visitor) {
+        for (int user = users.next(0); user != 0; user = users.next(user)) {
+            if (debts.get(user - 1) > 0 || turns.get(user - 1) > 0) {
+                visitor.visit(user - 1, debts.get(user - 1), turns.get(user - 1));
+            }
+        }
+    }
+
+    /** As a snapshot says. */
+    public void restore(int participantId, long debt, long turn) {
+        users.add(participantId + 1);
+        debts.addAndGet(participantId, debt);
+        turns.addAndGet(participantId, turn);
+    }
+}

@@ -1,0 +1,234 @@
+package org.tallystick.engine.reference;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.LongSupplier;
+import java.util.function.LongUnaryOperator;
+
+/** The work budget: section 23 of the matching rules. */
+final class ReferenceBudget {
+    private static final long UNLIMITED = Long.MAX_VALUE / 2;
+
+    private final ReferenceMarket market;
+    private final Map<Integer, Long> debts = new HashMap<>();
+    private final Map<Integer, Long> turns = new HashMap<>();
+    private final Map<Integer, Long> fillsOfTurns = new HashMap<>();
+    private long allTurns;
+    private long due;
+
+    int firstInstrumentId;
+    long fills;
+    boolean byTimer;
+
+    /** Whose peg or stop is moving, or null. */
+    Integer inTurn;
+
+    /** Whose command has traded in this transaction, or null. */
+    private Integer payer;
+
+    private long free;
+
+    ReferenceBudget(ReferenceMarket market) {
+        this.market = market;
+    }
+
+    boolean applies() {
+        return market.rulesVersion >= 5 && !market.terms.flowClock();
+    }
+
+    private long step() {
+        return market.terms.maxWorkPerStep();
+    }
+
+    private long maxFills() {
+        return market.terms.maxFillsPerCommand();
+    }
+
+    private long allowance() {
+        return 2 * Math.max(maxFills(), 10 * step());
+    }
+
+    private long freeOfCommand() {
+        return Math.min(32, step());
+    }
+
+    private long allowanceOf(int participantId) {
+        return Math.max(0, allowance() - debts.getOrDefault(participantId, 0L));
+    }
+
+    /** The events of the stream that this transaction has caused so far. */
+    long events() {
+        return market.events.stream().filter(ReferenceBudget::isOfTheStream).count();
+    }
+
+    private static boolean isOfTheStream(Event event) {
+        return !(event instanceof Event.Told told
+                && List.of("cause", "fees").contains(told.fields().message()));
+    }
+
+    long eventsOf(Runnable work) {
+        long before = events();
+        work.run();
+        return events() - before;
+    }
+
+    void begin(boolean isTimer) {
+        byTimer = isTimer;
+        fills = 0;
+        free = 0;
+        payer = null;
+        fillsOfTurns.clear();
+        if (isTimer) {
+            debts.replaceAll((participantId, debt) -> Math.max(0, debt - step()));
+            turns.clear();
+            allTurns = 0;
+            due = 0;
+        }
+    }
+
+    void endTimer() {
+        allTurns = 0;
+    }
+
+    long fillsLeft() {
+        return applies() ? Math.max(0, maxFills() - fills) : UNLIMITED;
+    }
+
+    long exchangeEvents() {
+        return applies() ? allowance() / 2 : UNLIMITED;
+    }
+
+    private static boolean isHouse(ReferenceOrder order) {
+        return order.request.accountId() == VenueAccess.HOUSE;
+    }
+
+    long fillLimit(ReferenceOrder aggressor) {
+        if (!applies() || isHouse(aggressor)) {
+            return maxFills();
+        }
+        if (!aggressor.isAllOrNothing()) {
+            return inTurn == null ? fillsLeft() : fillsOfTurn(inTurn);
+        }
+        return inTurn == null ? Math.min(fillsLeft(), Math.max(2, commandEvents(aggressor) / 16)) : fillsOfWholeStop();
+    }
+
+    long eventLimit(ReferenceOrder aggressor) {
+        if (!applies() || aggressor.isAllOrNothing()) {
+            return UNLIMITED;
+        }
+        if (isHouse(aggressor)) {
+            return exchangeEvents();
+        }
+        return inTurn == null ? commandEvents(aggressor) : eventsOfTurn(inTurn);
+    }
+
+    private long commandEvents(ReferenceOrder aggressor) {
+        return allowanceOf(aggressor.participantId()) + freeOfCommand() - free;
+    }
+
+    private long eventsOfTurn(int participantId) {
+        return Math.min(step() - turns.getOrDefault(participantId, 0L), 5 * step() - allTurns);
+    }
+
+    private long fillsOfTurn(int participantId) {
+        long half = (maxFills() + 1) / 2 - fillsOfTurns.getOrDefault(participantId, 0L);
+        return byTimer ? Math.min(half, fillsLeft()) : fillsLeft();
+    }
+
+    private long fillsOfWholeStop() {
+        return Math.max(1, Math.min(maxFills() / 2, Math.max(32, step() / 16)));
+    }
+
+    void matched(ReferenceOrder aggressor, long met, long events, long searched) {
+        if (isHouse(aggressor)) {
+            return;
+        }
+        fills += met;
+        if (inTurn == null) {
+            payer = aggressor.participantId();
+            chargeCommand(events + searched);
+        } else {
+            fillsOfTurns.merge(inTurn, met, Long::sum);
+            chargeTurn(inTurn, searched);
+        }
+    }
+
+    void chargeCommand(long events) {
+        long excess = Math.max(0, free + events - freeOfCommand());
+        free += events - excess;
+        if (payer != null) {
+            charge(payer, excess);
+        }
+    }
+
+    private void charge(int participantId, long units) {
+        long debt = debts.getOrDefault(participantId, 0L);
+        if (applies() && debt < 2 * allowance()) {
+            debts.put(participantId, Math.min(2 * allowance(), debt + units));
+        }
+    }
+
+    /** Takes the first step of a mass cancel, which is given its limit and answers its visits. */
+    void firstStep(int participantId, LongUnaryOperator step) {
+        long limit = market.stepBudget();
+        if (applies()) {
+            limit = Math.min(limit, allowanceOf(participantId) + freeOfCommand());
+        }
+        long visits = step.applyAsLong(limit);
+        charge(participantId, Math.max(0, visits - freeOfCommand()));
+    }
+
+    boolean mayMove(ReferenceOrder order) {
+        return !applies() || eventsOfTurn(order.participantId()) > 0;
+    }
+
+    boolean mayTrade(ReferenceOrder order) {
+        return !applies()
+                || mayMove(order)
+                        && fillsOfTurn(order.participantId()) > 0
+                        && (!order.isAllOrNothing() || fillsLeft() >= fillsOfWholeStop());
+    }
+
+    boolean mayTradeAny() {
+        return !applies() || fillsLeft() > 0 && allTurns < 5 * step();
+    }
+
+    boolean mayPark(ReferenceOrder peg) {
+        return !applies() || turns.getOrDefault(peg.participantId(), 0L) < 2 * step();
+    }
+
+    /** Moves a peg or a stop at its participant's cost, and answers what the move does. */
+    long inTurnOf(ReferenceOrder order, LongSupplier move) {
+        long before = events();
+        inTurn = order.participantId();
+        long result = move.getAsLong();
+        inTurn = null;
+        chargeTurn(order.participantId(), events() - before);
+        return result;
+    }
+
+    private void chargeTurn(int participantId, long units) {
+        if (applies()) {
+            turns.merge(participantId, units, Long::sum);
+            allTurns += units;
+        }
+    }
+
+    boolean mayTakeDue() {
+        return !applies() || byTimer || due < step();
+    }
+
+    long dueLimit() {
+        return mayTakeDue() ? market.stepBudget() : freeOfCommand();
+    }
+
+    void takeDue(Runnable work) {
+        long events = eventsOf(work);
+        due += applies() && !byTimer ? events : 0;
+    }
+
+    boolean isWithinStep(long sinceEvents) {
+        return !applies() || events() - sinceEvents < step();
+    }
+}
