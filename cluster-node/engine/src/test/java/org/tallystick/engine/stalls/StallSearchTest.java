@@ -1,0 +1,68 @@
+package org.tallystick.engine.stalls;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.tallystick.codecs.MessageLimits;
+import org.tallystick.engine.stalls.StallSearch.Play;
+import org.tallystick.testing.Seeded;
+
+/** One trader tries to exceed the bounds of section 23 of the matching rules. {@code -Dtallystick.stalls.plays=N} sets the plays. */
+@Tag("slow")
+class StallSearchTest {
+    private static final int PLAYS = Integer.getInteger("tallystick.stalls.plays", 300);
+    private static final long SEED = Seeded.seed("tallystick.stalls.seed", 1);
+    private static final int PATIENCE = 30;
+
+    private static final long MOST_TRADES = 100_000;
+    private static final long MOST_EVENTS = 300_000;
+    private static final long MOST_BYTES = 80_000_000;
+
+    private static boolean isBeyondTheBound(Play play) {
+        return play.load().mostTrades > MOST_TRADES
+                || play.load().mostEvents > MOST_EVENTS
+                || play.load().mostBytes > MOST_BYTES;
+    }
+
+    @Test
+    void shouldFindAStallUnderVersion4() {
+        Play found = find(4, List.of(Move.Kind.values()), 2_000).orElseThrow();
+
+        assertFalse(isBeyondTheBound(Play.of(MessageLimits.MAX_RULES_VERSION, found.moves())));
+    }
+
+    /** With few kinds of move, so that easier stalls do not hide this one. */
+    @Test
+    void shouldFindPegsThatMeetAnIcebergUnderVersion4() {
+        StallSearch search = new StallSearch(SEED, 4, List.of(Move.Kind.PEG, Move.Kind.ICEBERG, Move.Kind.LIMIT));
+
+        Play found = search.find(2_000, PATIENCE, play -> play.load().mostTrades > 250_000, load -> load.mostTrades)
+                .orElseThrow();
+
+        System.out.printf("version 4, play %d: %s%n", search.plays(), found);
+        assertTrue(found.moves().stream().anyMatch(move -> move.kind() == Move.Kind.PEG));
+        assertFalse(isBeyondTheBound(Play.of(MessageLimits.MAX_RULES_VERSION, found.moves())));
+    }
+
+    @Test
+    void shouldFindNoStallUnderTheNewestRules() {
+        assertEquals(Optional.empty(), find(MessageLimits.MAX_RULES_VERSION, List.of(Move.Kind.values()), PLAYS));
+    }
+
+    private static Optional<Play> find(int rules, List<Move.Kind> kinds, int plays) {
+        StallSearch search = new StallSearch(SEED, rules, kinds);
+        Optional<Play> found = search.find(
+                plays, PATIENCE, StallSearchTest::isBeyondTheBound, load -> load.mostBytes + 200.0 * load.mostEvents);
+        Play shown = found.orElseGet(() -> {
+            long bytes = search.largest().load().mostBytes;
+            return search.largest().shrink(play -> play.load().mostBytes >= bytes * 0.99);
+        });
+        System.out.printf("version %d, %,d plays: %s%n", rules, search.plays(), shown);
+        return found;
+    }
+}

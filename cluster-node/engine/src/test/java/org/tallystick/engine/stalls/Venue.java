@@ -1,0 +1,136 @@
+package org.tallystick.engine.stalls;
+
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.tallystick.codecs.types.ClearingKind;
+import org.tallystick.codecs.types.InstrumentKind;
+import org.tallystick.codecs.types.OrdType;
+import org.tallystick.codecs.types.Side;
+import org.tallystick.codecs.types.TimeInForce;
+import org.tallystick.codecs.types.TradingPhase;
+import org.tallystick.engine.reference.Fields;
+import org.tallystick.engine.reference.MarketTerms;
+import org.tallystick.engine.reference.Request;
+import org.tallystick.engine.reference.StatedTerms;
+import org.tallystick.engine.reference.VenueAccess;
+import org.tallystick.engine.undertest.OneEngine;
+
+/** An exchange with the default capacity limits, an instrument of each kind, and a bystander who has traded in each. */
+final class Venue {
+    static final int PLAIN = 1;
+    static final int BANDED = 2;
+    static final int SPOT = 3;
+    static final int PERPETUAL = 4;
+    static final int INSTRUMENTS = 4;
+    static final int USD = 5;
+    static final long PRICE = 1_000;
+
+    /** The trader has the accounts with even ids. */
+    static final int ACCOUNTS = 4;
+
+    private static final int COIN = 6;
+    private static final long MOST_LOTS = 1_000_000_000;
+    private static final long PLENTY = 1L << 58;
+    private static final long TIMER_NS = TimeUnit.MILLISECONDS.toNanos(100);
+
+    final Load load = new Load();
+    private final OneEngine engine;
+    private long nowNs;
+    private long lastId;
+
+    Venue(int rules) {
+        List<MarketTerms.Listing> uncleared = List.of(listing(PLAIN), listing(BANDED));
+        engine = new OneEngine(
+                new MarketTerms(uncleared, ACCOUNTS, 0, rules, false, 1_000_000, 100_000, 100_000, 10_000), load);
+        operate(Fields.of("AssetDefinition").with("newId", USD).with("symbol", "USD"));
+        operate(Fields.of("AssetDefinition").with("newId", COIN).with("symbol", "COIN"));
+        operate(cleared(SPOT, ClearingKind.SPOT).with("baseAssetId", COIN));
+        Fields tier = Fields.of("tiers")
+                .with("fromValue", 0)
+                .with("initialPpm", 100_000)
+                .with("maintenancePpm", 50_000);
+        operate(cleared(PERPETUAL, ClearingKind.PERPETUAL)
+                .with("markIntervalMs", 1_000)
+                .with("tiers", List.of(tier)));
+        operate(Fields.of("MarkRequest").with("instrumentId", PERPETUAL).with("price", PRICE));
+        for (int account = 1; account <= ACCOUNTS; account++) {
+            for (int asset : List.of(USD, COIN)) {
+                operate(Fields.of("DepositRequest")
+                        .with("assetId", asset)
+                        .with("accountId", account)
+                        .with("amount", PLENTY));
+            }
+        }
+        for (int id = 1; id <= INSTRUMENTS; id++) {
+            ask(new Request.ChangePhase(id, TradingPhase.CONTINUOUS));
+            place(1, id, Side.SELL, PRICE);
+            place(3, id, Side.BUY, PRICE);
+        }
+        operate(Fields.of("ProtectionRequest")
+                .with("instrumentId", BANDED)
+                .with("dynamicBand", 10_000)
+                .with("auctionSeconds", 1));
+    }
+
+    private static MarketTerms.Listing listing(int id) {
+        return new MarketTerms.Listing(id, InstrumentKind.SPOT, 1, 1, 1, MOST_LOTS);
+    }
+
+    private static Fields cleared(int id, ClearingKind kind) {
+        return listing(id)
+                .in("ClearedInstrumentDefinition")
+                .with("symbol", "I" + id)
+                .with("clearingKind", kind)
+                .with("multiplier", 1)
+                .with("quoteAssetId", USD)
+                .with("makerFeePpm", 1_000)
+                .with("takerFeePpm", 2_000);
+    }
+
+    private void operate(Fields command) {
+        ask(new Request.Command(VenueAccess.OPERATOR, command));
+    }
+
+    private void place(int account, int instrument, Side side, long price) {
+        ask(new Request.New(
+                VenueAccess.OPERATOR,
+                account,
+                instrument,
+                nextId(),
+                side,
+                OrdType.LIMIT,
+                TimeInForce.GTC,
+                price,
+                1,
+                0,
+                StatedTerms.NONE));
+    }
+
+    void ask(Request request) {
+        engine.ask(request);
+        load.endCommand();
+    }
+
+    void timer() {
+        nowNs += TIMER_NS;
+        engine.ask(new Request.Wait(nowNs));
+        load.endEntry();
+        engine.ask(new Request.Timer());
+        load.endEntry();
+    }
+
+    long nowNs() {
+        return nowNs;
+    }
+
+    /** Leaves room for the ids that a mass quote derives from it. */
+    long nextId() {
+        lastId += 2 * INSTRUMENTS;
+        return lastId;
+    }
+
+    /** The id that was given so many before the last. */
+    long earlierId(int back) {
+        return Math.max(1, lastId - 2L * INSTRUMENTS * back);
+    }
+}
