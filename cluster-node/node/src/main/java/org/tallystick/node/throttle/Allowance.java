@@ -28,6 +28,9 @@ final class Allowance {
     /** The cost that it may still append in its turn. A debt is carried over to the next. */
     int deficit;
 
+    /** Work that its orders have caused, and that its next turns pay for. {@link Usage} lets it fade. */
+    double workDebt;
+
     /** Cost a second, as {@link Usage} averages it. */
     double rate;
 

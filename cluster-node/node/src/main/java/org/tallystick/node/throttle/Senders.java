@@ -200,6 +200,11 @@ final class Senders {
         return isAttached ? attachment : null;
     }
 
+    /** Null for a participant that has never sent anything to this node. */
+    Allowance allowanceOf(int participantId) {
+        return allowances.get(participantId);
+    }
+
     private Allowance allowance(int participantId) {
         Allowance allowance = allowances.get(participantId);
         if (allowance == null) {

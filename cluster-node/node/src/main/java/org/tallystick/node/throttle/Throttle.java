@@ -4,6 +4,7 @@ import io.aeron.cluster.client.AeronCluster;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.agrona.DirectBuffer;
+import org.agrona.concurrent.MessageHandler;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.tallystick.codecs.MessageLimits;
 import org.tallystick.codecs.bundle.BundleReader;
@@ -32,6 +33,9 @@ public final class Throttle {
 
     /** The cost that a participant gains with each turn. */
     static final int QUANTUM = 32;
+
+    /** The work that a participant can owe. It bounds the turns of a round, too. */
+    static final int MOST_WORK_DEBT = 200_000;
 
     /** Back pressure hides a kill, a close, and the death of the client. After this time the rest is read and shed. */
     static final long BACK_PRESSURE_NS = TimeUnit.SECONDS.toNanos(5);
@@ -65,6 +69,7 @@ public final class Throttle {
     /** One message of a bundle, behind a copy of the bundle's session header. */
     private final UnsafeBuffer unpacked = new UnsafeBuffer(new byte[HEADER + MessageLimits.MAX_CLIENT_MESSAGE_LENGTH]);
 
+    private final MessageHandler onCharge = (id, buffer, index, length) -> chargeWork(id, buffer.getLong(index));
     private final Senders senders;
     private long nowNs;
     private long quietUntilNs;
@@ -97,6 +102,7 @@ public final class Throttle {
         nowNs += elapsedNs;
         burst = 0;
         link.update(senders);
+        link.readCharges(onCharge);
         window.onRound(link.appliedPosition(), nowNs);
         usage.onRound(nowNs);
         window.narrow(usage.hasLightTrader());
@@ -274,6 +280,10 @@ public final class Throttle {
     /** False if the log takes no more; then the turn continues in the next round. */
     private boolean takeTurn(Allowance sender) {
         warnOfLongWait(sender);
+        if (sender.workDebt >= QUANTUM) {
+            sender.workDebt -= QUANTUM;
+            return true;
+        }
         sender.deficit += sender.deficit > 0 ? 0 : QUANTUM;
         int index = 0;
         while (sender.deficit > 0 && index < sender.waiting.size()) {
@@ -342,6 +352,15 @@ public final class Throttle {
         usage.add(sender, cost);
         if (message.isTrading()) {
             senders.onTrading(sender, nowNs);
+        }
+    }
+
+    /** What a message causes is known only when it has been applied, so its sender pays with later turns. */
+    private void chargeWork(int participantId, long units) {
+        Allowance sender = senders.allowanceOf(participantId);
+        if (sender != null) {
+            usage.add(sender, units);
+            sender.workDebt = Math.min(MOST_WORK_DEBT, sender.workDebt + units);
         }
     }
 

@@ -1,14 +1,21 @@
 package org.tallystick.node.throttle;
 
+import java.nio.ByteBuffer;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import org.agrona.concurrent.MessageHandler;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.agrona.concurrent.ringbuffer.OneToOneRingBuffer;
+import org.agrona.concurrent.ringbuffer.RingBuffer;
+import org.agrona.concurrent.ringbuffer.RingBufferDescriptor;
 import org.tallystick.codecs.NodePrincipal;
 import org.tallystick.engine.ExchangeEngine;
 import org.tallystick.engine.Genesis;
+import org.tallystick.engine.market.WorkBudget;
 import org.tallystick.engine.risk.Limits;
 import org.tallystick.engine.session.Participant;
 
@@ -17,6 +24,8 @@ import org.tallystick.engine.session.Participant;
  * limits, and how far it has applied the log. The throttle leaves its counts here.
  */
 public final class ThrottleLink {
+    private static final int CHARGES_LENGTH = 64 << 10;
+
     final AtomicLong delayed = new AtomicLong();
     final AtomicLong shed = new AtomicLong();
     final AtomicLong waiting = new AtomicLong();
@@ -28,7 +37,14 @@ public final class ThrottleLink {
     private final Queue<Consumer<Senders>> changes = new ConcurrentLinkedQueue<>();
     private final AtomicLong appliedPosition = new AtomicLong();
 
+    /** Participant id and units of the work that the engine has charged. What finds no room is not charged. */
+    private final RingBuffer charges = new OneToOneRingBuffer(
+            new UnsafeBuffer(ByteBuffer.allocateDirect(CHARGES_LENGTH + RingBufferDescriptor.TRAILER_LENGTH)));
+
+    private final WorkBudget.Charges onCharge = this::onCharge;
     private long limitChanges;
+    private int chargedId;
+    private long chargedUnits;
 
     public void onRules(Genesis genesis) {
         tell(senders -> senders.onClockMode(genesis.clockMode()));
@@ -62,6 +78,7 @@ public final class ThrottleLink {
     }
 
     public void onAttached(ExchangeEngine engine, int sessionId, long connectionId) {
+        engine.venue().exchange().budget().reportTo(onCharge);
         // The connection's participant may have been defined after it opened.
         onConnection(engine, connectionId);
         int participantId = engine.venue().sessions().get(sessionId).participantId();
@@ -92,7 +109,33 @@ public final class ThrottleLink {
 
     /** The service has applied the log up to this position. */
     public void onApplied(long logPosition) {
+        if (chargedUnits > 0) {
+            publishCharge();
+        }
         appliedPosition.setRelease(logPosition);
+    }
+
+    /** A participant's orders have caused work beyond the cost of its messages. Consecutive charges are added up. */
+    void onCharge(int participantId, long units) {
+        if (participantId != chargedId && chargedUnits > 0) {
+            publishCharge();
+        }
+        chargedId = participantId;
+        chargedUnits += units;
+    }
+
+    private void publishCharge() {
+        int index = chargedId > 0 ? charges.tryClaim(chargedId, Long.BYTES) : -1;
+        if (index > 0) {
+            charges.buffer().putLong(index, chargedUnits);
+            charges.commit(index);
+        }
+        chargedUnits = 0;
+    }
+
+    /** On the throttle's thread. The type of each message is a participant's id, and its content a long. */
+    void readCharges(MessageHandler handler) {
+        charges.read(handler);
     }
 
     /** Messages that had to wait before the log, since the start. */

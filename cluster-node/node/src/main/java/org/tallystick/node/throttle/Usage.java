@@ -13,6 +13,9 @@ final class Usage {
     private static final int LIGHT_RATIO = 8;
 
     private static final double AVERAGE_SECONDS = 0.25;
+    /** Work that was done while capacity was spare must not delay its participant much later. */
+    private static final double DEBT_SECONDS = 1.5;
+
     private static final long REVIEW_NS = TimeUnit.MILLISECONDS.toNanos(10);
 
     /** For so long after its messages had to wait, the window is not narrowed for a participant. */
@@ -23,7 +26,7 @@ final class Usage {
     private boolean hasLightTrader;
     private long reviewedNs;
 
-    void add(Allowance sender, int cost) {
+    void add(Allowance sender, long cost) {
         if (sender.rate == 0) {
             active.add(sender);
         }
@@ -43,12 +46,14 @@ final class Usage {
             return;
         }
         double decay = Math.exp((reviewedNs - nowNs) / 1e9 / AVERAGE_SECONDS);
+        double forgiveness = Math.exp((reviewedNs - nowNs) / 1e9 / DEBT_SECONDS);
         reviewedNs = nowNs;
         hasLightTrader = false;
         busiest *= decay;
         for (int i = active.size() - 1; i >= 0; i--) {
             Allowance sender = active.get(i);
             sender.rate *= decay;
+            sender.workDebt *= forgiveness;
             busiest = Math.max(busiest, sender.rate);
             sender.busyUntilNs = sender.waiting.isEmpty() ? sender.busyUntilNs : nowNs + BUSY_NS;
             if (nowNs < sender.tradesUntilNs) {
@@ -56,6 +61,7 @@ final class Usage {
                 hasLightTrader |= isLight(sender) && nowNs >= sender.busyUntilNs && 2 * sender.rate <= busiest;
             } else if (sender.rate < 1) {
                 sender.rate = 0;
+                sender.workDebt = 0;
                 active.set(i, active.get(active.size() - 1));
                 active.remove(active.size() - 1);
             }

@@ -50,6 +50,11 @@ class FairQueuingTest {
         private final long connectionId;
         private final int orders;
         private final UnsafeBuffer message;
+        private final int participantId;
+
+        /** What the engine charges for each of its messages, beyond their cost. */
+        private int work;
+
         private long intervalNs;
         private long dueNs;
         private long answered;
@@ -59,6 +64,7 @@ class FairQueuingTest {
         Client(int participantId, int connectionId, int orders) {
             this.connectionId = connectionId;
             this.orders = orders;
+            this.participantId = participantId;
             int sessionId = clients.size() + 1;
             message = orders == 1 ? PlayedLeader.orderOf(sessionId) : messages.rowsOf(sessionId, "o".repeat(orders));
             link.tell(senders -> {
@@ -93,7 +99,7 @@ class FairQueuingTest {
     private long append(long connectionId, DirectBuffer bytes, int offset, int length) {
         Client client = clients.get(appended.wrap(bytes, offset, length).sessionId() - 1);
         assertEquals(client.connectionId, connectionId);
-        doneNs = Math.max(doneNs, nowNs + commitNs) + client.orders * ORDER_NS;
+        doneNs = Math.max(doneNs, nowNs + commitNs) + (client.orders + client.work) * ORDER_NS;
         log.add(new Entry(client, doneNs));
         return doneNs;
     }
@@ -114,6 +120,7 @@ class FairQueuingTest {
             while (!log.isEmpty() && log.peek().doneNs <= nowNs) {
                 Client client = log.remove().client;
                 client.answered += client.orders;
+                link.onCharge(client.participantId, client.work);
                 client.totalNs += nowNs - client.sentNs.peek();
                 client.longestNs = Math.max(client.longestNs, nowNs - client.sentNs.remove());
             }
@@ -133,6 +140,18 @@ class FairQueuingTest {
         run(2);
 
         clients.forEach(client -> assertEquals(CAPACITY / 8, client.answered, CAPACITY / 8 * 0.05));
+    }
+
+    @Test
+    void shouldShareTheCapacityByWorkAndNotByMessages() {
+        Client plain = busy(1, 1, 30);
+        Client heavy = busy(2, 2, 1);
+        heavy.work = 49;
+
+        run(4);
+
+        assertEquals(CAPACITY / 2, plain.answered, CAPACITY / 2 * 0.15);
+        assertEquals(CAPACITY / 2, heavy.answered * 50, CAPACITY / 2 * 0.15);
     }
 
     @ParameterizedTest
