@@ -18,6 +18,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.agrona.concurrent.status.AtomicCounter;
 import org.tallystick.codecs.EventStreamFormat;
+import org.tallystick.codecs.Rules;
 import org.tallystick.node.counters.CounterValues;
 import org.tallystick.node.counters.CountersFile;
 import org.tallystick.node.counters.NodeCounter;
@@ -80,7 +81,11 @@ public record StatusReader(int id, CounterValues counters) {
     public NodeStatus status(long pid, NodeStatus.State state, long diskBytes, Duration uptime, String... warnings) {
         String warning = Stream.concat(
                         Stream.of(warnings),
-                        Stream.of(MemoryAdvice.shortage(counters), Room.shortage(counters), unreconciled()))
+                        Stream.of(
+                                MemoryAdvice.shortage(counters),
+                                Room.shortage(counters),
+                                unreconciled(),
+                                withoutBudget()))
                 .filter(Objects::nonNull)
                 .collect(Collectors.joining("; "));
         return new NodeStatus(
@@ -113,6 +118,14 @@ public record StatusReader(int id, CounterValues counters) {
 
     private <T> T known(NodeCounter counter, LongFunction<T> type) {
         return counters.get(counter) == NodeCounter.UNKNOWN ? null : type.apply(counters.get(counter));
+    }
+
+    private String withoutBudget() {
+        long version = counters.get(NodeCounter.RULES_VERSION);
+        return version > 0 && !new Rules((int) version).has(Rules.Feature.WORK_BUDGET)
+                ? "under version " + version + " of the rules, one order can stall every instrument for minutes;"
+                        + " see 'tally cluster upgrade --help'"
+                : null;
     }
 
     private String unreconciled() {
