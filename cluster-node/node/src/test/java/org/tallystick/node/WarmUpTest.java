@@ -107,7 +107,8 @@ class WarmUpTest {
 
             assertEquals(ExitCode.STOPPED.number(), process.waitFor());
             assertFalse(Files.exists(stopped));
-            assertEquals(List.of("lock", "node.log"), filesIn(folder.resolve("data")));
+            assertEquals(
+                    List.of("lock", "member-count.txt", "node.log", "settings.txt"), filesIn(folder.resolve("data")));
         } finally {
             process.destroyForcibly().waitFor();
         }
