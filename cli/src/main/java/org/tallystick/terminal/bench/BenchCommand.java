@@ -29,6 +29,7 @@ import picocli.CommandLine.Command;
             SealBenchCommand.class,
             ClusterBenchCommands.SlowClient.class,
             ClusterBenchCommands.Flood.class,
+            StallBenchCommand.class,
             ClusterBenchCommands.GatewayLoad.class,
             FixBenchCommand.class,
             BinaryBenchCommand.class,

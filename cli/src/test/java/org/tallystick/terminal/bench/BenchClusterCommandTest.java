@@ -168,6 +168,27 @@ final class BenchClusterCommandTest {
 
     @Test
     @Tag("process")
+    void shouldMeasureATraderBesideTheHeaviestCommands() throws Exception {
+        assertDone(
+                "bench",
+                "stall",
+                "--nodes=1",
+                "--sequences=brackets",
+                "--rounds=1",
+                "--repeats=1",
+                "--heartbeat=5s",
+                "--out=" + dir.resolve("run"));
+
+        assertEquals(
+                List.of("alone", "brackets"),
+                BenchRun.read(dir.resolve("run")).series().stream()
+                        .map(BenchRun.Series::name)
+                        .toList());
+        assertSaid("brackets: longest wait");
+    }
+
+    @Test
+    @Tag("process")
     @Tag("campaign")
     void shouldPostOrdersWhileReadersFollowAndOneIsStuck() throws Exception {
         Path json = dir.resolve("gateway.json");

@@ -40,6 +40,7 @@ public final class BenchReport {
             "sessions",
             "slow-consumer",
             "flood",
+            "stall",
             "soak",
             "idle",
             "engine");

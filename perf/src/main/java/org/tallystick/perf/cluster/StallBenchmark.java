@@ -1,0 +1,135 @@
+package org.tallystick.perf.cluster;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.Locale;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.ToLongFunction;
+import org.HdrHistogram.Histogram;
+import org.tallystick.client.trading.Dialog;
+import org.tallystick.client.trading.MarketSetup;
+import org.tallystick.client.trading.Trader;
+import org.tallystick.client.trading.TraderConfig;
+import org.tallystick.embedded.RemoteExchange;
+import org.tallystick.node.Threading;
+import org.tallystick.node.local.LocalCluster;
+import org.tallystick.node.local.NodeStatus;
+import org.tallystick.perf.rig.BenchNotes;
+import org.tallystick.perf.rig.Benchmark;
+import org.tallystick.perf.rig.RoundResult;
+import org.tallystick.perf.rig.Schedule;
+
+/**
+ * Round trips of a quiet trader, while another one repeats the sequences that cause the most work. The exchange has the default
+ * capacity limits.
+ *
+ * @param repeats of a sequence in each round
+ */
+public record StallBenchmark(ClusterTerms terms, List<StallSequence> sequences, int repeats) implements Benchmark {
+    private static final String ALONE = "alone";
+    private static final String QUIET = "QUIET";
+    private static final String HEAVY = "HEAVY";
+    private static final int DIGITS = 3;
+
+    /** Timer events refill a whole allowance in this time, so each repetition is as heavy as the rules permit. */
+    private static final long REFILL_NS = TimeUnit.MILLISECONDS.toNanos(2_500);
+
+    private static final long NAP_NS = TimeUnit.MICROSECONDS.toNanos(200);
+
+    private record Sent(long dueNs, CompletableFuture<Dialog> answer) {}
+
+    @Override
+    public void run(Path folder, BenchNotes notes, Listener listener) throws IOException {
+        try (LocalCluster cluster = LocalCluster.start(
+                        terms.config(folder.resolve("cluster")).build());
+                RemoteExchange near = connect(cluster);
+                RemoteExchange far = connect(cluster);
+                MarketSetup market =
+                        MarketSetup.on(near).instrument(QUIET).instrument(HEAVY).participant(HEAVY);
+                Trader heavy = Trader.connect(far, TraderConfig.of(HEAVY, "heavy"))) {
+            terms.describe(notes, cluster);
+            notes.remark("another trader sends each sequence %d times a round, in an instrument of its own", repeats);
+            Trader quiet = market.trader(QUIET);
+            long term = greatest(cluster, NodeStatus::term);
+            for (int round = 1; round <= terms.rounds(); round++) {
+                listener.onProgress("trading", "rounds", round - 1L, terms.rounds());
+                measure(quiet, () -> read(heavy), ALONE, round, notes);
+                for (StallSequence sequence : sequences) {
+                    String series = sequence.name().toLowerCase(Locale.ROOT);
+                    long position = greatest(cluster, NodeStatus::eventPosition);
+                    measure(quiet, () -> repeat(heavy, sequence), series, round, notes);
+                    notes.figure(series + ": events of one repetition", "MB")
+                            .add((greatest(cluster, NodeStatus::eventPosition) - position) / 1e6 / repeats);
+                }
+                notes.sample();
+            }
+            long elections = greatest(cluster, NodeStatus::term) - term;
+            notes.figure("elections", "").add(elections);
+            notes.doubt(elections == 0 ? List.of() : List.of("the leader has changed"));
+        }
+    }
+
+    private static RemoteExchange connect(LocalCluster cluster) {
+        return RemoteExchange.at(cluster).threading(Threading.QUIET).open();
+    }
+
+    private void repeat(Trader heavy, StallSequence sequence) {
+        for (int i = 0; i < repeats; i++) {
+            sequence.send(heavy, HEAVY);
+            heavy.catchUp();
+            heavy.await(heavy.cancel(heavy.cancelWhere()));
+            read(heavy);
+        }
+    }
+
+    private static void read(Trader heavy) {
+        long untilNs = System.nanoTime() + REFILL_NS;
+        while (System.nanoTime() - untilNs < 0) {
+            nap(heavy.poll());
+        }
+    }
+
+    /** Times each order from when it was due, for as long as the other trader is busy. */
+    private void measure(Trader quiet, Runnable other, String series, int round, BenchNotes notes) throws IOException {
+        CompletableFuture<Void> busy = CompletableFuture.runAsync(other, task -> new Thread(task, "heavy").start());
+        Histogram times = new Histogram(DIGITS);
+        Queue<Sent> unanswered = new ArrayDeque<>();
+        long beganNs = System.nanoTime();
+        Schedule schedule = new Schedule(beganNs, terms.ratePerSecond());
+        long sent = 0;
+        while (!busy.isDone() || !unanswered.isEmpty()) {
+            if (!busy.isDone() && System.nanoTime() - schedule.dueNs(sent) >= 0) {
+                unanswered.add(new Sent(
+                        schedule.dueNs(sent),
+                        quiet.place(quiet.order(QUIET).buy(1).limit(1).immediateOrCancel())));
+                sent++;
+            }
+            int work = quiet.poll();
+            while (!unanswered.isEmpty() && unanswered.peek().answer.isDone()) {
+                Sent order = unanswered.remove();
+                order.answer.join();
+                times.recordValue(System.nanoTime() - order.dueNs);
+            }
+            nap(work);
+        }
+        busy.join();
+        notes.round(series, round, RoundResult.ofTimes(terms.ratePerSecond(), System.nanoTime() - beganNs, times));
+        notes.figure(series + ": longest wait", "ms").add(times.getMaxValue() / 1e6);
+    }
+
+    /** Real traders have machines of their own, so these two leave the cores to the nodes. */
+    private static void nap(int work) {
+        if (work == 0) {
+            LockSupport.parkNanos(NAP_NS);
+        }
+    }
+
+    private static long greatest(LocalCluster cluster, ToLongFunction<NodeStatus> value) {
+        return cluster.glance().nodes().stream().mapToLong(value).max().orElseThrow();
+    }
+}
