@@ -20,6 +20,7 @@ import org.tallystick.client.market.ReplicaLevel;
 import org.tallystick.client.market.ReplicaOrder;
 import org.tallystick.codecs.DecimalText;
 import org.tallystick.codecs.events.AccountDefinedDecoder;
+import org.tallystick.codecs.events.ReportsCountedDecoder;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.codecs.types.Side;
 import org.tallystick.codecs.types.Standing;
@@ -32,7 +33,7 @@ import org.tallystick.flow.InstrumentsFile;
 
 /**
  * What happens in a flow, as lines that a trader can read: every row as a comment, below it what it caused, and at the end
- * the book. What defines instruments and accounts is left out.
+ * the book. What defines instruments and accounts, or counts reports, is left out.
  */
 final class GoldenStory implements EventHandler {
     private static final List<String> SAID_WITHOUT_NAME =
@@ -154,7 +155,9 @@ final class GoldenStory implements EventHandler {
     @Override
     public void onEvent(long seq, int topic, int templateId, DirectBuffer buffer, int offset, int length) {
         String event = text.event(templateId, buffer, offset);
-        if (isTold && templateId != AccountDefinedDecoder.TEMPLATE_ID) {
+        if (isTold
+                && templateId != ReportsCountedDecoder.TEMPLATE_ID
+                && templateId != AccountDefinedDecoder.TEMPLATE_ID) {
             lines.add(event);
         }
     }
