@@ -30,9 +30,8 @@ public final class FeedParts {
         followers = new Followers(state, history);
         feed.tap((seq, topic, templateId, buffer, offset, length) ->
                         history.ended.onEvent(feed, templateId, buffer, offset))
-                .tap(followers)
-                .dropCopy()
-                .subscribeAll(new HistoryReports(feed, history));
+                .tap(followers);
+        HistoryReports.follow(feed, history);
     }
 
     /** Writes the history, and returns the state that belongs to it. */
