@@ -7,12 +7,13 @@ import org.tallystick.archive.replay.EventFrame;
 import org.tallystick.archive.replay.FrameLines;
 import org.tallystick.codecs.EventStreamFormat;
 import org.tallystick.codecs.events.FrameHeaderDecoder;
+import org.tallystick.codecs.events.ReportsCountedDecoder;
 import org.tallystick.codecs.schema.WireSchema;
 import org.tallystick.codecs.types.Topic;
 
 /**
  * What one command, or one firing of the timer, did in a run: its cause and a copy of its events, but those about the
- * agreement of the nodes. Filled anew for one transaction after the other.
+ * agreement of the nodes and the counts of reports. Filled anew for one transaction after the other.
  */
 final class RunTransaction {
     /** Header of its first frame. */
@@ -34,7 +35,7 @@ final class RunTransaction {
 
     /** Adds the event at which a frame stands. */
     void add(EventFrame at) {
-        if (at.topic() != Topic.BLOCKS.value()) {
+        if (at.topic() != Topic.BLOCKS.value() && at.templateId() != ReportsCountedDecoder.TEMPLATE_ID) {
             int prefix = EventStreamFormat.EVENT_PREFIX_LENGTH;
             bytes.putBytes(length, at.buffer(), at.offset() - prefix, at.length() + prefix);
             length += at.length() + prefix;

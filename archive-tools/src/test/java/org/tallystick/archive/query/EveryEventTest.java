@@ -94,6 +94,7 @@ final class EveryEventTest {
         new SolventDay(new ClearedDay(day).withReset()).withClockReset().withoutJoining();
         new ChangingDay(day);
         ClearedDay.reconciled(day);
+        OrderTypesDay.countReports(day);
         VerifyingKey key = new VerifyingKey("b".repeat(64));
         ScenarioClient admin = day.client(Scenario.OPERATOR, "keys", new VerifyingKey("a".repeat(64)), true);
         admin.registerKey("ALICE", "desk", key, Set.of(KeyRole.VIEW));

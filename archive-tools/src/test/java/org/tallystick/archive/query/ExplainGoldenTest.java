@@ -87,6 +87,8 @@ class ExplainGoldenTest {
                 .mapToObj(seq -> Explanation.of(Past.withoutIndex(day), seq, JobProgress.NONE))
                 .toList();
         ALL.addAll(types);
+        Scenario counted = OrderTypesDay.countReports(new OrderTypesDay(ClockMode.LOG).node);
+        ALL.add(Explanation.of(Past.withoutIndex(counted), counted.lastEvent(), JobProgress.NONE));
         Set<List<String>> said = new HashSet<>();
         TEXTS.put(
                 "order types",

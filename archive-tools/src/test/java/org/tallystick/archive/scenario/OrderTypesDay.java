@@ -10,6 +10,7 @@ import org.tallystick.codecs.types.ListKind;
 import org.tallystick.codecs.types.OrdType;
 import org.tallystick.codecs.types.PegType;
 import org.tallystick.codecs.types.SelfTradePrevention;
+import org.tallystick.codecs.types.Side;
 import org.tallystick.codecs.types.TimeInForce;
 import org.tallystick.codecs.types.TradingPhase;
 import org.tallystick.codecs.types.TrailUnit;
@@ -191,5 +192,15 @@ public final class OrderTypesDay {
         alice.listing().begin(ListKind.SESSION_ORDERS).requestPage();
         bob.order(XYZ).id(8).buy(6).limit(1010).send();
         alice.order(XYZ).id(9).sell(1).limit(1010).send();
+    }
+
+    /** Upgrades to version 5, where a question after an order makes the day's last event: the count of a session's reports. */
+    public static Scenario countReports(Scenario day) {
+        for (int member = 0; member < 3; member++) {
+            day.connect("tallystick-node-" + member + "/3r5");
+        }
+        upgrade(day, day.client(Scenario.OPERATOR, "counts"), 5);
+        day.client("ALICE", "counts").limit(1, 90_100, 1, Side.BUY, 900, 1).indicative(1);
+        return day;
     }
 }
