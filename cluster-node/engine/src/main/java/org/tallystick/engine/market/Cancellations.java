@@ -29,10 +29,15 @@ final class Cancellations {
 
     void expire(int order) {
         leave(order);
+        endExpired(order);
+        live.retire(order);
+    }
+
+    /** The same for an order that has no place; its record is the caller's to free. */
+    void endExpired(int order) {
         events.orderExpired(order, close(order));
         live.uncount(live.instruments().of(order), order);
         links.ended(order);
-        live.retire(order);
     }
 
     /** Ends an order that has no place; its record is the caller's to free. */

@@ -184,11 +184,13 @@ final class Cascades {
                 && (order = instrument.special().waiting.firstReachedBy(instrument.lastPrice(), mark)) != Orders.NONE) {
             electionsLeft--;
             long before = events.eventSeq();
-            live.leave(instrument, order);
-            live.orders().terms().standing(order, Standing.ELECTED);
-            live.rest(instrument, order);
-            events.orderRestated(order, live.orders().leavesQty(order), RestateReason.TRIGGERED);
-            links.elected(order);
+            if (!executions.expireIfOverdue(order)) {
+                live.leave(instrument, order);
+                live.orders().terms().standing(order, Standing.ELECTED);
+                live.rest(instrument, order);
+                events.orderRestated(order, live.orders().leavesQty(order), RestateReason.TRIGGERED);
+                links.elected(order);
+            }
             budget.onDue(before);
             instrument.touched();
         }

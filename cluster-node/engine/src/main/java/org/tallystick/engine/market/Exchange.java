@@ -197,7 +197,7 @@ public final class Exchange {
         clock.nowNs = nowNs;
         if (expiries.areDue(nowNs)) {
             long before = events.eventSeq();
-            expiries.expire(nowNs, budget.dueLimit(stepBudget), cancellations);
+            expiries.expire(nowNs, budget.dueLimit(stepBudget), budget.isInForce(), cancellations);
             budget.onDue(before);
         }
     }

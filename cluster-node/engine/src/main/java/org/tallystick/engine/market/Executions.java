@@ -37,7 +37,7 @@ final class Executions {
     private long work;
     private long volatilityAuctions;
 
-    /** The orders and levels that forecasts have visited for the present aggressor. */
+    /** The most orders or levels that a forecast has visited for the present aggressor. */
     private long searched;
 
     Executions(
@@ -60,7 +60,7 @@ final class Executions {
         this.links = cancellations.links();
         this.selfTrades = selfTrades;
         this.events = events;
-        forecast = new FillForecast(orders, selfTrades, links, live.reduceOnly());
+        forecast = new FillForecast(live, selfTrades, links);
     }
 
     long volatilityAuctions() {
@@ -142,6 +142,10 @@ final class Executions {
 
     /** Whether something is left that may rest. */
     private boolean aggress(Instrument instrument, int taker) {
+        if (live.isOverdue(taker)) {
+            cancellations.endExpired(taker);
+            return false;
+        }
         boolean buy = orders.isBuy(taker);
         long price = orders.price(taker);
         long limit = price != Instrument.NO_PRICE ? price : buy ? Long.MAX_VALUE : -Long.MAX_VALUE;
@@ -236,7 +240,7 @@ final class Executions {
             return reason;
         }
         boolean isForBand = forecast.whyNotFillable(book, taker, limit, mostFills, mostLevels) == null;
-        searched += forecast.visited();
+        searched = Math.max(searched, forecast.visited());
         return isForBand ? CancelReason.PRICE_BAND : reason;
     }
 
@@ -279,7 +283,8 @@ final class Executions {
                 fillOrdinary(instrument, taker, maker, opposite.bestPrice(), buy);
                 continue;
             }
-            if (orders.hasTerms(maker) && (links.keepApart(maker, taker) || !links.followPosition(maker))) {
+            if (orders.hasTerms(maker)
+                    && (expireIfOverdue(maker) || links.keepApart(maker, taker) || !links.followPosition(maker))) {
                 continue;
             }
             boolean isSelfTrade = selfTrades.haveOneOwner(taker, maker);
@@ -299,6 +304,14 @@ final class Executions {
             afterFill(book, maker);
         }
         return null;
+    }
+
+    boolean expireIfOverdue(int order) {
+        boolean isOverdue = live.isOverdue(order);
+        if (isOverdue) {
+            cancellations.expire(order);
+        }
+        return isOverdue;
     }
 
     /** Whether two orders just trade: neither has terms, and they have two owners. */

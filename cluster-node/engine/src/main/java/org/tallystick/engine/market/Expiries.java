@@ -51,9 +51,9 @@ final class Expiries {
         return next.isDue(nowNs);
     }
 
-    /** Expires at most so many due orders; instruments that have more wait for {@link #resume}. */
-    void expire(long nowNs, long most, Cancellations cancellations) {
-        for (long left = most; next.isDue(nowNs); left--) {
+    /** Expires at most so many due orders. Unless they may keep trading, instruments that have more wait for {@link #resume}. */
+    void expire(long nowNs, long most, boolean keepTrading, Cancellations cancellations) {
+        for (long left = most; next.isDue(nowNs) && (left > 0 || !keepTrading); left--) {
             Instrument instrument = instruments.get(next.first());
             if (left > 0) {
                 cancellations.expire(instrument.special().expiries.first());

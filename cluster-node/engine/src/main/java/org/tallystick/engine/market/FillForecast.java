@@ -15,6 +15,7 @@ import org.tallystick.engine.index.ReduceOnlyOrders;
 
 /** Walks the book as an aggressor would and changes nothing: for fill-or-kill and for a minimum quantity. */
 final class FillForecast {
+    private final LiveOrders live;
     private final Orders orders;
     private final OrderTerms terms;
     private final SelfTrades selfTrades;
@@ -30,9 +31,10 @@ final class FillForecast {
     private long fillsLeft;
     private long visited;
 
-    FillForecast(Orders orders, SelfTrades selfTrades, LinkedOrders links, ReduceOnlyOrders reduceOnly) {
-        this.reduceOnly = reduceOnly;
-        this.orders = orders;
+    FillForecast(LiveOrders live, SelfTrades selfTrades, LinkedOrders links) {
+        this.live = live;
+        this.reduceOnly = live.reduceOnly();
+        this.orders = live.orders();
         this.terms = orders.terms();
         this.selfTrades = selfTrades;
         this.links = links;
@@ -99,6 +101,10 @@ final class FillForecast {
 
     private void meet(int taker, int maker) {
         fillsLeft--;
+        if (live.isOverdue(maker)) {
+            takeOffPartner(maker, Long.MAX_VALUE);
+            return;
+        }
         if (!followsPosition(maker)) {
             return;
         }

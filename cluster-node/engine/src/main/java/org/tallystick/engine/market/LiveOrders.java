@@ -2,10 +2,12 @@ package org.tallystick.engine.market;
 
 import org.tallystick.codecs.Rules;
 import org.tallystick.codecs.types.Standing;
+import org.tallystick.codecs.types.TimeInForce;
 import org.tallystick.engine.book.EntryList;
 import org.tallystick.engine.book.HandleTable;
 import org.tallystick.engine.book.OrderTerms;
 import org.tallystick.engine.book.Orders;
+import org.tallystick.engine.book.Term;
 import org.tallystick.engine.index.IdCounter;
 import org.tallystick.engine.index.OrderIds;
 import org.tallystick.engine.index.OrderNames;
@@ -177,6 +179,17 @@ final class LiveOrders {
 
     Expiries expiries() {
         return expiries;
+    }
+
+    /** Whether an order's time has come, but not its turn to expire. */
+    boolean isOverdue(int order) {
+        return orders.timeInForce(order) == TimeInForce.GTD && terms.get(order, Term.EXPIRE_TIME) <= clock.nowNs;
+    }
+
+    /** Whether an instrument's book cannot decide a price now: it has overdue orders, or waits for the timer. */
+    boolean isBehind(Instrument instrument) {
+        return instrument.hasDueOrders()
+                || instrument.special() != null && instrument.special().expiries.isDue(clock.nowNs);
     }
 
     /** Live order with this order id, or {@link Orders#NONE}. */

@@ -197,7 +197,7 @@ public final class Runs {
         if (!instrument.cleared().hasMark()) {
             return NO_PRICE;
         }
-        if (instrument.hasDueOrders()) {
+        if (live.isBehind(instrument)) {
             return Problem.of(RejectReason.WORK_PENDING);
         }
         run(instrument, median(instrument), MarkKind.COMPUTED, NewOrder.ABSENT);
@@ -234,7 +234,7 @@ public final class Runs {
             Instrument instrument = live.instruments().get(due.getInt(i));
             if (!budget.mayTakeDue()
                     || !budget.isWithinStep(begin)
-                    || instrument.hasDueOrders()
+                    || live.isBehind(instrument)
                     || instrument.phase() != TradingPhase.CONTINUOUS
                     || live.isMoneyHeld(instrument)) {
                 instrument.cleared().scheduleMark();

@@ -75,7 +75,7 @@ final class ScheduledSteps {
         return left > 0
                 && workBudget.mayTakeDue()
                 && !instrument.isExpiring()
-                && !instrument.hasDueOrders()
+                && !phases.isBehind(instrument)
                 && !phases.isMoneyHeld(instrument);
     }
 

@@ -82,6 +82,10 @@ public final class TradingPhases {
         return NONE;
     }
 
+    boolean isBehind(Instrument instrument) {
+        return live.isBehind(instrument);
+    }
+
     boolean isMoneyHeld(Instrument instrument) {
         return live.isMoneyHeld(instrument);
     }
@@ -120,7 +124,7 @@ public final class TradingPhases {
         if (!instrument.isCall()) {
             return RejectReason.NOT_ALLOWED_IN_PHASE;
         }
-        if (instrument.hasDueOrders() || instrument.isExpiring()) {
+        if (isBehind(instrument) || instrument.isExpiring()) {
             return RejectReason.WORK_PENDING;
         }
         if (isMoneyHeld(instrument)) {
@@ -144,7 +148,7 @@ public final class TradingPhases {
         long before = events.eventSeq();
         for (Instrument each = uncrosses.above(0); each != null; each = uncrosses.above(each.id())) {
             Uncrosses.Unfinished rest = uncrosses.remove(each);
-            if (each.hasDueOrders() || isMoneyHeld(each) || !budget.isWithinStep(before)) {
+            if (isBehind(each) || isMoneyHeld(each) || !budget.isWithinStep(before)) {
                 uncrosses.suspend(each, rest);
             } else {
                 uncrossBefore(each, rest.price(), false, rest.next(), rest.reason());
@@ -268,7 +272,7 @@ public final class TradingPhases {
             return RejectReason.MONEY_HELD;
         }
         // New slices and trailing stops would move orders past the walk of an expiry.
-        if (instrument.hasDueOrders() || instrument.isExpiring() && rules.has(Rules.Feature.UNCROSS_WAITS_FOR_EXPIRY)) {
+        if (isBehind(instrument) || instrument.isExpiring() && rules.has(Rules.Feature.UNCROSS_WAITS_FOR_EXPIRY)) {
             return RejectReason.WORK_PENDING;
         }
         if (price != NewOrder.ABSENT) {

@@ -143,7 +143,7 @@ record ReferenceControls(ReferenceMarket market, ReferenceQuotes quotes) {
     private void endAuction(Fields command) {
         ReferenceInstrument instrument = ReferenceChecks.instrument(market, command);
         refuseIf(!instrument.isCall(), RejectReason.NOT_ALLOWED_IN_PHASE);
-        refuseIf(instrument.dueOrdersLeft || instrument.expiring, RejectReason.WORK_PENDING);
+        refuseIf(market.isBehind(instrument) || instrument.expiring, RejectReason.WORK_PENDING);
         TradingPhase usual =
                 instrument.phase == TradingPhase.CLOSING_AUCTION ? TradingPhase.CLOSED : TradingPhase.CONTINUOUS;
         market.phases.leaveCall(

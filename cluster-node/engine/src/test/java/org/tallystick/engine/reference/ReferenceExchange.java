@@ -144,17 +144,14 @@ public final class ReferenceExchange {
             market.instruments.values().forEach(instrument -> instrument.dueOrdersLeft = false);
         }
         List<ReferenceOrder> due = those(
-                market.live.values(),
-                order -> order.terms.has(StatedTerm.EXPIRE_TIME)
-                        && order.terms.get(StatedTerm.EXPIRE_TIME) <= market.nowNs
-                        && !market.instrumentOf(order).dueOrdersLeft);
+                market.live.values(), order -> market.isOverdue(order) && !market.instrumentOf(order).dueOrdersLeft);
         due.sort(Comparator.comparing(order -> order.terms.get(StatedTerm.EXPIRE_TIME)));
         long left = market.budget.dueLimit();
         for (ReferenceOrder order : due) {
             if (order.open > 0 && left > 0) {
                 left--;
                 market.budget.takeDue(() -> market.expire(order));
-            } else if (order.open > 0) {
+            } else if (order.open > 0 && !market.budget.applies()) {
                 market.instrumentOf(order).dueOrdersLeft = true;
             }
         }

@@ -74,6 +74,7 @@ final class ReferenceMarket {
     ReferenceMarket copyFor(ReferenceOrder aggressor) {
         ReferenceMarket copy = new ReferenceMarket(terms);
         copy.rulesVersion = rulesVersion;
+        copy.nowNs = nowNs;
         copy.instruments.put(instrumentOf(aggressor).id, new ReferenceInstrument(instrumentOf(aggressor).listing));
         // Money decides nothing while one aggressor trades, so the copy has none. Positions decide about reduce-only
         // orders.
@@ -122,6 +123,23 @@ final class ReferenceMarket {
     /** Whether version 4 of the rules applies. */
     boolean keepsCover() {
         return rulesVersion >= 4;
+    }
+
+    boolean isOverdue(ReferenceOrder order) {
+        return order.terms.has(StatedTerm.EXPIRE_TIME) && order.terms.get(StatedTerm.EXPIRE_TIME) <= nowNs;
+    }
+
+    /** Whether an instrument has overdue orders, or waits for the timer. */
+    boolean isBehind(ReferenceInstrument instrument) {
+        return instrument.dueOrdersLeft || instrument.live.stream().anyMatch(this::isOverdue);
+    }
+
+    /** Answers whether it did. */
+    boolean expireIfOverdue(ReferenceOrder order, RareCase where) {
+        if (noteIf(isOverdue(order), where)) {
+            expire(order);
+        }
+        return order.open == 0;
     }
 
     long stepBudget() {

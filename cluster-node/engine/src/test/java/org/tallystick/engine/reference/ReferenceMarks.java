@@ -50,7 +50,7 @@ record ReferenceMarks(ReferenceMarket market) {
         for (ReferenceInstrument instrument : due) {
             boolean hasBudget = market.budget.mayTakeDue() && market.budget.isWithinStep(before);
             if (instrument.phase == TradingPhase.CONTINUOUS
-                    && !instrument.dueOrdersLeft
+                    && !market.isBehind(instrument)
                     && !market.noteIf(!hasBudget, RareCase.TIMED_MARK_WAITS)) {
                 market.budget.takeDue(() ->
                         new ReferenceRun(market, instrument, MarkKind.TIMED).run(computedMark(instrument), null, ZERO));
@@ -105,7 +105,7 @@ record ReferenceMarks(ReferenceMarket market) {
         } else {
             refuseIf(instrument.phase != TradingPhase.CONTINUOUS, RejectReason.NOT_ALLOWED_IN_PHASE);
             refuseIf(instrument.contract.mark == null, RejectReason.NO_REFERENCE_PRICE);
-            refuseIf(instrument.dueOrdersLeft, RejectReason.WORK_PENDING);
+            refuseIf(market.isBehind(instrument), RejectReason.WORK_PENDING);
             new ReferenceRun(market, instrument, MarkKind.COMPUTED).run(computedMark(instrument), null, ZERO);
         }
     }

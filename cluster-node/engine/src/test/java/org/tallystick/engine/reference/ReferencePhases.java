@@ -106,7 +106,7 @@ record ReferencePhases(ReferenceMarket market) {
                 .toList();
         long before = market.budget.events();
         for (ReferenceInstrument instrument : unfinished) {
-            if (instrument.dueOrdersLeft || !market.budget.isWithinStep(before)) {
+            if (market.isBehind(instrument) || !market.budget.isWithinStep(before)) {
                 instrument.dueOrdersLeft = true;
             } else {
                 Rest rest = instrument.uncross;
@@ -146,7 +146,9 @@ record ReferencePhases(ReferenceMarket market) {
     /** Answers what decided the price. */
     ReferenceAuction.Rule uncross(Request.Uncross request) {
         ReferenceInstrument instrument = ReferenceChecks.instrument(market, request.instrumentId());
-        refuseIf(instrument.dueOrdersLeft || instrument.expiring && market.rulesVersion > 1, RejectReason.WORK_PENDING);
+        refuseIf(
+                market.isBehind(instrument) || instrument.expiring && market.rulesVersion > 1,
+                RejectReason.WORK_PENDING);
         ReferenceChecks.checkPrice(instrument, request.price(), null);
         return uncross(instrument, request.price(), true, null, null);
     }

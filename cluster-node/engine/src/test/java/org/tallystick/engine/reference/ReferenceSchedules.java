@@ -164,7 +164,7 @@ final class ReferenceSchedules {
     }
 
     private boolean mayStep(ReferenceInstrument instrument) {
-        return !instrument.dueOrdersLeft
+        return !market.isBehind(instrument)
                 && !instrument.expiring
                 && work < market.stepBudget()
                 && market.budget.mayTakeDue();

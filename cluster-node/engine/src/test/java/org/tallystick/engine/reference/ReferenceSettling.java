@@ -186,8 +186,10 @@ final class ReferenceSettling {
                 elections--;
                 market.noteIf(stop.isOnMark(), RareCase.STOP_TRIGGERED_BY_MARK);
                 budget.takeDue(() -> {
-                    market.move(stop, Standing.ELECTED, RestateReason.TRIGGERED);
-                    market.links.endWith(stop);
+                    if (!market.expireIfOverdue(stop, RareCase.OVERDUE_ORDER_MET)) {
+                        market.move(stop, Standing.ELECTED, RestateReason.TRIGGERED);
+                        market.links.endWith(stop);
+                    }
                 });
             }
         }

@@ -21,7 +21,7 @@ final class ReferenceTrading {
     /** The price at which the bands have stopped the present aggressor, or null. */
     private Long stoppedAt;
 
-    /** The orders and levels that were searched for the present aggressor. */
+    /** The most orders or levels that a trial has searched for the present aggressor. */
     private long searched;
 
     ReferenceTrading(ReferenceMarket market) {
@@ -37,6 +37,11 @@ final class ReferenceTrading {
         }
         ReferenceInstrument instrument = market.instrumentOf(order);
         boolean trades = order.standing == Standing.ACTIVE && instrument.phase == TradingPhase.CONTINUOUS;
+        ReferenceOrder best = instrument.bestAgainst(order.isBuy());
+        boolean isAggressor = trades && (!order.request.canRest() || best != null && order.accepts(best.price));
+        if (isAggressor && market.expireIfOverdue(order, RareCase.OVERDUE_ORDER_MET)) {
+            return 0;
+        }
         CancelReason reason = trades ? run(order) : null;
         if (reason == CancelReason.FILL_LIMIT && mayWait(order)) {
             defer(order);
@@ -157,14 +162,14 @@ final class ReferenceTrading {
         List<ReferenceOrder> seen =
                 reached.stream().filter(other -> summed.contains(other.price)).toList();
         if (ReferenceInstrument.sum(seen).compareTo(BigInteger.valueOf(least)) < 0) {
-            searched += summed.size();
+            searched = Math.max(searched, summed.size());
             return summed.size() < prices.size() ? CancelReason.FILL_LIMIT : tooLittle;
         }
         ReferenceMarket trial = market.copyFor(order);
         ReferenceOrder copy = trial.live.get(order.id);
         boolean withinBound =
                 trial.trading.match(copy, bands, mostFills, Long.MAX_VALUE, least) != CancelReason.FILL_LIMIT;
-        searched += trial.trading.met;
+        searched = Math.max(searched, trial.trading.met);
         market.noteIf(trial.rareCases.contains(RareCase.FOLLOWS_BEFORE_FILL), RareCase.FOLLOWS_IN_TRIAL);
         return copy.filled >= least ? null : withinBound ? tooLittle : CancelReason.FILL_LIMIT;
     }
@@ -185,7 +190,8 @@ final class ReferenceTrading {
                 return CancelReason.FILL_LIMIT;
             }
             met++;
-            if (!market.links.keepApart(resting, aggressor)
+            if (!market.expireIfOverdue(resting, RareCase.OVERDUE_ORDER_MET)
+                    && !market.links.keepApart(resting, aggressor)
                     && !market.reduceOnly.ends(resting, RareCase.FOLLOWS_BEFORE_FILL)) {
                 meet(aggressor, resting);
             }
