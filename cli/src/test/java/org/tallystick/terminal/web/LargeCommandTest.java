@@ -23,7 +23,7 @@ import org.tallystick.terminal.web.SellersVenue.Client;
 @Tag("process")
 @Timeout(value = 20, unit = TimeUnit.MINUTES)
 class LargeCommandTest {
-    private static final int ORDERS = SellersVenue.IS_FULL ? 100_000 : 6_000;
+    private static final int ORDERS = SellersVenue.IS_FULL ? 100_000 : 24_000;
 
     private static SellersVenue venue;
 
@@ -62,6 +62,7 @@ class LargeCommandTest {
     void shouldLoseNothingWhenTheLeaderIsKilledHalfway() {
         venue.define(venue.withFeed, Client.DIRECT, Client.TLS, Client.CPP, Client.TRADER);
         venue.rest(ORDERS, CancelOnDisconnect.NEVER);
+        venue.forAll(SellersVenue.Firm::restart);
         CompletableFuture<Void> bought = SellersVenue.inThread(() -> venue.buy(ORDERS));
         venue.forAll(firm -> firm.seller.read(ORDERS / 2));
         killLeader();
@@ -72,11 +73,12 @@ class LargeCommandTest {
         venue.cluster.awaitReady(Seller.PATIENCE);
         venue.forAll(firm -> {
             firm.seller.rest(ORDERS);
+            firm.restart();
             firm.seller.cancelAll();
-            firm.seller.read(ORDERS + ORDERS / 2);
+            firm.seller.read(ORDERS / 2);
         });
         killLeader();
-        venue.forAll(firm -> firm.assertGets(ORDERS, ORDERS));
+        venue.forAll(firm -> firm.assertGets(0, ORDERS));
         venue.cluster.startMissing();
         venue.cluster.awaitReady(Seller.PATIENCE);
     }

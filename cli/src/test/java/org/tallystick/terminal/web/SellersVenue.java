@@ -134,6 +134,17 @@ final class SellersVenue implements AutoCloseable {
             };
         }
 
+        /** Counts from 0, on a new connection. That gets no bundles, in which a socket's buffer would hold a whole sweep. */
+        void restart() {
+            if (seller instanceof Seller.OfTrader) {
+                // A new one would not know the orders as its own.
+                seller.fills = 0;
+            } else {
+                start(seller.nextReportSeq, CancelOnDisconnect.NEVER);
+                seller.read(0);
+            }
+        }
+
         void assertGets(long fills, long cancels) {
             seller.read(fills + cancels);
             assertEquals(fills + " fills, " + cancels + " cancels, 0 lost", seller.toString(), client::name);
