@@ -97,7 +97,7 @@ TEST(shouldRejectGapsWrongChecksumsAndExcess) {
 
 TEST(shouldApplyANewerEventOrItsSubstitute) {
     Reader reader;
-    reader.update(11, newer(3, bid(1, 1).substr(2)) + bid(2, 2) + newer(4, bid(3, 4).substr(2)) + bid(4, 8) +
+    reader.update(11, newer(3, bid(1, 1).substr(2)) + bid(2, 2) + newer(9, bid(3, 4).substr(2)) + bid(4, 8) +
                           newer(3, "") + bid(5, 16));
     check(reader.best()->quantity() == 9);
     Encoded<events::InstrumentDelisted> delisted;
