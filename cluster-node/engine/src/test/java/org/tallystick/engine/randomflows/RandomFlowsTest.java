@@ -26,6 +26,9 @@ class RandomFlowsTest {
     private static final int REQUESTS = 500;
     /** Flows with money or controls go through the whole engine. Of the others, one in so many does. */
     private static final int WHOLE_ENGINE = 5;
+    /** One seed in so many also has a flow that exhausts the work budget. */
+    private static final int CROWDED = 10;
+
     /** Flows in which everything must have happened that can. */
     private static final int ENOUGH_FLOWS = 800;
     /** The same from any first seed. */
@@ -71,7 +74,13 @@ class RandomFlowsTest {
     }
 
     private void run(long seed) {
-        Flow flow = ALL_WITH_MONEY || seed % 2 == 1 ? withMoney(seed) : withoutMoney(seed / 2);
+        run(seed, ALL_WITH_MONEY || seed % 2 == 1 ? withMoney(seed) : withoutMoney(seed / 2));
+        if (seed % CROWDED == 0 && !ALL_WITH_MONEY) {
+            run(seed, CrowdedFlows.make(seed, REQUESTS));
+        }
+    }
+
+    private void run(long seed, Flow flow) {
         Comparison comparison = comparison(flow.wholeEngine());
         Outcomes counted = new Outcomes();
         Comparison.Difference first = comparison.run(flow, counted);
