@@ -104,8 +104,8 @@ final class ControlBugs {
                 .fromSeed(9)
                 .in(
                         "market/Executions.java",
-                        "whyNotFillable(instrument.book(), taker, furthest, limit)",
-                        "whyNotFillable(instrument.book(), taker, limit, limit)");
+                        "whyNotFillable(instrument.book(), taker, furthest, limit,",
+                        "whyNotFillable(instrument.book(), taker, limit, limit,");
         bug(bugs, "a volatility auction is prolonged again and again")
                 .fromSeed(29)
                 .in("market/ScheduledSteps.java", "&& !schedule.isProlonged", "");

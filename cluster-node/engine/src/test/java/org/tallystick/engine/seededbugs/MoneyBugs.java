@@ -24,8 +24,8 @@ final class MoneyBugs {
                 .fromSeed(2)
                 .in(
                         "market/Cancellations.java",
-                        "live.uncount(live.instruments().of(order), order); links.ended(order); live.retire(order);",
-                        "links.ended(order); live.retire(order);");
+                        "live.uncount(live.instruments().of(order), order); links.ended(order);",
+                        "links.ended(order);");
         bug(bugs, "a peg holds at its price, not at its limit")
                 .in(
                         "ledger/CountedOrders.java",

@@ -50,8 +50,7 @@ final class OrderTypeBugs {
     }
 
     private static void addStops(List<SeededBug> bugs) {
-        bug(bugs, "stop cascade run once")
-                .in("market/Cascades.java", "followPositions(); elect(instrument);", "followPositions();");
+        bug(bugs, "stop cascade run once").in("market/Cascades.java", "endTurn(); elect(instrument);", "endTurn();");
         bug(bugs, "stops elected in a call phase")
                 .in(
                         "market/Cascades.java",
@@ -88,7 +87,8 @@ final class OrderTypeBugs {
         bug(bugs, "peg ignores its limit").in("market/PegPrices.java", "limit == ABSENT", "true");
         bug(bugs, "pegs stay in the book in a call phase")
                 .fromSeed(5)
-                .in("market/TradingPhases.java", "pegs.follow(instrument);", "");
+                .in("market/TradingPhases.java", "pegs.parkAll(instrument); } }", "} }")
+                .in("market/Cascades.java", "pegs.follow(instrument, false);", "");
     }
 
     private static void addLinks(List<SeededBug> bugs) {
@@ -99,7 +99,7 @@ final class OrderTypeBugs {
                         "void traded(int order, long quantity) { if (isLeg(order) && orders.leavesQty(order) > 0) return;");
         bug(bugs, "OCO leg left after an election").in("market/Cascades.java", "links.elected(order);", "");
         bug(bugs, "OCO leg left after an expiry")
-                .in("market/Cancellations.java", "links.ended(order); live.retire(order);", "live.retire(order);");
+                .in("market/Cancellations.java", "order); links.ended(order); }", "order); }");
         bug(bugs, "legs of a bracket forget earlier fills")
                 .in("market/LinkedOrders.java", "? 0 : orders.leavesQty(leg)", "? 0 : 0");
     }

@@ -121,14 +121,13 @@ final class SeededBug {
                         "names.remove(order);",
                         "if (orders.cumQty(order) == 0) names.remove(order);");
         bug(bugs, "fill-or-kill looks at one level")
-                .in("market/FillForecast.java", "level = side.worse(level)", "level = Levels.NONE");
+                .in("market/FillForecast.java", "meetSlices(taker); }", "meetSlices(taker); break; }");
         bug(bugs, "fill-or-kill ignores its limit")
                 .in(
                         "market/FillForecast.java",
                         "search++;",
                         "search++; limit = orders.isBuy(taker) ? Long.MAX_VALUE : Long.MIN_VALUE;");
-        bug(bugs, "bound of fills ignored")
-                .in("market/Executions.java", "fills == maxFillsPerCommand", "fills == 1000");
+        bug(bugs, "bound of fills ignored").in("market/Executions.java", "fills == mostFills", "fills == 1000");
         bug(bugs, "immediate-or-cancel rests where it traded")
                 .in(
                         "market/Executions.java",
