@@ -511,13 +511,13 @@
         <field name="valueHigh" id="6504" type="int64"/>
     </sbe:message>
     <sbe:message name="BudgetRecord" id="92" sinceVersion="4" description="What all participants share of the work budget; only if one of its values is not 0">
-        <field name="turnEvents" id="6600" type="Count" description="Of pegs and stops, since the last timer event"/>
+        <field name="turnUnits" id="6600" type="Count" description="Of pegs and stops, since the last timer event"/>
         <field name="dueEvents" id="6601" type="Count" description="Of expiries, triggers, scheduled steps and timed marks, since the last timer event"/>
         <field name="firstInstrumentId" id="6602" type="int32" description="Where the cascades of the next timer event begin"/>
     </sbe:message>
     <sbe:message name="WorkUsageRecord" id="93" sinceVersion="4" description="A participant that has used some of the work budget; in order of participant id">
-        <field name="debt" id="6603" type="Count" description="Events of its commands that timer events have not refilled yet"/>
-        <field name="turnEvents" id="6600" type="Count" description="Of its pegs and stops, since the last timer event began"/>
+        <field name="debt" id="6603" type="Count" description="Units of its commands that timer events have not refilled yet"/>
+        <field name="turnUnits" id="6600" type="Count" description="Of its pegs and stops, since the last timer event began"/>
         <field name="participantId" id="453" type="Id"/>
     </sbe:message>
     <sbe:message name="UncrossRecord" id="94" sinceVersion="4" description="An uncross that timer events continue; in order of instrument id">

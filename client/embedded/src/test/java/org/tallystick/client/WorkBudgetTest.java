@@ -30,10 +30,13 @@ import org.tallystick.embedded.EmbeddedExchange;
 import org.tallystick.node.Durability;
 import org.tallystick.testing.Polling;
 
-/** The work budget as traders and a replica see it. A transaction has 1,000 trades, a turn 100 events, and an allowance 2,000. */
+/** The work budget as traders and a replica see it. A transaction has 1,000 trades, a turn 200 units, and an allowance 1,100. */
 class WorkBudgetTest implements EventHandler {
     private static final int FILLS = 1_000;
     private static final int STEP = 100;
+    private static final int ALLOWANCE = FILLS + STEP;
+    private static final int FREE_UNITS = 64;
+    private static final int UNITS_OF_A_SLICE = 3;
     private static final String ABC = "ABC";
 
     private EmbeddedExchange exchange;
@@ -102,7 +105,7 @@ class WorkBudgetTest implements EventHandler {
                 allTrades == 300 && pegs.stream().allMatch(id -> eve.dialog(id).isEnded()));
 
         pegs.forEach(id -> assertEquals(100, eve.dialog(id).filled()));
-        assertEquals(STEP / 2, mostTrades);
+        assertEquals(slices(2 * STEP), mostTrades);
         assertReplicaIsRight();
     }
 
@@ -132,11 +135,11 @@ class WorkBudgetTest implements EventHandler {
         });
         await(() -> ids.stream().allMatch(id -> eve.dialog(id).isEnded()));
 
-        assertEquals(FILLS, eve.dialog(ids.get(0)).filled());
+        assertEquals(slices(ALLOWANCE + FREE_UNITS), eve.dialog(ids.get(0)).filled());
         for (long id : ids.subList(1, ids.size())) {
             assertEquals(CancelReason.FILL_LIMIT, eve.dialog(id).cancelReason());
-            assertTrue(eve.dialog(id).filled() >= 16, "the free events of a command");
-            assertTrue(eve.dialog(id).filled() < FILLS / 2);
+            assertTrue(eve.dialog(id).filled() >= slices(FREE_UNITS), "the free units of a command");
+            assertTrue(eve.dialog(id).filled() < slices(ALLOWANCE) / 2);
         }
     }
 
@@ -156,6 +159,11 @@ class WorkBudgetTest implements EventHandler {
         assertEquals(5 * FILLS / 2, carol.dialog(buy).filled());
         assertEquals(FILLS, mostTrades);
         assertReplicaIsRight();
+    }
+
+    /** The fills against an iceberg that begin within so many units. */
+    private static long slices(int units) {
+        return (units + UNITS_OF_A_SLICE - 1) / UNITS_OF_A_SLICE;
     }
 
     private List<Long> pegsAgainstAnIceberg(int count, long lots) {

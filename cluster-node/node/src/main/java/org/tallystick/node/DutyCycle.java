@@ -201,18 +201,24 @@ final class DutyCycle {
     }
 
     private final class Idle implements IdleStrategy {
+        /** A part that has just worked is not waiting, and a yield could cost it a whole time slice. */
+        private boolean hasWorked;
+
         @Override
         public void idle(int workCount) {
             if (workCount <= 0) {
                 idle();
             } else {
                 progress();
+                hasWorked = true;
             }
         }
 
         @Override
         public void idle() {
-            if (runOthers() == 0) {
+            boolean isWaiting = !hasWorked;
+            hasWorked = false;
+            if (runOthers() == 0 && isWaiting) {
                 Thread.yield();
             }
         }

@@ -37,7 +37,7 @@ public record StallBenchmark(ClusterTerms terms, List<StallSequence> sequences, 
     private static final int DIGITS = 3;
 
     /** Timer events refill a whole allowance in this time, so each repetition is as heavy as the rules permit. */
-    private static final long REFILL_NS = TimeUnit.MILLISECONDS.toNanos(2_500);
+    private static final long REFILL_NS = TimeUnit.MILLISECONDS.toNanos(1_500);
 
     private static final long NAP_NS = TimeUnit.MICROSECONDS.toNanos(200);
 
@@ -56,11 +56,16 @@ public record StallBenchmark(ClusterTerms terms, List<StallSequence> sequences, 
             notes.remark("another trader sends each sequence %d times a round, in an instrument of its own", repeats);
             Trader quiet = market.trader(QUIET);
             long term = greatest(cluster, NodeStatus::term);
+            for (StallSequence sequence : sequences) {
+                listener.onProgress("warming up", "sequences", sequences.indexOf(sequence), sequences.size());
+                notes.figure(nameOf(sequence) + ": longest wait, not compiled yet", "ms")
+                        .add(trade(quiet, () -> repeat(heavy, sequence)).getMaxValue() / 1e6);
+            }
             for (int round = 1; round <= terms.rounds(); round++) {
                 listener.onProgress("trading", "rounds", round - 1L, terms.rounds());
                 measure(quiet, () -> read(heavy), ALONE, round, notes);
                 for (StallSequence sequence : sequences) {
-                    String series = sequence.name().toLowerCase(Locale.ROOT);
+                    String series = nameOf(sequence);
                     long position = greatest(cluster, NodeStatus::eventPosition);
                     measure(quiet, () -> repeat(heavy, sequence), series, round, notes);
                     notes.figure(series + ": events of one repetition", "MB")
@@ -72,6 +77,10 @@ public record StallBenchmark(ClusterTerms terms, List<StallSequence> sequences, 
             notes.figure("elections", "").add(elections);
             notes.doubt(elections == 0 ? List.of() : List.of("the leader has changed"));
         }
+    }
+
+    private static String nameOf(StallSequence sequence) {
+        return sequence.name().toLowerCase(Locale.ROOT);
     }
 
     private static RemoteExchange connect(LocalCluster cluster) {
@@ -94,13 +103,20 @@ public record StallBenchmark(ClusterTerms terms, List<StallSequence> sequences, 
         }
     }
 
-    /** Times each order from when it was due, for as long as the other trader is busy. */
     private void measure(Trader quiet, Runnable other, String series, int round, BenchNotes notes) throws IOException {
+        Histogram times = trade(quiet, other);
+        // The round ends when its last order was due. Any delay is in the times.
+        long lengthNs = TimeUnit.SECONDS.toNanos(times.getTotalCount()) / terms.ratePerSecond();
+        notes.round(series, round, RoundResult.ofTimes(terms.ratePerSecond(), lengthNs, times));
+        notes.figure(series + ": longest wait", "ms").add(times.getMaxValue() / 1e6);
+    }
+
+    /** Times each order from when it was due, for as long as the other trader is busy. */
+    private Histogram trade(Trader quiet, Runnable other) {
         CompletableFuture<Void> busy = CompletableFuture.runAsync(other, task -> new Thread(task, "heavy").start());
         Histogram times = new Histogram(DIGITS);
         Queue<Sent> unanswered = new ArrayDeque<>();
-        long beganNs = System.nanoTime();
-        Schedule schedule = new Schedule(beganNs, terms.ratePerSecond());
+        Schedule schedule = new Schedule(System.nanoTime(), terms.ratePerSecond());
         long sent = 0;
         while (!busy.isDone() || !unanswered.isEmpty()) {
             if (!busy.isDone() && System.nanoTime() - schedule.dueNs(sent) >= 0) {
@@ -118,8 +134,7 @@ public record StallBenchmark(ClusterTerms terms, List<StallSequence> sequences, 
             nap(work);
         }
         busy.join();
-        notes.round(series, round, RoundResult.ofTimes(terms.ratePerSecond(), System.nanoTime() - beganNs, times));
-        notes.figure(series + ": longest wait", "ms").add(times.getMaxValue() / 1e6);
+        return times;
     }
 
     /** Real traders have machines of their own, so these two leave the cores to the nodes. */

@@ -56,7 +56,7 @@ final class Cascades {
         if (!unsettled.isEmpty()) {
             long before = events.eventSeq();
             begin();
-            budget.chargeCommand(events.eventSeq() - before);
+            budget.chargeCommand(WorkBudget.units(events.eventSeq() - before, 0));
             settle(0, Integer.MAX_VALUE, false, false);
             unsettled.clear();
         }

@@ -1,6 +1,7 @@
 package org.tallystick.engine.market;
 
 import org.tallystick.codecs.PriceProtection;
+import org.tallystick.codecs.clearing.Contract;
 import org.tallystick.codecs.types.AggressorSide;
 import org.tallystick.codecs.types.CancelReason;
 import org.tallystick.codecs.types.OrdType;
@@ -158,8 +159,7 @@ final class Executions {
         if (isWhole) {
             ended = matchWhole(instrument, taker, furthest, limit);
         } else if (furthest != Instrument.NO_PRICE) {
-            ended = match(
-                    instrument, taker, furthest, budget.fillLimit(accountId), seqBefore + budget.eventLimit(accountId));
+            ended = match(instrument, taker, furthest, budget.fillLimit(accountId), budget.unitLimit(accountId));
         }
         budget.onMatched(accountId, work - workBefore, events.eventSeq() - seqBefore, isWhole ? searched : 0);
         if (orders.leavesQty(taker) == 0) {
@@ -269,12 +269,15 @@ final class Executions {
     }
 
     /** Answers why the rest of the taker ends although more could trade, or null. */
-    private CancelReason match(Instrument instrument, int taker, long limit, long mostFills, long lastEventSeq) {
+    private CancelReason match(Instrument instrument, int taker, long limit, long mostFills, long mostUnits) {
+        long seqBefore = events.eventSeq();
         boolean buy = orders.isBuy(taker);
         OrderBook book = instrument.book();
         BookSide opposite = book.side(!buy);
         for (long fills = 0; orders.leavesQty(taker) > 0 && opposite.isReachedBy(limit); fills++) {
-            if (fills == mostFills || events.eventSeq() >= lastEventSeq) {
+            boolean isSpent = WorkBudget.units(events.eventSeq() - seqBefore, fills) >= mostUnits;
+            // A liquidation that stopped would deleverage traders, so it takes icebergs whole instead.
+            if (fills == mostFills || isSpent && orders.accountId(taker) != Contract.HOUSE) {
                 return CancelReason.FILL_LIMIT;
             }
             work++;
@@ -295,7 +298,8 @@ final class Executions {
                 continue;
             }
             long price = opposite.bestPrice();
-            long quantity = Math.min(orders.leavesQty(taker), terms.displayedQty(maker));
+            long quantity =
+                    Math.min(orders.leavesQty(taker), isSpent ? orders.leavesQty(maker) : terms.displayedQty(maker));
             fillResting(instrument, maker, quantity);
             orders.fill(taker, quantity);
             AggressorSide aggressor = buy ? AggressorSide.BUY : AggressorSide.SELL;
@@ -370,9 +374,9 @@ final class Executions {
 
     /**
      * Lets both sides meet at one price, best first, while both have orders at it, and tells the result. Answers false if the
-     * budget has stopped it: the transaction's trades, or the event with this number.
+     * budget has stopped it.
      */
-    boolean uncross(Instrument instrument, long price, boolean isBySlices, long lastEventSeq) {
+    boolean uncross(Instrument instrument, long price, boolean isBySlices) {
         volume.clear();
         boolean isComplete = true;
         long trades = 0;
@@ -380,11 +384,11 @@ final class Executions {
         int sell;
         while ((buy = firstAt(instrument, true, price)) != Orders.NONE
                 && (sell = firstAt(instrument, false, price)) != Orders.NONE) {
-            if (budget.fillsLeft() == 0 || events.eventSeq() >= lastEventSeq) {
+            if (!budget.mayUncross()) {
                 isComplete = false;
                 break;
             }
-            budget.onUncrossed(1);
+            budget.onUncrossed();
             if (links.keepApart(sell, buy) || !links.followPosition(buy) || !links.followPosition(sell)) {
                 continue;
             }

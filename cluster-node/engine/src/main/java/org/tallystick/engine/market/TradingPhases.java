@@ -165,7 +165,7 @@ public final class TradingPhases {
     /** Where a phase follows, it uncrosses until the book is not crossed: the cancels of linked orders may leave it so. */
     private void uncrossBefore(
             Instrument instrument, long firstPrice, boolean isNew, TradingPhase next, PhaseReason reason) {
-        long lastEventSeq = events.eventSeq() + budget.exchangeEvents();
+        budget.beginUncross();
         if (instrument.isCall()) {
             pegs.parkAll(instrument);
         }
@@ -177,7 +177,7 @@ public final class TradingPhases {
                     : instrument.book().asks().bestPrice();
             if (price == Instrument.NO_PRICE) {
                 events.auctionUncrossed(instrument, Instrument.NO_PRICE, 0, 0);
-            } else if (!executions.uncross(instrument, price, isNew, lastEventSeq)) {
+            } else if (!executions.uncross(instrument, price, isNew)) {
                 uncrosses.suspend(instrument, new Uncrosses.Unfinished(price, next, reason));
                 // It runs no cascade now, and the range of its trades is no part of the state.
                 trailingStops.trail(instrument);

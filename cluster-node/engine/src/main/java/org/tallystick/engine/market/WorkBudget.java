@@ -6,7 +6,7 @@ import org.tallystick.engine.index.IdSet;
 
 /**
  * Limits the work of a transaction, and of all transactions between two timer events: section 23 of the matching rules.
- * Work is counted in events, and is charged to the participant whose order causes it.
+ * Work is counted in {@linkplain #units units}, and is charged to the participant whose order causes it.
  *
  * <p>A limit for each transaction is not enough: a trader can have hundreds of commands in the log before the first is
  * applied. But the log never holds two timer events that have not been applied, so what only they refill bounds that backlog.
@@ -14,11 +14,11 @@ import org.tallystick.engine.index.IdSet;
  * <p>Where the rules or the clock mode have no budget, it permits everything, keeps no state, and only reports the charges.
  */
 public final class WorkBudget {
-    /** Events of a command that cost nothing, so that a participant without allowance can still trade. */
-    private static final long FREE_EVENTS = 32;
+    /** Orders that a transaction may always visit. A command's trades get twice as many units for nothing. */
+    private static final long FREE_ORDERS = 32;
 
     /** An order that must trade whole cannot stop halfway, so each of its fills is reserved at the most that it can cost. */
-    private static final long EVENTS_OF_A_FILL = 16;
+    private static final long UNITS_OF_A_FILL = 32;
 
     private static final long STEPS_OF_A_BURST = 10;
     private static final long TURNS_TOGETHER = 5;
@@ -44,11 +44,14 @@ public final class WorkBudget {
     private boolean isTimer;
     private long fills;
     private long freeUsed;
+    private long uncrossBegin;
+    private long fillsBeforeUncross;
     private int payingAccount = NOBODY;
 
     // Of the peg or stop that the exchange is moving.
     private int turnOwner = NOBODY;
     private long turnBegin;
+    private long turnExtra;
 
     /** Receives the work that participants cause. It must not touch the engine. */
     @FunctionalInterface
@@ -64,8 +67,8 @@ public final class WorkBudget {
 
     /** The state that belongs to no participant. */
     public static final class Shared {
-        /** Events of all turns since the last timer event. */
-        public long turnEvents;
+        /** Units of all turns since the last timer event. */
+        public long turnUnits;
 
         /** Events of the expiries, triggers, scheduled steps and timed marks that commands have brought since then. */
         public long dueEvents;
@@ -79,9 +82,12 @@ public final class WorkBudget {
         this.events = events;
     }
 
-    /** The events that a participant's own commands may cause in a burst, under these capacity limits. */
-    public static long allowance(long maxFillsPerCommand, long maxWorkPerStep) {
-        return 2 * Math.max(maxFillsPerCommand, STEPS_OF_A_BURST * maxWorkPerStep);
+    /**
+     * The work of trades. The first event of each order that is met counts 1, and every other event 2: an order with a slice,
+     * legs or money costs that much more to write and to report than a plain trade.
+     */
+    static long units(long events, long met) {
+        return 2 * events - met;
     }
 
     public void reportTo(Charges listener) {
@@ -102,7 +108,7 @@ public final class WorkBudget {
     }
 
     private long allowance() {
-        return allowance(maxFills, step);
+        return Math.max(maxFills, STEPS_OF_A_BURST * step) + step;
     }
 
     /** Whether icebergs in an uncross that has made so many trades still trade slice by slice, where there is no budget. */
@@ -112,7 +118,7 @@ public final class WorkBudget {
 
     void beginTimer() {
         isTimer = true;
-        shared.turnEvents = 0;
+        shared.turnUnits = 0;
         shared.dueEvents = 0;
         if (users.isEmpty()) {
             return;
@@ -128,7 +134,7 @@ public final class WorkBudget {
 
     void endTimer() {
         isTimer = false;
-        shared.turnEvents = 0;
+        shared.turnUnits = 0;
         if (!timerFills.isEmpty()) {
             timerFills.clear();
         }
@@ -149,18 +155,18 @@ public final class WorkBudget {
         return turnOwner == NOBODY ? fillsLeft() : fillsOfTurn(turnOwner);
     }
 
-    /** It meets no further order once it has caused so many events. */
-    long eventLimit(int accountId) {
+    /** It meets no further order once it has used so many units. */
+    long unitLimit(int accountId) {
         if (!isInForce) {
             return UNLIMITED;
         }
         if (turnOwner != NOBODY) {
-            return eventsOfTurn(turnOwner);
+            return unitsOfTurn(turnOwner);
         }
         if (accountId == Contract.HOUSE) {
-            return exchangeEvents();
+            return exchangeUnits();
         }
-        return allowanceLeft(debts.isEmpty() ? NOBODY : live.participantOfAccount(accountId)) + free() - freeUsed;
+        return allowanceLeft(debts.isEmpty() ? NOBODY : live.participantOfAccount(accountId)) + freeUnits() - freeUsed;
     }
 
     /** The only limit of an aggressor that is fill-or-kill, or has a minimum quantity. */
@@ -169,7 +175,7 @@ public final class WorkBudget {
             return maxFills;
         }
         return turnOwner == NOBODY
-                ? Math.min(fillsLeft(), Math.max(2, eventLimit(accountId) / EVENTS_OF_A_FILL))
+                ? Math.min(fillsLeft(), Math.max(2, unitLimit(accountId) / UNITS_OF_A_FILL))
                 : fillsOfWholeStop();
     }
 
@@ -181,21 +187,21 @@ public final class WorkBudget {
         fills += met;
         if (turnOwner == NOBODY) {
             payingAccount = accountId;
-            chargeCommand(caused + searched);
+            chargeCommand(units(caused, met) + searched);
         } else {
-            turnBegin -= searched;
+            turnExtra += searched - met;
             if (isTimer && isInForce) {
                 timerFills.addAndGet(turnOwner, met);
             }
         }
     }
 
-    /** Charges events to the participant whose command has traded, if any. */
+    /** Charges the participant whose command has traded, if any. */
     void chargeCommand(long units) {
         freeUsed += units;
-        if (freeUsed > free()) {
-            long excess = freeUsed - free();
-            freeUsed = free();
+        if (freeUsed > freeUnits()) {
+            long excess = freeUsed - freeUnits();
+            freeUsed = freeUnits();
             if (payingAccount != NOBODY) {
                 charge(live.participantOfAccount(payingAccount), excess);
             }
@@ -227,7 +233,11 @@ public final class WorkBudget {
     }
 
     private long free() {
-        return Math.min(FREE_EVENTS, step);
+        return Math.min(FREE_ORDERS, step);
+    }
+
+    private long freeUnits() {
+        return 2 * free();
     }
 
     private long allowanceLeft(int participantId) {
@@ -235,22 +245,33 @@ public final class WorkBudget {
     }
 
     /** The trades that this transaction may still make. */
-    long fillsLeft() {
+    private long fillsLeft() {
         return isInForce ? Math.max(0, maxFills - fills) : UNLIMITED;
     }
 
-    /** The events of a liquidation order, and of the part of an uncross that one transaction makes. */
-    long exchangeEvents() {
-        return isInForce ? allowance() / 2 : UNLIMITED;
+    /** The units of a liquidation order, and of the part of an uncross that one transaction makes. */
+    private long exchangeUnits() {
+        return isInForce ? allowance() : UNLIMITED;
     }
 
-    void onUncrossed(long met) {
-        fills += met;
+    /** An instrument's part of an uncross begins. */
+    void beginUncross() {
+        uncrossBegin = events.eventSeq();
+        fillsBeforeUncross = fills;
+    }
+
+    boolean mayUncross() {
+        return fillsLeft() > 0 && units(events.eventSeq() - uncrossBegin, fills - fillsBeforeUncross) < exchangeUnits();
+    }
+
+    /** Two orders have met in it. */
+    void onUncrossed() {
+        fills++;
     }
 
     /** Whether the exchange may move a peg or a trailing stop of this participant. */
     boolean mayMove(int participantId) {
-        return !isInForce || eventsOfTurn(participantId) > 0;
+        return !isInForce || unitsOfTurn(participantId) > 0;
     }
 
     /** Whether it may let a peg or a stop trade. */
@@ -263,16 +284,21 @@ public final class WorkBudget {
 
     /** Whether it may for anybody. */
     boolean mayTradeAny() {
-        return !isInForce || fills < maxFills && shared.turnEvents < TURNS_TOGETHER * step;
+        return !isInForce || fills < maxFills && shared.turnUnits < TURNS_TOGETHER * turn();
     }
 
     /** Whether it may at least take a peg out of the book. */
     boolean mayPark(int participantId) {
-        return !isInForce || turns.get(participantId) < 2 * step;
+        return !isInForce || turns.get(participantId) < 2 * turn();
     }
 
-    private long eventsOfTurn(int participantId) {
-        return Math.min(step - turns.get(participantId), TURNS_TOGETHER * step - shared.turnEvents);
+    private long unitsOfTurn(int participantId) {
+        return Math.min(turn() - turns.get(participantId), TURNS_TOGETHER * turn() - shared.turnUnits);
+    }
+
+    /** Enough to move all pegs of an instrument once. */
+    private long turn() {
+        return units(step, 0);
     }
 
     private long fillsOfTurn(int participantId) {
@@ -280,22 +306,23 @@ public final class WorkBudget {
     }
 
     private long fillsOfWholeStop() {
-        return Math.max(1, Math.min(maxFills / 2, Math.max(FREE_EVENTS, step / EVENTS_OF_A_FILL)));
+        return Math.max(1, Math.min(maxFills / 2, Math.max(FREE_ORDERS, turn() / UNITS_OF_A_FILL)));
     }
 
     /** What follows, up to {@link #endTurn}, is the work of a participant's peg or stop. */
     void beginTurn(int participantId) {
         turnOwner = participantId;
         turnBegin = events.eventSeq();
+        turnExtra = 0;
     }
 
     void endTurn() {
-        long units = events.eventSeq() - turnBegin;
+        long units = units(events.eventSeq() - turnBegin, 0) + turnExtra;
         charges.onCharge(turnOwner, units);
         if (isInForce) {
             users.add(turnOwner + 1);
             turns.addAndGet(turnOwner, units);
-            shared.turnEvents += units;
+            shared.turnUnits += units;
         }
         turnOwner = NOBODY;
     }

@@ -38,11 +38,11 @@ final class BudgetRecords implements SnapshotPart {
     @Override
     public void write(SnapshotSink sink) {
         WorkBudget.Shared shared = budget.shared();
-        if (shared.turnEvents != 0 || shared.dueEvents != 0 || shared.firstInstrumentId != 0) {
+        if (shared.turnUnits != 0 || shared.dueEvents != 0 || shared.firstInstrumentId != 0) {
             SnapshotParts.emit(
                     new BudgetRecordEncoder()
                             .wrapAndApplyHeader(buffer, 0, header)
-                            .turnEvents(shared.turnEvents)
+                            .turnUnits(shared.turnUnits)
                             .dueEvents(shared.dueEvents)
                             .firstInstrumentId(shared.firstInstrumentId),
                     sink);
@@ -51,7 +51,7 @@ final class BudgetRecords implements SnapshotPart {
         budget.forEachUser((participantId, debt, turn) -> SnapshotParts.emit(
                 usage.wrapAndApplyHeader(buffer, 0, header)
                         .debt(debt)
-                        .turnEvents(turn)
+                        .turnUnits(turn)
                         .participantId(participantId),
                 sink));
         exchange.instruments().forEach(instrument -> writeUncross(instrument, sink));
@@ -102,16 +102,16 @@ final class BudgetRecords implements SnapshotPart {
     }
 
     private void read(BudgetRecordDecoder record) {
-        require(record.turnEvents() >= 0 && record.dueEvents() >= 0 && record.firstInstrumentId() >= 0);
-        budget.shared().turnEvents = record.turnEvents();
+        require(record.turnUnits() >= 0 && record.dueEvents() >= 0 && record.firstInstrumentId() >= 0);
+        budget.shared().turnUnits = record.turnUnits();
         budget.shared().dueEvents = record.dueEvents();
         budget.shared().firstInstrumentId = record.firstInstrumentId();
     }
 
     private void read(WorkUsageRecordDecoder record) {
         int id = record.participantId();
-        require(id >= 0 && id <= MessageLimits.MAX_PARTICIPANT_ID && record.debt() >= 0 && record.turnEvents() >= 0);
-        budget.restore(id, record.debt(), record.turnEvents());
+        require(id >= 0 && id <= MessageLimits.MAX_PARTICIPANT_ID && record.debt() >= 0 && record.turnUnits() >= 0);
+        budget.restore(id, record.debt(), record.turnUnits());
     }
 
     private static void require(boolean canBe) {

@@ -26,7 +26,7 @@ public final class MarketCopies {
     public static void copy(Exchange from, Exchange to) {
         new MarketCopies(from, to).copy();
         from.budget().forEachUser(to.budget()::restore);
-        to.budget().shared().turnEvents = from.budget().shared().turnEvents;
+        to.budget().shared().turnUnits = from.budget().shared().turnUnits;
         to.budget().shared().dueEvents = from.budget().shared().dueEvents;
         to.budget().shared().firstInstrumentId = from.budget().shared().firstInstrumentId;
         for (int id = 1; id <= PARTICIPANTS; id++) {

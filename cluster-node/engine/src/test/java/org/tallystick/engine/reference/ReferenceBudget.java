@@ -28,6 +28,7 @@ final class ReferenceBudget {
     private Integer payer;
 
     private long free;
+    private long metInTurn;
 
     ReferenceBudget(ReferenceMarket market) {
         this.market = market;
@@ -46,7 +47,7 @@ final class ReferenceBudget {
     }
 
     private long allowance() {
-        return 2 * Math.max(maxFills(), 10 * step());
+        return Math.max(maxFills(), 10 * step()) + step();
     }
 
     private long freeOfCommand() {
@@ -95,11 +96,16 @@ final class ReferenceBudget {
         return applies() ? Math.max(0, maxFills() - fills) : UNLIMITED;
     }
 
-    long exchangeEvents() {
-        return applies() ? allowance() / 2 : UNLIMITED;
+    long exchangeUnits() {
+        return applies() ? allowance() : UNLIMITED;
     }
 
-    private static boolean isHouse(ReferenceOrder order) {
+    /** The work since so many events, in which so many orders were met. */
+    long unitsSince(long events, long met) {
+        return met + 2 * (events() - events - met);
+    }
+
+    static boolean isHouse(ReferenceOrder order) {
         return order.request.accountId() == VenueAccess.HOUSE;
     }
 
@@ -110,25 +116,25 @@ final class ReferenceBudget {
         if (!aggressor.isAllOrNothing()) {
             return inTurn == null ? fillsLeft() : fillsOfTurn(inTurn);
         }
-        return inTurn == null ? Math.min(fillsLeft(), Math.max(2, commandEvents(aggressor) / 16)) : fillsOfWholeStop();
+        return inTurn == null ? Math.min(fillsLeft(), Math.max(2, commandUnits(aggressor) / 32)) : fillsOfWholeStop();
     }
 
-    long eventLimit(ReferenceOrder aggressor) {
+    long unitLimit(ReferenceOrder aggressor) {
         if (!applies() || aggressor.isAllOrNothing()) {
             return UNLIMITED;
         }
         if (isHouse(aggressor)) {
-            return exchangeEvents();
+            return exchangeUnits();
         }
-        return inTurn == null ? commandEvents(aggressor) : eventsOfTurn(inTurn);
+        return inTurn == null ? commandUnits(aggressor) : unitsOfTurn(inTurn);
     }
 
-    private long commandEvents(ReferenceOrder aggressor) {
-        return allowanceOf(aggressor.participantId()) + freeOfCommand() - free;
+    private long commandUnits(ReferenceOrder aggressor) {
+        return allowanceOf(aggressor.participantId()) + 2 * freeOfCommand() - free;
     }
 
-    private long eventsOfTurn(int participantId) {
-        return Math.min(step() - turns.getOrDefault(participantId, 0L), 5 * step() - allTurns);
+    private long unitsOfTurn(int participantId) {
+        return Math.min(2 * step() - turns.getOrDefault(participantId, 0L), 10 * step() - allTurns);
     }
 
     private long fillsOfTurn(int participantId) {
@@ -140,23 +146,24 @@ final class ReferenceBudget {
         return Math.max(1, Math.min(maxFills() / 2, Math.max(32, step() / 16)));
     }
 
-    void matched(ReferenceOrder aggressor, long met, long events, long searched) {
+    void matched(ReferenceOrder aggressor, long met, long units, long searched) {
         if (isHouse(aggressor)) {
             return;
         }
         fills += met;
         if (inTurn == null) {
             payer = aggressor.participantId();
-            chargeCommand(events + searched);
+            chargeCommand(units + searched);
         } else {
             fillsOfTurns.merge(inTurn, met, Long::sum);
+            metInTurn = met;
             chargeTurn(inTurn, searched);
         }
     }
 
-    void chargeCommand(long events) {
-        long excess = Math.max(0, free + events - freeOfCommand());
-        free += events - excess;
+    void chargeCommand(long units) {
+        long excess = Math.max(0, free + units - 2 * freeOfCommand());
+        free += units - excess;
         if (payer != null) {
             charge(payer, excess);
         }
@@ -180,7 +187,7 @@ final class ReferenceBudget {
     }
 
     boolean mayMove(ReferenceOrder order) {
-        return !applies() || eventsOfTurn(order.participantId()) > 0;
+        return !applies() || unitsOfTurn(order.participantId()) > 0;
     }
 
     boolean mayTrade(ReferenceOrder order) {
@@ -191,20 +198,21 @@ final class ReferenceBudget {
     }
 
     boolean mayTradeAny() {
-        return !applies() || fillsLeft() > 0 && allTurns < 5 * step();
+        return !applies() || fillsLeft() > 0 && allTurns < 10 * step();
     }
 
     boolean mayPark(ReferenceOrder peg) {
-        return !applies() || turns.getOrDefault(peg.participantId(), 0L) < 2 * step();
+        return !applies() || turns.getOrDefault(peg.participantId(), 0L) < 4 * step();
     }
 
     /** Moves a peg or a stop at its participant's cost, and answers what the move does. */
     long inTurnOf(ReferenceOrder order, LongSupplier move) {
         long before = events();
         inTurn = order.participantId();
+        metInTurn = 0;
         long result = move.getAsLong();
         inTurn = null;
-        chargeTurn(order.participantId(), events() - before);
+        chargeTurn(order.participantId(), unitsSince(before, metInTurn));
         return result;
     }
 

@@ -7,6 +7,7 @@ import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import org.tallystick.codecs.types.AggressorSide;
 import org.tallystick.codecs.types.CancelReason;
 import org.tallystick.codecs.types.OrdType;
@@ -124,12 +125,16 @@ record ReferencePhases(ReferenceMarket market) {
     /** The next phase is null where the phase stays. Answers what decided the first price. */
     private ReferenceAuction.Rule uncross(
             ReferenceInstrument instrument, Long price, boolean isNew, TradingPhase next, PhaseReason reason) {
-        long mostEvents = market.budget.events() + market.budget.exchangeEvents();
+        long eventsBefore = market.budget.events();
+        long fillsBefore = market.budget.fills;
+        BooleanSupplier isSpent = () -> market.budget.fillsLeft() == 0
+                || market.budget.unitsSince(eventsBefore, market.budget.fills - fillsBefore)
+                        >= market.budget.exchangeUnits();
         parkPegs(instrument);
-        ReferenceAuction.Rule rule = uncrossOnce(instrument, price, isNew, mostEvents);
+        ReferenceAuction.Rule rule = uncrossOnce(instrument, price, isNew, isSpent);
         for (int count = 2; instrument.uncross == null && next != null && instrument.isCrossedOrLocked(); count++) {
             market.note(RareCase.SECOND_UNCROSS);
-            uncrossOnce(instrument, count < 9 ? null : instrument.sells.firstKey(), isNew, mostEvents);
+            uncrossOnce(instrument, count < 9 ? null : instrument.sells.firstKey(), isNew, isSpent);
         }
         if (instrument.uncross != null || next == TradingPhase.CLOSED) {
             new ReferenceSettling(market, false).trail(instrument);
@@ -154,13 +159,13 @@ record ReferencePhases(ReferenceMarket market) {
     }
 
     private ReferenceAuction.Rule uncrossOnce(
-            ReferenceInstrument instrument, Long price, boolean bySlices, long mostEvents) {
+            ReferenceInstrument instrument, Long price, boolean bySlices, BooleanSupplier isSpent) {
         ReferenceAuction auction = ReferenceAuction.best(instrument);
         if (auction.price() == null) {
             market.events.add(new Event.Uncrossed(instrument.id, null, 0, 0));
         } else {
             auction = price == null ? auction : ReferenceAuction.at(instrument, price);
-            allocate(instrument, auction.price(), bySlices, mostEvents);
+            allocate(instrument, auction.price(), bySlices, isSpent);
         }
         for (ReferenceOrder order : those(instrument.live, ReferenceOrder::isForOneAuction)) {
             if (instrument.uncross == null && order.open > 0 && order.standing != Standing.AWAITING_AUCTION) {
@@ -170,12 +175,12 @@ record ReferencePhases(ReferenceMarket market) {
         return auction.rule();
     }
 
-    private void allocate(ReferenceInstrument instrument, long price, boolean bySlices, long mostEvents) {
+    private void allocate(ReferenceInstrument instrument, long price, boolean bySlices, BooleanSupplier isSpent) {
         instrument.touch();
         long trades = 0;
         BigInteger volume = BigInteger.ZERO;
         while (ReferenceAuction.at(instrument, price).volume().signum() > 0) {
-            if (market.budget.fillsLeft() == 0 || market.budget.events() >= mostEvents) {
+            if (isSpent.getAsBoolean()) {
                 market.note(RareCase.UNCROSS_WAITS);
                 instrument.uncross = new Rest(price, null, null);
                 break;

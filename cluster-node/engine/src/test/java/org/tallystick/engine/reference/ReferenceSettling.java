@@ -58,7 +58,7 @@ final class ReferenceSettling {
 
     /** Answers the first instrument that had events, or null. */
     private Integer settleFrom(int firstId) {
-        budget.chargeCommand(budget.eventsOf(() -> market.reduceOnly.followAll(RareCase.FOLLOWS_POSITION)));
+        budget.chargeCommand(2 * budget.eventsOf(() -> market.reduceOnly.followAll(RareCase.FOLLOWS_POSITION)));
         List<ReferenceInstrument> inTurn = new ArrayList<>(market.instruments.values());
         inTurn.sort(Comparator.comparing(instrument -> instrument.id < firstId));
         Integer firstBusy = null;

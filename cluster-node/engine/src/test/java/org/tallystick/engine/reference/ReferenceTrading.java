@@ -24,6 +24,9 @@ final class ReferenceTrading {
     /** The most orders or levels that a trial has searched for the present aggressor. */
     private long searched;
 
+    /** Whether it has used up its units. Only the liquidation account then continues. */
+    private boolean isSpent;
+
     ReferenceTrading(ReferenceMarket market) {
         this.market = market;
     }
@@ -123,12 +126,8 @@ final class ReferenceTrading {
         }
         long before = market.budget.events();
         reason = match(
-                order,
-                bandsFor(order),
-                market.budget.fillLimit(order),
-                before + market.budget.eventLimit(order),
-                Long.MAX_VALUE);
-        market.budget.matched(order, met, market.budget.events() - before, 0);
+                order, bandsFor(order), market.budget.fillLimit(order), market.budget.unitLimit(order), Long.MAX_VALUE);
+        market.budget.matched(order, met, market.budget.unitsSince(before, met), 0);
         if (reason != null) {
             return reason;
         }
@@ -176,7 +175,8 @@ final class ReferenceTrading {
 
     /** Answers what has stopped it, the bands or the bound of fills, or null. */
     private CancelReason match(
-            ReferenceOrder aggressor, ReferenceProtection.Range bands, long mostFills, long mostEvents, long enough) {
+            ReferenceOrder aggressor, ReferenceProtection.Range bands, long mostFills, long mostUnits, long enough) {
+        long before = market.budget.events();
         while (aggressor.open > 0 && (enough == Long.MAX_VALUE || aggressor.filled < enough)) {
             ReferenceOrder resting = market.instrumentOf(aggressor).bestAgainst(aggressor.isBuy());
             if (resting == null || !aggressor.accepts(resting.price)) {
@@ -186,7 +186,8 @@ final class ReferenceTrading {
                 stoppedAt = resting.price;
                 return CancelReason.PRICE_BAND;
             }
-            if (met == mostFills || market.noteIf(market.budget.events() >= mostEvents, RareCase.EVENTS_USED_UP)) {
+            isSpent = market.noteIf(market.budget.unitsSince(before, met) >= mostUnits, RareCase.UNITS_USED_UP);
+            if (met == mostFills || isSpent && !ReferenceBudget.isHouse(aggressor)) {
                 return CancelReason.FILL_LIMIT;
             }
             met++;
@@ -213,7 +214,7 @@ final class ReferenceTrading {
                 decrement(aggressor, quantity);
             }
             default -> {
-                long quantity = Math.min(aggressor.open, resting.displayed());
+                long quantity = Math.min(aggressor.open, isSpent ? resting.open : resting.displayed());
                 if (aggressor.isBuy()) {
                     trade(aggressor, resting, resting.price, quantity, AggressorSide.BUY);
                 } else {
