@@ -7,6 +7,7 @@ import org.tallystick.codecs.events.EventPrefixDecoder;
 import org.tallystick.codecs.events.FrameHeaderDecoder;
 import org.tallystick.codecs.events.MessageHeaderDecoder;
 import org.tallystick.codecs.events.TradeDecoder;
+import org.tallystick.codecs.types.AggressorSide;
 import org.tallystick.engine.FrameSink;
 
 /**
@@ -23,6 +24,9 @@ final class Load implements FrameSink {
     long mostEvents;
     long mostBytes;
 
+    /** The most trades that a transaction has made after those of its first aggressor. */
+    long mostFollowing;
+
     /** What the whole play has cost. */
     long allEvents;
 
@@ -30,7 +34,10 @@ final class Load implements FrameSink {
     private final EventPrefixDecoder prefix = new EventPrefixDecoder();
     private final long[] eventsOfBundle = new long[MessageLimits.MAX_BUNDLE_COUNT];
     private final long[] bytesOfBundle = new long[MessageLimits.MAX_BUNDLE_COUNT];
+    private final TradeDecoder trade = new TradeDecoder();
     private int slot;
+    private long firstAggressorId;
+    private long following;
     private long trades;
     private long entryEvents;
     private long entryBytes;
@@ -47,7 +54,9 @@ final class Load implements FrameSink {
             prefix.wrap(frame, at, EventPrefixDecoder.BLOCK_LENGTH, 0);
             int templateId =
                     header.wrap(frame, at + EventPrefixDecoder.BLOCK_LENGTH).templateId();
-            trades += templateId == TradeDecoder.TEMPLATE_ID ? 1 : 0;
+            if (templateId == TradeDecoder.TEMPLATE_ID) {
+                onTrade(trade.wrapAndApplyHeader(frame, at + EventPrefixDecoder.BLOCK_LENGTH, header));
+            }
             events++;
         }
         eventsOfBundle[slot] += events;
@@ -61,6 +70,17 @@ final class Load implements FrameSink {
         if (allEvents > MOST_OF_A_PLAY) {
             throw new EnoughException();
         }
+    }
+
+    private void onTrade(TradeDecoder made) {
+        long aggressorId = (made.aggressor() == AggressorSide.BUY ? made.buy() : made.sell()).orderId();
+        if (trades == 0) {
+            firstAggressorId = aggressorId;
+            following = 0;
+        }
+        trades++;
+        following += aggressorId == firstAggressorId ? 0 : 1;
+        mostFollowing = Math.max(mostFollowing, following);
     }
 
     void endCommand() {

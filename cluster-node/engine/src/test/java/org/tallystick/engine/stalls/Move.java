@@ -69,6 +69,10 @@ record Move(Kind kind, int instrument, Side side, int count, long quantity, int 
         return new Move(kind, instrument, side, other, quantity, offset, variant);
     }
 
+    Move larger() {
+        return new Move(kind, instrument, side, count, next(QUANTITIES, quantity), offset, variant);
+    }
+
     /** With one value of another move, or with the next count or quantity. */
     Move changed(Move other, Random random) {
         return switch (random.nextInt(10)) {
@@ -78,7 +82,7 @@ record Move(Kind kind, int instrument, Side side, int count, long quantity, int 
             case 3 -> new Move(kind, instrument, side, count, quantity, other.offset, variant);
             case 4 -> new Move(kind, instrument, side, count, quantity, offset, other.variant);
             case 5 -> times(other.count);
-            case 6, 7 -> new Move(kind, instrument, side, count, next(QUANTITIES, quantity), offset, variant);
+            case 6, 7 -> larger();
             default -> times(next(COUNTS, count));
         };
     }

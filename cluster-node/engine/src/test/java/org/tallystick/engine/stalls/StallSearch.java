@@ -132,13 +132,15 @@ final class StallSearch {
         List<Move> moves = new ArrayList<>(plan);
         do {
             int at = random.nextInt(moves.size());
-            switch (moves.size() >= MOST_MOVES ? 0 : random.nextInt(moves.size() > 1 ? 0 : 1, 9)) {
+            switch (moves.size() >= MOST_MOVES ? 0 : random.nextInt(moves.size() > 1 ? 0 : 1, 10)) {
                 case 0 -> moves.remove(at);
                 case 1, 2 -> moves.add(random.nextInt(moves.size() + 1), draw(moves));
                 case 3 -> {
                     int instrument = 1 + random.nextInt(Venue.INSTRUMENTS);
                     moves.replaceAll(move -> move.in(instrument));
                 }
+                // Two orders trade no more than the smaller of them, so raising one quantity gains nothing.
+                case 4 -> moves.replaceAll(Move::larger);
                 default -> moves.set(at, moves.get(at).changed(draw(moves), random));
             }
         } while (random.nextBoolean());

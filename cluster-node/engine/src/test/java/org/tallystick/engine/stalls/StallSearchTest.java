@@ -36,12 +36,12 @@ class StallSearchTest {
         assertFalse(isBeyondTheBound(Play.of(MessageLimits.MAX_RULES_VERSION, found.moves())));
     }
 
-    /** With few kinds of move, so that easier stalls do not hide this one. */
+    /** With few kinds of move, and guided by the trades of later aggressors, so that easier stalls do not hide this one. */
     @Test
     void shouldFindPegsThatMeetAnIcebergUnderVersion4() {
         StallSearch search = new StallSearch(SEED, 4, List.of(Move.Kind.PEG, Move.Kind.ICEBERG, Move.Kind.LIMIT));
 
-        Play found = search.find(2_000, PATIENCE, play -> play.load().mostTrades > 250_000, load -> load.mostTrades)
+        Play found = search.find(2_000, PATIENCE, play -> play.load().mostTrades > 250_000, load -> load.mostFollowing)
                 .orElseThrow();
 
         System.out.printf("version 4, play %d: %s%n", search.plays(), found);
