@@ -11,6 +11,7 @@
 #   live_orders: TallystickBoundNear compares them with their capacity limit.
 #   snapshot_timestamp_seconds: by default, snapshots follow the length of the log, as TallystickSnapshotOld does.
 #   shared_memory_used_bytes, shared_memory_max_bytes: TallystickSharedMemoryShort tells when they matter.
+#   report_backlog_bytes, replies_waiting_bytes: a burst raises them. TallystickReportsDropped tells when the backlog is too small.
 #   fix_lag_seconds: above 3, the gateway is not ready, and that has a rule.
 #   binary_messages_in_total, binary_messages_out_total, binary_snapshots_total: no value is wrong.
 #   leader: it names the leader. TallystickNoLeader asks for its role.
