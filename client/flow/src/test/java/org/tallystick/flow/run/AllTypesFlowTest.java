@@ -44,7 +44,7 @@ final class AllTypesFlowTest {
 
     /** A seed keeps its rows, so the profile has nothing that came with version 3 of the rules or later. */
     private static final String NOT_GENERATED =
-            "VOLATILITY_AUCTION|REOPENING_AUCTION|ORO|BRACKET_ORO|OTO|OTHER_FILLED|POSITION_REDUCED";
+            "VOLATILITY_AUCTION|REOPENING_AUCTION|ORO|BRACKET_ORO|OTO|OTHER_FILLED|POSITION_REDUCED|DEFERRED";
 
     @TempDir
     private Path folder;

@@ -37,9 +37,11 @@ public final class ThrottleLink {
     private final Queue<Consumer<Senders>> changes = new ConcurrentLinkedQueue<>();
     private final AtomicLong appliedPosition = new AtomicLong();
 
-    /** Participant id and units of the work that the engine has charged. What finds no room is not charged. */
-    private final RingBuffer charges = new OneToOneRingBuffer(
-            new UnsafeBuffer(ByteBuffer.allocateDirect(CHARGES_LENGTH + RingBufferDescriptor.TRAILER_LENGTH)));
+    /**
+     * Participant id and units of the work that the engine has charged. What finds no room is not charged. Null until the first
+     * charge: a node is constructed before it has checked the flags that Agrona needs.
+     */
+    private volatile RingBuffer charges;
 
     private final WorkBudget.Charges onCharge = this::onCharge;
     private long limitChanges;
@@ -125,6 +127,10 @@ public final class ThrottleLink {
     }
 
     private void publishCharge() {
+        if (charges == null) {
+            charges = new OneToOneRingBuffer(
+                    new UnsafeBuffer(ByteBuffer.allocateDirect(CHARGES_LENGTH + RingBufferDescriptor.TRAILER_LENGTH)));
+        }
         int index = chargedId > 0 ? charges.tryClaim(chargedId, Long.BYTES) : -1;
         if (index > 0) {
             charges.buffer().putLong(index, chargedUnits);
@@ -135,7 +141,10 @@ public final class ThrottleLink {
 
     /** On the throttle's thread. The type of each message is a participant's id, and its content a long. */
     void readCharges(MessageHandler handler) {
-        charges.read(handler);
+        RingBuffer ring = charges;
+        if (ring != null) {
+            ring.read(handler);
+        }
     }
 
     /** Messages that had to wait before the log, since the start. */
