@@ -30,6 +30,7 @@ import org.tallystick.codecs.types.CancelOnDisconnect;
 import org.tallystick.codecs.types.ClockMode;
 import org.tallystick.codecs.types.InstrumentKind;
 import org.tallystick.codecs.types.OrdType;
+import org.tallystick.codecs.types.PegType;
 import org.tallystick.codecs.types.QuantityMeaning;
 import org.tallystick.codecs.types.Side;
 import org.tallystick.codecs.types.TradingPhase;
@@ -71,6 +72,7 @@ final class ExplainStories {
                 newOrderChecks(),
                 changeChecks(),
                 longWork(),
+                workBudget(),
                 auctions(),
                 sessions(),
                 flowTime(),
@@ -405,6 +407,21 @@ final class ExplainStories {
         ScenarioClient hasty = new Joining(story.node, "BOB", "b3").terms(0).client();
         hasty.limit(BOBS, 31, ABC, BUY, 1000, 10);
         story.chapter("a lost connection without a window", () -> story.node.disconnect(hasty.connection()));
+        return story;
+    }
+
+    private static ExplainStories workBudget() {
+        ExplainStories story = new ExplainStories("work budget", ClockMode.LOG, genesis -> {
+                    genesis.rulesVersion = 5;
+                    genesis.maxFillsPerCommand = 2;
+                })
+                .market();
+        for (int i = 1; i <= 3; i++) {
+            story.sell(i, 1000, 10);
+        }
+        story.bob.order(ABC).account(BOBS).id(1).buy(30).pegged(PegType.BID, 1).send();
+        story.chapter("a bid moves a peg, which needs too many trades", () -> story.buy(2, 999, 10));
+        story.chapter("the peg continues", () -> story.node.timer(1));
         return story;
     }
 
