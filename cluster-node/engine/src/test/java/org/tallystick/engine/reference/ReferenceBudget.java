@@ -209,10 +209,10 @@ final class ReferenceBudget {
     long inTurnOf(ReferenceOrder order, LongSupplier move) {
         long before = events();
         inTurn = order.participantId();
-        metInTurn = 0;
         long result = move.getAsLong();
         inTurn = null;
         chargeTurn(order.participantId(), unitsSince(before, metInTurn));
+        metInTurn = 0;
         return result;
     }
 
