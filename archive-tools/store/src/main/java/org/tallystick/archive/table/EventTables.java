@@ -39,7 +39,8 @@ final class EventTables {
             Map.entry("sessions", "SessionCreated"),
             Map.entry(
                     "session_events",
-                    "Session(Attached|Detached|Removed)|Sequence(Gap|Filled)|CancelWindow(Started|Ended|sRestarted)"),
+                    "Session(Attached|Detached|Removed)|Sequence(Gap|Filled)|CancelWindow(Started|Ended|sRestarted)"
+                            + "|ReportsCounted"),
             Map.entry("assets", "AssetDefined"),
             Map.entry("clearing_terms", "ClearingSet"),
             Map.entry("transfers", "TransferBooked"),

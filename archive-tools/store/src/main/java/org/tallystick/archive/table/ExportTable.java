@@ -255,7 +255,7 @@ public enum ExportTable {
                     .column("name", "its name")
                     .foundBy("session_id")),
     SESSION_EVENTS(
-            "attachments and removals of sessions, gaps in their sequences, cancels on disconnect",
+            "attachments and removals of sessions, gaps in their sequences, counts of their reports, cancels on disconnect",
             Columns.of("session_events")
                     .kind("what happened")
                     .optional("session_id", "session; none where all were meant")

@@ -75,8 +75,15 @@ public final class SavedMarket {
         return window * 4_459_200_974_472_359_681L - 5_759_890_073_546_340_038L;
     }
 
+    /** The same without the words that version 5 of the rules has appended. */
+    private static long settingsOfRules4(int window) {
+        return window * -7_582_976_007_027_641_407L + 3_750_045_624_664_008_769L;
+    }
+
     private static boolean isReadable(Head head, int window) {
-        return head.settings == settings(window) || head.settings == settingsOfVersion8(window);
+        return head.settings == settings(window)
+                || head.settings == settingsOfVersion8(window)
+                || head.settings == settingsOfRules4(window);
     }
 
     /** {@return the saved market, which the exchange has yet to confirm; null where there is none that can be read} */

@@ -224,16 +224,18 @@ final class MarketFromStateTest {
             saved.save(server.market);
             ByteBuffer bytes = ByteBuffer.wrap(Files.readAllBytes(file));
             assertEquals(
-                    -2_193_235_417_353_564_563L,
+                    8_289_103_994_927_871_752L,
                     bytes.getLong(Long.BYTES),
                     "the tables have changed: SavedMarket must still read the files of every release");
 
-            int end = bytes.putLong(Long.BYTES, 3_834_828_961_073_847_910L).capacity() - Long.BYTES;
-            CRC32 crc = new CRC32();
-            crc.update(bytes.array(), 0, end);
-            Files.write(file, bytes.putLong(end, crc.getValue()).array());
-            assertEquals(server.market.seq(), saved.load(WINDOW).seq());
-            assertNull(saved.load(WINDOW + 1));
+            for (long released : List.of(3_834_828_961_073_847_910L, -2_193_235_417_353_564_563L)) {
+                int end = bytes.putLong(Long.BYTES, released).capacity() - Long.BYTES;
+                CRC32 crc = new CRC32();
+                crc.update(bytes.array(), 0, end);
+                Files.write(file, bytes.putLong(end, crc.getValue()).array());
+                assertEquals(server.market.seq(), saved.load(WINDOW).seq());
+                assertNull(saved.load(WINDOW + 1));
+            }
         }
     }
 
