@@ -48,7 +48,6 @@ public final class Suites {
             --heartbeat 1s
             slow-client-3 50 bench slow-client --nodes 3 --rounds 3 --seconds 4 --heartbeat 1s
             flood-3 170 bench flood --nodes 3 --rounds 9 --heartbeat 1s
-            stall-3 100 bench stall --nodes 3
             """;
 
     /** The steps in which a baseline has a target, with the seconds that its turns add. */
