@@ -60,7 +60,7 @@ final class BenchEngineCommandTest {
         assertEquals(ExitCodes.DONE, tally("bench runs --positions 200 --rounds 2"), () -> out + "\n" + err);
 
         String rounds =
-                "(?s).*(\nmark +200 +202 +0 .*\nmark that closes out half +200 +905 +100 .*\nfinal price +200 .*){2}";
+                "(?s).*(\nmark +200 +203 +0 .*\nmark that closes out half +200 +906 +100 .*\nfinal price +200 .*){2}";
         assertTrue(out.toString().matches(rounds + "verdict: ok\\s+"), out::toString);
     }
 

@@ -23,12 +23,15 @@ final class RecordedEvents implements EventHandler {
     private final OrderAcceptedDecoder accepted = new OrderAcceptedDecoder();
     private final List<String> lines = new ArrayList<>();
     private final List<Long> acceptedOrders = new ArrayList<>();
+    private final long untilSeq;
 
-    private RecordedEvents() {}
+    private RecordedEvents(long untilSeq) {
+        this.untilSeq = untilSeq;
+    }
 
-    /** Reads up to an event. */
+    /** Reads up to an event, which need not be the last of its transaction. */
     static RecordedEvents read(RemoteExchange exchange, long untilSeq) {
-        RecordedEvents events = new RecordedEvents();
+        RecordedEvents events = new RecordedEvents(untilSeq);
         try (EventStreamReader reader = exchange.events(events)) {
             assertTrue(
                     reader.pollUntil(untilSeq, Polling.TIMEOUT),
@@ -41,6 +44,9 @@ final class RecordedEvents implements EventHandler {
 
     @Override
     public void onEvent(long seq, int topic, int templateId, DirectBuffer buffer, int offset, int length) {
+        if (seq > untilSeq) {
+            return;
+        }
         lines.add(text.render(seq, templateId, buffer, offset));
         if (templateId == OrderAcceptedDecoder.TEMPLATE_ID) {
             acceptedOrders.add(
