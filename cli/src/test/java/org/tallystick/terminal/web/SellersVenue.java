@@ -12,6 +12,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.agrona.CloseHelper;
@@ -224,6 +226,11 @@ final class SellersVenue implements AutoCloseable {
             session.defaultAccount(BUYER_ACCOUNT);
             for (Firm firm : firms) {
                 buyer.send(session.order(firm.desk.instrumentId()).buy(lots).limit(Seller.PRICE)::send);
+                if (IS_FULL) {
+                    // Such an order uses up the buyer's allowance, which takes ten timer events to refill.
+                    buyer.awaitAnswers();
+                    LockSupport.parkNanos(TimeUnit.SECONDS.toNanos(3));
+                }
             }
             buyer.awaitAnswers();
         }
