@@ -52,6 +52,18 @@ public final class BookSide {
         return (levels.rank(level) ^ flip) * tickSize;
     }
 
+    long bestUnpeggedPrice() {
+        if (best != Levels.NONE && levels.hasUnpegged(best)) {
+            return bestPrice();
+        }
+        int level = trie.lastUnpegged(levels);
+        return level == Levels.NONE ? Orders.NO_PRICE : price(level);
+    }
+
+    void onUnpegged(long rank) {
+        trie.onUnpegged(rank);
+    }
+
     /** Next level away from the best, or {@link Levels#NONE}. */
     public int worse(int level) {
         return trie.lower(levels.rank(level));

@@ -1,7 +1,7 @@
 package org.tallystick.engine.book;
 
 /** Orders with terms, in order of entry. An order is in one such list at most. */
-public final class EntryList {
+public class EntryList {
     private final OrderTerms terms;
     private int first = Orders.NONE;
     private int last = Orders.NONE;

@@ -33,6 +33,9 @@ public final class Levels {
     /** Leaf of the trie that holds each level. */
     private int[] leaves = new int[LEAST_LEVELS];
 
+    /** Pegged orders of each level. It grows only as far as there have been any. */
+    private int[] pegs = {};
+
     private int firstUnused;
     private int freeHead = NONE;
     private int allocated;
@@ -105,6 +108,17 @@ public final class Levels {
 
     public int count(int level) {
         return (int) levels[at(level) + COUNT];
+    }
+
+    void countPeg(int level, int change) {
+        if (level >= pegs.length) {
+            pegs = Arrays.copyOf(pegs, leaves.length);
+        }
+        pegs[level] += change;
+    }
+
+    boolean hasUnpegged(int level) {
+        return count(level) > (level < pegs.length ? pegs[level] : 0);
     }
 
     /** Low 64 bits of the level's quantity. */
@@ -214,6 +228,6 @@ public final class Levels {
     }
 
     public long memoryBytes() {
-        return (long) levels.length * Long.BYTES + ((long) leaves.length + recentEntries) * Integer.BYTES;
+        return (long) levels.length * Long.BYTES + ((long) leaves.length + pegs.length + recentEntries) * Integer.BYTES;
     }
 }

@@ -1,6 +1,7 @@
 package org.tallystick.engine.book;
 
 import java.util.Arrays;
+import org.tallystick.codecs.types.OrdType;
 
 /** The book of one instrument: continuous matching by price, then time. Whoever uses it validates before. */
 public final class OrderBook {
@@ -21,6 +22,9 @@ public final class OrderBook {
     private int orderCount;
     /** Of both sides, those without orders included. */
     private int levelCount;
+
+    /** A book that has never had a peg spends no time on counting them. */
+    private boolean countsPegs;
 
     public OrderBook(long tickSize, Orders orders, Levels levels, TrieNodes nodes) {
         this.orders = orders;
@@ -74,6 +78,16 @@ public final class OrderBook {
         return !bids.isEmpty() && !asks.isEmpty() && bids.bestPrice() >= asks.bestPrice();
     }
 
+    /** Must be called before the first peg rests. */
+    public void countPegs() {
+        countsPegs = true;
+    }
+
+    /** The best price of a side's unpegged orders, or {@link Orders#NO_PRICE}. Its cost does not grow with the pegs ahead. */
+    public long bestUnpeggedPrice(boolean buy) {
+        return side(buy).bestUnpeggedPrice();
+    }
+
     public void rest(int order) {
         rest(order, orders.sideIndex(order), orders.price(order));
     }
@@ -85,6 +99,17 @@ public final class OrderBook {
         orderCount++;
         if (levels.append(level, order, orders)) {
             open(level, rank, side);
+        }
+        if (countsPegs) {
+            count(order, 1);
+        }
+    }
+
+    private void count(int order, int change) {
+        if (orders.ordType(order) == OrdType.PEGGED) {
+            levels.countPeg(orders.level(order), change);
+        } else if (change > 0) {
+            sides[orders.sideIndex(order)].onUnpegged(levels.rank(orders.level(order)));
         }
     }
 
@@ -129,6 +154,9 @@ public final class OrderBook {
     }
 
     void remove(int order, int side) {
+        if (countsPegs) {
+            count(order, -1);
+        }
         int level = orders.level(order);
         orders.level(order, Levels.NONE);
         orderCount--;

@@ -99,6 +99,33 @@ final class PriceTrie {
         return root == NONE ? NONE : lastAmong(root, nodes.bits(root));
     }
 
+    /** Level with the greatest key that has an unpegged order, or {@link Levels#NONE}. */
+    int lastUnpegged(Levels levels) {
+        return root == NONE ? NONE : lastUnpegged(root, levels);
+    }
+
+    private int lastUnpegged(int node, Levels levels) {
+        if (nodes.hasOnlyPegs(node)) {
+            return NONE;
+        }
+        for (long rest = nodes.bits(node); rest != 0; rest ^= Long.highestOneBit(rest)) {
+            int child = nodes.child(node, 63 - Long.numberOfLeadingZeros(rest));
+            int level = isLeaf(node) ? child : lastUnpegged(child, levels);
+            if (level != NONE && levels.hasUnpegged(level)) {
+                return level;
+            }
+        }
+        nodes.hasOnlyPegs(node, true);
+        return NONE;
+    }
+
+    /** An unpegged order rests at this held key. */
+    void onUnpegged(long key) {
+        for (int depth = descend(key); depth >= 0; depth--) {
+            nodes.hasOnlyPegs(path[depth], false);
+        }
+    }
+
     /** Level with the least key above this held key, or {@link Levels#NONE}. */
     int higher(long key) {
         for (int depth = descend(key); depth >= 0; depth--) {

@@ -9,6 +9,9 @@ public final class TrieNodes {
 
     static final int LEAST_NODES = 1 << 7;
 
+    /** A shift is even, so this bit of a node's key is free. */
+    private static final int ONLY_PEGS = 1;
+
     private static final int CHUNK_BITS = 16;
     private static final int CHUNK_NODES = 1 << CHUNK_BITS;
 
@@ -42,7 +45,16 @@ public final class TrieNodes {
 
     /** Bits of a key below the six that choose the node's child; 0 for a leaf. */
     int shift(int node) {
-        return (int) keys[node] & FANOUT - 1;
+        return (int) keys[node] & FANOUT - 1 - ONLY_PEGS;
+    }
+
+    /** Whether a search has found nothing but pegs under a node, and no other order has rested there since. */
+    boolean hasOnlyPegs(int node) {
+        return (keys[node] & ONLY_PEGS) != 0;
+    }
+
+    void hasOnlyPegs(int node, boolean isSo) {
+        keys[node] = isSo ? keys[node] | ONLY_PEGS : keys[node] & ~ONLY_PEGS;
     }
 
     public int allocate() {

@@ -162,6 +162,9 @@ public final class ExchangeState {
             orders.terms().open(order, state.terms);
             withTerms.set(order);
         }
+        if (state.ordType == OrdType.PEGGED) {
+            instrument.book().countPegs();
+        }
         live.rest(instrument, order);
         restored++;
     }
@@ -216,12 +219,12 @@ public final class ExchangeState {
     /** Visits order id and trade price of the trailing stops that have yet to follow a trade. */
     public void forEachDeferredTrail(LongLongConsumer visitor) {
         exchange.instruments().forEach(instrument -> {
-            if (instrument.special() == null || !instrument.special().hasDeferredTrails) {
+            if (instrument.special() == null) {
                 return;
             }
             EntryList stops = instrument.special().trailingStops;
             for (int order = stops.first(); order != Orders.NONE; order = stops.next(order)) {
-                long price = TrailingStops.deferredPrice(orders.terms(), order);
+                long price = TrailingStops.deferredPrice(instrument, orders.terms(), order);
                 if (price != Instrument.NO_PRICE) {
                     visitor.accept(orders.orderId(order), price);
                 }
@@ -236,7 +239,7 @@ public final class ExchangeState {
                 order != Orders.NONE && orders.ordType(order) == OrdType.TRAILING_STOP && price != Instrument.NO_PRICE,
                 "trailing stop that waits",
                 orderId);
-        TrailingStops.defer(live.instruments().of(order), orders.terms(), order, price);
+        TrailingStops.defer(orders.terms(), order, price);
     }
 
     public void restoreUncross(int instrumentId, Uncrosses.Unfinished uncross) {

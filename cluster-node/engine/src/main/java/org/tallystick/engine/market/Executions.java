@@ -201,7 +201,6 @@ final class Executions {
         if (!budget.isInForce() || !isPeg && !budget.isInTurn()) {
             return false;
         }
-        instrument.special().havePegsFollowed &= !isPeg;
         // The funds check gives a market order a limit, and must do so again.
         long price = isPeg || !OrderRules.hasLimit(orders.ordType(taker)) ? Instrument.NO_PRICE : orders.price(taker);
         orders.reprice(taker, price, orders.leavesQty(taker));

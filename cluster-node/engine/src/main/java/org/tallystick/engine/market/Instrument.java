@@ -266,7 +266,6 @@ public final class Instrument {
     void touched() {
         auctionChanged = true;
         if (special != null) {
-            special.isBookChanged = true;
             unsettled.add(id());
         }
     }

@@ -215,7 +215,7 @@ public final class ListedInstruments implements Limits.Instruments {
     SpecialOrders special(Instrument instrument) {
         if (instrument.special() == null) {
             TriggerBook waiting = new TriggerBook(instrument.definition().tickSize(), orders, levels, nodes);
-            instrument.special(new SpecialOrders(waiting, orders.terms(), new DueHeap(expiryPlaces)));
+            instrument.special(new SpecialOrders(waiting, orders, new DueHeap(expiryPlaces)));
         }
         return instrument.special();
     }

@@ -1,6 +1,7 @@
 package org.tallystick.engine.market;
 
 import org.tallystick.codecs.Rules;
+import org.tallystick.codecs.types.OrdType;
 import org.tallystick.codecs.types.Standing;
 import org.tallystick.codecs.types.TimeInForce;
 import org.tallystick.engine.book.EntryList;
@@ -311,7 +312,14 @@ final class LiveOrders {
         if (terms.standing(order) == Standing.ACTIVE) {
             instrument.book().rest(order);
         } else {
-            instruments.special(instrument).waiting.add(order);
+            restOutsideBook(instruments.special(instrument), order);
+        }
+    }
+
+    private void restOutsideBook(SpecialOrders special, int order) {
+        special.waiting.add(order);
+        if (orders.ordType(order) == OrdType.TRAILING_STOP) {
+            special.trailingStops.revisit(order);
         }
     }
 

@@ -106,8 +106,11 @@ final class OrderChanges {
         long previousOpen = orders.leavesQty(order);
         long price = rules.newPrice(request, order, instrument);
         boolean isNewStop = rules.isNewStop(request, order);
-        if (request.price != NewOrder.ABSENT && terms.has(order, Term.PEG_TYPE)) {
-            terms.set(order, Term.PEG_LIMIT, request.price);
+        if (terms.has(order, Term.PEG_TYPE)) {
+            instrument.special().pegs.revisit(order);
+            if (request.price != NewOrder.ABSENT) {
+                terms.set(order, Term.PEG_LIMIT, request.price);
+            }
         }
         boolean priorityKept = rules.keepsPriority(request, order, price, open);
         rename(order, request);

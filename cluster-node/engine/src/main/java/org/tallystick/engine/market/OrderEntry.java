@@ -99,6 +99,7 @@ final class OrderEntry {
             terms.set(order, Term.STOP_PRICE, TrailingStops.firstStop(instrument, request));
             instrument.special().trailAnew();
         } else if (request.ordType == OrdType.PEGGED) {
+            instrument.book().countPegs();
             terms.set(order, Term.PEG_LIMIT, request.price);
             orders.reprice(order, pegs.priceNow(instrument, order), request.quantity);
             terms.standing(order, Pegs.standingAt(orders.price(order)));

@@ -3,7 +3,6 @@ package org.tallystick.engine.market;
 import org.agrona.collections.IntArrayList;
 import org.tallystick.codecs.types.RestateReason;
 import org.tallystick.codecs.types.Standing;
-import org.tallystick.engine.book.EntryList;
 import org.tallystick.engine.book.Orders;
 
 /** Lets pegged orders follow the best unpegged bid and ask. */
@@ -16,6 +15,7 @@ final class Pegs {
     private final Executions executions;
     private final WorkBudget budget;
     private final IntArrayList moving = new IntArrayList();
+    private final long[] signals = new long[PegPrices.SIGNALS];
 
     Pegs(LiveOrders live, PegPrices prices, Executions executions, WorkBudget budget) {
         this.budget = budget;
@@ -31,7 +31,7 @@ final class Pegs {
 
     /** Moves the pegs whose price has changed; in a call phase that parks them all. Those without budget wait. */
     void follow(Instrument instrument, boolean mayTrade) {
-        if (mustFollow(instrument)) {
+        if (hasPegs(instrument)) {
             leave(instrument, false);
             for (int i = 0; i < moving.size(); i++) {
                 if (orders.isLive(moving.getInt(i))) {
@@ -43,7 +43,8 @@ final class Pegs {
 
     /** In a call phase: parks every peg, whatever its participant has used. */
     void parkAll(Instrument instrument) {
-        if (mustFollow(instrument)) {
+        if (hasPegs(instrument)) {
+            instrument.special().pegs.revisitAll();
             leave(instrument, true);
             for (int i = 0; i < moving.size(); i++) {
                 executions.move(instrument, moving.getInt(i), Standing.PARKED, NO_PRICE, RestateReason.PARKED);
@@ -51,35 +52,35 @@ final class Pegs {
         }
     }
 
-    private boolean mustFollow(Instrument instrument) {
-        SpecialOrders special = instrument.special();
-        if (special == null || special.pegs.size() == 0 || !special.isBookChanged) {
-            return false;
-        }
-        special.isBookChanged = false;
-        prices.lookAtBook(instrument);
-        boolean haveFollowed = special.havePegsFollowed;
-        special.havePegsFollowed = true;
-        return !haveFollowed;
+    private static boolean hasPegs(Instrument instrument) {
+        return instrument.special() != null && instrument.special().pegs.size() > 0;
     }
 
     /** All leave the book before one returns: none trades at a price that it is about to give up. */
     private void leave(Instrument instrument, boolean isForced) {
-        EntryList pegs = instrument.special().pegs;
+        Followers pegs = instrument.special().pegs;
+        prices.lookAtBook(instrument);
+        PegPrices.describe(instrument, signals);
+        signals[PegPrices.REFILLS] = budget.refills();
         moving.clear();
-        for (int peg = pegs.first(); peg != Orders.NONE; peg = pegs.next(peg)) {
-            if (prices.price(instrument, peg) == orders.price(peg)) {
-                continue;
-            }
-            if (orders.price(peg) == NO_PRICE) {
-                moving.addInt(peg);
-            } else if (isForced || budget.mayPark(live.participantOf(peg))) {
-                live.leave(instrument, peg);
-                moving.addInt(peg);
+        for (int peg = pegs.firstDue(signals); peg != Orders.NONE; peg = pegs.nextDue(peg, signals)) {
+            if (!isForced && waitsForTurn(peg)) {
+                pegs.revisitAbove(PegPrices.REFILLS, budget.refills());
+            } else if (prices.price(instrument, peg) == orders.price(peg)) {
+                prices.revisitOnChange(instrument, peg);
             } else {
-                retryLater(instrument);
+                if (orders.price(peg) != NO_PRICE) {
+                    live.leave(instrument, peg);
+                }
+                moving.addInt(peg);
+                pegs.revisit(peg);
             }
         }
+    }
+
+    private boolean waitsForTurn(int peg) {
+        int participantId = live.participantOf(peg);
+        return orders.price(peg) == NO_PRICE ? !budget.mayMove(participantId) : !budget.mayPark(participantId);
     }
 
     private void follow(Instrument instrument, int peg, boolean mayTrade) {
@@ -87,7 +88,6 @@ final class Pegs {
         long price = prices.price(instrument, peg);
         RestateReason reason = price == NO_PRICE ? RestateReason.PARKED : RestateReason.REPEGGED;
         if (price != NO_PRICE && !hasBudget(instrument, peg, price, mayTrade)) {
-            retryLater(instrument);
             if (orders.price(peg) == NO_PRICE) {
                 return;
             }
@@ -104,10 +104,5 @@ final class Pegs {
         return instrument.book().isMarketable(orders.isBuy(peg), price)
                 ? mayTrade && budget.mayTrade(live.participantOf(peg), false)
                 : budget.mayMove(live.participantOf(peg));
-    }
-
-    private static void retryLater(Instrument instrument) {
-        instrument.special().isBookChanged = true;
-        instrument.special().havePegsFollowed = false;
     }
 }

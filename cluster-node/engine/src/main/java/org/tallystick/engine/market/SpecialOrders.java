@@ -4,15 +4,15 @@ import org.tallystick.codecs.types.OrdType;
 import org.tallystick.codecs.types.Standing;
 import org.tallystick.codecs.types.TimeInForce;
 import org.tallystick.engine.book.EntryList;
-import org.tallystick.engine.book.OrderTerms;
+import org.tallystick.engine.book.Orders;
 import org.tallystick.engine.book.TriggerBook;
 import org.tallystick.engine.index.DueHeap;
 
 /** What an instrument keeps for its orders with terms, from the first of them on. */
 final class SpecialOrders {
     final TriggerBook waiting;
-    final EntryList pegs;
-    final EntryList trailingStops;
+    final Followers pegs;
+    final Followers trailingStops;
 
     /** The orders for one auction. */
     final EntryList auctionOrders;
@@ -26,9 +26,6 @@ final class SpecialOrders {
     /** Null unless timer events continue an uncross. */
     Uncrosses.Unfinished uncross;
 
-    /** Whether a trailing stop may have yet to follow a trade. */
-    boolean hasDeferredTrails;
-
     /** Matching was interrupted, and this transaction is not settled yet. */
     boolean isInterrupted;
 
@@ -36,20 +33,20 @@ final class SpecialOrders {
     long high = Long.MIN_VALUE;
     long low = Long.MAX_VALUE;
 
-    // These only save searches that would find nothing: what all trailing stops have seen, what all pegs have followed.
+    // The range that all trailing stops have seen. It is not part of the state.
     long trailedHigh = Long.MIN_VALUE;
     long trailedLow = Long.MAX_VALUE;
-    boolean isBookChanged = true;
-    boolean havePegsFollowed;
+
+    // The best unpegged prices, when they were last looked up.
     long bid;
     long ask;
 
-    SpecialOrders(TriggerBook waiting, OrderTerms terms, DueHeap expiries) {
+    SpecialOrders(TriggerBook waiting, Orders orders, DueHeap expiries) {
         this.waiting = waiting;
         this.expiries = expiries;
-        pegs = new EntryList(terms);
-        trailingStops = new EntryList(terms);
-        auctionOrders = new EntryList(terms);
+        pegs = new Followers(orders, PegPrices.SIGNALS);
+        trailingStops = new Followers(orders, TrailingStops.SIGNALS);
+        auctionOrders = new EntryList(orders.terms());
     }
 
     /** The list that such an order is in for all its life, or null. */

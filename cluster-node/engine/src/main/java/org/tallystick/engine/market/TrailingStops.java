@@ -4,7 +4,6 @@ import org.tallystick.codecs.types.RestateReason;
 import org.tallystick.codecs.types.Side;
 import org.tallystick.codecs.types.Standing;
 import org.tallystick.codecs.types.TrailUnit;
-import org.tallystick.engine.book.EntryList;
 import org.tallystick.engine.book.OrderTerms;
 import org.tallystick.engine.book.Orders;
 import org.tallystick.engine.book.SpecialTerms;
@@ -14,6 +13,14 @@ import org.tallystick.engine.request.NewOrder;
 /** Moves the stop prices of trailing stops behind the best trade price. */
 final class TrailingStops {
     static final long BASIS_POINTS = 10_000;
+
+    /** For {@link Followers}: the ticks of the highest trade, the negated ticks of the lowest, and two reasons to wait. */
+    static final int SIGNALS = 4;
+
+    private static final int RISES = 0;
+    private static final int FALLS = 1;
+    private static final int REFILLS = 2;
+    private static final int EXPIRY_IS_OVER = 3;
 
     /** Marks a leg that its entry has just activated. The number of no search is negative. */
     private static final long FRESH = -1;
@@ -26,6 +33,7 @@ final class TrailingStops {
     private final OrderTerms terms;
     private final Executions executions;
     private final WorkBudget budget;
+    private final long[] signals = new long[SIGNALS];
 
     TrailingStops(LiveOrders live, Executions executions, WorkBudget budget) {
         this.budget = budget;
@@ -72,61 +80,96 @@ final class TrailingStops {
         long low = special.low;
         special.high = Long.MIN_VALUE;
         special.low = Long.MAX_VALUE;
-        if (high <= special.trailedHigh && low >= special.trailedLow && !special.hasDeferredTrails) {
+        Followers stops = special.trailingStops;
+        // Where nothing is deferred, trades within the range of earlier ones move no stop.
+        if (stops.size() == 0 || !budget.isInForce() && high <= special.trailedHigh && low >= special.trailedLow) {
             return false;
         }
         special.trailedHigh = Math.max(special.trailedHigh, high);
         special.trailedLow = Math.min(special.trailedLow, low);
-        special.hasDeferredTrails = false;
+        stops.onTrades(high, low);
+        signals[RISES] = high < low ? Long.MIN_VALUE : instrument.ticks(high);
+        signals[FALLS] = high < low ? Long.MIN_VALUE : -instrument.ticks(low);
+        signals[REFILLS] = budget.refills();
+        signals[EXPIRY_IS_OVER] = instrument.isExpiring() ? 0 : 1;
         boolean hasMoved = false;
-        EntryList stops = special.trailingStops;
-        for (int order = stops.first(); order != Orders.NONE; order = stops.next(order)) {
-            boolean buy = orders.isBuy(order);
-            long stop = terms.get(order, Term.STOP_PRICE);
-            long offset = terms.get(order, Term.TRAIL_OFFSET);
-            long best = buy ? low : high;
-            if (terms.isMarked(order, FRESH)) {
-                // The range has trades from before the leg began.
-                best = instrument.lastPrice();
-                terms.mark(order, 0);
-                special.trailAnew();
-            } else if (terms.isMarked(order, DEFERRED)) {
-                best = buy ? Math.min(best, deferredPrice(terms, order)) : Math.max(best, deferredPrice(terms, order));
-                terms.mark(order, 0);
-            } else if (high < low) {
-                continue;
-            }
-            long next = tighter(buy, stop, behind(instrument, buy, best, offset, terms.get(order, Term.TRAIL_UNIT)));
-            if (next != stop && terms.standing(order) == Standing.SLEEPING) {
-                hasMoved |= move(instrument, order, next, best);
+        for (int order = stops.firstDue(signals); order != Orders.NONE; order = stops.nextDue(order, signals)) {
+            long best = takeBestPrice(instrument, order, high, low);
+            if (terms.standing(order) == Standing.SLEEPING) {
+                hasMoved |= follow(instrument, order, best);
             }
         }
         return hasMoved;
     }
 
-    /** False where it must wait. While day orders expire, it could pass their walk. */
-    private boolean move(Instrument instrument, int order, long stop, long best) {
+    /** The trade price that an order has to follow, or {@link Instrument#NO_PRICE}. */
+    private long takeBestPrice(Instrument instrument, int order, long high, long low) {
+        if (terms.isMarked(order, FRESH)) {
+            // The range has trades from before the leg began.
+            terms.mark(order, 0);
+            instrument.special().trailAnew();
+            return instrument.lastPrice();
+        }
+        if (terms.isMarked(order, DEFERRED)) {
+            long missed = deferredPrice(instrument, terms, order);
+            terms.mark(order, 0);
+            return missed;
+        }
+        boolean buy = orders.isBuy(order);
+        return high < low ? Instrument.NO_PRICE : buy ? low : high;
+    }
+
+    /** Returns whether it has moved. While day orders expire it waits, because it could pass their walk. */
+    private boolean follow(Instrument instrument, int order, long best) {
+        Followers stops = instrument.special().trailingStops;
+        boolean buy = orders.isBuy(order);
+        long stop = terms.get(order, Term.STOP_PRICE);
+        long offset = terms.get(order, Term.TRAIL_OFFSET);
+        long unit = terms.get(order, Term.TRAIL_UNIT);
+        long next =
+                best == Instrument.NO_PRICE ? stop : tighter(buy, stop, behind(instrument, buy, best, offset, unit));
+        if (next == stop) {
+            long ticks = instrument.ticks(stop);
+            stops.revisitAbove(buy ? FALLS : RISES, highestWithoutMove(buy ? -ticks : ticks, offset, unit));
+            return false;
+        }
         int participantId = live.participantOf(order);
-        if (!budget.mayMove(participantId) || budget.isInForce() && instrument.isExpiring()) {
-            defer(instrument, terms, order, best);
+        boolean hasTurn = budget.mayMove(participantId);
+        if (!hasTurn || budget.isInForce() && instrument.isExpiring()) {
+            int awaited = hasTurn ? EXPIRY_IS_OVER : REFILLS;
+            stops.revisitAbove(awaited, signals[awaited]);
+            defer(terms, order, best);
             return false;
         }
         live.leave(instrument, order);
-        terms.set(order, Term.STOP_PRICE, stop);
+        terms.set(order, Term.STOP_PRICE, next);
         budget.beginTurn(participantId);
         executions.move(instrument, order, Standing.SLEEPING, RestateReason.TRAILED);
         budget.endTurn();
         return true;
     }
 
-    static void defer(Instrument instrument, OrderTerms terms, int order, long best) {
+    /** The inverse of {@link #behind} for a sell stop, in ticks. With negated prices it holds for a buy. */
+    static long highestWithoutMove(long stopTicks, long offset, long unit) {
+        if (unit != TrailUnit.BASIS_POINTS.value() || stopTicks == Long.MAX_VALUE) {
+            return Followers.ceiling(stopTicks, offset);
+        }
+        long next = stopTicks + 1;
+        long share = next > 0 ? BASIS_POINTS - offset : BASIS_POINTS + offset;
+        long whole = Math.floorDiv(next, share);
+        long rest = Math.floorDiv(Math.floorMod(next, share) * BASIS_POINTS - 1, share);
+        return whole > Long.MAX_VALUE / BASIS_POINTS ? Long.MAX_VALUE : Followers.ceiling(whole * BASIS_POINTS, rest);
+    }
+
+    static void defer(OrderTerms terms, int order, long best) {
         terms.taken(order, DEFERRED, best);
-        instrument.special().hasDeferredTrails = true;
     }
 
     /** The price of the trade that an order has yet to follow, or {@link Instrument#NO_PRICE}. */
-    static long deferredPrice(OrderTerms terms, int order) {
-        return terms.isMarked(order, DEFERRED) ? terms.taken(order, DEFERRED) : Instrument.NO_PRICE;
+    static long deferredPrice(Instrument instrument, OrderTerms terms, int order) {
+        return terms.isMarked(order, DEFERRED)
+                ? instrument.special().trailingStops.bestSinceVisit(order, terms.taken(order, DEFERRED))
+                : Instrument.NO_PRICE;
     }
 
     /** A replace has given an order a new stop price, which follows only later trades. */

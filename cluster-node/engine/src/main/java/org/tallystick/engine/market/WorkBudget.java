@@ -32,6 +32,7 @@ public final class WorkBudget {
     private boolean isInForce;
     private long maxFills;
     private long step;
+    private long refills;
 
     // The state. The maps are by participant id; they are looked up, and never walked through.
     private final Long2LongCounterMap debts = new Long2LongCounterMap(0);
@@ -100,11 +101,18 @@ public final class WorkBudget {
 
     void enforce(boolean isOn) {
         isInForce = isOn;
+        refills++;
     }
 
     void bound(long maxFillsPerCommand, long maxWorkPerStep) {
         maxFills = maxFillsPerCommand;
         step = maxWorkPerStep;
+        refills++;
+    }
+
+    /** Rises whenever a participant may have got a turn back. It is not part of the state. */
+    long refills() {
+        return refills;
     }
 
     private long allowance() {
@@ -118,6 +126,7 @@ public final class WorkBudget {
 
     void beginTimer() {
         isTimer = true;
+        refills++;
         shared.turnUnits = 0;
         shared.dueEvents = 0;
         if (users.isEmpty()) {
@@ -134,6 +143,7 @@ public final class WorkBudget {
 
     void endTimer() {
         isTimer = false;
+        refills += shared.turnUnits < TURNS_TOGETHER * turn() ? 0 : 1;
         shared.turnUnits = 0;
         if (!timerFills.isEmpty()) {
             timerFills.clear();

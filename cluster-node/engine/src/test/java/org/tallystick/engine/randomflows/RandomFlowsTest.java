@@ -28,6 +28,8 @@ class RandomFlowsTest {
     private static final int WHOLE_ENGINE = 5;
     /** One seed in so many also has a flow that exhausts the work budget. */
     private static final int CROWDED = 10;
+    /** The same for a flow with hundreds of pegs and trailing stops. */
+    private static final int WITH_FOLLOWERS = 20;
 
     /** Flows in which everything must have happened that can. */
     private static final int ENOUGH_FLOWS = 800;
@@ -77,6 +79,9 @@ class RandomFlowsTest {
         run(seed, ALL_WITH_MONEY || seed % 2 == 1 ? withMoney(seed) : withoutMoney(seed / 2));
         if (seed % CROWDED == 0 && !ALL_WITH_MONEY) {
             run(seed, CrowdedFlows.make(seed, REQUESTS));
+        }
+        if (seed % WITH_FOLLOWERS == 0 && !ALL_WITH_MONEY) {
+            run(seed, FollowerFlows.make(seed, 2 * REQUESTS));
         }
     }
 

@@ -30,6 +30,9 @@ final class Load implements FrameSink {
     /** What the whole play has cost. */
     long allEvents;
 
+    /** Visits to pegs and trailing stops beyond what the play's events and timer events account for. */
+    long idleVisits;
+
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final EventPrefixDecoder prefix = new EventPrefixDecoder();
     private final long[] eventsOfBundle = new long[MessageLimits.MAX_BUNDLE_COUNT];
@@ -103,7 +106,7 @@ final class Load implements FrameSink {
 
     @Override
     public String toString() {
-        return "%,d trades in a transaction; %,d events and %,d bytes in an entry"
-                .formatted(mostTrades, mostEvents, mostBytes);
+        return "%,d trades in a transaction; %,d events and %,d bytes in an entry; %,d idle visits"
+                .formatted(mostTrades, mostEvents, mostBytes, idleVisits);
     }
 }

@@ -15,9 +15,6 @@ final class StallSearch {
 
     private static final int MOST_EFFORT = 600_000;
 
-    /** A command costs as much as looking at so many pegs or trailing stops. */
-    private static final int FOLLOWERS_OF_A_COMMAND = 100;
-
     private final Random random;
     private final int rules;
     private final List<Move.Kind> kinds;
@@ -101,15 +98,7 @@ final class StallSearch {
 
     /** About what a plan takes to play, in plain commands. */
     private static long effort(List<Move> moves) {
-        long effort = 0;
-        long followers = 0;
-        for (Move move : moves) {
-            long commands = Trader.commandsOf(move);
-            long added = move.kind() == Move.Kind.PEG || move.kind() == Move.Kind.TRAILING_STOP ? commands : 0;
-            effort += commands + commands * (followers + added / 2) / FOLLOWERS_OF_A_COMMAND;
-            followers += added;
-        }
-        return effort;
+        return moves.stream().mapToLong(Trader::commandsOf).sum();
     }
 
     /** Moves in different instruments would rarely meet. */

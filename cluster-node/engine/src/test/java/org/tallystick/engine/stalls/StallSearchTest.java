@@ -8,7 +8,10 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.tallystick.codecs.MessageLimits;
+import org.tallystick.codecs.types.Side;
 import org.tallystick.engine.stalls.StallSearch.Play;
 import org.tallystick.testing.Seeded;
 
@@ -26,7 +29,8 @@ class StallSearchTest {
     private static boolean isBeyondTheBound(Play play) {
         return play.load().mostTrades > MOST_TRADES
                 || play.load().mostEvents > MOST_EVENTS
-                || play.load().mostBytes > MOST_BYTES;
+                || play.load().mostBytes > MOST_BYTES
+                || play.load().idleVisits > 0;
     }
 
     @Test
@@ -52,6 +56,26 @@ class StallSearchTest {
     @Test
     void shouldFindNoStallUnderTheNewestRules() {
         assertEquals(Optional.empty(), find(MessageLimits.MAX_RULES_VERSION, List.of(Move.Kind.values()), PLAYS));
+    }
+
+    /** The bid, and then the trade price, rise with each order. The followers reach their limit, or use up their turn. */
+    @ParameterizedTest
+    @CsvSource({
+        "PEG, BUY, 200",
+        "PEG, BUY, -500",
+        "PEG, BUY, -100000",
+        "TRAILING_STOP, SELL, 500",
+        "TRAILING_STOP, BUY, 100000"
+    })
+    void shouldNotExamineAllFollowersAfterEachOrder(Move.Kind kind, Side side, int offset) {
+        int towardsTheOtherSide = 1 << 2;
+        Move risingBids = new Move(Move.Kind.LADDER, Venue.PLAIN, Side.BUY, 2_000, 1, 0, towardsTheOtherSide);
+        Move asks = new Move(Move.Kind.LADDER, Venue.PLAIN, Side.SELL, kind == Move.Kind.PEG ? 0 : 2_000, 1, 0, 0);
+        Move followers = new Move(kind, Venue.PLAIN, side, 9_000, 1, offset, 0);
+
+        Play play = Play.of(MessageLimits.MAX_RULES_VERSION, List.of(asks, followers, risingBids));
+
+        assertFalse(isBeyondTheBound(play), play::toString);
     }
 
     private static Optional<Play> find(int rules, List<Move.Kind> kinds, int plays) {

@@ -3,6 +3,7 @@ package org.tallystick.engine.undertest;
 import org.tallystick.engine.EgressSink;
 import org.tallystick.engine.ExchangeEngine;
 import org.tallystick.engine.FrameSink;
+import org.tallystick.engine.market.Instrument;
 import org.tallystick.engine.reference.MarketTerms;
 import org.tallystick.engine.reference.Request;
 
@@ -15,6 +16,10 @@ public final class OneEngine {
         engine = new ExchangeEngine(frames, new EgressSink() {}, 0);
         commands = new CommandBytes(terms);
         commands.opening().forEach(input -> input.apply(engine));
+    }
+
+    public Instrument instrument(int id) {
+        return engine.venue().exchange().instruments().get(id);
     }
 
     public void ask(Request request) {
