@@ -81,7 +81,8 @@ public final class CancelJobs {
         }
         enlist(job, 1);
         long visits = workBudget.visitLimit(filter.askerId, stepBudget);
-        workBudget.chargeVisits(filter.askerId, visits - run(job, visits));
+        long before = events.eventSeq();
+        workBudget.chargeVisits(filter.askerId, visits - run(job, visits), before);
         return RejectReason.NONE;
     }
 

@@ -120,6 +120,7 @@ final class PendingWork {
         int order = work.first();
         int participantId = order == Orders.NONE ? 0 : live.participantOf(order);
         long visits = workBudget.visitLimit(participantId, most);
+        long before = events.eventSeq();
         visiting.clear();
         for (; order != Orders.NONE && visiting.size() < visits; order = work.after(order)) {
             visiting.addInt(order);
@@ -135,7 +136,7 @@ final class PendingWork {
         } else {
             queue.add(work);
         }
-        workBudget.chargeVisits(participantId, visiting.size());
+        workBudget.chargeVisits(participantId, visiting.size(), before);
         return visiting.size();
     }
 

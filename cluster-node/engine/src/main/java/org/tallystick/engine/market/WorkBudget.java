@@ -223,9 +223,11 @@ public final class WorkBudget {
         return isInForce ? Math.min(visits, allowanceLeft(participantId) + free()) : visits;
     }
 
-    void chargeVisits(int participantId, long visits) {
-        if (visits > free()) {
-            charge(participantId, visits - free());
+    /** Such a step has caused the events after this number. One visit may cancel a whole bracket, and release its hold. */
+    void chargeVisits(int participantId, long visits, long sinceEventSeq) {
+        long units = Math.max(visits, units(events.eventSeq() - sinceEventSeq, 0));
+        if (units > freeUnits()) {
+            charge(participantId, units - freeUnits());
         }
     }
 

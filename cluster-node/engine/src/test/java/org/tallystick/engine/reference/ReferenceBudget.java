@@ -182,8 +182,9 @@ final class ReferenceBudget {
         if (applies()) {
             limit = Math.min(limit, allowanceOf(participantId) + freeOfCommand());
         }
+        long before = events();
         long visits = step.applyAsLong(limit);
-        charge(participantId, Math.max(0, visits - freeOfCommand()));
+        charge(participantId, Math.max(0, Math.max(visits, unitsSince(before, 0)) - 2 * freeOfCommand()));
     }
 
     boolean mayMove(ReferenceOrder order) {

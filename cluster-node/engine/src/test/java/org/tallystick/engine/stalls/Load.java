@@ -16,7 +16,10 @@ import org.tallystick.engine.FrameSink;
  */
 final class Load implements FrameSink {
     /** A play stops here: twice the bound of an entry. Under version 4 the rest could take hours. */
-    private static final long MOST_OF_A_PLAY = 600_000;
+    private static final long MOST_OF_AN_ENTRY = 600_000;
+
+    /** Enough to place what such an entry would end. */
+    private static final long MOST_OF_A_PLAY = 2 * MOST_OF_AN_ENTRY;
 
     private static final int HEADER = MessageHeaderDecoder.ENCODED_LENGTH;
 
@@ -70,7 +73,7 @@ final class Load implements FrameSink {
         mostTrades = Math.max(mostTrades, trades);
         mostEvents = Math.max(mostEvents, entryEvents);
         mostBytes = Math.max(mostBytes, entryBytes);
-        if (allEvents > MOST_OF_A_PLAY) {
+        if (entryEvents > MOST_OF_AN_ENTRY || allEvents > MOST_OF_A_PLAY) {
             throw new EnoughException();
         }
     }

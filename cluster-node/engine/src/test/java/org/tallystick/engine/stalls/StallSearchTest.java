@@ -78,6 +78,17 @@ class StallSearchTest {
         assertFalse(isBeyondTheBound(play), play::toString);
     }
 
+    @Test
+    void shouldChargeMassCancelsForTheLegsAndHoldsThatEndWithAnOrder() {
+        Move brackets = new Move(Move.Kind.BRACKET, Venue.SPOT, Side.BUY, 90_000, 1, 0, 0);
+        Move cancels = new Move(Move.Kind.MASS_CANCEL_BY_CONDITIONS, Venue.SPOT, Side.BUY, 64, 1, 0, 0);
+
+        Play play = Play.of(MessageLimits.MAX_RULES_VERSION, List.of(brackets, cancels));
+
+        assertTrue(play.load().mostEvents > 10_000, play::toString);
+        assertFalse(isBeyondTheBound(play), play::toString);
+    }
+
     private static Optional<Play> find(int rules, List<Move.Kind> kinds, int plays) {
         StallSearch search = new StallSearch(SEED, rules, kinds);
         Optional<Play> found = search.find(
