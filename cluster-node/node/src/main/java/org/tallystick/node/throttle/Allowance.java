@@ -5,6 +5,9 @@ import java.util.List;
 
 /** What one participant may still send, over all its connections, and the queues in which the rest waits. */
 final class Allowance {
+    /** Queries that it may have in the log ahead of the service. A window that suits orders would admit thousands. */
+    static final int MOST_QUERIES = 16;
+
     private static final int EXPRESS_RATE = 1_000;
     private static final int EXPRESS_BURST = 64;
 
@@ -45,6 +48,11 @@ final class Allowance {
     private long newerCost;
     private long newerEnd;
 
+    /** What the window had admitted after each of its latest queries; a ring. */
+    private final long[] queryEnds = new long[MOST_QUERIES];
+
+    private int oldestQuery;
+
     Allowance(int participantId, MessageRates rates, long nowNs) {
         this.participantId = participantId;
         this.budgets = new Budgets(rates, nowNs);
@@ -59,6 +67,16 @@ final class Allowance {
             newerCost = 0;
         }
         return olderCost + newerCost;
+    }
+
+    boolean mayQuery(CommitWindow window) {
+        return window.applied() >= queryEnds[oldestQuery];
+    }
+
+    /** The window has just admitted a query of this participant. */
+    void onQuery(CommitWindow window) {
+        queryEnds[oldestQuery] = window.admitted();
+        oldestQuery = (oldestQuery + 1) % MOST_QUERIES;
     }
 
     /** The window has just admitted a message of this participant. */

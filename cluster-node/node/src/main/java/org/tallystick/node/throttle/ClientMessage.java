@@ -252,9 +252,15 @@ final class ClientMessage {
                     MassCancelRequestDecoder.TEMPLATE_ID,
                     KillRequestDecoder.TEMPLATE_ID,
                     RetransmitRequestDecoder.TEMPLATE_ID,
-                    KeyListRequestDecoder.TEMPLATE_ID,
-                    AuctionIndicativeRequestDecoder.TEMPLATE_ID,
-                    HashRequestDecoder.TEMPLATE_ID -> true;
+                    KeyListRequestDecoder.TEMPLATE_ID -> true;
+            default -> isQuery();
+        };
+    }
+
+    /** Whether it is a search that can take milliseconds, and that the engine's work budget does not limit. */
+    boolean isQuery() {
+        return switch (templateId) {
+            case AuctionIndicativeRequestDecoder.TEMPLATE_ID, HashRequestDecoder.TEMPLATE_ID -> true;
             case ListRequestDecoder.TEMPLATE_ID -> !isEmptyList();
             default -> false;
         };

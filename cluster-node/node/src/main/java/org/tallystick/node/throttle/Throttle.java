@@ -334,6 +334,9 @@ public final class Throttle {
 
     private int affordable(HeldMessages queue, ClientMessage message) {
         Allowance sender = queue.allowance;
+        if (message.isQuery() && !sender.mayQuery(window) && !senders.isAlone(sender, nowNs)) {
+            return 0;
+        }
         return sender.budgets.affordable(message, queue, senders.isAnotherTrading(sender, nowNs), nowNs);
     }
 
@@ -352,6 +355,8 @@ public final class Throttle {
         usage.add(sender, cost);
         if (message.isTrading()) {
             senders.onTrading(sender, nowNs);
+        } else if (message.isQuery()) {
+            sender.onQuery(window);
         }
     }
 

@@ -14,6 +14,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.tallystick.codecs.entry.AuctionIndicativeRequestDecoder;
 import org.tallystick.codecs.entry.KillRequestDecoder;
 import org.tallystick.codecs.entry.ListRequestDecoder;
 import org.tallystick.codecs.entry.MassCancelRequestDecoder;
@@ -123,6 +124,22 @@ class ThrottleTest {
         });
 
         assertEquals(1_024 + 5_000, leader.countOf(10), 10);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {AuctionIndicativeRequestDecoder.TEMPLATE_ID, ListRequestDecoder.TEMPLATE_ID})
+    void shouldPutFewQueriesAheadOfATraderWhoHasBeenIdle(int templateId) {
+        leader.join(OTHER, OTHER);
+        leader.isApplying = false;
+
+        repeat(200, () -> leader.send(FLOODER, FLOODER, templateId));
+        leader.run(100);
+        assertEquals(Allowance.MOST_QUERIES, leader.countOf(FLOODER));
+
+        leader.isApplying = true;
+        leader.run(100);
+        assertEquals(200, leader.countOf(FLOODER));
+        assertTrue(leader.isInOrder(FLOODER));
     }
 
     @ParameterizedTest
