@@ -256,6 +256,8 @@ class BinaryCrowdTest {
                             .send(BinaryClient.hello(ORDERS, stalls ? keys.get(1) : ClientKey.generate(), to -> {}))
                             .goodbye());
         }
+        // The first late trader has the key that the impostors name, and comes after them.
+        Polling.await(() -> metric("goodbyes_total{reason=\"logon_rejected\"}") >= 50);
 
         for (int i = 1; metric("goodbyes_total{reason=\"logon_rejected\"}") < 1_500; i++) {
             try (BinaryClient late = logOn(ORDERS, i)) {

@@ -24,7 +24,7 @@ final class LogonQueue {
 
     /** One logon's place. */
     final class Ticket {
-        private final List<?> groups;
+        private List<?> groups;
 
         private Ticket(List<?> groups) {
             this.groups = groups;
@@ -32,6 +32,17 @@ final class LogonQueue {
 
         boolean mayStart() {
             return running.contains(this);
+        }
+
+        /** Moves the tickets that wait in this one's group to another group, in their order. */
+        void moveGroupTo(List<?> other) {
+            if (!groups.equals(other)) {
+                for (Ticket each : waiting.membersOf(groups)) {
+                    waiting.remove(each.groups, each);
+                    each.groups = other;
+                    waiting.add(other, each);
+                }
+            }
         }
 
         void close() {

@@ -3,6 +3,7 @@ package org.tallystick.gateway.binary;
 import io.aeron.ChannelUri;
 import io.aeron.CommonContext;
 import java.time.Duration;
+import java.util.List;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 import org.slf4j.LoggerFactory;
@@ -122,6 +123,11 @@ final class OrderRelay implements Service, RelayedClient, ClusterLink.Listener {
     public void onChallenge(byte[] challenge) {
         upstream.isLeaderMissing = false;
         proof.onChallenge(challenge);
+        if (proof.isChallenged()) {
+            // Only a registered key is challenged. Its owner must not wait behind both impostors and invented keys.
+            Object key = connection.hello().key();
+            ticket.moveGroupTo(List.of(connection.origin, key, key));
+        }
     }
 
     @Override

@@ -70,6 +70,21 @@ class SharingTest {
     }
 
     @Test
+    void shouldGiveARecognizedKeyAsManyTurnsAsAllInventedOnes() {
+        LogonQueue queue = new LogonQueue(Clock.fixed(Instant.EPOCH, ZoneOffset.UTC));
+        List<LogonQueue.Ticket> ofKey = Stream.generate(() -> queue.add(List.of("unknown", "key")))
+                .limit(11)
+                .toList();
+        IntStream.range(0, 100).forEach(invented -> queue.add(List.of("unknown", invented)));
+        queue.poll();
+
+        ofKey.get(0).moveGroupTo(List.of("key", "key"));
+        IntStream.range(0, 20).forEach(turn -> queue.poll());
+
+        assertTrue(ofKey.stream().allMatch(LogonQueue.Ticket::mayStart));
+    }
+
+    @Test
     void shouldGiveEachPacketUnchangedOrNotAtAll() {
         Seeded.run(20, random -> {
             PacketRing ring = new PacketRing(20_000);

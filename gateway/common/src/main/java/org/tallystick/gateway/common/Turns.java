@@ -37,6 +37,12 @@ public final class Turns<T> {
         return wasThere;
     }
 
+    /** A copy of what waits at a path, oldest first. */
+    public List<T> membersOf(List<?> path) {
+        Turns<T> group = path.isEmpty() ? null : groups.get(path.get(0));
+        return group == null ? List.copyOf(members) : group.membersOf(path.subList(1, path.size()));
+    }
+
     /** The oldest of the group whose turn it is; null where none waits. It stays until it is removed. */
     public T next() {
         if (groups.isEmpty()) {
