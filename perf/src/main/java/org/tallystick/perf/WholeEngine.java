@@ -66,6 +66,8 @@ final class WholeEngine implements BenchedBook {
         });
         session.open(GenesisParameters.of(1, ClockMode.LOG, "BENCH")
                 .maxOpenOrders(MessageLimits.MAX_OPEN_ORDERS)
+                // One participant sends everything, and no timer event refills its allowance.
+                .maxFillsPerCommand(MessageLimits.MAX_FILLS_PER_COMMAND)
                 .rulesVersion(tape.funding.rulesVersion()));
         engine = session.engine();
         applyUpTo(tape.definitions);

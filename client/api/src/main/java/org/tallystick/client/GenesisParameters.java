@@ -83,7 +83,7 @@ public record GenesisParameters(
      * @return the changed parameters
      */
     public GenesisParameters rulesVersion(int version) {
-        return with(shard, version, maxOpenOrders, maxWorkPerStep);
+        return with(shard, version, maxOpenOrders, maxFillsPerCommand, maxWorkPerStep);
     }
 
     /**
@@ -93,7 +93,7 @@ public record GenesisParameters(
      * @return the changed parameters
      */
     public GenesisParameters maxWorkPerStep(long orders) {
-        return with(shard, rulesVersion, maxOpenOrders, orders);
+        return with(shard, rulesVersion, maxOpenOrders, maxFillsPerCommand, orders);
     }
 
     /**
@@ -103,7 +103,17 @@ public record GenesisParameters(
      * @return the changed parameters
      */
     public GenesisParameters maxOpenOrders(long orders) {
-        return with(shard, rulesVersion, orders, maxWorkPerStep);
+        return with(shard, rulesVersion, orders, maxFillsPerCommand, maxWorkPerStep);
+    }
+
+    /**
+     * Changes the limit on the trades of one transaction, and with it each participant's allowance of work.
+     *
+     * @param fills 1 to 2^31 - 1
+     * @return the changed parameters
+     */
+    public GenesisParameters maxFillsPerCommand(long fills) {
+        return with(shard, rulesVersion, maxOpenOrders, fills, maxWorkPerStep);
     }
 
     /**
@@ -113,10 +123,10 @@ public record GenesisParameters(
      * @return the changed parameters
      */
     public GenesisParameters withShard(int number) {
-        return with(number, rulesVersion, maxOpenOrders, maxWorkPerStep);
+        return with(number, rulesVersion, maxOpenOrders, maxFillsPerCommand, maxWorkPerStep);
     }
 
-    private GenesisParameters with(int number, int version, long openOrders, long workPerStep) {
+    private GenesisParameters with(int number, int version, long openOrders, long fills, long workPerStep) {
         return new GenesisParameters(
                 clusterId,
                 number,
@@ -125,7 +135,7 @@ public record GenesisParameters(
                 transactTimeNs,
                 operator,
                 openOrders,
-                maxFillsPerCommand,
+                fills,
                 maxAuctionOrders,
                 workPerStep,
                 ringBytesPerSession,
