@@ -205,7 +205,6 @@ final class TwoShardsTest {
 
     @Test
     @Order(5)
-    @Tag("campaign")
     void shouldTradeOnWhileAllNodesOfOneShardAreKilled() throws IOException {
         String remote = file("remote.properties", "shard.0.members=" + members(0) + "\nshard.1.members=" + members(1));
         try (RemoteShards shards = RemoteShards.open(ShardFile.read(dir), way -> way);

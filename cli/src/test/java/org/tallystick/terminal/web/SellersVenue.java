@@ -12,8 +12,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.agrona.CloseHelper;
@@ -49,7 +47,6 @@ final class SellersVenue implements AutoCloseable {
     static final int RING_BYTES = IS_FULL ? 256 << 10 : 16 << 10;
 
     private static final int WINDOW = IS_FULL ? 512 : 64;
-    private static final int BUYER_ACCOUNT = 1;
 
     final LocalCluster cluster;
     final Access withFeed;
@@ -84,11 +81,12 @@ final class SellersVenue implements AutoCloseable {
         }
     }
 
-    /** A participant with an instrument of its name. */
+    /** A participant with an instrument of its name, and its own buyer: one sweep can use up a buyer's allowance. */
     final class Firm {
         private final Client client;
         private final Access access;
         private final Seller.Desk desk;
+        private final Seller.Desk buyer;
         private final Path key;
         Seller seller;
 
@@ -97,10 +95,8 @@ final class SellersVenue implements AutoCloseable {
             this.access = access;
             names++;
             String name = "F" + names;
-            try (Trader trader = market.instrument(name).participant(name).trader(name)) {
-                desk = new Seller.Desk(
-                        name, trader.accountId("main"), trader.instrument(name).id());
-            }
+            desk = addParticipant(market.instrument(name), name, name);
+            buyer = addParticipant(market, "B" + names, name);
             key = CppPrograms.newKey(withFeed.exchange, name, folder);
         }
 
@@ -176,9 +172,7 @@ final class SellersVenue implements AutoCloseable {
                         .open(),
                 folder,
                 silence);
-        MarketSetup.on(withFeed.exchange, Geneses.withRing(RING_BYTES))
-                .participant("BUYER")
-                .close();
+        MarketSetup.on(withFeed.exchange, Geneses.withRing(RING_BYTES)).close();
         assertTrue(cluster.feed().awaitListening(Polling.TIMEOUT));
     }
 
@@ -215,34 +209,37 @@ final class SellersVenue implements AutoCloseable {
         });
     }
 
+    private static Seller.Desk addParticipant(MarketSetup market, String name, String symbol) {
+        try (Trader trader = market.participant(name).trader(name)) {
+            return new Seller.Desk(
+                    name, trader.accountId("main"), trader.instrument(symbol).id());
+        }
+    }
+
     /** With one order for each firm. */
     void buy(int lots) {
-        try (BlockingClient<IllegalStateException> buyer = new BlockingClient<>(
-                withFeed.exchange.connect("BUYER", new ConnectionListener() {}),
+        for (Firm firm : firms) {
+            try (BlockingClient<IllegalStateException> buyer = connect(firm.buyer.name())) {
+                ExchangeSession session =
+                        buyer.attach(SessionConfig.of(firm.buyer.name(), "sweeps"), new SessionListener() {});
+                session.defaultAccount(firm.buyer.accountId());
+                buyer.send(session.order(firm.buyer.instrumentId()).buy(lots).limit(Seller.PRICE)::send);
+                buyer.awaitAnswers();
+            }
+        }
+    }
+
+    private BlockingClient<IllegalStateException> connect(String participant) {
+        return new BlockingClient<>(
+                withFeed.exchange.connect(participant, new ConnectionListener() {}),
                 withFeed.exchange.idleStrategy()::idle,
                 Seller.PATIENCE,
-                IllegalStateException::new)) {
-            ExchangeSession session = buyer.attach(SessionConfig.of("BUYER", "sweeps"), new SessionListener() {});
-            session.defaultAccount(BUYER_ACCOUNT);
-            for (Firm firm : firms) {
-                buyer.send(session.order(firm.desk.instrumentId()).buy(lots).limit(Seller.PRICE)::send);
-                if (IS_FULL) {
-                    // Such an order uses up the buyer's allowance, which takes ten timer events to refill.
-                    buyer.awaitAnswers();
-                    LockSupport.parkNanos(TimeUnit.SECONDS.toNanos(3));
-                }
-            }
-            buyer.awaitAnswers();
-        }
+                IllegalStateException::new);
     }
 
     /** The exchange closes the connections of clients that do not poll. */
     void awaitAbsence() {
-        try (BlockingClient<IllegalStateException> operator = new BlockingClient<>(
-                withFeed.exchange.connect("OPERATOR", new ConnectionListener() {}),
-                withFeed.exchange.idleStrategy()::idle,
-                Seller.PATIENCE,
-                IllegalStateException::new)) {
+        try (BlockingClient<IllegalStateException> operator = connect("OPERATOR")) {
             ExchangeSession session = operator.attach(SessionConfig.of("OPERATOR", "watch"), new SessionListener() {});
             Polling.await(() ->
                     operator.list(session.listing().begin(ListKind.SESSIONS), ListedSessionStateDecoder::new).stream()
