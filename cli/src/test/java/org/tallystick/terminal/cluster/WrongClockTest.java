@@ -96,6 +96,23 @@ final class WrongClockTest {
         stallAndReset();
     }
 
+    /** Each step is far longer than the time after which Aeron takes a part of the node for dead. */
+    @Test
+    void shouldKeepItsTimeAndServeWhenTheSystemClockIsSet() throws IOException {
+        prepare(1);
+        start(RIGHT, 0);
+        openMarket();
+
+        for (String offset : List.of("+2d", "-2d", YEAR_AHEAD)) {
+            setClock(offset, 0);
+            awaitWarning(0, "was set while it ran");
+            run("order sell 1 ABC at 10.07");
+            awaitEngineDaysAhead(0);
+            setClock(RIGHT, 0);
+            awaitFine(0);
+        }
+    }
+
     private void stallAndReset() {
         run("instrument halt ABC");
         run("instrument resume ABC --auction-seconds 1", "reopening-auction");

@@ -11,6 +11,8 @@ import java.util.List;
 import java.util.StringJoiner;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
+import org.agrona.concurrent.EpochClock;
+import org.agrona.concurrent.SystemEpochClock;
 import org.tallystick.codecs.types.ClockMode;
 import org.tallystick.engine.ExchangeEngine;
 import org.tallystick.node.consensus.ClockRule;
@@ -36,6 +38,12 @@ final class ClockWatch implements TimeListener {
     private static final String WAY_BACK = "'tally clock reset' sets engine time back";
 
     final MemberClocks clocks;
+
+    /**
+     * For the heartbeats between the media driver and its clients, which a step of the system clock would time out. An
+     * embedded node shares its driver with the program's clients, and so must use their clock.
+     */
+    final EpochClock ofDriver;
 
     private final ClockRule rule;
     private final int members;
@@ -73,6 +81,9 @@ final class ClockWatch implements TimeListener {
             BiConsumer<String, Boolean> listener) {
         this.members = Math.max(1, config.members().size());
         this.clocks = new MemberClocks(rule, clock, members, atStart);
+        this.ofDriver = config.isSharedMemoryAlone()
+                ? SystemEpochClock.INSTANCE
+                : () -> TimeUnit.NANOSECONDS.toMillis(clock.exactNs());
         this.rule = rule;
         this.notes = new ClockNotes(config.folder());
         this.log = log;

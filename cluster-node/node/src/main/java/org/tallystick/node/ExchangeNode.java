@@ -198,7 +198,7 @@ public final class ExchangeNode implements Agent {
                 scrubber = new Scrubber(config.folder(), scrubRate, log::warn);
                 scrubber.start();
             }
-            launch(new NodeContexts(config, aeronFolder, folder, dutyCycle, gate));
+            launch(new NodeContexts(config, aeronFolder, folder, dutyCycle, gate, clock.ofDriver));
         } catch (IllegalStateException | NodeFailedException e) {
             onClose();
             throw e;

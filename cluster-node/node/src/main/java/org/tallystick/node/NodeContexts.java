@@ -30,6 +30,7 @@ import java.util.function.Supplier;
 import org.agrona.ErrorHandler;
 import org.agrona.ExpandableArrayBuffer;
 import org.agrona.concurrent.AgentInvoker;
+import org.agrona.concurrent.EpochClock;
 import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.NoOpLock;
 import org.tallystick.codecs.EventStreamFormat;
@@ -98,10 +99,13 @@ public final class NodeContexts {
     private final ArchiveAuthenticator readers;
     private final PinnedThreads threads;
     private final Room room;
+    private final EpochClock clock;
     private Archive.Context archive;
 
     /** {@code cycle} drives whatever waits on the node's one thread; unused where the parts have their own. */
-    NodeContexts(NodeConfig config, String aeronFolder, DataFolder folder, DutyCycle cycle, Gate gate) {
+    NodeContexts(
+            NodeConfig config, String aeronFolder, DataFolder folder, DutyCycle cycle, Gate gate, EpochClock clock) {
+        this.clock = clock;
         this.ingress = new IngressAuthenticator(gate);
         this.readers = new ArchiveAuthenticator(gate);
         this.room = gate.room();
@@ -142,6 +146,7 @@ public final class NodeContexts {
         MediaDriver.Context context = new MediaDriver.Context()
                 .aeronDirectoryName(aeronFolder)
                 .errorHandler(errorHandler)
+                .epochClock(clock)
                 .dirDeleteOnStart(true)
                 .dirDeleteOnShutdown(true)
                 .termBufferSparseFile(threads == null)
@@ -184,6 +189,7 @@ public final class NodeContexts {
         return Aeron.connect(new Aeron.Context()
                 .aeronDirectoryName(aeronFolder)
                 .clientName(name)
+                .epochClock(clock)
                 // The driver is in this process, mostly on this thread: what holds it up has held up the client, too.
                 .driverTimeoutMs(config.stallTimeout().toMillis())
                 .driverAgentInvoker(driverInvoker)
@@ -212,6 +218,7 @@ public final class NodeContexts {
                 .ownsAeronClient(true)
                 .aeronDirectoryName(aeronFolder)
                 .archiveId(archiveId)
+                .epochClock(clock)
                 .archiveDir(folder.archive().toFile())
                 .errorHandler(errorHandler)
                 .errorCounter(ArchiveCounters.allocate(

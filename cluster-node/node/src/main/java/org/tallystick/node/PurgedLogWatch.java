@@ -70,6 +70,7 @@ final class PurgedLogWatch implements AutoCloseable {
         }
         try (Aeron aeron = Aeron.connect(new Aeron.Context()
                         .aeronDirectoryName(node.aeronFolder())
+                        .epochClock(node.clock().ofDriver)
                         .useConductorAgentInvoker(true)
                         .errorHandler(RethrowingErrorHandler.INSTANCE));
                 AeronArchive archive = AeronArchive.connect(new AeronArchive.Context()
