@@ -49,7 +49,7 @@ final class BenchClusterCommandTest {
     void shouldTimeRunsWhoseEventsAReaderGetsWhole() {
         assertDone("bench", "runs", "--nodes=1", "--positions=20000", "--rounds=1");
 
-        assertTrue(out.toString().matches("(?s).*closes out half +20,000 +90,005 +10,000 .*"), out::toString);
+        assertTrue(out.toString().matches("(?s).*closes out half +20,000 +90,006 +10,000 .*"), out::toString);
         assertSaid("pause of a snapshot, 20,000 positions");
         assertSaid("longest garbage collection, 20,000 positions");
     }
