@@ -28,7 +28,8 @@ final class StallBenchCommand extends BenchmarkCommand {
             names = "--sequences",
             paramLabel = "NAME",
             split = ",",
-            description = "Some of pegs, iceberg and brackets; default: all.")
+            description =
+                    "Some of pegs, iceberg, brackets, triggers, followers, slices, sweep and cancels; default: all.")
     private List<StallSequence> sequences = List.of(StallSequence.values());
 
     @Option(

@@ -11,6 +11,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.ToLongFunction;
 import org.HdrHistogram.Histogram;
+import org.tallystick.client.SessionConfig;
 import org.tallystick.client.trading.Dialog;
 import org.tallystick.client.trading.MarketSetup;
 import org.tallystick.client.trading.Trader;
@@ -51,11 +52,15 @@ public record StallBenchmark(ClusterTerms terms, List<StallSequence> sequences, 
                 RemoteExchange far = connect(cluster);
                 MarketSetup market =
                         MarketSetup.on(near).instrument(QUIET).instrument(HEAVY).participant(HEAVY);
-                Trader heavy = Trader.connect(far, TraderConfig.of(HEAVY, "heavy"))) {
+                Trader heavy = Trader.connect(
+                        far,
+                        TraderConfig.of(SessionConfig.of(HEAVY, "heavy").maxUnacknowledged(StallSequence.BURST)))) {
             terms.describe(notes, cluster);
             notes.remark("another trader sends each sequence %d times a round, in an instrument of its own", repeats);
             Trader quiet = market.trader(QUIET);
             long term = greatest(cluster, NodeStatus::term);
+            // The quiet trader's own first orders are slow, whatever the other one does.
+            trade(quiet, () -> read(heavy));
             for (StallSequence sequence : sequences) {
                 listener.onProgress("warming up", "sequences", sequences.indexOf(sequence), sequences.size());
                 notes.figure(nameOf(sequence) + ": longest wait, not compiled yet", "ms")
