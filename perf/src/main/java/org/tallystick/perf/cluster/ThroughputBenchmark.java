@@ -53,7 +53,10 @@ public record ThroughputBenchmark(RigTerms terms, boolean hasDisk) implements Be
                     if (entrant.peer() instanceof EchoClient echo) {
                         echo.recorded(!name.equals(Contest.BUNDLING_ECHO));
                     }
-                    int window = windows.computeIfAbsent(name, any -> findWindow(entrant, round));
+                    // Trials are noisy, and two windows would differ more than two builds.
+                    String owner = Contest.BASELINE.equals(name) ? BenchRun.EXCHANGE : name;
+                    int window = windows.computeIfAbsent(owner, any -> findWindow(entrant, round));
+                    windows.put(name, window);
                     contest.measureLegs(
                             entrant, name, number, peer -> ClosedLoop.run(peer, entrant.idle(), round, window));
                 }
