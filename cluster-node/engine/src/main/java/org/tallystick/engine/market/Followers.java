@@ -127,8 +127,7 @@ final class Followers extends EntryList {
 
     /** Begins a scan, in order of entry. It must run until {@link Orders#NONE}, and no order may join or leave meanwhile. */
     int firstDue(long... signals) {
-        current = -1;
-        return enterNextSection(signals);
+        return enterDueSection(0, signals);
     }
 
     int nextDue(int order, long... signals) {
@@ -144,11 +143,11 @@ final class Followers extends EntryList {
             drop(current);
             current--;
         }
-        return enterNextSection(signals);
+        return enterDueSection(current + 1, signals);
     }
 
-    private int enterNextSection(long... signals) {
-        for (current++; current < sections.size(); current++) {
+    private int enterDueSection(int from, long... signals) {
+        for (current = from; current < sections.size(); current++) {
             Section section = sections.get(current);
             // Two sections can merge only when both have seen all trades.
             if (section.isDue(signals) || fitsIntoPrevious(current) || fitsIntoPrevious(current + 1)) {
