@@ -122,7 +122,9 @@ final class Followers extends EntryList {
     }
 
     void revisitAll() {
-        sections.forEach(section -> section.isStale = true);
+        for (Section section : sections) {
+            section.isStale = true;
+        }
     }
 
     /** Begins a scan, in order of entry. It must run until {@link Orders#NONE}, and no order may join or leave meanwhile. */
