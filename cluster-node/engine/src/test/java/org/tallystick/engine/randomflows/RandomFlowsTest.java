@@ -101,6 +101,7 @@ class RandomFlowsTest {
                     "-Dtallystick.random.seed=" + seed + " -Dtallystick.random.flows=1"
                             + (ALL_WITH_CHANGES ? " -Dtallystick.random.changes=true" : "")
                             + (ALL_WITH_MONEY ? " -Dtallystick.random.money=true: " : ": ")
+                            + first + "\nshrunk: "
                             + comparison.run(least) + "\nafter\n" + least.readable()
                             + "\nwritten to " + FlowFile.write("seed-" + seed, least));
         }

@@ -67,8 +67,12 @@ final class ReferenceCustomers {
                 .forEach(id -> accounts.put(id, VenueAccess.isAnonymous(id) ? "" : "A" + id));
     }
 
+    boolean canJoin(int sessionId) {
+        return sessionId == lastSession + 1 && participants.containsKey(sessionId);
+    }
+
     void join(int sessionId) {
-        if (sessionId != lastSession + 1 || !participants.containsKey(sessionId)) {
+        if (!canJoin(sessionId)) {
             throw new IllegalArgumentException("guest " + sessionId + " cannot join");
         }
         lastSession = sessionId;

@@ -190,6 +190,10 @@ public final class ReferenceExchange {
         return auctionRule;
     }
 
+    public boolean canJoin(int sessionId) {
+        return market.customers.canJoin(sessionId);
+    }
+
     public int rulesVersion() {
         return market.rulesVersion;
     }
