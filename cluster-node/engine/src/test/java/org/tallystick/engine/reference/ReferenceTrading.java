@@ -24,6 +24,8 @@ final class ReferenceTrading {
     /** The most orders or levels that a trial has searched for the present aggressor. */
     private long searched;
 
+    private long freeEvents;
+
     /** Whether it has used up its units. Only the liquidation account then continues. */
     private boolean isSpent;
 
@@ -112,6 +114,7 @@ final class ReferenceTrading {
     private CancelReason run(ReferenceOrder order) {
         CancelReason reason = null;
         searched = 0;
+        freeEvents = 0;
         if (order.request.timeInForce() == TimeInForce.FOK) {
             reason = tryOut(order, order.open, CancelReason.FOK_NOT_FILLABLE);
         } else if (order.terms.has(StatedTerm.MIN_QTY)) {
@@ -127,7 +130,7 @@ final class ReferenceTrading {
         long before = market.budget.events();
         reason = match(
                 order, bandsFor(order), market.budget.fillLimit(order), market.budget.unitLimit(order), Long.MAX_VALUE);
-        market.budget.matched(order, met, market.budget.unitsSince(before, met), 0);
+        market.budget.matched(order, met, market.budget.unitsSince(before + freeEvents, met), 0);
         if (reason != null) {
             return reason;
         }
@@ -202,16 +205,20 @@ final class ReferenceTrading {
 
     private void meet(ReferenceOrder aggressor, ReferenceOrder resting) {
         switch (haveOneOwner(aggressor, resting) ? modeOf(aggressor) : SelfTradePrevention.NONE) {
-            case CANCEL_AGGRESSOR -> market.cancel(aggressor, CancelReason.SELF_TRADE);
+            case CANCEL_AGGRESSOR -> cancelAggressor(aggressor);
             case CANCEL_RESTING -> market.cancel(resting, CancelReason.SELF_TRADE);
             case CANCEL_BOTH -> {
                 market.cancel(resting, CancelReason.SELF_TRADE);
-                market.cancel(aggressor, CancelReason.SELF_TRADE);
+                cancelAggressor(aggressor);
             }
             case DECREMENT -> {
                 long quantity = Math.min(aggressor.open, resting.open);
                 decrement(resting, quantity);
-                decrement(aggressor, quantity);
+                if (aggressor.open == quantity) {
+                    cancelAggressor(aggressor);
+                } else {
+                    decrement(aggressor, quantity);
+                }
             }
             default -> {
                 long quantity = Math.min(aggressor.open, isSpent ? resting.open : resting.displayed());
@@ -222,6 +229,11 @@ final class ReferenceTrading {
                 }
             }
         }
+    }
+
+    /** The cancel of an aggressor's remainder costs no allowance, whatever its reason. */
+    private void cancelAggressor(ReferenceOrder aggressor) {
+        freeEvents = market.budget.eventsOf(() -> market.cancel(aggressor, CancelReason.SELF_TRADE));
     }
 
     private void decrement(ReferenceOrder order, long quantity) {
