@@ -57,8 +57,8 @@ public final class Comparison {
             MarketUnderTest tested = maker.make(flow);
             EventAudit audit = new EventAudit(flow.terms());
             for (Request request : flow.requests()) {
-                // A flow that was shrunk, or made under other rules, may have a guest whom both markets have rejected.
-                if (request instanceof Request.Join join && !reference.canJoin(join.sessionId())) {
+                // A flow that was shrunk, or made under other rules, may have lost the command that lets a client in.
+                if (!reference.canModel(request)) {
                     return run(flow.with(flow.requests().subList(0, at)));
                 }
                 reference.runningHash(tested.runningHash());

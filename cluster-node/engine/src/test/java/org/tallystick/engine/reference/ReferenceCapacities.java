@@ -55,6 +55,12 @@ final class ReferenceCapacities {
         };
     }
 
+    /** Whether sessions and connections are so far from their limits that no quota can apply. */
+    boolean hasSpareSessions() {
+        return 2 * usage(CapacityKind.SESSIONS) < of(CapacityKind.SESSIONS)
+                && 2 * usage(CapacityKind.CONNECTIONS) < of(CapacityKind.CONNECTIONS);
+    }
+
     private long most(ToLongFunction<ReferenceInstrument> usage) {
         return market.instruments.values().stream().mapToLong(usage).max().orElse(0);
     }

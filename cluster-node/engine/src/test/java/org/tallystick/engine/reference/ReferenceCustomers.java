@@ -71,6 +71,10 @@ final class ReferenceCustomers {
         return sessionId == lastSession + 1 && participants.containsKey(sessionId);
     }
 
+    boolean hasJoined(int sessionId) {
+        return sessionId <= lastSession;
+    }
+
     void join(int sessionId) {
         if (!canJoin(sessionId)) {
             throw new IllegalArgumentException("guest " + sessionId + " cannot join");

@@ -190,8 +190,13 @@ public final class ReferenceExchange {
         return auctionRule;
     }
 
-    public boolean canJoin(int sessionId) {
-        return market.customers.canJoin(sessionId);
+    /** False for a client that the engine may turn away, because the reference lets every client in. */
+    public boolean canModel(Request request) {
+        if (request instanceof Request.Join) {
+            return market.customers.canJoin(request.sessionId()) && market.capacities.hasSpareSessions();
+        }
+        return !(request instanceof Request.StayAway)
+                || market.customers.hasJoined(request.sessionId()) && market.capacities.hasSpareSessions();
     }
 
     public int rulesVersion() {
