@@ -37,7 +37,10 @@ public final class MemoryNeed {
     private static final long OLD_NAME_BYTES = 30 + 16;
     /** Lists of the orders that one auction, one forecast or one move of pegs visits. */
     private static final long WORK_LIST_BYTES = 30;
-    /** The list of levels and the old names of one order, which a snapshot holds while it is written. */
+    /**
+     * The list of levels and the old names of one order, which a snapshot holds while it is written. An old name counts as an
+     * order, so the second number also covers the slot of a peg or a trailing stop, which is freed with it.
+     */
     private static final long SNAPSHOT_BYTES = 24 + 64;
     /** The largest array that lives beside its larger copy, or the arrays that sort the orders of a snapshot. */
     private static final long GROWTH_BYTES = 48;
@@ -62,7 +65,8 @@ public final class MemoryNeed {
     static final long MASS_CANCEL_BYTES = 256;
 
     // For each of these, with its names and its entries in maps.
-    private static final long INSTRUMENT_BYTES = 6 << 10;
+    /** With the spare slots of its pegs and trailing stops. */
+    private static final long INSTRUMENT_BYTES = 10 << 10;
     /** With the list of its alerts, which does not shrink. */
     private static final long PARTICIPANT_BYTES = 12 << 10;
     /** With a pending mass cancel, and its place while a snapshot sorts it. */

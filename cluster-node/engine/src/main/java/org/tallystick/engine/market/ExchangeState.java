@@ -224,7 +224,7 @@ public final class ExchangeState {
             }
             EntryList stops = instrument.special().trailingStops;
             for (int order = stops.first(); order != Orders.NONE; order = stops.next(order)) {
-                long price = TrailingStops.deferredPrice(instrument, orders.terms(), order);
+                long price = TrailingStops.deferredPrice(instrument, orders, order);
                 if (price != Instrument.NO_PRICE) {
                     visitor.accept(orders.orderId(order), price);
                 }
@@ -239,7 +239,7 @@ public final class ExchangeState {
                 order != Orders.NONE && orders.ordType(order) == OrdType.TRAILING_STOP && price != Instrument.NO_PRICE,
                 "trailing stop that waits",
                 orderId);
-        TrailingStops.defer(orders.terms(), order, price);
+        TrailingStops.defer(live.instruments().of(order), orders, order, price);
     }
 
     public void restoreUncross(int instrumentId, Uncrosses.Unfinished uncross) {

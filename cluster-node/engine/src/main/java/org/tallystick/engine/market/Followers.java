@@ -1,197 +1,322 @@
 package org.tallystick.engine.market;
 
-import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.List;
+import java.util.function.IntUnaryOperator;
 import org.tallystick.engine.book.EntryList;
 import org.tallystick.engine.book.Orders;
 
 /**
- * The pegs or the trailing stops of an instrument, with a scan that skips those that cannot move. They cause no events, so no
- * budget would stop a trader from having thousands of them examined after every command.
+ * The pegs or the trailing stops of an instrument, with a scan that visits only those that move. The others cause no events,
+ * so no budget would stop a trader from having 900,000 of them examined again and again.
  *
- * <p>The caller describes the market by a few numbers, its <em>signals</em>. For each order that it visits, it states how far
- * they can rise without moving that order. A section of neighbouring orders is skipped until a signal exceeds the lowest of
- * their ceilings. Sections are not part of the state, and no result depends on where they begin.
+ * <p>The caller describes the market by a few numbers, its <em>signals</em>. Each order watches one, and is due once that leaves
+ * the order's range. The ranges lie in arrays, in order of entry, and each section of them has a summary. A scan skips a section
+ * in which nothing is due, or whose owners wait for their turn. No result depends on where sections begin.
  */
 final class Followers extends EntryList {
-    static final int SECTION_SIZE = 32;
+    /** Stands for a participant who has used nothing of its turn. */
+    private static final int SEVERAL = -1;
 
-    private static final int MOST_SPARE = 4;
+    private static final int NOBODY = -2;
+    private static final int SECTION_SIZE = 32;
+
+    // In place of a signal: the order needs no visit, or needs one whatever happens.
+    private static final byte IDLE = 29;
+    private static final byte CHANGED = 30;
+
+    private static final long[] NO_LONGS = {};
+    private static final int[] NO_INTS = {};
 
     private final Orders orders;
     private final int signalCount;
-    private final List<Section> sections = new ArrayList<>();
-    private final List<Section> spare = new ArrayList<>();
 
-    // The position of the scan.
-    private int current;
-    private int leftInSection;
+    /** Whether a signal is the highest value since a section's last scan, and not the present one. */
+    private final boolean keepsPeaks;
+
+    // By slot. An order that has ended keeps its slot until all are packed.
+    private long[] orderIds = NO_LONGS;
+    private int[] handles = NO_INTS;
+    private int[] owners = NO_INTS;
+    private byte[] watched = {};
+    private long[] highs = NO_LONGS;
+
+    /** With peaks, the highest that has exceeded the range. That leaves the range empty, so the order stays due. */
+    private long[] lows = NO_LONGS;
+
+    private int slots;
+
+    // By section. Sets of signals are bit masks. Orders whose owners had no turn count as waiting until the next
+    // refill.
+    private int[] sectionOwners = NO_INTS;
+    private int[] awakeSignals = NO_INTS;
+    private int[] waitingSignals = NO_INTS;
+    private long[] waitingSince = NO_LONGS;
+
+    /** By section and signal: the highest low and the lowest high of the orders that are awake. */
+    private long[] ranges = NO_LONGS;
+
+    /** By signal; with peaks, by section and signal. */
+    private long[] values;
+
+    // Of the present scan.
+    private int slot;
+    private int scannedSignals;
+    private long refills;
+    private IntUnaryOperator turns;
 
     private long visits;
 
-    private static final class Section {
-        final long[] ceilings;
-        int first;
-        int size;
-        boolean isStale;
-
-        // The range of the trades since its last visit.
-        long high;
-        long low;
-
-        Section(int signalCount) {
-            ceilings = new long[signalCount];
-        }
-
-        boolean isDue(long... signals) {
-            boolean isDue = isStale;
-            for (int i = 0; i < ceilings.length; i++) {
-                isDue |= signals[i] > ceilings[i];
-            }
-            return isDue;
-        }
-
-        void forgetTrades() {
-            high = Long.MIN_VALUE;
-            low = Long.MAX_VALUE;
-        }
-    }
-
-    Followers(Orders orders, int signalCount) {
+    Followers(Orders orders, int signalCount, boolean keepsPeaks) {
         super(orders.terms());
         this.orders = orders;
         this.signalCount = signalCount;
+        this.keepsPeaks = keepsPeaks;
+        values = keepsPeaks ? NO_LONGS : new long[signalCount];
     }
 
     /** The order must be younger than all others. */
     @Override
     public void add(int order) {
-        super.add(order);
-        if (sections.isEmpty() || sections.get(sections.size() - 1).size == SECTION_SIZE) {
-            Section fresh = spare.isEmpty() ? new Section(signalCount) : spare.remove(spare.size() - 1);
-            fresh.first = order;
-            fresh.size = 0;
-            fresh.forgetTrades();
-            sections.add(fresh);
+        if (slots == handles.length) {
+            pack();
         }
-        Section last = sections.get(sections.size() - 1);
-        last.size++;
-        last.isStale = true;
+        super.add(order);
+        orderIds[slots] = orders.orderId(order);
+        handles[slots] = order;
+        lows[slots] = Long.MIN_VALUE;
+        change(slots++);
     }
 
     @Override
     public void remove(int order) {
-        int index = sectionOf(order);
-        Section section = sections.get(index);
-        section.size--;
-        if (section.size == 0) {
-            drop(index);
-        } else if (section.first == order) {
-            section.first = next(order);
+        int at = slotOf(order);
+        handles[at] = Orders.NONE;
+        watched[at] = IDLE;
+        while (slots > 0 && handles[slots - 1] == Orders.NONE) {
+            slots--;
         }
         super.remove(order);
-    }
-
-    private void drop(int index) {
-        Section section = sections.remove(index);
-        if (spare.size() < MOST_SPARE) {
-            spare.add(section);
+        if (isTooLarge()) {
+            pack();
         }
     }
 
-    private int sectionOf(int order) {
-        int low = 0;
-        int high = sections.size() - 1;
-        while (low < high) {
-            int middle = low + high + 1 >>> 1;
-            if (orders.orderId(sections.get(middle).first) <= orders.orderId(order)) {
-                low = middle;
-            } else {
-                high = middle - 1;
+    /** {@code MemoryNeed} counts on this. */
+    private boolean isTooLarge() {
+        return handles.length > size() + size() * 2L / 3 + SECTION_SIZE;
+    }
+
+    /** Negative for an order that is not in the list. */
+    private int slotOf(int order) {
+        int at = Arrays.binarySearch(orderIds, 0, slots, orders.orderId(order));
+        return at >= 0 && handles[at] == order ? at : -1;
+    }
+
+    private void pack() {
+        int packed = 0;
+        for (int at = 0; at < slots; at++) {
+            if (handles[at] != Orders.NONE) {
+                lows[packed] = lowOf(at);
+                highs[packed] = highs[at];
+                watched[packed] = watched[at];
+                owners[packed] = owners[at];
+                orderIds[packed] = orderIds[at];
+                handles[packed++] = handles[at];
             }
         }
-        return low;
+        slots = packed;
+        if (handles.length <= slots + slots / 8 || isTooLarge()) {
+            resize(slots + slots / 4 + SECTION_SIZE / 4);
+        }
+        Arrays.fill(awakeSignals, 1 << CHANGED);
+        if (keepsPeaks) {
+            Arrays.fill(values, Long.MIN_VALUE);
+        }
     }
 
-    /** An order has changed, so the next scan must visit it. It need not be in the list yet. */
+    private void resize(int capacity) {
+        orderIds = Arrays.copyOf(orderIds, capacity);
+        handles = Arrays.copyOf(handles, capacity);
+        owners = Arrays.copyOf(owners, capacity);
+        watched = Arrays.copyOf(watched, capacity);
+        lows = Arrays.copyOf(lows, capacity);
+        highs = Arrays.copyOf(highs, capacity);
+        int sections = sectionsOf(capacity);
+        sectionOwners = new int[sections];
+        awakeSignals = new int[sections];
+        waitingSignals = new int[sections];
+        waitingSince = new long[sections];
+        ranges = new long[2 * sections * signalCount];
+        values = keepsPeaks ? new long[sections * signalCount] : values;
+    }
+
+    private static int sectionsOf(int slotCount) {
+        return (slotCount + SECTION_SIZE - 1) / SECTION_SIZE;
+    }
+
+    private void change(int at) {
+        watched[at] = CHANGED;
+        awakeSignals[at / SECTION_SIZE] |= 1 << CHANGED;
+    }
+
+    /** An order has changed, so the next scan must visit it. It need not be in the list. */
     void revisit(int order) {
-        if (!sections.isEmpty()) {
-            sections.get(sectionOf(order)).isStale = true;
+        revisit(order, missedPeak(order));
+    }
+
+    /** The same, with this as its {@link #missedPeak}. */
+    void revisit(int order, long peak) {
+        int at = slotOf(order);
+        if (at >= 0) {
+            lows[at] = peak;
+            change(at);
         }
     }
 
-    void revisitAll() {
-        for (Section section : sections) {
-            section.isStale = true;
+    /** The highest value that has exceeded an order's range since it was visited, or {@link Long#MIN_VALUE}. */
+    long missedPeak(int order) {
+        int at = keepsPeaks ? slotOf(order) : -1;
+        return at < 0 ? Long.MIN_VALUE : lowOf(at);
+    }
+
+    private long lowOf(int at) {
+        if (!keepsPeaks || watched[at] >= IDLE) {
+            return lows[at];
+        }
+        long peak = valueOf(at / SECTION_SIZE, watched[at]);
+        return peak > highs[at] ? Math.max(peak, lows[at]) : lows[at];
+    }
+
+    private long valueOf(int section, int signal) {
+        return values[keepsPeaks ? section * signalCount + signal : signal];
+    }
+
+    void signal(int signal, long value) {
+        if (!keepsPeaks) {
+            values[signal] = value;
+            return;
+        }
+        for (int at = signal; at < sectionsOf(slots) * signalCount; at += signalCount) {
+            values[at] = Math.max(values[at], value);
         }
     }
 
-    /** Begins a scan, in order of entry. It must run until {@link Orders#NONE}, and no order may join or leave meanwhile. */
-    int firstDue(long... signals) {
-        return enterDueSection(0, signals);
+    /**
+     * Begins a scan, in order of entry. It must run until {@link Orders#NONE}, and no order may join or leave meanwhile.
+     *
+     * @param signals those that count in this scan
+     * @param refillCount changes whenever {@code signalsInTurn} may return more than before
+     * @param signalsInTurn returns the signals whose orders the budget of a participant lets move
+     */
+    int firstDue(int signals, long refillCount, IntUnaryOperator signalsInTurn) {
+        scannedSignals = signals;
+        refills = refillCount;
+        turns = signalsInTurn;
+        return dueFrom(0);
     }
 
-    int nextDue(int order, long... signals) {
-        visits++;
-        leftInSection--;
-        if (leftInSection > 0) {
-            return next(order);
-        }
-        sections.get(current).forgetTrades();
-        if (fitsIntoPrevious(current)) {
-            sections.get(current - 1).size += sections.get(current).size;
-            sections.get(current - 1).isStale = true;
-            drop(current);
-            current--;
-        }
-        return enterDueSection(current + 1, signals);
+    int nextDue() {
+        summarize(slot);
+        return dueFrom(slot + 1);
     }
 
-    private int enterDueSection(int from, long... signals) {
-        for (current = from; current < sections.size(); current++) {
-            Section section = sections.get(current);
-            // Two sections can merge only when both have seen all trades.
-            if (section.isDue(signals) || fitsIntoPrevious(current) || fitsIntoPrevious(current + 1)) {
-                Arrays.fill(section.ceilings, Long.MAX_VALUE);
-                section.isStale = false;
-                leftInSection = section.size;
-                return section.first;
+    private int dueFrom(int first) {
+        slot = first;
+        while (slot < slots) {
+            if (slot % SECTION_SIZE == 0 && !enter(slot / SECTION_SIZE)) {
+                slot += SECTION_SIZE;
+            } else if (isDue(slot)) {
+                watched[slot] = IDLE;
+                visits++;
+                return handles[slot];
+            } else {
+                summarize(slot++);
             }
         }
         return Orders.NONE;
     }
 
-    private boolean fitsIntoPrevious(int index) {
-        return index > 0
-                && index < sections.size()
-                && sections.get(index - 1).size + sections.get(index).size <= SECTION_SIZE;
+    /** Returns false if no order of a section is due. Otherwise it clears the summary, which the scan writes again. */
+    private boolean enter(int section) {
+        if ((awakeSignals[section] & 1 << CHANGED) == 0) {
+            int due = dueSignals(section) & scannedSignals;
+            if (due == 0 || (due & turns.applyAsInt(sectionOwners[section])) == 0) {
+                return false;
+            }
+        }
+        if (keepsPeaks) {
+            for (int at = slot; at < Math.min(slots, slot + SECTION_SIZE); at++) {
+                lows[at] = lowOf(at);
+            }
+            Arrays.fill(values, section * signalCount, (section + 1) * signalCount, Long.MIN_VALUE);
+        }
+        sectionOwners[section] = NOBODY;
+        awakeSignals[section] = 0;
+        waitingSignals[section] = 0;
+        waitingSince[section] = refills;
+        return true;
     }
 
-    /** The order that is being visited needs another visit once this signal exceeds the ceiling. */
-    void revisitAbove(int signal, long ceiling) {
-        long[] ceilings = sections.get(current).ceilings;
-        ceilings[signal] = Math.min(ceilings[signal], ceiling);
+    private int dueSignals(int section) {
+        int due = waitingSince[section] == refills ? 0 : waitingSignals[section];
+        for (int left = awakeSignals[section]; left != 0; left &= left - 1) {
+            int signal = Integer.numberOfTrailingZeros(left);
+            int at = 2 * (section * signalCount + signal);
+            long value = valueOf(section, signal);
+            due |= value < ranges[at] || value > ranges[at + 1] ? 1 << signal : 0;
+        }
+        return due;
     }
 
-    /** A sum as a ceiling: no signal exceeds one that overflows. */
-    static long ceiling(long base, long distance) {
-        return distance > 0 && base > Long.MAX_VALUE - distance ? Long.MAX_VALUE : base + distance;
+    private boolean isDue(int at) {
+        if (watched[at] >= IDLE) {
+            return watched[at] == CHANGED;
+        }
+        long value = valueOf(at / SECTION_SIZE, watched[at]);
+        return (value < lows[at] || value > highs[at]) && (scannedSignals & 1 << watched[at]) != 0 && hasTurn(at);
     }
 
-    @SuppressWarnings("PMD.ForLoopCanBeForeach") // An iterator would allocate.
-    void onTrades(long high, long low) {
-        for (int i = 0; i < sections.size(); i++) {
-            Section section = sections.get(i);
-            section.high = Math.max(section.high, high);
-            section.low = Math.min(section.low, low);
+    private boolean hasTurn(int at) {
+        return (turns.applyAsInt(owners[at]) & 1 << watched[at]) != 0;
+    }
+
+    private void summarize(int at) {
+        if (watched[at] >= IDLE) {
+            return;
+        }
+        int section = at / SECTION_SIZE;
+        int signal = 1 << watched[at];
+        int other = sectionOwners[section];
+        sectionOwners[section] = other == NOBODY || other == owners[at] ? owners[at] : SEVERAL;
+        if (hasTurn(at)) {
+            int range = 2 * (section * signalCount + watched[at]);
+            boolean isFirst = (awakeSignals[section] & signal) == 0;
+            ranges[range] = isFirst ? lows[at] : Math.max(ranges[range], lows[at]);
+            ranges[range + 1] = isFirst ? highs[at] : Math.min(ranges[range + 1], highs[at]);
+            awakeSignals[section] |= signal;
+        } else {
+            waitingSignals[section] |= signal;
         }
     }
 
-    /** The best of a price and the trades since an order's last visit: the lowest for a buy, and the highest for a sell. */
-    long bestSinceVisit(int order, long price) {
-        Section section = sections.get(sectionOf(order));
-        return orders.isBuy(order) ? Math.min(price, section.low) : Math.max(price, section.high);
+    /** Returns the {@link #missedPeak} of the order that is being visited, and forgets it. */
+    long takePeak() {
+        long peak = lows[slot];
+        lows[slot] = Long.MIN_VALUE;
+        return peak;
+    }
+
+    /** The order that is being visited is due again once a signal is outside this range. Without this call it never is. */
+    void watch(int participantId, int signal, long low, long high) {
+        owners[slot] = participantId;
+        watched[slot] = (byte) signal;
+        lows[slot] = low;
+        highs[slot] = high;
+    }
+
+    /** A sum as the end of a range: no signal exceeds one that overflows. */
+    static long ceiling(long base, long distance) {
+        return distance > 0 && base > Long.MAX_VALUE - distance ? Long.MAX_VALUE : base + distance;
     }
 
     /** The orders that all scans have visited. */

@@ -125,7 +125,7 @@ final class OrderChanges {
             }
             if (isNewStop) {
                 terms.set(order, Term.STOP_PRICE, request.stopPrice);
-                TrailingStops.onNewStop(instrument, terms, order);
+                TrailingStops.onNewStop(instrument, order);
             }
             live.limits().replaced(order, previousOpen);
         }

@@ -11,18 +11,14 @@ import org.tallystick.engine.request.NewOrder;
 
 /** Works out the price of a pegged order from the best unpegged bid and ask. It changes no order. */
 final class PegPrices {
-    /** For {@link Followers}: three for each of the four reference prices, and {@link #REFILLS}. */
-    static final int SIGNALS = 13;
+    /** For {@link Followers}: the four reference prices in ticks, for pegs in the book, and again for parked ones. */
+    static final int SIGNALS = 8;
 
-    static final int REFILLS = SIGNALS - 1;
+    static final int OF_RESTING = 0x0F;
+    static final int OF_PARKED = 0xF0;
 
+    private static final int REFERENCES = SIGNALS / 2;
     private static final long NO_PRICE = Instrument.NO_PRICE;
-
-    // The signals of one reference price: its ticks, their negation, and 1 while there is no such price.
-    private static final int RISES = 0;
-    private static final int FALLS = 1;
-    private static final int IS_GONE = 2;
-    private static final int OF_A_REFERENCE = 3;
 
     private final Orders orders;
     private final OrderTerms terms;
@@ -71,48 +67,54 @@ final class PegPrices {
         special.ask = instrument.isCall() ? NO_PRICE : instrument.book().bestUnpeggedPrice(false);
     }
 
-    /** Sets the signals of the book as {@link #lookAtBook} saw it last. */
-    static void describe(Instrument instrument, long... signals) {
-        describe(instrument, true, PegType.BID.value(), signals);
-        describe(instrument, true, PegType.ASK.value(), signals);
-        describe(instrument, true, PegType.MID.value(), signals);
-        describe(instrument, false, PegType.MID.value(), signals);
+    /** Sets the signals of the book as {@link #lookAtBook} saw it last. Returns those that can move a peg. */
+    static int signal(Instrument instrument) {
+        return OF_RESTING
+                | signal(instrument, true, PegType.BID.value())
+                | signal(instrument, true, PegType.ASK.value())
+                | signal(instrument, true, PegType.MID.value())
+                | signal(instrument, false, PegType.MID.value());
     }
 
-    private static void describe(Instrument instrument, boolean buy, long type, long... signals) {
+    /** A missing reference price is below every range, but leaves parked pegs where they are. */
+    private static int signal(Instrument instrument, boolean buy, long type) {
         long ticks = referenceTicks(instrument, buy, type);
-        int at = firstSignal(buy, type);
-        signals[at + RISES] = ticks;
-        signals[at + FALLS] = ticks == NO_PRICE ? NO_PRICE : -ticks;
-        signals[at + IS_GONE] = ticks == NO_PRICE ? 1 : 0;
+        int signal = signalOf(buy, type);
+        instrument.special().pegs.signal(signal, ticks);
+        instrument.special().pegs.signal(REFERENCES + signal, ticks);
+        return ticks == NO_PRICE ? 0 : 1 << REFERENCES + signal;
     }
 
     /** Buys and sells round the midpoint differently. */
-    private static int firstSignal(boolean buy, long type) {
+    private static int signalOf(boolean buy, long type) {
         if (type == PegType.MID.value()) {
-            return OF_A_REFERENCE * (buy ? 2 : 3);
+            return buy ? 2 : 3;
         }
-        return type == PegType.BID.value() ? 0 : OF_A_REFERENCE;
+        return type == PegType.BID.value() ? 0 : 1;
     }
 
-    /** Tells the scan how far the reference price of a peg that has its right price can move without changing it. */
-    void revisitOnChange(Instrument instrument, int peg) {
+    /** Gives the scan the reference prices at which the peg that it visits stays as it is. */
+    void watch(Instrument instrument, int peg, int participantId) {
         Followers pegs = instrument.special().pegs;
         boolean buy = orders.isBuy(peg);
-        int at = firstSignal(buy, terms.get(peg, Term.PEG_TYPE));
+        int signal = signalOf(buy, terms.get(peg, Term.PEG_TYPE));
         long offset = terms.has(peg, Term.PEG_OFFSET) ? terms.get(peg, Term.PEG_OFFSET) : 0;
         long price = orders.price(peg);
         if (price != NO_PRICE) {
             boolean isAtLimit = price == terms.get(peg, Term.PEG_LIMIT);
             long highest = isAtLimit && buy ? instrument.furthestPrice(true) : price;
             long lowest = isAtLimit && !buy ? instrument.furthestPrice(false) : price;
-            pegs.revisitAbove(at + RISES, Followers.ceiling(instrument.ticks(highest), -offset));
-            pegs.revisitAbove(at + FALLS, Followers.ceiling(-instrument.ticks(lowest), offset));
-            pegs.revisitAbove(at + IS_GONE, 0);
-        } else if (offset < 0) {
-            pegs.revisitAbove(at + RISES, instrument.ticks(instrument.furthestPrice(false)) - 1 - offset);
+            pegs.watch(
+                    participantId,
+                    signal,
+                    -Followers.ceiling(-instrument.ticks(lowest), offset),
+                    Followers.ceiling(instrument.ticks(highest), -offset));
+        } else if (offset <= 0) {
+            long tooLow = instrument.ticks(instrument.furthestPrice(false)) - 1 - offset;
+            pegs.watch(participantId, REFERENCES + signal, Long.MIN_VALUE, tooLow);
         } else {
-            pegs.revisitAbove(at + FALLS, offset - instrument.ticks(instrument.furthestPrice(true)) - 1);
+            long tooHigh = instrument.ticks(instrument.furthestPrice(true)) - offset + 1;
+            pegs.watch(participantId, REFERENCES + signal, tooHigh, Long.MAX_VALUE);
         }
     }
 

@@ -1,5 +1,6 @@
 package org.tallystick.engine.market;
 
+import java.util.function.IntUnaryOperator;
 import org.agrona.collections.IntArrayList;
 import org.tallystick.codecs.types.RestateReason;
 import org.tallystick.codecs.types.Standing;
@@ -8,6 +9,7 @@ import org.tallystick.engine.book.Orders;
 /** Lets pegged orders follow the best unpegged bid and ask. */
 final class Pegs {
     private static final long NO_PRICE = Instrument.NO_PRICE;
+    private static final long FORCED = -1;
 
     private final LiveOrders live;
     private final Orders orders;
@@ -15,7 +17,8 @@ final class Pegs {
     private final Executions executions;
     private final WorkBudget budget;
     private final IntArrayList moving = new IntArrayList();
-    private final long[] signals = new long[PegPrices.SIGNALS];
+    private final IntUnaryOperator turns = this::signalsInTurn;
+    private boolean isForced;
 
     Pegs(LiveOrders live, PegPrices prices, Executions executions, WorkBudget budget) {
         this.budget = budget;
@@ -32,7 +35,8 @@ final class Pegs {
     /** Moves the pegs whose price has changed; in a call phase that parks them all. Those without budget wait. */
     void follow(Instrument instrument, boolean mayTrade) {
         if (hasPegs(instrument)) {
-            leave(instrument, false);
+            isForced = false;
+            leave(instrument, mayTrade && budget.mayTradeAny() ? ~0 : PegPrices.OF_RESTING);
             for (int i = 0; i < moving.size(); i++) {
                 if (orders.isLive(moving.getInt(i))) {
                     follow(instrument, moving.getInt(i), mayTrade);
@@ -44,8 +48,8 @@ final class Pegs {
     /** In a call phase: parks every peg, whatever its participant has used. */
     void parkAll(Instrument instrument) {
         if (hasPegs(instrument)) {
-            instrument.special().pegs.revisitAll();
-            leave(instrument, true);
+            isForced = true;
+            leave(instrument, PegPrices.OF_RESTING);
             for (int i = 0; i < moving.size(); i++) {
                 executions.move(instrument, moving.getInt(i), Standing.PARKED, NO_PRICE, RestateReason.PARKED);
             }
@@ -57,17 +61,17 @@ final class Pegs {
     }
 
     /** All leave the book before one returns: none trades at a price that it is about to give up. */
-    private void leave(Instrument instrument, boolean isForced) {
+    private void leave(Instrument instrument, int signals) {
         Followers pegs = instrument.special().pegs;
         prices.lookAtBook(instrument);
-        PegPrices.describe(instrument, signals);
-        signals[PegPrices.REFILLS] = budget.refills();
         moving.clear();
-        for (int peg = pegs.firstDue(signals); peg != Orders.NONE; peg = pegs.nextDue(peg, signals)) {
-            if (!isForced && waitsForTurn(peg)) {
-                pegs.revisitAbove(PegPrices.REFILLS, budget.refills());
-            } else if (prices.price(instrument, peg) == orders.price(peg)) {
-                prices.revisitOnChange(instrument, peg);
+        int peg = pegs.firstDue(signals & PegPrices.signal(instrument), isForced ? FORCED : budget.refills(), turns);
+        for (; peg != Orders.NONE; peg = pegs.nextDue()) {
+            int participantId = live.participantOf(peg);
+            int own = orders.price(peg) == NO_PRICE ? PegPrices.OF_PARKED : PegPrices.OF_RESTING;
+            if (prices.price(instrument, peg) == orders.price(peg)
+                    || (own & signals & signalsInTurn(participantId)) == 0) {
+                prices.watch(instrument, peg, participantId);
             } else {
                 if (orders.price(peg) != NO_PRICE) {
                     live.leave(instrument, peg);
@@ -78,9 +82,11 @@ final class Pegs {
         }
     }
 
-    private boolean waitsForTurn(int peg) {
-        int participantId = live.participantOf(peg);
-        return orders.price(peg) == NO_PRICE ? !budget.mayMove(participantId) : !budget.mayPark(participantId);
+    private int signalsInTurn(int participantId) {
+        if (isForced || budget.mayMove(participantId)) {
+            return PegPrices.OF_RESTING | PegPrices.OF_PARKED;
+        }
+        return budget.mayPark(participantId) ? PegPrices.OF_RESTING : 0;
     }
 
     private void follow(Instrument instrument, int peg, boolean mayTrade) {

@@ -44,8 +44,8 @@ final class SpecialOrders {
     SpecialOrders(TriggerBook waiting, Orders orders, DueHeap expiries) {
         this.waiting = waiting;
         this.expiries = expiries;
-        pegs = new Followers(orders, PegPrices.SIGNALS);
-        trailingStops = new Followers(orders, TrailingStops.SIGNALS);
+        pegs = new Followers(orders, PegPrices.SIGNALS, false);
+        trailingStops = new Followers(orders, TrailingStops.SIGNALS, true);
         auctionOrders = new EntryList(orders.terms());
     }
 

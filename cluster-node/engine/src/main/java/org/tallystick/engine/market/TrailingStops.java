@@ -1,5 +1,6 @@
 package org.tallystick.engine.market;
 
+import java.util.function.IntUnaryOperator;
 import org.tallystick.codecs.types.RestateReason;
 import org.tallystick.codecs.types.Side;
 import org.tallystick.codecs.types.Standing;
@@ -14,26 +15,22 @@ import org.tallystick.engine.request.NewOrder;
 final class TrailingStops {
     static final long BASIS_POINTS = 10_000;
 
-    /** For {@link Followers}: the ticks of the highest trade, the negated ticks of the lowest, and two reasons to wait. */
-    static final int SIGNALS = 4;
+    /** For {@link Followers}: the highest trade price, which sells follow, and the negated lowest. */
+    static final int SIGNALS = 2;
 
     private static final int RISES = 0;
     private static final int FALLS = 1;
-    private static final int REFILLS = 2;
-    private static final int EXPIRY_IS_OVER = 3;
+    private static final int BOTH = 1 << RISES | 1 << FALLS;
 
     /** Marks a leg that its entry has just activated. The number of no search is negative. */
     private static final long FRESH = -1;
-
-    /** Marks a stop that had no budget to follow a trade. It keeps that trade's price where a search keeps a quantity. */
-    private static final long DEFERRED = -2;
 
     private final LiveOrders live;
     private final Orders orders;
     private final OrderTerms terms;
     private final Executions executions;
     private final WorkBudget budget;
-    private final long[] signals = new long[SIGNALS];
+    private final IntUnaryOperator turns;
 
     TrailingStops(LiveOrders live, Executions executions, WorkBudget budget) {
         this.budget = budget;
@@ -41,6 +38,7 @@ final class TrailingStops {
         this.orders = live.orders();
         this.terms = orders.terms();
         this.executions = executions;
+        turns = participantId -> budget.mayMove(participantId) ? BOTH : 0;
     }
 
     /** The stop price with which a new order starts, or {@link Instrument#NO_PRICE}. */
@@ -70,7 +68,7 @@ final class TrailingStops {
         long stop = tighter(buy, terms.get(leg, Term.STOP_PRICE), behind);
         terms.set(leg, Term.STOP_PRICE, stop == Instrument.NO_PRICE ? instrument.furthestPrice(buy) : stop);
         terms.mark(leg, FRESH);
-        instrument.special().trailAnew();
+        onNewStop(instrument, leg);
     }
 
     /** Lets the stops see the trades since the last call; answers whether one has moved. */
@@ -87,16 +85,18 @@ final class TrailingStops {
         }
         special.trailedHigh = Math.max(special.trailedHigh, high);
         special.trailedLow = Math.min(special.trailedLow, low);
-        stops.onTrades(high, low);
-        signals[RISES] = high < low ? Long.MIN_VALUE : instrument.ticks(high);
-        signals[FALLS] = high < low ? Long.MIN_VALUE : -instrument.ticks(low);
-        signals[REFILLS] = budget.refills();
-        signals[EXPIRY_IS_OVER] = instrument.isExpiring() ? 0 : 1;
+        if (high >= low) {
+            stops.signal(RISES, high);
+            stops.signal(FALLS, -low);
+        }
+        // While day orders expire they wait, because they could pass that walk.
+        boolean mayMove = !budget.isInForce() || !instrument.isExpiring();
         boolean hasMoved = false;
-        for (int order = stops.firstDue(signals); order != Orders.NONE; order = stops.nextDue(order, signals)) {
+        int order = stops.firstDue(mayMove ? BOTH : 0, budget.refills(), turns);
+        for (; order != Orders.NONE; order = stops.nextDue()) {
             long best = takeBestPrice(instrument, order, high, low);
             if (terms.standing(order) == Standing.SLEEPING) {
-                hasMoved |= follow(instrument, order, best);
+                hasMoved |= follow(instrument, order, best, mayMove);
             }
         }
         return hasMoved;
@@ -104,41 +104,38 @@ final class TrailingStops {
 
     /** The trade price that an order has to follow, or {@link Instrument#NO_PRICE}. */
     private long takeBestPrice(Instrument instrument, int order, long high, long low) {
+        long missed = instrument.special().trailingStops.takePeak();
         if (terms.isMarked(order, FRESH)) {
             // The range has trades from before the leg began.
             terms.mark(order, 0);
             instrument.special().trailAnew();
             return instrument.lastPrice();
         }
-        if (terms.isMarked(order, DEFERRED)) {
-            long missed = deferredPrice(instrument, terms, order);
-            terms.mark(order, 0);
-            return missed;
-        }
         boolean buy = orders.isBuy(order);
-        return high < low ? Instrument.NO_PRICE : buy ? low : high;
+        long latest = high < low ? Instrument.NO_PRICE : buy ? low : high;
+        return signed(buy, Math.max(missed, signed(buy, latest)));
     }
 
-    /** Returns whether it has moved. While day orders expire it waits, because it could pass their walk. */
-    private boolean follow(Instrument instrument, int order, long best) {
-        Followers stops = instrument.special().trailingStops;
+    /** Turns a price into a signal, and back. {@link Instrument#NO_PRICE} is its own negation. */
+    private static long signed(boolean buy, long value) {
+        return buy ? -value : value;
+    }
+
+    /** Returns whether it has moved. */
+    private boolean follow(Instrument instrument, int order, long best, boolean mayMove) {
         boolean buy = orders.isBuy(order);
         long stop = terms.get(order, Term.STOP_PRICE);
         long offset = terms.get(order, Term.TRAIL_OFFSET);
         long unit = terms.get(order, Term.TRAIL_UNIT);
         long next =
                 best == Instrument.NO_PRICE ? stop : tighter(buy, stop, behind(instrument, buy, best, offset, unit));
-        if (next == stop) {
-            long ticks = instrument.ticks(stop);
-            stops.revisitAbove(buy ? FALLS : RISES, highestWithoutMove(buy ? -ticks : ticks, offset, unit));
-            return false;
-        }
         int participantId = live.participantOf(order);
-        boolean hasTurn = budget.mayMove(participantId);
-        if (!hasTurn || budget.isInForce() && instrument.isExpiring()) {
-            int awaited = hasTurn ? EXPIRY_IS_OVER : REFILLS;
-            stops.revisitAbove(awaited, signals[awaited]);
-            defer(terms, order, best);
+        if (next == stop || !mayMove || !budget.mayMove(participantId)) {
+            long ticks = highestWithoutMove(signed(buy, instrument.ticks(stop)), offset, unit);
+            long tick = instrument.definition().tickSize();
+            long missed = next == stop ? Instrument.NO_PRICE : signed(buy, best);
+            long highest = ticks > Long.MAX_VALUE / tick ? Long.MAX_VALUE : ticks * tick;
+            instrument.special().trailingStops.watch(participantId, buy ? FALLS : RISES, missed, highest);
             return false;
         }
         live.leave(instrument, order);
@@ -161,22 +158,18 @@ final class TrailingStops {
         return whole > Long.MAX_VALUE / BASIS_POINTS ? Long.MAX_VALUE : Followers.ceiling(whole * BASIS_POINTS, rest);
     }
 
-    static void defer(OrderTerms terms, int order, long best) {
-        terms.taken(order, DEFERRED, best);
+    static void defer(Instrument instrument, Orders orders, int order, long best) {
+        instrument.special().trailingStops.revisit(order, signed(orders.isBuy(order), best));
     }
 
     /** The price of the trade that an order has yet to follow, or {@link Instrument#NO_PRICE}. */
-    static long deferredPrice(Instrument instrument, OrderTerms terms, int order) {
-        return terms.isMarked(order, DEFERRED)
-                ? instrument.special().trailingStops.bestSinceVisit(order, terms.taken(order, DEFERRED))
-                : Instrument.NO_PRICE;
+    static long deferredPrice(Instrument instrument, Orders orders, int order) {
+        return signed(orders.isBuy(order), instrument.special().trailingStops.missedPeak(order));
     }
 
-    /** A replace has given an order a new stop price, which follows only later trades. */
-    static void onNewStop(Instrument instrument, OrderTerms terms, int order) {
-        if (terms.isMarked(order, DEFERRED)) {
-            terms.mark(order, 0);
-        }
+    /** An order has a new stop price, which follows only later trades. */
+    static void onNewStop(Instrument instrument, int order) {
+        instrument.special().trailingStops.revisit(order, Instrument.NO_PRICE);
         instrument.special().trailAnew();
     }
 

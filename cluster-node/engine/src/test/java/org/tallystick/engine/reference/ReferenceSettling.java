@@ -100,10 +100,11 @@ final class ReferenceSettling {
 
     private void followPegs(ReferenceInstrument instrument) {
         ReferencePegs pegs = ReferencePegs.of(instrument);
+        boolean mayReturn = budget.mayTradeAny() && !(areStopsFirst && instrument.electedOrdersLeft);
         List<ReferenceOrder> moving = those(
                 instrument.ofType(OrdType.PEGGED),
                 peg -> !Objects.equals(peg.price, pegs.priceOf(peg))
-                        && (peg.price == null || !market.noteIf(!budget.mayPark(peg), RareCase.PEG_STAYS)));
+                        && (peg.price == null ? mayReturn : !market.noteIf(!budget.mayPark(peg), RareCase.PEG_STAYS)));
         those(moving, peg -> peg.price != null).forEach(instrument::takeOut);
         for (ReferenceOrder peg : moving) {
             Long price = pegs.priceOf(peg);

@@ -33,7 +33,7 @@ final class Load implements FrameSink {
     /** What the whole play has cost. */
     long allEvents;
 
-    /** Visits to pegs and trailing stops beyond what the play's events and timer events account for. */
+    /** Visits to pegs and trailing stops beyond what the play's events account for. */
     long idleVisits;
 
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();

@@ -2,7 +2,6 @@ package org.tallystick.engine.stalls;
 
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.function.ToLongFunction;
 import java.util.stream.IntStream;
 import org.tallystick.codecs.types.ClearingKind;
 import org.tallystick.codecs.types.InstrumentKind;
@@ -10,7 +9,6 @@ import org.tallystick.codecs.types.OrdType;
 import org.tallystick.codecs.types.Side;
 import org.tallystick.codecs.types.TimeInForce;
 import org.tallystick.codecs.types.TradingPhase;
-import org.tallystick.engine.market.Instrument;
 import org.tallystick.engine.market.ScanCounts;
 import org.tallystick.engine.reference.Fields;
 import org.tallystick.engine.reference.MarketTerms;
@@ -41,7 +39,6 @@ final class Venue {
     private final OneEngine engine;
     private long nowNs;
     private long lastId;
-    private long timerVisits;
 
     Venue(int rules) {
         List<MarketTerms.Listing> uncleared = List.of(listing(PLAIN), listing(BANDED));
@@ -120,20 +117,13 @@ final class Venue {
         nowNs += TIMER_NS;
         engine.ask(new Request.Wait(nowNs));
         load.endEntry();
-        // Those that wait for a turn are visited in a timer event, and perhaps after it.
-        timerVisits += 2 * sum(ScanCounts::followers);
         engine.ask(new Request.Timer());
         load.endEntry();
-        load.idleVisits = Math.max(
-                load.idleVisits,
-                sum(ScanCounts::visits) - timerVisits - ScanCounts.VISITS_OF_AN_EVENT * load.allEvents);
-    }
-
-    private long sum(ToLongFunction<Instrument> count) {
-        return IntStream.rangeClosed(1, INSTRUMENTS)
+        long visits = IntStream.rangeClosed(1, INSTRUMENTS)
                 .mapToObj(engine::instrument)
-                .mapToLong(count)
+                .mapToLong(ScanCounts::visits)
                 .sum();
+        load.idleVisits = Math.max(load.idleVisits, visits - ScanCounts.VISITS_OF_AN_EVENT * load.allEvents);
     }
 
     long nowNs() {

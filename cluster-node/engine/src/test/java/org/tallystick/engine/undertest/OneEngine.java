@@ -22,6 +22,10 @@ public final class OneEngine {
         return engine.venue().exchange().instruments().get(id);
     }
 
+    public long eventSeq() {
+        return engine.eventSeq();
+    }
+
     public void ask(Request request) {
         commands.of(request).apply(engine);
     }
