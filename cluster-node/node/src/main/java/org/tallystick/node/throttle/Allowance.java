@@ -8,9 +8,6 @@ final class Allowance {
     /** Queries that it may have in the log ahead of the service. A window that suits orders would admit thousands. */
     static final int MOST_QUERIES = 16;
 
-    /** Its quota of the window is counted in steps of this cost. */
-    private static final int STEP = 256;
-
     private static final int EXPRESS_RATE = 1_000;
     private static final int EXPRESS_BURST = 64;
 
@@ -56,11 +53,6 @@ final class Allowance {
 
     private int oldestQuery;
 
-    /** What the window had admitted when each of its latest steps was complete; a ring. */
-    private final long[] stepEnds = new long[CommitWindow.MOST_QUOTA / STEP];
-
-    private long totalCost;
-
     Allowance(int participantId, MessageRates rates, long nowNs) {
         this.participantId = participantId;
         this.budgets = new Budgets(rates, nowNs);
@@ -75,11 +67,6 @@ final class Allowance {
             newerCost = 0;
         }
         return olderCost + newerCost;
-    }
-
-    boolean isWithinQuota(CommitWindow window) {
-        long step = totalCost / STEP - window.quota() / STEP;
-        return step < 0 || window.applied() >= stepEnds[(int) (step % stepEnds.length)];
     }
 
     boolean mayQuery(CommitWindow window) {
@@ -97,9 +84,5 @@ final class Allowance {
         backlog(window);
         newerCost += cost;
         newerEnd = window.admitted();
-        for (long step = totalCost / STEP; step < (totalCost + cost) / STEP; step++) {
-            stepEnds[(int) (step % stepEnds.length)] = newerEnd;
-        }
-        totalCost += cost;
     }
 }

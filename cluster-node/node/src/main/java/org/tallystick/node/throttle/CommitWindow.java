@@ -14,14 +14,6 @@ final class CommitWindow {
     static final int FIRST_WIDE = 2_048;
     static final int MOST = 65_536;
 
-    /** The range of {@link #quota}. */
-    static final int LEAST_QUOTA = 2_048;
-
-    static final int MOST_QUOTA = 16_384;
-
-    /** The quota admits a cost of 1 for each such time in the base: 250,000 a second. */
-    private static final long QUOTA_PACE_NS = TimeUnit.MICROSECONDS.toNanos(4);
-
     private static final int LEAST_WIDE = 256;
     private static final long LEAST_NARROW_DELAY_NS = TimeUnit.MICROSECONDS.toNanos(250);
     private static final long LEAST_WIDE_DELAY_NS = TimeUnit.MILLISECONDS.toNanos(20);
@@ -51,7 +43,6 @@ final class CommitWindow {
 
     private int leastNarrow = LEAST;
     private int wide = FIRST_WIDE;
-    private int quota = LEAST_QUOTA;
     private boolean isNarrow;
     private long baseNs;
 
@@ -70,11 +61,6 @@ final class CommitWindow {
 
     int limit() {
         return isNarrow ? Math.max(narrow, leastNarrow) : wide;
-    }
-
-    /** The most that one participant may have of it. Cheap orders widen the limit, and costly ones could then fill it. */
-    int quota() {
-        return quota;
     }
 
     void narrow(boolean hasLightTrader) {
@@ -143,7 +129,6 @@ final class CommitWindow {
             jitterNs = Math.min(jitterNs, baseNs / 2);
             loadedTrips = 0;
             leastNarrow = (int) Math.max(LEAST, Math.min(FIRST_WIDE, baseNs / LEAST_PACE_NS));
-            quota = (int) Math.max(LEAST_QUOTA, Math.min(MOST_QUOTA, baseNs / QUOTA_PACE_NS));
         } else {
             loadedTrips = baseNs == 0 && loadedTrips == 0 ? TRIPS_BETWEEN_BASES : loadedTrips + 1;
         }

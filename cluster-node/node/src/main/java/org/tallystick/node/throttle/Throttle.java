@@ -217,7 +217,7 @@ public final class Throttle {
 
     /** Whether a participant may append without waiting for a turn. */
     private boolean mayPass(Allowance sender) {
-        return !isContended && window.isOpen() && sender.isWithinQuota(window)
+        return !isContended && window.isOpen()
                 || isAlone(sender)
                 || usage.isLight(sender) && sender.backlog(window) < LIGHT_BACKLOG;
     }
@@ -272,12 +272,9 @@ public final class Throttle {
         link.hasReleased |= window.admitted() > start;
     }
 
-    /**
-     * Light participants may keep the window full, so one turn is always in flight beside them. One at its quota keeps its turn,
-     * or the others would pay their debts with rounds that cost nothing.
-     */
+    /** Light participants may keep the window full, so one turn is always in flight beside them. */
     private boolean hasTurn(Allowance sender) {
-        return (window.isOpen() || window.applied() >= releasedEnd) && sender.isWithinQuota(window) || isAlone(sender);
+        return window.isOpen() || window.applied() >= releasedEnd || isAlone(sender);
     }
 
     /** False if the log takes no more; then the turn continues in the next round. */

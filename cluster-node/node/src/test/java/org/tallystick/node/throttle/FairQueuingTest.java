@@ -171,22 +171,6 @@ class FairQueuingTest {
     }
 
     @Test
-    void shouldLimitWhatAFloodHasInFlightWhenItsOrdersBecomeCostly() {
-        commitNs = 5_000_000;
-        Client flood = busy(1, 1, 30);
-        Client rare = steady(2, 1);
-        rare.dueNs = 3 * SECOND_NS + 4 * commitNs;
-        run(3);
-        assertTrue(flood.answered > 0.95 * CAPACITY, flood.answered + " orders");
-
-        flood.work = 30 * 19;
-        run(1);
-
-        assertEquals(1, rare.answered);
-        assertTrue(rare.longestNs < 1.1 * CommitWindow.LEAST_QUOTA * 20 * ORDER_NS, rare.longestNs + " ns");
-    }
-
-    @Test
     void shouldFollowACommitThatBecomesSlowerAndFasterUnderLoad() {
         Client light = steady(1, 1_000);
         Client flood = busy(2, 2, 30);
