@@ -1,4 +1,4 @@
-# An image of the archive that `mvn package` leaves; docs/install.md tells how to build and run it.
+# An image of the archive that `mvn package` leaves; docs/operating/install.md tells how to build and run it.
 FROM eclipse-temurin:17-jdk
 # target/ may also hold archives of other versions.
 ARG VERSION=0.3.0

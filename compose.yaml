@@ -1,4 +1,4 @@
-# Three nodes, a feed process, and an HTTP and a binary gateway on one machine. docs/deployment.md goes from here to the first trade.
+# Three nodes, a feed process, and an HTTP and a binary gateway on one machine. docs/operating/deployment.md goes from here to the first trade.
 name: tallystick
 
 x-process: &process
@@ -95,7 +95,7 @@ services:
       - -euc
       - |
         if cmp -s /keys/operator.key /data/gateway.key; then
-          echo "The gateway still has the operator's key. See 'Replacing an admin key' in docs/deployment.md."
+          echo "The gateway still has the operator's key. See 'Replacing an admin key' in docs/operating/deployment.md."
           exit
         fi
         participants=$$(tally participant list --json --timeout=300)

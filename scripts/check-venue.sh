@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Runs the first commands of docs/venue.md as the page has them, with the unpacked archive in the directory $1.
+# Runs the first commands of docs/operating/venue.md as the page has them, with the unpacked archive in the directory $1.
 set -euo pipefail
 
 installed=$(cd "$1" && pwd)
@@ -21,9 +21,9 @@ block() {
     awk -v fence='```'"$2" 'inside && /^```/ { exit } inside; $0 == fence { inside = 1 }' "$installed/$1"
 }
 
-mapfile -t commands < <(block docs/venue.md sh)
+mapfile -t commands < <(block docs/operating/venue.md sh)
 ((${#commands[@]} <= 6)) || die "the manual needs ${#commands[@]} commands"
-[[ $(block README.md sh | sed 's|scripts/tally|tally|') == "$(block docs/venue.md sh)" ]] || die "README.md has other commands"
+[[ $(block README.md sh | sed 's|scripts/tally|tally|') == "$(block docs/operating/venue.md sh)" ]] || die "README.md has other commands"
 
 ports=
 for command in "${commands[@]}"; do
@@ -37,7 +37,7 @@ for command in "${commands[@]}"; do
         sed -i.old "$ports" venue/venue.conf
     fi
 done
-[[ $(grep -v JAVA_TOOL_OPTIONS printed) == "$(block docs/venue.md text)" ]] || die "the last command printed something else than the manual"
+[[ $(grep -v JAVA_TOOL_OPTIONS printed) == "$(block docs/operating/venue.md text)" ]] || die "the last command printed something else than the manual"
 
 tally keys list | tee printed
 (($(grep -cE 'VENUE-.* live +(view|view,trade,risk)$' printed) == 6)) || die "expected six keys without admin or money"

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Tries the firewall and the tunnel of docs/network.md, as the page has them, in namespaces of its own.
+# Tries the firewall and the tunnel of docs/operating/network.md, as the page has them, in namespaces of its own.
 # Machines 1 to 3 are nodes, 4 has the feed process, 5 the binary gateway, and 9 is a customer outside the tunnel.
 set -euo pipefail
 
@@ -12,7 +12,7 @@ die() {
 }
 
 if [[ ${1-} != --inside || $$ != 1 ]]; then
-    (($# == 0)) || die "it takes no arguments; see docs/network.md"
+    (($# == 0)) || die "it takes no arguments; see docs/operating/network.md"
     ((EUID == 0)) || die "namespaces and mounts need root"
     for program in unshare nsenter setpriv ip nft wg wg-quick openssl keytool; do
         command -v $program >/dev/null || die "$program is missing"
@@ -39,7 +39,7 @@ orders=400
 machines=()
 
 block() {
-    awk -v fence='```'"$1" 'inside && /^```/ { exit } inside; $0 == fence { inside = 1 }' "$root/docs/network.md"
+    awk -v fence='```'"$1" 'inside && /^```/ { exit } inside; $0 == fence { inside = 1 }' "$root/docs/operating/network.md"
 }
 
 on() {
@@ -146,7 +146,7 @@ start_exchange() {
 }
 
 start_server() {
-    on "$1" env nodes=$nodes bash -c "$(grep "^tally $2 " "$root/docs/network.md") --metrics 10.8.0.$1:9100 --open-network" >"$2.log" 2>&1 &
+    on "$1" env nodes=$nodes bash -c "$(grep "^tally $2 " "$root/docs/operating/network.md") --metrics 10.8.0.$1:9100 --open-network" >"$2.log" 2>&1 &
 }
 
 customer() {

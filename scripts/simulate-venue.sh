@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Simulates a venue of two shards under faults, and prints how often each command and fault occurred. See docs/simulator.md.
+# Simulates a venue of two shards under faults, and prints how often each command and fault occurred. See docs/internals/simulator.md.
 #
 #   scripts/simulate-venue.sh --seeds 10000            short runs, dense with faults
 #   scripts/simulate-venue.sh --seeds 20 --years 10    long runs

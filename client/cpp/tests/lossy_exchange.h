@@ -19,7 +19,7 @@
 
 namespace tallystick::test {
 
-/// The exchange's side of one session, after docs/protocol.md, behind a wire that delays and loses messages.
+/// The exchange's side of one session, after docs/reference/protocol.md, behind a wire that delays and loses messages.
 struct LossyExchange final : detail::Wire {
     bool hasRoom() const override { return inbound.size() < 30; }
     Nanos now() const override { return time; }

@@ -1,4 +1,4 @@
-"""Runs docs/python.md in a new environment outside the checkout."""
+"""Runs docs/clients/python.md in a new environment outside the checkout."""
 
 import os
 import re
@@ -15,7 +15,7 @@ from conftest import PATIENCE, ROOT, TALLY, free_port
 
 
 def blocks(language):
-    return re.findall(rf"(?ms)^```{language}\n(.*?)^```", (ROOT / "docs/python.md").read_text())
+    return re.findall(rf"(?ms)^```{language}\n(.*?)^```", (ROOT / "docs/clients/python.md").read_text())
 
 
 def shell(script, work):

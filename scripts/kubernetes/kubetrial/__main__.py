@@ -23,7 +23,7 @@ def parse() -> argparse.Namespace:
     parser = argparse.ArgumentParser(
         prog="scripts/kubernetes/trial",
         description="Installs the chart on a real API server, runs its pods, and breaks them under load. "
-        "It needs root on Linux, and changes nothing of this machine's network. See docs/deployment.md.",
+        "It needs root on Linux, and changes nothing of this machine's network. See docs/operating/deployment.md.",
         epilog="Exit codes: 0 passed, 1 failed, 2 wrong usage, 130 interrupted.",
     )
     parser.add_argument(

@@ -1,4 +1,4 @@
-# docs/deployment.md goes from these values to the first trade. values.schema.json rejects any other key.
+# docs/operating/deployment.md goes from these values to the first trade. values.schema.json rejects any other key.
 
 image:
   # Build it from the Dockerfile, and push it to a registry of yours.
@@ -44,7 +44,7 @@ node:
   javaOptions: >-
     -Xms256m -XX:+UseSerialGC -XX:+UnlockDiagnosticVMOptions -XX:GuaranteedSafepointInterval=0
     -XX:PretenureSizeThreshold=1m -XX:+UseTransparentHugePages --add-opens=java.base/sun.nio.ch=ALL-UNNAMED
-  # Settings of docs/operations.md, such as `threading: quiet`.
+  # Settings of docs/operating/operations.md, such as `threading: quiet`.
   settings:
     # Fits a link of 1,400 bytes. `javaOptions` below has the same for the clients.
     mtu: 1344

@@ -14,7 +14,7 @@
 namespace tallystick {
 
 /// A new order. Set its fields, or chain the methods: Order::buy(account, instrument, 10).limit(9950).postOnly().
-/// The exchange validates it; see docs/matching-rules.md.
+/// The exchange validates it; see docs/reference/matching-rules.md.
 struct Order {
     Id accountId = NO_ID;
     Id instrumentId = NO_ID;

@@ -1,4 +1,4 @@
-"""Client and backtests for the Tallystick exchange. docs/python.md is the guide."""
+"""Client and backtests for the Tallystick exchange. docs/clients/python.md is the guide."""
 
 from .backtest import Backtest, Latency
 from .client import Client

@@ -25,5 +25,5 @@ if [[ $owner == "$participant" ]]; then
 fi
 tally keys register "$file" "--participant=$owner" "--client=$client" "--roles=$roles" "${here[@]}"
 if [[ $roles =~ admin|money ]]; then
-    echo "The gateways' key still has admin or money. See 'Replacing an admin key' in docs/deployment.md." >&2
+    echo "The gateways' key still has admin or money. See 'Replacing an admin key' in docs/operating/deployment.md." >&2
 fi

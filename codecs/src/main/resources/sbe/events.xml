@@ -39,7 +39,7 @@
         </composite>
     </types>
 
-    <!-- The frame: this message, then `count` events, each behind an event prefix (docs/protocol.md). -->
+    <!-- The frame: this message, then `count` events, each behind an event prefix (docs/reference/protocol.md). -->
     <sbe:message name="FrameHeader" id="1" description="Begins every frame; a frame holds whole events of one transaction, and a joined frame several whole transactions">
         <field name="firstSeq" id="1" type="Sequence" description="Sequence number of the first event in the frame"/>
         <field name="logPosition" id="2" type="LogPosition" description="Log position of the command"/>

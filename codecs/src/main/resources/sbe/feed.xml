@@ -1,7 +1,7 @@
 <?xml version="1.0" encoding="UTF-8" standalone="yes"?>
 <sbe:messageSchema xmlns:sbe="http://fixprotocol.io/2016/sbe" xmlns:xi="http://www.w3.org/2001/XInclude"
                    package="org.tallystick.codecs.feed" id="713" version="4" semanticVersion="0.5"
-                   description="The public feed, and the requests that a feed process answers (docs/feed.md)" byteOrder="littleEndian">
+                   description="The public feed, and the requests that a feed process answers (docs/operating/feed.md)" byteOrder="littleEndian">
     <xi:include href="common-types.xml"/>
     <types>
         <composite name="messageHeader" description="Standard SBE header in front of every message">

@@ -1,7 +1,7 @@
 <?xml version="1.0" encoding="UTF-8" standalone="yes"?>
 <sbe:messageSchema xmlns:sbe="http://fixprotocol.io/2016/sbe" xmlns:xi="http://www.w3.org/2001/XInclude"
                    package="org.tallystick.codecs.gateway" id="714" version="4" semanticVersion="0.5"
-                   description="Logon and control of a connection to a binary gateway (docs/protocol.md)" byteOrder="littleEndian">
+                   description="Logon and control of a connection to a binary gateway (docs/reference/protocol.md)" byteOrder="littleEndian">
     <xi:include href="common-types.xml"/>
     <types>
         <composite name="messageHeader" description="Standard SBE header in front of every message">

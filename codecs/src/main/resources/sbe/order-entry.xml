@@ -467,7 +467,7 @@
         <field name="reason" id="5006" type="RejectReason"/>
     </sbe:message>
 
-    <sbe:message name="Bundle" id="52" sinceVersion="2" description="Both directions, not sequenced: messages that travel together. They follow this block, packed as docs/protocol.md says">
+    <sbe:message name="Bundle" id="52" sinceVersion="2" description="Both directions, not sequenced: messages that travel together. They follow this block, packed as docs/reference/protocol.md says">
         <field name="count" id="5601" type="uint8" description="Messages that follow, 1 to 64"/>
     </sbe:message>
     <sbe:message name="CommandRows" id="53" sinceVersion="3" description="Consecutive plain commands of one session, without a transactTime. Each row is applied as the message that it stands for">

@@ -1,4 +1,4 @@
-// A test client that follows docs/protocol.md, with only the standard library and generated codecs.
+// A test client that follows docs/reference/protocol.md, with only the standard library and generated codecs.
 // It trades ABC, prints what it sees, and panics at anything unexpected, an election included.
 package main
 

@@ -21,7 +21,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.PositionalParamSpec;
 
-/** Generates docs/commands.md from the help texts. {@code -Dtallystick.golden.update=true} rewrites the page. */
+/** Generates docs/reference/commands.md from the help texts. {@code -Dtallystick.golden.update=true} rewrites the page. */
 final class CommandsPageTest {
     private static final Path ROOT = Path.of(System.getProperty("tallystick.root"));
     private static final String CONNECTION = "as|cluster|feed|gateway|key|members|shard|shard-file|timeout|tls-ca";
@@ -36,10 +36,10 @@ final class CommandsPageTest {
             <!-- Generated from the help texts by CommandsPageTest. Do not edit. -->
 
             Every command of `tally`, with its options and their defaults. `tally COMMAND --help` prints the same, with examples. In a checkout, the launcher is
-            `scripts/tally`. [The terminal](terminal.md) is the guide to trading and administration.
+            `scripts/tally`. [The terminal](../trading/terminal.md) is the guide to trading and administration.
 
             [Shared options](#shared-options) are listed once, at the end.
-            Unless a command has its own [exit codes](terminal.md#exit-codes-and-json), 0 means success and 1 failure. 2 always means a usage error.
+            Unless a command has its own [exit codes](../trading/terminal.md#exit-codes-and-json), 0 means success and 1 failure. 2 always means a usage error.
 
             | command | subcommands |
             |---|---|
@@ -76,7 +76,7 @@ final class CommandsPageTest {
         }
 
         assertFalse(page.toString().contains(ROOT.normalize() + "/"), "a default depends on the checkout's location");
-        Golden.check(ROOT.resolve("docs/commands.md"), page.toString());
+        Golden.check(ROOT.resolve("docs/reference/commands.md"), page.toString());
     }
 
     private static Stream<CommandSpec> children(CommandSpec command) {

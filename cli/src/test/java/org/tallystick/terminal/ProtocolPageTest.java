@@ -14,9 +14,9 @@ import org.tallystick.codecs.schema.WireMessage;
 import org.tallystick.codecs.schema.WireSchema;
 import org.tallystick.codecs.types.Topic;
 
-/** docs/protocol.md lists exactly the messages and events of the schemas, each with its template id. */
+/** docs/reference/protocol.md lists exactly the messages and events of the schemas, each with its template id. */
 final class ProtocolPageTest {
-    private static final Path PAGE = Path.of(System.getProperty("tallystick.root"), "docs", "protocol.md");
+    private static final Path PAGE = Path.of(System.getProperty("tallystick.root"), "docs/reference/protocol.md");
     private static final Pattern MESSAGE = Pattern.compile("(\\d+)\\s+\\[?`([A-Z][a-z]\\w+)`");
 
     @Test

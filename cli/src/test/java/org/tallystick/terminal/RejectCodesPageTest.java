@@ -30,10 +30,10 @@ import org.tallystick.gateway.fix.message.FixRejects;
 import org.tallystick.gateway.http.ApiException;
 import org.tallystick.testing.Golden;
 
-/** Generates the tables of docs/reject-codes.md. {@code -Dtallystick.golden.update=true} rewrites them. */
+/** Generates the tables of docs/reference/reject-codes.md. {@code -Dtallystick.golden.update=true} rewrites them. */
 final class RejectCodesPageTest {
     private static final Path ROOT = Path.of(System.getProperty("tallystick.root"));
-    private static final Path PAGE = ROOT.resolve("docs/reject-codes.md");
+    private static final Path PAGE = ROOT.resolve("docs/reference/reject-codes.md");
     private static final Path OPEN_API = ROOT.resolve("gateway/http/src/main/resources/openapi");
     private static final WireSchema SCHEMA = WireSchema.orderEntry();
     private static final ObjectMapper JSON = new ObjectMapper();

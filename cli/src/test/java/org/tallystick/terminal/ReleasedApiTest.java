@@ -158,7 +158,7 @@ final class ReleasedApiTest {
     void shouldExplainReasonsAndTimes() {
         Reasons.Reason reason = Reasons.of("Trade", "BUY");
 
-        assertEquals("docs/matching-rules.md", reason.rules().get(0).page());
+        assertEquals("docs/reference/matching-rules.md", reason.rules().get(0).page());
         assertEquals("at 7", new Reasons.Reason(reason.rules(), "at {price}").text(name -> "7"));
         assertEquals("2024-03-01T09:00:00Z", EngineTime.text(EngineTime.parse("2024-03-01T10:00:00+01:00")));
     }

@@ -7,7 +7,7 @@ export const anchorOf = (heading) =>
     .replace(/[^\p{L}\p{N} _-]/gu, "")
     .replaceAll(" ", "-");
 
-/** Reads a citation such as "docs/matching-rules.md, 16. Brackets". */
+/** Reads a citation such as "docs/reference/matching-rules.md, 16. Brackets". */
 export function ruleLink(citation) {
   const [, page, section] = citation.match(/^docs\/([a-z-]+)\.md, (.+)$/);
   const title = page.charAt(0).toUpperCase() + page.slice(1).replaceAll("-", " ");

@@ -1,2 +1,2 @@
-/** Runs a simulated venue from a seed, and shrinks what fails. See {@code docs/simulator.md}. */
+/** Runs a simulated venue from a seed, and shrinks what fails. See {@code docs/internals/simulator.md}. */
 package org.tallystick.simulation;

@@ -1,2 +1,2 @@
-/** Backups: copies of the committed record in plain files that never change. {@code docs/backup.md} has the format. */
+/** Backups: copies of the committed record in plain files that never change. {@code docs/operating/backup.md} has the format. */
 package org.tallystick.archive.backup;

@@ -145,7 +145,7 @@ public final class DumpFilter {
     public DumpFilter rejectReason(String name) {
         Stream<String> all = WireSchema.events().valuesOf("RejectReason").stream()
                 .map(reason -> reason.equals(RejectReason.NONE.name()) ? ANY : reason);
-        String expected = "a name such as PRICE_OFF_TICK, or any; docs/protocol.md has them all";
+        String expected = "a name such as PRICE_OFF_TICK, or any; docs/reference/protocol.md has them all";
         reasons.add(known("reject reason", name, all, expected));
         return this;
     }

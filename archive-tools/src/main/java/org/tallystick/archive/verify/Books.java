@@ -49,7 +49,7 @@ import org.tallystick.engine.ledger.Ledger;
 
 /**
  * Keeps the books anew from the events, and throws an {@link Imbalance} where an event states something else, or breaks an
- * invariant of {@code docs/clearing.md}. It takes no balance and no position from an event. Its memory follows the live state.
+ * invariant of {@code docs/reference/clearing.md}. It takes no balance and no position from an event. Its memory follows the live state.
  */
 final class Books {
     private final Names names = new Names();

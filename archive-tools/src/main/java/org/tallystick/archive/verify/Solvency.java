@@ -40,7 +40,7 @@ import org.tallystick.codecs.types.RestateReason;
 import org.tallystick.codecs.types.TransferKind;
 
 /**
- * Checks from the events alone what version 4 of {@code docs/clearing.md} adds, and throws an {@link Imbalance} where one breaks
+ * Checks from the events alone what version 4 of {@code docs/reference/clearing.md} adds, and throws an {@link Imbalance} where one breaks
  * a rule. It sees each event after the ledger has booked it.
  */
 final class Solvency {

@@ -13,7 +13,7 @@ import org.tallystick.codecs.types.TradingPhase;
 import org.tallystick.engine.Genesis;
 
 /**
- * A day with every change of {@code docs/changes.md}, and its rejections. TIN is renamed to ZINC, NOV is delisted, and NED is closed.
+ * A day with every change of {@code docs/operating/changes.md}, and its rejections. TIN is renamed to ZINC, NOV is delisted, and NED is closed.
  * Then all three names are reused. There are snapshots during a freeze, and before the names are reused.
  */
 public final class ChangingDay {

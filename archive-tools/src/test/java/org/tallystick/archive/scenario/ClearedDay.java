@@ -18,7 +18,7 @@ import org.tallystick.codecs.types.TimeInForce;
 import org.tallystick.codecs.types.TradingPhase;
 import org.tallystick.engine.Genesis;
 
-/** A day with the two examples of docs/clearing.md, a perpetual, and a position beyond 128 bits. It has a snapshot in its middle. */
+/** A day with the two examples of docs/reference/clearing.md, a perpetual, and a position beyond 128 bits. It has a snapshot in its middle. */
 public final class ClearedDay {
     private static final int USD = 99;
     private static final int GOLD = 98;

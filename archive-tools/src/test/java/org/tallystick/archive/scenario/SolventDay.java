@@ -72,7 +72,7 @@ public final class SolventDay {
         OrderTypesDay.upgrade(node, ops, 4);
     }
 
-    /** First as in the example of docs/clearing.md, but with two shorts. Then with a budget. */
+    /** First as in the example of docs/reference/clearing.md, but with two shorts. Then with a budget. */
     private void liquidations() {
         define(
                 SWAP,

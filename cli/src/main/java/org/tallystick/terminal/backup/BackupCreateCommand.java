@@ -44,7 +44,7 @@ import picocli.CommandLine.Option;
             "Copies the committed log, the events and the snapshots of a running or stopped cluster into a folder.",
             "Settings and seal go with them, but no private key.",
             "A later call adds only what is new. It reads back what it wrote, and may be killed at any time.",
-            "The folder holds the tokens of clients: keep it private. docs/backup.md says how to carry it elsewhere."
+            "The folder holds the tokens of clients: keep it private. docs/operating/backup.md says how to carry it elsewhere."
         },
         exitCodeList = {
             "0:the backup holds what the node had",

@@ -312,7 +312,7 @@ final class ClusterViewCommands {
 
         private int tellDoubts(List<String> doubts) {
             doubts.forEach(doubt -> say("doubt: %s", doubt));
-            say("repair a damaged node with 'tally cluster reseed'; see 'Damaged files' in docs/failures.md");
+            say("repair a damaged node with 'tally cluster reseed'; see 'Damaged files' in docs/operating/failures.md");
             say("the nodes do NOT have the same record");
             return ExitCodes.FAILED;
         }

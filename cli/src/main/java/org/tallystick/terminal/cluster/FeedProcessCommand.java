@@ -42,7 +42,7 @@ import picocli.CommandLine.Option;
             "It publishes the public feed, gives new readers a snapshot to start from, and gives each"
                     + " participant its own",
             "orders, fills and money. It reads the event stream, so its key needs the role view; with --cluster the",
-            "default is the nodes' key. 'tally cluster start' runs one by itself. See docs/feed.md.",
+            "default is the nodes' key. 'tally cluster start' runs one by itself. See docs/operating/feed.md.",
             "It listens on TCP and UDP, and keeps its snapshots and history in --data. With --cluster,"
                     + " the defaults are the",
             "first port of node 0 plus nine, and 'feed' in the cluster's directory."

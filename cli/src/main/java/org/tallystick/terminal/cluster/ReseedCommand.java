@@ -30,7 +30,7 @@ import picocli.CommandLine.Option;
             "For a node whose data is damaged or missing. Its vote stays; the old data moves to a dated folder",
             "in its own, and 'start' starts the node. Without a copy, the node replays the whole log from its",
             "leader. Reseed a node only while the others have everything that was acknowledged: see 'Reseeding a",
-            "node' in docs/failures.md. With --members, run it where the node's --folder is, with a key of the",
+            "node' in docs/operating/failures.md. With --members, run it where the node's --folder is, with a key of the",
             "role view. 'tally node reseed' takes all that from the node's settings."
         },
         exitCodeList = {

@@ -15,7 +15,7 @@ import picocli.CommandLine.Command;
         },
         description = {
             "Creates, registers and revokes the keys of clients.",
-            "Each client has an Ed25519 key pair; the exchange learns only the public half. See docs/keys.md."
+            "Each client has an Ed25519 key pair; the exchange learns only the public half. See docs/operating/keys.md."
         },
         footerHeading = "%nExample:%n",
         footer = {

@@ -46,7 +46,7 @@ import picocli.CommandLine.Option;
             "A DuckDB file or PostgreSQL schema gets every event exactly once: a later export continues where the last",
             "one ended, also after kill -9. A folder gets CSV, JSON lines or Parquet files.",
             "Shards get a schema or a folder each, and views merge the schemas.",
-            "docs/sql-store.md describes tables, views and example queries."
+            "docs/operating/sql-store.md describes tables, views and example queries."
         },
         exitCodeList = {"0:done", "1:the export failed, or the recording is damaged"},
         footer = {

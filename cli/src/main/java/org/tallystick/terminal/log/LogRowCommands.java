@@ -163,7 +163,7 @@ final class LogRowCommands {
             name = "dump",
             description = {
                 "Writes the commands or the events that a node recorded, as text, JSON lines or",
-                "CSV; docs/audit.md describes the rows. Ranges include both ends. A filter",
+                "CSV; docs/operating/audit.md describes the rows. Ranges include both ends. A filter",
                 "may be repeated: any of its values matches. Different filters must all match.",
                 "Session tokens are masked."
             },

@@ -117,7 +117,7 @@ final class VenueFile {
                 String hint = Spelling.nearest(key, known)
                         .map(name -> "Did you mean " + name + "? ")
                         .orElse("");
-                throw conf.wrong(key, "unknown key. " + hint + "See docs/venue.md", null);
+                throw conf.wrong(key, "unknown key. " + hint + "See docs/operating/venue.md", null);
             }
             conf.require(!value.isEmpty(), key, "has no value. Give it one, or remove the line");
             if (key.startsWith(NODE_PREFIX)) {

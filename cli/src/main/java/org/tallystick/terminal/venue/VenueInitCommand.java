@@ -30,7 +30,7 @@ import picocli.CommandLine.Option;
 final class VenueInitCommand extends VenueJob {
     private static final String TEMPLATE = """
             # A Tallystick venue. 'tally venue up' applies this file, also after an edit.
-            # Paths are relative to this directory. docs/venue.md lists all keys.
+            # Paths are relative to this directory. docs/operating/venue.md lists all keys.
 
             nodes = 1 # 1, 3 or 5
             heap = 4g # the most that a node may use

@@ -33,7 +33,7 @@ import picocli.CommandLine.Option;
 @Command(
         name = "binary",
         description = {
-            "Serves binary order entry, the public feed and own views over TLS 1.3. See docs/binary.md.",
+            "Serves binary order entry, the public feed and own views over TLS 1.3. See docs/operating/binary.md.",
             "It has no key and no state. Any gateway takes over any session, so each may be killed at any moment.",
             "By default it listens on 127.0.0.1:9880. There it needs no --tls-keystore: it creates a development",
             "certificate in --data, by default 'gateway' in the cluster's directory. A replaced key store is reloaded."

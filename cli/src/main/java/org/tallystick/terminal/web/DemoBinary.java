@@ -71,7 +71,7 @@ final class DemoBinary {
         }
         port = gateway.address().getPort();
         return List.of(
-                "To trade as ALICE over the binary protocol, from C++, Java or 'tally shell', set these. See docs/binary.md.",
+                "To trade as ALICE over the binary protocol, from C++, Java or 'tally shell', set these. See docs/operating/binary.md.",
                 "",
                 "  export TALLY_GATEWAY=" + gateway.url() + " TALLY_TLS_CA="
                         + folder.resolve(ServerCertificate.DEVELOPMENT_PEM) + " TALLY_KEY=" + keyFile);

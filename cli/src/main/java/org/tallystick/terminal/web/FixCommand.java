@@ -35,7 +35,7 @@ import picocli.CommandLine.Option;
         name = "fix",
         subcommands = {FixCommand.DictionaryCommand.class, FixOrderCommand.class, FixSettingsCommand.class},
         description = {
-            "Serves FIX 4.4: orders, market data and drop copies. docs/fix.md has the rules of engagement.",
+            "Serves FIX 4.4: orders, market data and drop copies. docs/clients/fix.md has the rules of engagement.",
             "Any gateway takes over any session with its sequence numbers, so each may be killed at any moment.",
             "By default it listens on 127.0.0.1:9878, and --data is 'gateway' in the cluster's directory."
                     + " That holds the",

@@ -187,7 +187,7 @@ final class TokenLogs implements AutoCloseable {
             case TOO_MANY_TOKENS ->
                 "the participant has " + MessageLimits.MAX_LIVE_TOKENS + " live tokens; revoke one first";
             case BOUND_REACHED ->
-                "the exchange, or this participant, has reached its limit of tokens; see docs/keys.md";
+                "the exchange, or this participant, has reached its limit of tokens; see docs/operating/keys.md";
             default -> "the exchange rejected it";
         };
         return "token " + token.id() + " of " + token.participant() + ": " + why

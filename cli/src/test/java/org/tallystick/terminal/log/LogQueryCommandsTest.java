@@ -225,7 +225,7 @@ final class LogQueryCommandsTest {
     void shouldExplainAnEvent() {
         assertEquals(ExitCodes.DONE, log("explain", "9", "--no-index"), err::toString);
         assertTrue(out.toString().startsWith("event 9: "), out::toString);
-        assertTrue(out.toString().contains("  rule   docs/matching-rules.md, "), out::toString);
+        assertTrue(out.toString().contains("  rule   docs/reference/matching-rules.md, "), out::toString);
         assertEquals(ExitCodes.DONE, log("explain", "9", "--json"), err::toString);
         assertTrue(out.toString().contains("\"why\" : ["), out::toString);
     }

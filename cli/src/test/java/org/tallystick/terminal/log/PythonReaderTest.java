@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.terminal.Tally;
 import org.tallystick.terminal.console.ExitCodes;
 
-/** The reader in Python, which knows only the schemas and docs/protocol.md, reads what {@code log dump} reads. */
+/** The reader in Python, which knows only the schemas and docs/reference/protocol.md, reads what {@code log dump} reads. */
 @Tag("process")
 final class PythonReaderTest {
     private static final Path READER =

@@ -30,7 +30,7 @@ import org.tallystick.codecs.schema.OperatorCommand;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.terminal.console.ExitCodes;
 
-/** The commands of {@code docs/changes.md}, typed on two shards. */
+/** The commands of {@code docs/operating/changes.md}, typed on two shards. */
 @Tag("slow")
 @Timeout(300)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)

@@ -45,7 +45,7 @@ final class MoneyCommandsTest {
     @BeforeAll
     static void walkThroughTheManual(@TempDir Path dir) throws IOException {
         seat = new Seat(dir, LocalClusterConfig.builder(dir).setting("requireKeys", "true"));
-        String page = Files.readString(Path.of(System.getProperty("tallystick.root"), "docs", "terminal.md"));
+        String page = Files.readString(Path.of(System.getProperty("tallystick.root"), "docs/trading/terminal.md"));
         String[] parts =
                 page.split("\n### From an empty exchange to a liquidation\n")[1].split("\n##")[0].split("(?m)^```\n");
         String printed = "";

@@ -54,7 +54,7 @@ final class TourTest {
     @Test
     @Timeout(280)
     void shouldRunTheRunbookAsWritten() throws IOException {
-        follow(page("docs/runbook.md"));
+        follow(page("docs/operating/runbook.md"));
     }
 
     private static String page(String name) throws IOException {

@@ -47,7 +47,7 @@ import org.tallystick.terminal.Tally;
 import org.tallystick.terminal.shell.Typed;
 import org.tallystick.testing.Polling;
 
-/** The drill of {@code docs/backup.md}: a venue under load loses everything but its backup and its keys. */
+/** The drill of {@code docs/operating/backup.md}: a venue under load loses everything but its backup and its keys. */
 @Tag("process")
 @Tag("campaign")
 @Timeout(1500)

@@ -67,7 +67,7 @@ public final class ExchangeSession extends ExchangeCommands {
 
     /**
      * Sends a message that takes effect once, however many sessions of the participant send it. A repetition gets
-     * {@link SessionListener#onRequestRepeated} in place of its reports. {@code docs/protocol.md} says how long a key is known.
+     * {@link SessionListener#onRequestRepeated} in place of its reports. {@code docs/reference/protocol.md} says how long a key is known.
      *
      * @param keyHigh  first half of the request's key, any value
      * @param keyLow   second half

@@ -42,7 +42,7 @@ import org.tallystick.embedded.EmbeddedConfig;
 import org.tallystick.embedded.EmbeddedExchange;
 import org.tallystick.node.Durability;
 
-/** Money as a trader and an operator use it, with the two examples of docs/clearing.md. Each test has assets of its own. */
+/** Money as a trader and an operator use it, with the two examples of docs/reference/clearing.md. Each test has assets of its own. */
 class FundsTest {
     private static final long ONCE = Treasury.NO_REFERENCE;
 

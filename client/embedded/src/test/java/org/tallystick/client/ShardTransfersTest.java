@@ -26,7 +26,7 @@ import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.testing.Golden;
 import org.tallystick.testing.Seeded;
 
-/** The rules of {@code docs/clearing.md} for transfers between shards. The golden files have the events of all shards. */
+/** The rules of {@code docs/reference/clearing.md} for transfers between shards. The golden files have the events of all shards. */
 class ShardTransfersTest {
     private static final String SEND = "ShardTransferRequest assetId=9 accountId=1 toShard=1 amount=10";
     private static final String DELIVER =

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The program of docs/install.md, as a reader copies it: the source, the flags for Java, and what it prints. */
+/** The program of docs/operating/install.md, as a reader copies it: the source, the flags for Java, and what it prints. */
 @Tag("process")
 class FirstOrderTest {
     private static final String FENCE = "```";
@@ -39,7 +39,7 @@ class FirstOrderTest {
     }
 
     private static List<String> blocksFrom(String heading) throws IOException {
-        String page = Files.readString(Path.of(System.getProperty("tallystick.root"), "docs", "install.md"));
+        String page = Files.readString(Path.of(System.getProperty("tallystick.root"), "docs/operating/install.md"));
         String[] parts = page.substring(page.indexOf(heading)).split("(?m)^" + FENCE);
         List<String> blocks = new ArrayList<>();
         for (int i = 1; i < parts.length; i += 2) {

@@ -7,7 +7,7 @@ import org.tallystick.client.trading.Dialog;
 import org.tallystick.client.trading.MarketSetup;
 import org.tallystick.client.trading.Trader;
 
-/** The first example of docs/client.md. */
+/** The first example of docs/clients/client.md. */
 class FirstTradeTest {
     @Test
     void shouldTrade() {

@@ -32,7 +32,7 @@ import org.tallystick.engine.session.KeyCommands;
 import org.tallystick.engine.session.Participant;
 import org.tallystick.engine.session.Session;
 
-/** Decodes and applies the commands of {@code docs/changes.md}, and the reset of the clock. All are for operators. */
+/** Decodes and applies the commands of {@code docs/operating/changes.md}, and the reset of the clock. All are for operators. */
 final class ChangeCommands {
     private final TradingVenue venue;
     private final Capacities capacities;

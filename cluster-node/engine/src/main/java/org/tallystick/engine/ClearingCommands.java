@@ -55,7 +55,7 @@ import org.tallystick.engine.request.Problem;
 import org.tallystick.engine.session.Participant;
 import org.tallystick.engine.session.Session;
 
-/** Decodes and applies the commands of {@code docs/clearing.md}, and decides who may ask for them. */
+/** Decodes and applies the commands of {@code docs/reference/clearing.md}, and decides who may ask for them. */
 final class ClearingCommands {
     /** The high half of the request key that stands for a reference; the reference is the low half. */
     static final long REFERENCE_KEY = 0x7265_6665_7265_6E63L;

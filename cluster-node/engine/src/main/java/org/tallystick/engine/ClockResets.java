@@ -8,7 +8,7 @@ import org.tallystick.engine.event.EventSink;
 import org.tallystick.engine.request.Problem;
 import org.tallystick.engine.session.Tokens;
 
-/** Sets engine time back to log time, as {@code docs/clocks.md} says. New state that holds a time needs a rule here. */
+/** Sets engine time back to log time, as {@code docs/operating/clocks.md} says. New state that holds a time needs a rule here. */
 record ClockResets(
         TradingVenue venue, Tokens tokens, EventSink events, Transaction transaction, LongConsumer engineTime) {
     /** Returns why not, or null. The transaction must not have emitted a frame, which would have the old time. */

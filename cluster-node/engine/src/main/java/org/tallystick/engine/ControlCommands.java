@@ -41,7 +41,7 @@ import org.tallystick.engine.request.Step;
 import org.tallystick.engine.session.Participant;
 import org.tallystick.engine.session.Session;
 
-/** Decodes and applies the commands of {@code docs/protection.md}, and decides who may ask for them. */
+/** Decodes and applies the commands of {@code docs/reference/protection.md}, and decides who may ask for them. */
 final class ControlCommands {
     private static final String INSTRUMENT = "instrumentId";
     private static final String ACCOUNT = "accountId";

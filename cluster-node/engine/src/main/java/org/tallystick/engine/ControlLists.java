@@ -28,7 +28,7 @@ import org.tallystick.engine.request.Step;
 import org.tallystick.engine.risk.LimitSet;
 import org.tallystick.engine.risk.TraderBlocks;
 
-/** The entries of the lists of {@code docs/protection.md}, for {@link ListPages}. Each method is false where the page is full. */
+/** The entries of the lists of {@code docs/reference/protection.md}, for {@link ListPages}. Each method is false where the page is full. */
 final class ControlLists {
     /** The page that is being made. */
     interface Page {

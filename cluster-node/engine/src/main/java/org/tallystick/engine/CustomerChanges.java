@@ -16,7 +16,7 @@ import org.tallystick.engine.session.Participant;
 import org.tallystick.engine.session.Participants;
 import org.tallystick.engine.session.Session;
 
-/** Changes and closes participants and accounts, as {@code docs/changes.md} specifies. A method that rejects returns the problem, otherwise null. */
+/** Changes and closes participants and accounts, as {@code docs/operating/changes.md} specifies. A method that rejects returns the problem, otherwise null. */
 record CustomerChanges(TradingVenue venue, AccessChanges access, EventSink events) {
     private static final String ACCOUNT = "accountId";
     private static final String REPRESENTED = "representedId";

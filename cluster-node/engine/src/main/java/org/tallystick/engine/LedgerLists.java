@@ -24,7 +24,7 @@ import org.tallystick.engine.ledger.Position;
 import org.tallystick.engine.ledger.PriceGuard;
 import org.tallystick.engine.request.NewOrder;
 
-/** The entries of the lists of {@code docs/clearing.md}, for {@link ListPages}. Each method is false where the page is full. */
+/** The entries of the lists of {@code docs/reference/clearing.md}, for {@link ListPages}. Each method is false where the page is full. */
 final class LedgerLists {
     /** The page that is being made. */
     interface Page extends ControlLists.Page {

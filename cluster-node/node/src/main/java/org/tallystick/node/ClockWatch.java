@@ -94,7 +94,7 @@ final class ClockWatch implements TimeListener {
         if (rule.isBehind(view.own().timeNs(), atStart.timeNs())) {
             log.warn(againstLog(view) + ". If the clock is right, " + WAY_BACK);
         } else if (!atStart.isGuarded() && isGap(view)) {
-            log.warn(againstLog(view) + ". This log needs no consent; see docs/clocks.md");
+            log.warn(againstLog(view) + ". This log needs no consent; see docs/operating/clocks.md");
         }
     }
 

@@ -13,7 +13,7 @@ import org.tallystick.codecs.entry.MessageHeaderEncoder;
  * The messages of one bundle, whole and in order. {@link BundleWriter} packs them, and {@link BundleReader} unpacks them.
  *
  * <p>A message is packed as its difference from an earlier one, its <em>base</em>, in steps of two words of eight bytes.
- * {@code docs/protocol.md} has the format.
+ * {@code docs/reference/protocol.md} has the format.
  */
 public abstract class BundledMessages {
     static final int MAX_LENGTH = MessageLimits.MAX_CLIENT_MESSAGE_LENGTH;

@@ -6,7 +6,7 @@ import java.util.function.ToIntFunction;
 import org.tallystick.codecs.events.InstrumentAmendedDecoder;
 
 /**
- * The arithmetic of a cleared instrument, as {@code docs/clearing.md} specifies it. Quantities are in lots, prices in ticks,
+ * The arithmetic of a cleared instrument, as {@code docs/reference/clearing.md} specifies it. Quantities are in lots, prices in ticks,
  * and money is in the smallest unit of its asset. A method that takes an {@link ExactNumber} changes it to the result. A
  * contract never changes.
  */

@@ -10,7 +10,7 @@ import org.tallystick.codecs.types.RejectReason;
 
 /**
  * The three messages with which a client proves its key inside Aeron's connect: hello, challenge, response.
- * {@code docs/protocol.md} has their bytes.
+ * {@code docs/reference/protocol.md} has their bytes.
  */
 public final class Handshake {
     /** Bytes of a nonce. */

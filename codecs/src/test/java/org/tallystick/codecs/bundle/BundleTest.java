@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.tallystick.codecs.MessageLimits;
 import org.tallystick.testing.Seeded;
 
-/** Packing and unpacking, against the format in {@code docs/protocol.md}. */
+/** Packing and unpacking, against the format in {@code docs/reference/protocol.md}. */
 final class BundleTest {
     private static final int MAX_LENGTH = MessageLimits.MAX_CLIENT_MESSAGE_LENGTH;
     private static final String HEADER = "0100 3400 c602 0200";

@@ -16,7 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.tallystick.codecs.types.ClearingKind;
 
-/** The arithmetic of docs/clearing.md against its examples, and against plain formulas with big numbers. */
+/** The arithmetic of docs/reference/clearing.md against its examples, and against plain formulas with big numbers. */
 final class ContractTest {
     private static final List<ClearingTerms.Tier> TIERS = List.of(
             new ClearingTerms.Tier(0, 100_000, 50_000),

@@ -15,9 +15,9 @@ import org.tallystick.archive.table.ColumnKind;
 import org.tallystick.archive.table.ExportTable;
 import org.tallystick.testing.Golden;
 
-/** What docs/sql-tables.md says of tables and views is what stores have. */
+/** What docs/reference/sql-tables.md says of tables and views is what stores have. */
 final class SqlStorePageTest {
-    private static final Path PAGE = Path.of(System.getProperty("tallystick.root"), "docs", "sql-tables.md");
+    private static final Path PAGE = Path.of(System.getProperty("tallystick.root"), "docs/reference/sql-tables.md");
     private static final Pattern VIEW = Pattern.compile("CREATE OR REPLACE (?:VIEW|MACRO|FUNCTION) (\\w+)");
 
     /** The version and the sections of the tables are golden text, so {@link Golden} can write them anew. */

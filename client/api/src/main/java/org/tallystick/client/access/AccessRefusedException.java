@@ -89,7 +89,7 @@ public final class AccessRefusedException extends AuthenticationException {
             case NOT_AUTHORIZED -> "the key belongs to another participant";
             case MISSING_ROLE -> "reading the event stream needs the role view, and reading own orders trade or read";
             case BAD_TEXT, RESERVED_NAME -> "no participant can have this name";
-            default -> "see docs/keys.md";
+            default -> "see docs/operating/keys.md";
         };
     }
 

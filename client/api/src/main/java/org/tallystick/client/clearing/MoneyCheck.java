@@ -7,7 +7,7 @@ import org.tallystick.codecs.clearing.Contract;
 import org.tallystick.codecs.clearing.ExactNumber;
 import org.tallystick.codecs.types.RejectReason;
 
-/** The check of one new order, as section 5 of {@code docs/clearing.md} has it, on the figures that a trader sees. */
+/** The check of one new order, as section 5 of {@code docs/reference/clearing.md} has it, on the figures that a trader sees. */
 final class MoneyCheck {
     private final LedgerView ledger;
     private final ClearedInstrument instrument;

@@ -30,7 +30,7 @@ import org.tallystick.codecs.types.TrailUnit;
 
 /**
  * A new order, written as a trader would say it. Prices and quantities are in the smallest unit of the instrument's
- * decimals. The exchange judges whether the terms go together; {@code docs/matching-rules.md} has its rules.
+ * decimals. The exchange judges whether the terms go together; {@code docs/reference/matching-rules.md} has its rules.
  *
  * <pre>{@code
  * session.order(ABC).sell(100).limit(10_05).postOnly().send();

@@ -19,7 +19,7 @@ import org.tallystick.codecs.MessageLimits;
 import org.tallystick.testing.Golden;
 
 /**
- * The rules of {@code docs/matching-rules.md}, {@code docs/protection.md} and {@code docs/clearing.md} at work, one case a file: {@code name.flow.csv} must do what
+ * The rules of {@code docs/reference/matching-rules.md}, {@code docs/reference/protection.md} and {@code docs/reference/clearing.md} at work, one case a file: {@code name.flow.csv} must do what
  * {@code name.events.txt} says, which begins with the rule in words. The expected files are the specification: with
  * {@code -Dtallystick.golden.update=true} they are written anew, and then every changed line is to be checked by hand.
  * {@code name.rules-3.txt} says what the flow does under version 3 of the rules. A case of clearing without one does the same under both.
@@ -57,9 +57,9 @@ final class GoldenCasesTest {
     @Test
     void shouldHaveTheCasesThatTheRulesName() throws IOException {
         List<String> names = Pattern.compile("`([a-z-]+/[a-z-]+)`")
-                .matcher(Files.readString(Path.of("../../docs/matching-rules.md"))
-                        + Files.readString(Path.of("../../docs/protection.md"))
-                        + Files.readString(Path.of("../../docs/clearing.md")))
+                .matcher(Files.readString(Path.of("../../docs/reference/matching-rules.md"))
+                        + Files.readString(Path.of("../../docs/reference/protection.md"))
+                        + Files.readString(Path.of("../../docs/reference/clearing.md")))
                 .results()
                 .map(found -> found.group(1))
                 .filter(name -> !Files.isDirectory(Path.of("../..", name)))

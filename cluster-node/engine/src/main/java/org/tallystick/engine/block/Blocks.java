@@ -5,7 +5,7 @@ import org.tallystick.codecs.types.RejectReason;
 
 /**
  * The blocks of the event stream, and the hashes that the nodes found at their ends, as they stand in the log.
- * {@code docs/protocol.md} says how they are compared with one another, never with the hash of this node.
+ * {@code docs/reference/protocol.md} says how they are compared with one another, never with the hash of this node.
  */
 public final class Blocks {
     public static final long NONE = 0;

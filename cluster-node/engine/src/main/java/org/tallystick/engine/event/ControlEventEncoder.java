@@ -36,7 +36,7 @@ import org.tallystick.engine.request.Owner;
 import org.tallystick.engine.request.RecentTrade;
 import org.tallystick.engine.request.Step;
 
-/** The part of {@link FrameEncoder} for the rules of {@code docs/protection.md} and for mass quotes, with their reports. */
+/** The part of {@link FrameEncoder} for the rules of {@code docs/reference/protection.md} and for mass quotes, with their reports. */
 abstract class ControlEventEncoder extends OrderEventEncoder {
     private final MassQuoteReportEncoder quoteReport = new MassQuoteReportEncoder();
     private final MassCancelEndedEncoder massCancelEnded = new MassCancelEndedEncoder();

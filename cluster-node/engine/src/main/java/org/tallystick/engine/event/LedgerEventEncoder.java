@@ -55,7 +55,7 @@ import org.tallystick.engine.ledger.ShardDifference;
 import org.tallystick.engine.ledger.ShardLink;
 import org.tallystick.engine.ledger.ShardTransfer;
 
-/** The part of {@link FrameEncoder} for the rules of {@code docs/clearing.md}. Only a liquidation and deleveraging have a report. */
+/** The part of {@link FrameEncoder} for the rules of {@code docs/reference/clearing.md}. Only a liquidation and deleveraging have a report. */
 abstract class LedgerEventEncoder extends ControlEventEncoder {
     private final PositionChangedEncoder positionChanged = new PositionChangedEncoder();
     private final MarkSetEncoder markSet = new MarkSetEncoder();

@@ -32,7 +32,7 @@ import org.tallystick.engine.session.RingBudget;
 import org.tallystick.engine.session.Tokens;
 
 /**
- * Encodes what happens as reports to the sessions that it concerns, as {@code docs/protocol.md} says. Orders and
+ * Encodes what happens as reports to the sessions that it concerns, as {@code docs/reference/protocol.md} says. Orders and
  * requests without a session (number 0 or less) are reported to nobody. Allocates nothing.
  */
 public final class ReportEncoder extends ExecutionReports {

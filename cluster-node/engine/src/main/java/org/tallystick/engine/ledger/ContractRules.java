@@ -16,7 +16,7 @@ import org.tallystick.engine.request.Amendment;
 import org.tallystick.engine.request.InstrumentDefinition;
 import org.tallystick.engine.request.Problem;
 
-/** Which terms of clearing an instrument may have. Pure checks that answer the problem or null, in the order of {@code docs/clearing.md}. */
+/** Which terms of clearing an instrument may have. Pure checks that answer the problem or null, in the order of {@code docs/reference/clearing.md}. */
 public final class ContractRules {
     private static final String BASE = "baseAssetId";
     private static final String MULTIPLIER = "multiplier";

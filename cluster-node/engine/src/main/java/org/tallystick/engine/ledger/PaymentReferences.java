@@ -12,7 +12,7 @@ import org.tallystick.engine.index.DueHeap;
 import org.tallystick.engine.risk.Shares;
 
 /**
- * The references of all booked payments, by participant: "References" in {@code docs/clearing.md}. Operators and traders
+ * The references of all booked payments, by participant: "References" in {@code docs/reference/clearing.md}. Operators and traders
  * have separate capacities, so no transfer can evict or block a deposit's reference.
  */
 public final class PaymentReferences {

@@ -13,7 +13,7 @@ import org.tallystick.engine.request.Owner;
 import org.tallystick.engine.request.Problem;
 
 /**
- * Money that moves to and from other shards, as {@code docs/clearing.md} specifies. A method that refuses answers the
+ * Money that moves to and from other shards, as {@code docs/reference/clearing.md} specifies. A method that refuses answers the
  * problem, otherwise null. The caller has checked who asks, and that the shards are the linked ones.
  */
 public final class ShardLinks {

@@ -1,2 +1,2 @@
-/** Money as {@code docs/clearing.md} specifies it: balances, holds, positions, margin, fees and settlement. */
+/** Money as {@code docs/reference/clearing.md} specifies it: balances, holds, positions, margin, fees and settlement. */
 package org.tallystick.engine.ledger;

@@ -18,7 +18,7 @@ import org.tallystick.engine.ledger.ShardLinks;
 import org.tallystick.engine.request.InstrumentDefinition;
 import org.tallystick.engine.request.Problem;
 
-/** The way to all that {@code docs/clearing.md} specifies. A method that refuses answers the problem, otherwise null. */
+/** The way to all that {@code docs/reference/clearing.md} specifies. A method that refuses answers the problem, otherwise null. */
 public final class Clearing {
     /** Balances that one timer event adds up, and orders whose holds it works out anew. */
     private static final int CHECKS_PER_STEP = 1_024;

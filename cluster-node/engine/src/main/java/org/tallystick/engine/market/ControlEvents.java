@@ -9,7 +9,7 @@ import org.tallystick.engine.request.Owner;
 import org.tallystick.engine.request.RecentTrade;
 import org.tallystick.engine.request.Step;
 
-/** What the rules of {@code docs/protection.md} and mass quotes cause in the market, beside the events of orders. */
+/** What the rules of {@code docs/reference/protection.md} and mass quotes cause in the market, beside the events of orders. */
 public interface ControlEvents {
     /** Number of the last event. A scheduled step costs as much work as it causes events. */
     default long eventSeq() {

@@ -5,7 +5,7 @@ import org.tallystick.engine.book.Levels;
 import org.tallystick.engine.book.OrderBook;
 import org.tallystick.engine.book.Sum128;
 
-/** Finds the price of an auction by {@code docs/matching-rules.md}, in a walk over the levels that cross. */
+/** Finds the price of an auction by {@code docs/reference/matching-rules.md}, in a walk over the levels that cross. */
 final class EquilibriumPrice {
     private final Sum128 buys = new Sum128();
     private final Sum128 sells = new Sum128();

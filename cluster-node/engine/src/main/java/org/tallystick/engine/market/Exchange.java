@@ -28,7 +28,7 @@ import org.tallystick.engine.risk.Shares;
 import org.tallystick.engine.risk.TraderBlocks;
 
 /**
- * The market: instruments, their books, and the rules of {@code docs/matching-rules.md}. Every request is validated
+ * The market: instruments, their books, and the rules of {@code docs/reference/matching-rules.md}. Every request is validated
  * completely before it changes anything; what it causes is told to {@link MarketEvents} in order. Who may ask for what is
  * decided before: the account of a request belongs to whoever asks. A transaction is {@link #advance}, one request, and
  * {@link #settle}; or {@link #advanceByTimer} and {@link #onTimer}.

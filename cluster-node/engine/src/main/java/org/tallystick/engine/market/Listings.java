@@ -22,7 +22,7 @@ import org.tallystick.engine.request.InstrumentDefinition;
 import org.tallystick.engine.request.NewOrder;
 import org.tallystick.engine.request.Problem;
 
-/** Amends and delists instruments, as {@code docs/changes.md} specifies. A method that rejects returns the problem, otherwise null. */
+/** Amends and delists instruments, as {@code docs/operating/changes.md} specifies. A method that rejects returns the problem, otherwise null. */
 public final class Listings {
     private static final String PRICE = "price";
 

@@ -18,7 +18,7 @@ import org.tallystick.engine.index.OrderNames;
 import org.tallystick.engine.ledger.CountedOrders;
 import org.tallystick.engine.request.NewOrder;
 
-/** What the matching rules ask of a new order in the market as it is, in the order of {@code docs/matching-rules.md}. */
+/** What the matching rules ask of a new order in the market as it is, in the order of {@code docs/reference/matching-rules.md}. */
 final class NewOrderRules {
     /** Orders of a bracket: entry, take-profit and stop. */
     static final int BRACKET = 3;

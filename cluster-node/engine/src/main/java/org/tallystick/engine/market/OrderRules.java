@@ -12,7 +12,7 @@ import org.tallystick.codecs.types.TradingPhase;
 import org.tallystick.engine.book.Orders;
 import org.tallystick.engine.request.NewOrder;
 
-/** What an instrument and its phase allow. Pure checks, in the order in which {@code docs/matching-rules.md} lists them. */
+/** What an instrument and its phase allow. Pure checks, in the order in which {@code docs/reference/matching-rules.md} lists them. */
 final class OrderRules {
 
     private OrderRules() {}

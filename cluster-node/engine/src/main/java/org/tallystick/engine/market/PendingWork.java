@@ -10,7 +10,7 @@ import org.tallystick.engine.book.Orders;
 import org.tallystick.engine.request.MassCancel;
 
 /**
- * The long work of {@code docs/matching-rules.md}, which goes on from the timer, a bounded number of orders at a time.
+ * The long work of {@code docs/reference/matching-rules.md}, which goes on from the timer, a bounded number of orders at a time.
  * Its progress, the order to visit next, is part of the state.
  */
 final class PendingWork {

@@ -16,7 +16,7 @@ import org.tallystick.engine.book.SpecialTerms;
 import org.tallystick.engine.book.Term;
 import org.tallystick.engine.request.NewOrder;
 
-/** Which terms go with which order. Pure checks that name the field, in the order of {@code docs/matching-rules.md}. */
+/** Which terms go with which order. Pure checks that name the field, in the order of {@code docs/reference/matching-rules.md}. */
 final class TermRules {
     private TermRules() {}
 

@@ -20,7 +20,7 @@ import org.tallystick.engine.request.Problem;
 import org.tallystick.engine.request.RecentTrade;
 
 /**
- * The limits of {@code docs/protection.md}. The market asks {@link #check} about every request, and tells of every change
+ * The limits of {@code docs/reference/protection.md}. The market asks {@link #check} about every request, and tells of every change
  * of an order's price or open quantity. Only the orders of participants that have a limit are counted.
  */
 public final class Limits implements OrderCheck {

@@ -14,7 +14,7 @@ import org.tallystick.engine.Transaction;
 import org.tallystick.engine.risk.Shares;
 
 /**
- * The session protocol of {@code docs/protocol.md}: every message of a client is applied once, in the order of its
+ * The session protocol of {@code docs/reference/protocol.md}: every message of a client is applied once, in the order of its
  * numbers, and every report can be had again. State changes by log inputs alone; whether a reply arrives never matters.
  */
 public final class Sessions {

@@ -10,7 +10,7 @@ import org.tallystick.codecs.types.LedgerAccount;
 import org.tallystick.codecs.types.TransferKind;
 
 /**
- * The part of the {@link Oracle} for {@code docs/changes.md}. Frozen money stays, nothing is left in what is removed, and a
+ * The part of the {@link Oracle} for {@code docs/operating/changes.md}. Frozen money stays, nothing is left in what is removed, and a
  * change makes nobody richer or poorer at the prices that follow it. Only the coalition is ever frozen or closed.
  */
 final class ChangeOracle {

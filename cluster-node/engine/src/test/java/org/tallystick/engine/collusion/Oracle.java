@@ -12,7 +12,7 @@ import org.tallystick.codecs.types.Side;
 import org.tallystick.engine.reference.VenueAccess;
 
 /**
- * Checks the promises of {@code docs/clearing.md} against its own {@link Books}. It is stricter than they are in two ways.
+ * Checks the promises of {@code docs/reference/clearing.md} against its own {@link Books}. It is stricter than they are in two ways.
  * Promise 3 applies to every transaction that moves no outside price, also after earlier moves. And the two halves of a run
  * are judged apart: only a gap excuses a cost of the settlement, and only the budget one of the liquidation.
  */

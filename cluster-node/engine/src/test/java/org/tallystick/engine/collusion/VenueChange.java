@@ -7,7 +7,7 @@ import org.tallystick.engine.reference.Fields;
 import org.tallystick.engine.reference.Request;
 import org.tallystick.engine.reference.VenueAccess;
 
-/** Makes one move of {@code docs/changes.md}. */
+/** Makes one move of {@code docs/operating/changes.md}. */
 record VenueChange(Market market, Move move, RandomGenerator random) {
     private static final String PARTICIPANT = "participantId";
 

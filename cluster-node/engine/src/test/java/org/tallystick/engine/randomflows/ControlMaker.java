@@ -20,7 +20,7 @@ import org.tallystick.engine.reference.Request;
 import org.tallystick.engine.reference.VenueAccess;
 
 /**
- * Makes the random commands of {@code docs/protection.md}, and mass quotes, for one flow. Each flow favours some areas. Only a few
+ * Makes the random commands of {@code docs/reference/protection.md}, and mass quotes, for one flow. Each flow favours some areas. Only a few
  * commands are refused, and each of those for one reason.
  */
 final class ControlMaker {

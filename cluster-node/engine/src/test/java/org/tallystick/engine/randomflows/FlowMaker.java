@@ -114,7 +114,7 @@ public final class FlowMaker {
         return withClosingLists(new FlowMaker(~Long.reverse(seed), true, Content.COVER), requests);
     }
 
-    /** The same with the commands of {@code docs/changes.md}. */
+    /** The same with the commands of {@code docs/operating/changes.md}. */
     public static Flow makeWithChanges(long seed, int requests) {
         return withClosingLists(new FlowMaker(Long.reverseBytes(seed), true, Content.CHANGES), requests);
     }

@@ -21,7 +21,7 @@ import org.tallystick.engine.reference.Request;
 import org.tallystick.engine.reference.StatedTerm;
 import org.tallystick.engine.reference.VenueAccess;
 
-/** Keeps the books from the events alone, and checks the invariants of {@code docs/clearing.md} after each request. */
+/** Keeps the books from the events alone, and checks the invariants of {@code docs/reference/clearing.md} after each request. */
 final class MoneyAudit {
     private static final Set<Standing> NOT_COUNTING = EnumSet.of(Standing.SLEEPING, Standing.ELECTED, Standing.HELD);
     private static final Position NONE = new Position(ZERO, ZERO);

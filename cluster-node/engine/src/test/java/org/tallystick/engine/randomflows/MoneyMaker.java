@@ -18,7 +18,7 @@ import org.tallystick.engine.reference.StatedTerms;
 import org.tallystick.engine.reference.VenueAccess;
 
 /**
- * Makes the random commands of {@code docs/clearing.md} for one flow. Money is scarce. Many amounts and marks are the last
+ * Makes the random commands of {@code docs/reference/clearing.md} for one flow. Money is scarce. Many amounts and marks are the last
  * that pass, or the first that do not.
  */
 final class MoneyMaker {

@@ -15,7 +15,7 @@ import org.tallystick.codecs.types.OrdType;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.codecs.types.TrailUnit;
 
-/** One amendment or rename of an instrument, by {@code docs/changes.md}. */
+/** One amendment or rename of an instrument, by {@code docs/operating/changes.md}. */
 final class ReferenceAmendment {
     private static final List<String> FEES = List.of("makerFeePpm", "takerFeePpm");
 

@@ -12,7 +12,7 @@ import org.tallystick.codecs.types.CapacityKind;
 import org.tallystick.codecs.types.OrdType;
 import org.tallystick.codecs.types.RejectReason;
 
-/** The capacity limits, by {@code docs/changes.md}. It does not know the usage of the report rings, so flows only raise those limits. */
+/** The capacity limits, by {@code docs/operating/changes.md}. It does not know the usage of the report rings, so flows only raise those limits. */
 final class ReferenceCapacities {
     private static final String VALUE = "capacity";
 

@@ -20,7 +20,7 @@ import org.tallystick.codecs.types.TransferKind;
 import org.tallystick.engine.reference.ReferenceLedger.Cause;
 import org.tallystick.engine.reference.ReferenceLedger.Place;
 
-/** What trades and busts do to money and positions: section 6 of {@code docs/clearing.md}. */
+/** What trades and busts do to money and positions: section 6 of {@code docs/reference/clearing.md}. */
 final class ReferenceClearing {
     private record Fees(BigInteger buy, BigInteger sell) {}
 

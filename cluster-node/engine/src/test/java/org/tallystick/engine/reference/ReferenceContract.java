@@ -12,7 +12,7 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 import org.tallystick.codecs.types.ClearingKind;
 
-/** The terms and prices of one cleared instrument: section 2 of {@code docs/clearing.md}. */
+/** The terms and prices of one cleared instrument: section 2 of {@code docs/reference/clearing.md}. */
 final class ReferenceContract {
     static final long MILLION = 1_000_000;
     static final BigInteger GREATEST = BigInteger.valueOf(Long.MAX_VALUE);

@@ -14,7 +14,7 @@ import org.tallystick.codecs.types.Side;
 import org.tallystick.codecs.types.TraderStatus;
 import org.tallystick.codecs.types.TradingPhase;
 
-/** The commands that version 3 of the rules has added. Halts and busts are here: section 8 of {@code docs/protection.md}. */
+/** The commands that version 3 of the rules has added. Halts and busts are here: section 8 of {@code docs/reference/protection.md}. */
 record ReferenceControls(ReferenceMarket market, ReferenceQuotes quotes) {
     private static final long REOPENING_SECONDS = 60;
 

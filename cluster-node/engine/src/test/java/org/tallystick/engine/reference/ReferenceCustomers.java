@@ -14,7 +14,7 @@ import java.util.stream.IntStream;
 import org.tallystick.codecs.types.CapacityKind;
 import org.tallystick.codecs.types.RejectReason;
 
-/** Participants with their roles, accounts and sessions, by {@code docs/changes.md}. {@link VenueAccess} says which id belongs to whom. */
+/** Participants with their roles, accounts and sessions, by {@code docs/operating/changes.md}. {@link VenueAccess} says which id belongs to whom. */
 final class ReferenceCustomers {
     private static final int TRADER = 1;
     private static final int GATEWAY = 2;

@@ -10,7 +10,7 @@ import java.util.List;
 import org.tallystick.codecs.types.ClearingKind;
 import org.tallystick.codecs.types.RejectReason;
 
-/** Defines assets and cleared instruments: section 2 of {@code docs/clearing.md}. */
+/** Defines assets and cleared instruments: section 2 of {@code docs/reference/clearing.md}. */
 record ReferenceDefinitions(ReferenceMarket market) {
     private static final long MOST_TIERS = 16;
     private static final long MOST_POSITIONS = 262_144;

@@ -13,7 +13,7 @@ import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.codecs.types.TradingPhase;
 
 /**
- * A market by the rules of {@code docs/matching-rules.md}, {@code docs/protection.md}, {@code docs/clearing.md} and {@code docs/changes.md}, as plainly as they can be
+ * A market by the rules of {@code docs/reference/matching-rules.md}, {@code docs/reference/protection.md}, {@code docs/reference/clearing.md} and {@code docs/operating/changes.md}, as plainly as they can be
  * written. Requests are asked one by one, each is answered with its events.
  */
 public final class ReferenceExchange {

@@ -18,7 +18,7 @@ import org.tallystick.codecs.types.TransferKind;
 import org.tallystick.engine.reference.ReferenceLedger.Cause;
 import org.tallystick.engine.reference.ReferenceLedger.Place;
 
-/** The check of an order against money, and the holds of spot orders: sections 4 and 5 of {@code docs/clearing.md}. */
+/** The check of an order against money, and the holds of spot orders: sections 4 and 5 of {@code docs/reference/clearing.md}. */
 record ReferenceFunds(ReferenceMarket market) {
     static boolean standsToCount(ReferenceOrder order) {
         return order.standing != Standing.SLEEPING

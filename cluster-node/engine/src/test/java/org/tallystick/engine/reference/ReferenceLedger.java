@@ -8,7 +8,7 @@ import java.util.Map;
 import org.tallystick.codecs.types.LedgerAccount;
 import org.tallystick.codecs.types.TransferKind;
 
-/** Where all money is: section 3 of {@code docs/clearing.md}. */
+/** Where all money is: section 3 of {@code docs/reference/clearing.md}. */
 final class ReferenceLedger {
     /** One ledger account. Its owner is an account for cash and hold, a derivative for its pool, and else null. */
     record Place(int assetId, LedgerAccount kind, Integer ownerId) {

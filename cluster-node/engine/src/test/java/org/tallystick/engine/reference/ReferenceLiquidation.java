@@ -22,7 +22,7 @@ import org.tallystick.codecs.types.TransferKind;
 import org.tallystick.engine.reference.ReferenceLedger.Cause;
 import org.tallystick.engine.reference.ReferenceLedger.Place;
 
-/** Steps 3 to 6 of one run: section 8 of {@code docs/clearing.md}. */
+/** Steps 3 to 6 of one run: section 8 of {@code docs/reference/clearing.md}. */
 final class ReferenceLiquidation {
     private final ReferenceMarket market;
     private final ReferenceInstrument instrument;

@@ -14,7 +14,7 @@ import org.tallystick.codecs.types.CapacityKind;
 import org.tallystick.codecs.types.MarkKind;
 import org.tallystick.codecs.types.RejectReason;
 
-/** Delistings, and the ids and symbols that instruments and assets may take, by {@code docs/changes.md}. */
+/** Delistings, and the ids and symbols that instruments and assets may take, by {@code docs/operating/changes.md}. */
 final class ReferenceListings {
     private static final int EXPIRED_KEPT = 32;
 

@@ -11,7 +11,7 @@ import java.util.function.LongPredicate;
 import org.tallystick.engine.reference.ReferenceLedger.Place;
 
 /**
- * What one account needs in one asset, worked out anew for each question: sections 4 and 9 of {@code docs/clearing.md}.
+ * What one account needs in one asset, worked out anew for each question: sections 4 and 9 of {@code docs/reference/clearing.md}.
  *
  * @param orders its orders that count, as they are or as they would be
  */

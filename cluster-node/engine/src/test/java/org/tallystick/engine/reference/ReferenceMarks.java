@@ -17,7 +17,7 @@ import org.tallystick.codecs.types.OutsidePrice;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.codecs.types.TradingPhase;
 
-/** Marks, index prices, funding and final prices: what starts a run, by sections 7 and 8 of {@code docs/clearing.md}. */
+/** Marks, index prices, funding and final prices: what starts a run, by sections 7 and 8 of {@code docs/reference/clearing.md}. */
 record ReferenceMarks(ReferenceMarket market) {
     private static final long WHOLE_RATE = 1_000_000_000;
     private static final long MILLISECOND_NS = 1_000_000;

@@ -20,7 +20,7 @@ import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.codecs.types.Side;
 import org.tallystick.codecs.types.TraderStatus;
 
-/** Blocks, kills and mass cancels by conditions: sections 4 and 5 of {@code docs/protection.md}. */
+/** Blocks, kills and mass cancels by conditions: sections 4 and 5 of {@code docs/reference/protection.md}. */
 final class ReferenceMassCancels {
     private static final int MOST_UNFINISHED = 16;
 

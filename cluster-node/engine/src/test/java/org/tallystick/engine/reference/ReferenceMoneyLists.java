@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.tallystick.codecs.types.LedgerAccount;
 
-/** The lists of section 9 of {@code docs/clearing.md}, as one participant sees them. */
+/** The lists of section 9 of {@code docs/reference/clearing.md}, as one participant sees them. */
 record ReferenceMoneyLists(ReferenceMarket market, int participantId) {
     private boolean seesAll() {
         return market.customers.seesAll(participantId);

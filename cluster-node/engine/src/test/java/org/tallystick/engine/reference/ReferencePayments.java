@@ -17,7 +17,7 @@ import org.tallystick.codecs.types.TransferKind;
 import org.tallystick.engine.reference.ReferenceLedger.Cause;
 import org.tallystick.engine.reference.ReferenceLedger.Place;
 
-/** The commands that move money: section 3 of {@code docs/clearing.md}. */
+/** The commands that move money: section 3 of {@code docs/reference/clearing.md}. */
 final class ReferencePayments {
     private static final long DAY_NS = 24 * 3_600 * ReferenceStep.SECOND_NS;
 

@@ -4,7 +4,7 @@ import static java.math.BigInteger.ZERO;
 
 import java.math.BigInteger;
 
-/** A position in a derivative: sections 4 and 9 of {@code docs/clearing.md}. */
+/** A position in a derivative: sections 4 and 9 of {@code docs/reference/clearing.md}. */
 record ReferencePosition(BigInteger quantity, BigInteger settledValue, BigInteger cost) {
     static final ReferencePosition NONE = new ReferencePosition(ZERO, ZERO, ZERO);
 

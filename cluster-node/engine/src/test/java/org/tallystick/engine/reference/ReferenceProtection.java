@@ -4,7 +4,7 @@ import java.math.BigInteger;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.codecs.types.Standing;
 
-/** Collar and price bands of one instrument: section 6 of {@code docs/protection.md}. */
+/** Collar and price bands of one instrument: section 6 of {@code docs/reference/protection.md}. */
 final class ReferenceProtection {
     private static final BigInteger HUNDRED_PERCENT = BigInteger.valueOf(1_000_000);
     private static final Fields NOTHING = Fields.of("settings");

@@ -8,7 +8,7 @@ import org.tallystick.codecs.types.CancelReason;
 import org.tallystick.codecs.types.RestateReason;
 import org.tallystick.codecs.types.Standing;
 
-/** Reduce-only orders follow their positions: section 5 of {@code docs/clearing.md}. */
+/** Reduce-only orders follow their positions: section 5 of {@code docs/reference/clearing.md}. */
 record ReferenceReduceOnly(ReferenceMarket market) {
     private static final int MOST_OF_AN_ACCOUNT = 128;
 

@@ -16,7 +16,7 @@ import org.tallystick.codecs.types.TransferKind;
 import org.tallystick.engine.reference.ReferenceLedger.Cause;
 import org.tallystick.engine.reference.ReferenceLedger.Place;
 
-/** One run of a derivative: section 8 of {@code docs/clearing.md}. */
+/** One run of a derivative: section 8 of {@code docs/reference/clearing.md}. */
 final class ReferenceRun {
     private final ReferenceMarket market;
     private final ReferenceInstrument instrument;

@@ -7,7 +7,7 @@ import java.util.HashMap;
 import java.util.Map;
 import org.tallystick.codecs.types.OutsidePrice;
 
-/** The anchor of a derivative, its distances, its price guard and its budget: sections 4, 7 and 8 of {@code docs/clearing.md}. */
+/** The anchor of a derivative, its distances, its price guard and its budget: sections 4, 7 and 8 of {@code docs/reference/clearing.md}. */
 final class ReferenceSafeguards {
     private static final long MILLISECOND_NS = 1_000_000;
     private static final long DAY_NS = 24 * 3_600 * ReferenceStep.SECOND_NS;

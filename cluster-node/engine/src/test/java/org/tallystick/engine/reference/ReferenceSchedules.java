@@ -15,7 +15,7 @@ import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.codecs.types.StepAction;
 import org.tallystick.codecs.types.TradingPhase;
 
-/** Calendars, and the phases that change by themselves: sections 7 and 9 of {@code docs/protection.md}. */
+/** Calendars, and the phases that change by themselves: sections 7 and 9 of {@code docs/reference/protection.md}. */
 final class ReferenceSchedules {
     private final ReferenceMarket market;
     private final Map<String, NavigableMap<Long, ReferenceStep>> calendars = new HashMap<>();

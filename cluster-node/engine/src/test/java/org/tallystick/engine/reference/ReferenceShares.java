@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Set;
 import org.tallystick.codecs.types.RejectReason;
 
-/** The reserve of the common bounds: section 2 of {@code docs/protection.md}. */
+/** The reserve of the common bounds: section 2 of {@code docs/reference/protection.md}. */
 final class ReferenceShares {
     private static final long ONE_PERCENT = 10_000;
     private static final long ALL = 100 * ONE_PERCENT;

@@ -2,7 +2,7 @@ package org.tallystick.engine.seededbugs;
 
 import java.util.List;
 
-/** Mistakes about {@code docs/changes.md}. */
+/** Mistakes about {@code docs/operating/changes.md}. */
 final class ChangeBugs {
     private ChangeBugs() {}
 

@@ -42,7 +42,7 @@ public record AccessConfig(
             throw new IllegalStateException((requireKeys == null
                             ? "this node would listen beyond loopback, on " + self.host() + ","
                             : "requireKeys is set")
-                    + " without keys: make two with 'tally keys new', and set bootstrapKey and nodeKey (docs/keys.md)."
+                    + " without keys: make two with 'tally keys new', and set bootstrapKey and nodeKey (docs/operating/keys.md)."
                     + " While you upgrade a cluster that has no keys yet, set requireKeys=false");
         }
     }

@@ -247,7 +247,7 @@ public final class EmptyMember {
         return "started empty, and waits for a working leader or for " + (silent.size() == 1 ? "member " : "members ")
                 + silent.stream().map(String::valueOf).collect(Collectors.joining(", "))
                 + (knowsOfLog
-                        ? ". If that is lost for good, see 'An empty folder' in docs/failures.md"
+                        ? ". If that is lost for good, see 'An empty folder' in docs/operating/failures.md"
                         : ": only all members together begin a new cluster");
     }
 }

@@ -100,7 +100,7 @@ public final class LocalShards {
         Path file = folder.resolve(LocalCluster.SHARD_FILE);
         String text = Files.exists(file)
                 ? Files.readString(file, StandardCharsets.ISO_8859_1)
-                : "# The shards of this exchange; see docs/shards.md\n";
+                : "# The shards of this exchange; see docs/operating/shards.md\n";
         List<String> lines =
                 text.lines().map(each -> each.replaceAll("\\s", "")).toList();
         int known = 0;

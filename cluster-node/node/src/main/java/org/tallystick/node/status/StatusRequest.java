@@ -8,7 +8,7 @@ import org.tallystick.codecs.keys.SigningKey;
 import org.tallystick.codecs.keys.VerifyingKey;
 
 /**
- * The line with which an operator asks a member. {@code docs/protocol.md} describes the dialog.
+ * The line with which an operator asks a member. {@code docs/reference/protocol.md} describes the dialog.
  *
  * @param publicKey null for a request without a key, as the signature
  */

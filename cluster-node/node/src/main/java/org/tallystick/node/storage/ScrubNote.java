@@ -14,7 +14,7 @@ public final class ScrubNote {
     public static final String DAMAGED = "DAMAGED: ";
 
     public static final String REMEDY =
-            "Stop this node and reseed it while the others run ('tally cluster reseed'). If it is the only one, see 'Damaged files' in docs/failures.md";
+            "Stop this node and reseed it while the others run ('tally cluster reseed'). If it is the only one, see 'Damaged files' in docs/operating/failures.md";
 
     final SortedMap<FilePlace, String> damages = new TreeMap<>();
     FilePlace next = FilePlace.FIRST;

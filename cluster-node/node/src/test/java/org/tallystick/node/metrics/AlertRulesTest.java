@@ -43,8 +43,8 @@ final class AlertRulesTest {
 
     @Test
     void shouldHaveARuleOrAReasonForEachMetricOfTheManual() throws IOException {
-        Set<String> listed = new TreeSet<>(metricsOfTable("operations.md", "| metric | worry when |"));
-        metricsOfTable("backup.md", "| `tallystick_backup_…` |").forEach(name -> listed.add("backup_" + name));
+        Set<String> listed = new TreeSet<>(metricsOfTable("operating/operations.md", "| metric | worry when |"));
+        metricsOfTable("operating/backup.md", "| `tallystick_backup_…` |").forEach(name -> listed.add("backup_" + name));
         assertTrue(listed.size() > 70, () -> "found only " + listed);
 
         String rules = MonitoringFiles.alerts();

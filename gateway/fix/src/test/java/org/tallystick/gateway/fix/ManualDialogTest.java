@@ -9,11 +9,11 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Plays the example of {@code docs/fix.md}. */
+/** Plays the example of {@code docs/clients/fix.md}. */
 class ManualDialogTest {
     @Test
     void theGatewayAnswersAsTheManualSays() throws IOException {
-        String page = Files.readString(Path.of(System.getProperty("tallystick.root"), "docs/fix.md"));
+        String page = Files.readString(Path.of(System.getProperty("tallystick.root"), "docs/clients/fix.md"));
         List<String> lines = page.split("```text\n")[1].split("```")[0].lines().toList();
         try (FixFixture venue = new FixFixture();
                 RawFixClient alice = venue.client("ALICE").connect(venue.start());

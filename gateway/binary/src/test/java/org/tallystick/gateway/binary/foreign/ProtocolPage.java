@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 /** The manual's page that a client in another language is written from. */
 final class ProtocolPage {
     static final Path ROOT = Path.of(System.getProperty("tallystick.root"));
-    static final Path FILE = ROOT.resolve("docs/protocol.md");
+    static final Path FILE = ROOT.resolve("docs/reference/protocol.md");
 
     private ProtocolPage() {}
 

@@ -22,9 +22,9 @@ import org.tallystick.codecs.types.TradingPhase;
 import org.tallystick.gateway.fix.reader.Subscriptions;
 import org.tallystick.testing.Golden;
 
-/** The tables of docs/fix-messages.md are those of the code. {@code -Dtallystick.golden.update=true} rewrites them. */
+/** The tables of docs/reference/fix-messages.md are those of the code. {@code -Dtallystick.golden.update=true} rewrites them. */
 class FixMessagesPageTest {
-    private static final Path PAGE = Path.of(System.getProperty("tallystick.root"), "docs", "fix-messages.md");
+    private static final Path PAGE = Path.of(System.getProperty("tallystick.root"), "docs/reference/fix-messages.md");
 
     private final quickfix.DataDictionary dictionary = FixDictionary.load();
 

@@ -23,7 +23,7 @@ import org.tallystick.testing.Golden;
 /** Runs the cases of the session layer, and holds their table in the manual against them. */
 @Tag("slow")
 class ConformanceTest {
-    private static final Path PAGE = Path.of("../../docs/fix-conformance.md");
+    private static final Path PAGE = Path.of("../../docs/reference/fix-conformance.md");
     private static final String HEADING = "| script | behaviour | result |\n|---|---|---|\n";
     private static final int SCRIPTS = 65;
 
