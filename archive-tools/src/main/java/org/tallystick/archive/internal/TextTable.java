@@ -40,7 +40,7 @@ public final class TextTable {
      *
      * @param joinsEqualRows whether a row that several shards have is shown once
      */
-    public static TextTable united(SortedMap<Integer, TextTable> shards, boolean joinsEqualRows) {
+    public static TextTable merged(SortedMap<Integer, TextTable> shards, boolean joinsEqualRows) {
         List<String> headings = shards.values().stream()
                 .flatMap(table -> table.rows.get(0).stream())
                 .distinct()

@@ -136,10 +136,11 @@ final class Majority implements AutoCloseable {
     }
 
     private void fail(Voice voice, RuntimeException failure) {
-        boolean isNews = voice.failure == null || !voice.failure.getClass().equals(failure.getClass());
+        boolean isNewFailure =
+                voice.failure == null || !voice.failure.getClass().equals(failure.getClass());
         voice.failure = failure;
         voice.close(System.nanoTime() + RETRY_NS);
-        if (isNews && failureOfMost(RuntimeException.class) == null) {
+        if (isNewFailure && failureOfMost(RuntimeException.class) == null) {
             progress.onNotice(voice.source.name + " does not count for the seal: " + failure.getMessage());
         }
     }

@@ -55,7 +55,7 @@ public final class Sealer {
     /** Whether the sources were seen to be of the seal's exchange. */
     private boolean isConfirmed;
 
-    private boolean hasNews;
+    private boolean hasActivity;
     private long signedNs = System.nanoTime() - IDLE_INTERVAL_NS;
     private long blockNs = System.nanoTime();
     private long shownNs = blockNs;
@@ -262,7 +262,7 @@ public final class Sealer {
     }
 
     private void signIfDue(long nowNs, boolean isGoodPlace) {
-        if (isGoodPlace && nowNs - signedNs >= (hasNews ? LEAST_INTERVAL_NS : IDLE_INTERVAL_NS)) {
+        if (isGoodPlace && nowNs - signedNs >= (hasActivity ? LEAST_INTERVAL_NS : IDLE_INTERVAL_NS)) {
             sign();
         }
     }
@@ -279,7 +279,7 @@ public final class Sealer {
                 announce(state, writer.signed());
             }
             fork = null;
-            hasNews = false;
+            hasActivity = false;
             signedNs = System.nanoTime();
         }
     }
@@ -323,7 +323,7 @@ public final class Sealer {
         public void onEvent(long seq, int topic, int templateId, DirectBuffer frame, int offset, int length) {
             writer.add(seq, topic, templateId, frame, offset, length);
             hasBlockEnded |= templateId == BlockEndedDecoder.TEMPLATE_ID;
-            hasNews |= templateId != BlockEndedDecoder.TEMPLATE_ID;
+            hasActivity |= templateId != BlockEndedDecoder.TEMPLATE_ID;
             if (templateId == GenesisAppliedDecoder.TEMPLATE_ID) {
                 Names names = new Names();
                 names.learn(templateId, frame, offset);

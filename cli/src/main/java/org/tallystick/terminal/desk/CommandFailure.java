@@ -93,7 +93,7 @@ public final class CommandFailure extends RuntimeException {
     }
 
     /** Adds what a limit, a block, a collar or the check of money says, which may be null. */
-    public CommandFailure with(RefusalNews news) {
+    public CommandFailure with(RejectionNotice news) {
         refusal = news == null ? null : news.json();
         return this;
     }

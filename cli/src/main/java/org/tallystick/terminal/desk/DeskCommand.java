@@ -50,7 +50,7 @@ public abstract class DeskCommand extends TallyCommand {
     private ShardSearch shards;
 
     /** Null unless the command runs once for each of several shards. */
-    private UnitedAnswer united;
+    private MergedOutput united;
 
     private ShardRules rules;
 
@@ -170,7 +170,7 @@ public abstract class DeskCommand extends TallyCommand {
 
     /** The runs return the shards that they did not reach. */
     private int unite(ShardScope scope, Supplier<Map<Integer, CommandFailure>> runs) {
-        UnitedAnswer all = new UnitedAnswer(scope.mode);
+        MergedOutput all = new MergedOutput(scope.mode);
         united = all;
         try {
             runs.get().forEach(all::fail);

@@ -115,8 +115,8 @@ public final class Desks implements AutoCloseable {
             } else if (report instanceof AlertReportDecoder alert) {
                 lines.add(new AlertNews(desk, alert).line());
             } else if (report instanceof TradeBustReportDecoder bust) {
-                lines.add(new BustNews(desk, bust).line());
-            } else if (report instanceof LiquidationNews news) {
+                lines.add(new BustNotice(desk, bust).line());
+            } else if (report instanceof LiquidationNotice news) {
                 lines.add(news.line(
                         desk.directory().account(news.closed().accountId()).label(),
                         desk.directory().cleared(news.closed().instrumentId())));

@@ -108,7 +108,7 @@ public final class Inbox implements SessionListener, ConnectionListener {
 
     @Override
     public void onLiquidationReport(LiquidationReportDecoder report) {
-        add(LiquidationNews.of(report));
+        add(LiquidationNotice.of(report));
     }
 
     @Override

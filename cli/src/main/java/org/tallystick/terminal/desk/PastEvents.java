@@ -39,7 +39,7 @@ public final class PastEvents {
     private PastEvents(TerminalSession desk, Desks desks, EventRecord backup) {
         this.desk = desk;
         this.desks = desks;
-        record = new WholeRecord(new NodeEvents(desk.exchange()), backup, news -> {});
+        record = new WholeRecord(new NodeEvents(desk.exchange()), backup, notice -> {});
     }
 
     /** The same with the purged events of a backup, which may be null. */

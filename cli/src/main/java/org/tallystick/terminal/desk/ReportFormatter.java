@@ -179,8 +179,8 @@ public final class ReportFormatter {
     }
 
     /** Null unless a limit, a block, a collar or the check of money refused the order. */
-    public RefusalNews refusal() {
-        return RefusalNews.of(desk.directory(), Refusal.of(report.refusal()), instrument.id());
+    public RejectionNotice refusal() {
+        return RejectionNotice.of(desk.directory(), Refusal.of(report.refusal()), instrument.id());
     }
 
     /** Why the order was refused, or ended without its owner's wish; else null. */

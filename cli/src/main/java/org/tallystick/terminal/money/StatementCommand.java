@@ -42,7 +42,7 @@ import org.tallystick.terminal.console.ExitCodes;
 import org.tallystick.terminal.desk.AboutAccounts;
 import org.tallystick.terminal.desk.CommandFailure;
 import org.tallystick.terminal.desk.JsonFields;
-import org.tallystick.terminal.desk.LiquidationNews;
+import org.tallystick.terminal.desk.LiquidationNotice;
 import org.tallystick.terminal.desk.OwnPast;
 import org.tallystick.terminal.desk.PastEvents;
 import org.tallystick.terminal.desk.ShardScope;
@@ -140,7 +140,7 @@ public final class StatementCommand extends AboutAccounts {
     private long keptNs;
 
     /** A liquidation or deleveraging, which need not move money. */
-    private record Closing(long seq, long timeNs, LiquidationNews news, ClearedInstrument instrument) {}
+    private record Closing(long seq, long timeNs, LiquidationNotice notice, ClearedInstrument instrument) {}
 
     @Override
     protected ShardScope scope() {
@@ -383,13 +383,13 @@ public final class StatementCommand extends AboutAccounts {
                         .filter(entry -> accounts.containsKey(entry.accountId()))
                         .forEach(entries);
             }
-            LiquidationNews news = LiquidationNews.of(templateId, buffer, offset);
-            if (news != null && accounts.containsKey(news.closed().accountId())) {
+            LiquidationNotice notice = LiquidationNotice.of(templateId, buffer, offset);
+            if (notice != null && accounts.containsKey(notice.closed().accountId())) {
                 take(new Closing(
                         seq,
                         timeNs,
-                        news,
-                        feed.ledger().instrument(news.closed().instrumentId())));
+                        notice,
+                        feed.ledger().instrument(notice.closed().instrumentId())));
             }
         }
     }
@@ -454,7 +454,7 @@ public final class StatementCommand extends AboutAccounts {
     }
 
     private NameDirectory.Account accountOf(Closing closing) {
-        return accounts.get(closing.news.closed().accountId());
+        return accounts.get(closing.notice.closed().accountId());
     }
 
     private static Instant second(long timeNs) {
@@ -480,15 +480,15 @@ public final class StatementCommand extends AboutAccounts {
         }
         print(table, "no movements", "time", "account", "asset", "kind", "cause");
         shownClosings()
-                .forEach(it -> print(second(it.timeNs) + " " + it.news.line(label(accountOf(it)), it.instrument)));
+                .forEach(it -> print(second(it.timeNs) + " " + it.notice.line(label(accountOf(it)), it.instrument)));
     }
 
     private JsonFields json(Closing it) {
-        return it.news.addTo(
+        return it.notice.addTo(
                 json(accountOf(it))
                         .put("seq", it.seq)
                         .put("time", EngineTime.text(it.timeNs))
-                        .put("kind", it.news.closed().cause()),
+                        .put("kind", it.notice.closed().cause()),
                 it.instrument);
     }
 

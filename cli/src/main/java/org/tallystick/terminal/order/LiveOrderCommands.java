@@ -26,7 +26,7 @@ import org.tallystick.terminal.desk.DeskDirectory;
 import org.tallystick.terminal.desk.Inbox;
 import org.tallystick.terminal.desk.PastEvents;
 import org.tallystick.terminal.desk.ReasonFacts;
-import org.tallystick.terminal.desk.RefusalNews;
+import org.tallystick.terminal.desk.RejectionNotice;
 import org.tallystick.terminal.desk.ReportFormatter;
 import org.tallystick.terminal.desk.ShardScope;
 import org.tallystick.terminal.desk.TerminalSession;
@@ -152,7 +152,7 @@ final class LiveOrderCommands {
             }
             String lead = "Order " + number + " is unchanged.";
 
-            RefusalNews refusal = RefusalNews.of(
+            RejectionNotice refusal = RejectionNotice.of(
                     directory(), answer.refusal(), order.instrument().id());
             if (refusal != null) {
                 throw new CommandFailure(answer.reason(), lead + " " + refusal.sentence()).with(refusal);

@@ -23,10 +23,10 @@ import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.codecs.types.Side;
 import org.tallystick.terminal.console.ExitCodes;
 import org.tallystick.terminal.desk.Amounts;
-import org.tallystick.terminal.desk.CancelNews;
 import org.tallystick.terminal.desk.CommandFailure;
 import org.tallystick.terminal.desk.DeskCommand;
 import org.tallystick.terminal.desk.JsonFields;
+import org.tallystick.terminal.desk.MassCancelNotice;
 import org.tallystick.terminal.desk.ReportFormatter;
 import org.tallystick.terminal.desk.ShardScope;
 import org.tallystick.terminal.desk.ShardSearch;
@@ -156,7 +156,7 @@ final class ManyOrdersCommands {
             desk().requireRules(RULES);
             RequestOutcome answer = desk().request(conditions()::send, () -> "order open");
             desk().facts().check(answer, "MassCancelRequest", "No order was cancelled.");
-            CancelNews counts = new CancelNews(answer.first(MassCancelReportDecoder::new));
+            MassCancelNotice counts = new MassCancelNotice(answer.first(MassCancelReportDecoder::new));
             return isJson() ? print(counts.addTo(new JsonFields())) : print(counts.line());
         }
 

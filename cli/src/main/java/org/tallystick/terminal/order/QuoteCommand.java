@@ -23,7 +23,7 @@ import org.tallystick.terminal.desk.Amounts;
 import org.tallystick.terminal.desk.CommandFailure;
 import org.tallystick.terminal.desk.DeskCommand;
 import org.tallystick.terminal.desk.JsonFields;
-import org.tallystick.terminal.desk.RefusalNews;
+import org.tallystick.terminal.desk.RejectionNotice;
 import org.tallystick.terminal.desk.ReportFormatter;
 import org.tallystick.terminal.desk.ShardScope;
 import org.tallystick.terminal.desk.Wording;
@@ -83,7 +83,7 @@ final class QuoteCommand extends DeskCommand {
 
     /** What became of a side; the refusal is null unless it is the first that was refused with figures. */
     private record Answer(
-            Sent sent, long orderId, long clOrdId, boolean isKept, RejectReason reason, RefusalNews refusal) {
+            Sent sent, long orderId, long clOrdId, boolean isKept, RejectReason reason, RejectionNotice refusal) {
         boolean stands() {
             return reason == RejectReason.NONE;
         }
@@ -213,7 +213,7 @@ final class QuoteCommand extends DeskCommand {
                     side.clOrdId() != report.quoteId() + sent.idOffset,
                     side.reason(),
                     hasRefusal
-                            ? RefusalNews.of(directory(), Refusal.of(report.refusal()), sent.instrument.id())
+                            ? RejectionNotice.of(directory(), Refusal.of(report.refusal()), sent.instrument.id())
                             : null));
         }
         return answers;

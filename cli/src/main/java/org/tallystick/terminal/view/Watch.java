@@ -36,11 +36,11 @@ import org.tallystick.codecs.entry.TradeBustReportDecoder;
 import org.tallystick.codecs.schema.FieldKind;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.terminal.desk.AlertNews;
-import org.tallystick.terminal.desk.BustNews;
-import org.tallystick.terminal.desk.CancelNews;
+import org.tallystick.terminal.desk.BustNotice;
 import org.tallystick.terminal.desk.JsonFields;
-import org.tallystick.terminal.desk.LiquidationNews;
-import org.tallystick.terminal.desk.RefusalNews;
+import org.tallystick.terminal.desk.LiquidationNotice;
+import org.tallystick.terminal.desk.MassCancelNotice;
+import org.tallystick.terminal.desk.RejectionNotice;
 import org.tallystick.terminal.desk.ReportFormatter;
 import org.tallystick.terminal.desk.TerminalSession;
 import org.tallystick.terminal.desk.Wording;
@@ -244,8 +244,8 @@ final class Watch {
         /** Unlike its report, the event of a liquidation has the cause, and exists under version 3 of the rules. */
         @Override
         public void onEvent(long seq, int topic, int templateId, DirectBuffer buffer, int offset, int length) {
-            LiquidationNews news = LiquidationNews.of(templateId, buffer, offset);
-            Liquidation it = news == null ? null : news.closed();
+            LiquidationNotice notice = LiquidationNotice.of(templateId, buffer, offset);
+            Liquidation it = notice == null ? null : notice.closed();
             if (it != null
                     && isWanted(it.instrumentId())
                     && feed.names().account(it.accountId()).participantId() == ownId) {
@@ -254,10 +254,10 @@ final class Watch {
                 ClearedInstrument instrument = desk.directory().cleared(it.instrumentId());
                 tell(
                         it.cause().name(),
-                        () -> news.line(account.label(), instrument),
+                        () -> notice.line(account.label(), instrument),
                         json -> json.put(
                                 it.isDeleveraging() ? "deleveraging" : "closeOut",
-                                news.addTo(new JsonFields().put("account", account.name()), instrument)));
+                                notice.addTo(new JsonFields().put("account", account.name()), instrument)));
             }
         }
 
@@ -295,8 +295,8 @@ final class Watch {
                                 ? "cl=" + reject.origClOrdId()
                                 : "id=" + reject.origClOrdText().replaceAll("[^ -~]", "?");
                 desk.directory().learn(feed, reject.instrumentId());
-                RefusalNews refusal =
-                        RefusalNews.of(desk.directory(), Refusal.of(reject.refusal()), reject.instrumentId());
+                RejectionNotice refusal =
+                        RejectionNotice.of(desk.directory(), Refusal.of(reject.refusal()), reject.instrumentId());
                 tell(
                         reject.responseTo() + "_REJECTED",
                         () -> "order " + order + ": " + Wording.word(reject.responseTo()) + " rejected ("
@@ -312,7 +312,7 @@ final class Watch {
         public void onTradeBustReport(int participantId, TradeBustReportDecoder report) {
             if (isWanted(report.instrumentId())) {
                 desk.directory().learn(feed, report.instrumentId(), report.accountId());
-                BustNews bust = new BustNews(desk, report);
+                BustNotice bust = new BustNotice(desk, report);
                 tell("TRADE_BUST", bust::line, json -> json.put("bust", bust.json()));
             }
         }
@@ -320,7 +320,7 @@ final class Watch {
         @Override
         public void onMassCancelReport(int participantId, MassCancelReportDecoder report) {
             if (isWanted(report.instrumentId())) {
-                CancelNews counts = new CancelNews(report);
+                MassCancelNotice counts = new MassCancelNotice(report);
                 tell("MASS_CANCEL", () -> "mass cancel: " + counts.line(), counts::addTo);
             }
         }

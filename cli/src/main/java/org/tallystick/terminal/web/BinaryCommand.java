@@ -163,7 +163,7 @@ public final class BinaryCommand extends TallyCommand {
         }
     }
 
-    private void log(String news) {
-        warn(Instant.now().truncatedTo(ChronoUnit.MILLIS) + " " + news);
+    private void log(String notice) {
+        warn(Instant.now().truncatedTo(ChronoUnit.MILLIS) + " " + notice);
     }
 }

@@ -118,7 +118,7 @@ public final class FixCommand extends TallyCommand {
         SSLContext tls = certificate == null ? null : certificate.context();
         // Somebody who names a stopped cluster of this machine has forgotten to start it. A supervisor has not.
         RemoteExchange.Builder way = pages.isGiven() ? connection.patientBuilder() : connection.builder();
-        Consumer<String> log = news -> warn(Instant.now().truncatedTo(ChronoUnit.MILLIS) + " " + news);
+        Consumer<String> log = notice -> warn(Instant.now().truncatedTo(ChronoUnit.MILLIS) + " " + notice);
         ClusterWait wait = new ClusterWait(stop::isDone, pages::notReady, log);
         Path folder = server.folder(connection);
         Path logFile = logFile(folder, address.getPort());

@@ -55,7 +55,7 @@ final class ShardKeeper implements AutoCloseable {
     /** The loss that has ended the last service, until the next one has taken it. */
     private HistoryLoss loss;
 
-    private String told = "";
+    private String lastNotice = "";
 
     /** What the keepers of a gateway have in common. */
     record Shared(
@@ -64,7 +64,7 @@ final class ShardKeeper implements AutoCloseable {
     ShardKeeper(Shard shard, GatewayConfig config) throws IOException {
         this.shard = shard;
         folder = Files.createDirectories(folderOf(shard, config));
-        log = news -> config.log().accept(shard + ": " + news);
+        log = notice -> config.log().accept(shard + ": " + notice);
         slot = new ShardSlot(shard.number(), folder, config.timeout(), ServedHistory.lossIn(folder));
     }
 
@@ -102,16 +102,16 @@ final class ShardKeeper implements AutoCloseable {
                             ? "its genesis has a different number than the shard file gives it"
                             : "it rejects the gateway's key");
         }
-        tell("the gateway cannot serve it, and tries again: " + failure.getMessage());
+        logOnce("the gateway cannot serve it, and tries again: " + failure.getMessage());
         firstTry.complete(refusal);
         LockSupport.parkNanos(isStopped ? 0 : PAUSE_NS);
     }
 
-    private void tell(String news) {
-        if (!news.equals(told) && !isStopped) {
-            log.accept(news);
+    private void logOnce(String notice) {
+        if (!notice.equals(lastNotice) && !isStopped) {
+            log.accept(notice);
         }
-        told = news;
+        lastNotice = notice;
     }
 
     /** Unlike a connection that waits by itself, this ends at once when the gateway stops. A refusal is an answer. */
@@ -124,7 +124,7 @@ final class ShardKeeper implements AutoCloseable {
                 }
                 if (System.nanoTime() - beganNs > FIRST_ANSWER_NS) {
                     slot.leave(ShardSlot.SILENT);
-                    tell("no leader answers; the gateway serves the other shards, and waits for this one");
+                    logOnce("no leader answers; the gateway serves the other shards, and waits for this one");
                     firstTry.complete(null);
                 }
                 LockSupport.parkNanos(connection.poll() > 0 ? 0 : POLL_NS);
@@ -155,7 +155,7 @@ final class ShardKeeper implements AutoCloseable {
                 slot.leave(service.otherHistory.isDone() ? OTHER_HISTORY : ShardSlot.SILENT);
             }
             if (service.otherHistory.isDone()) {
-                tell(service.otherHistory.join() + ". The gateway drops what it has, and starts over");
+                logOnce(service.otherHistory.join() + ". The gateway drops what it has, and starts over");
                 loss = service.abandon();
                 return;
             }
@@ -166,7 +166,7 @@ final class ShardKeeper implements AutoCloseable {
 
     private void watch(MarketService service, CompletableFuture<Void> ended) {
         while (!ended.isDone() && !service.otherHistory.isDone()) {
-            tell(slot.isServing() ? "serving" : "unavailable: " + slot.reason());
+            logOnce(slot.isServing() ? "serving" : "unavailable: " + slot.reason());
             slot.refresh();
             try {
                 slot.save();

@@ -317,11 +317,11 @@ final class DuckDbStore extends RowStore {
             for (String each : schemas) {
                 run("USE " + CATALOG + "." + each);
                 for (String definition : dialect().views()) {
-                    run(needed.fill(hasShards ? UnitedViews.inSchema(definition, each) : definition));
+                    run(needed.fill(hasShards ? UnionViews.inSchema(definition, each) : definition));
                 }
             }
             run("USE " + CATALOG + "." + MAIN);
-            for (String definition : hasShards ? UnitedViews.of(this, united) : List.<String>of()) {
+            for (String definition : hasShards ? UnionViews.of(this, united) : List.<String>of()) {
                 run(definition);
             }
             run("COMMIT");

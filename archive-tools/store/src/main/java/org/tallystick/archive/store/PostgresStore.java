@@ -100,7 +100,7 @@ final class PostgresStore extends RowStore {
     /** Others may feed other shards, so the lock of the whole ends here. */
     @Override
     void unite(List<Integer> shards) throws SQLException {
-        define(UnitedViews.of(this, shards));
+        define(UnionViews.of(this, shards));
         connection.close();
     }
 

@@ -36,7 +36,7 @@ public final class ServerCertificate {
     private final Path file;
     private final String password;
     private byte[] content;
-    private String told = "";
+    private String lastNotice = "";
     private volatile SSLContext context;
     private volatile X509Certificate certificate;
 
@@ -117,14 +117,14 @@ public final class ServerCertificate {
 
     /** Reloads the file, and tells the operator once of each renewal, failure or expiry. Call it every second or so. */
     public synchronized void watch(Consumer<String> log) {
-        String news = news();
-        if (!news.isEmpty() && !news.equals(told)) {
-            log.accept(news);
+        String notice = notice();
+        if (!notice.isEmpty() && !notice.equals(lastNotice)) {
+            log.accept(notice);
         }
-        told = news;
+        lastNotice = notice;
     }
 
-    private String news() {
+    private String notice() {
         try {
             boolean isNew = reload();
             Instant expiry = certificate.getNotAfter().toInstant();

@@ -29,7 +29,7 @@ public final class TokenSync implements AutoCloseable {
     /** Each refusal is an event, so what keeps failing is tried ever more seldom. */
     private static final long LAST_RETRY_NS = TimeUnit.HOURS.toNanos(1);
 
-    private record Attempt(long atNs, long pauseNs, String told, RejectReason answer, boolean wasKnown) {}
+    private record Attempt(long atNs, long pauseNs, String lastNotice, RejectReason answer, boolean wasKnown) {}
 
     private final TokenStore folder;
     private final TokenTable logged;
@@ -131,18 +131,18 @@ public final class TokenSync implements AutoCloseable {
         if (answer == RejectReason.TOKEN_REVOKED) {
             follow(token.revoked(), token.isRevoked() && last != null && last.answer == answer);
         }
-        String told = last == null ? "" : last.told;
+        String lastNotice = last == null ? "" : last.lastNotice;
         boolean isRefused = answer != null && answer != RejectReason.NONE;
         // The log may well have the token of a firm that this gateway does not represent.
         boolean isUnseen = answer == RejectReason.NOT_AUTHORIZED && logged.isPartial();
-        String news = isRefused && isKnown && !isUnseen && answer != RejectReason.TOKEN_REVOKED
+        String notice = isRefused && isKnown && !isUnseen && answer != RejectReason.TOKEN_REVOKED
                 ? refusal(token, answer)
-                : told;
-        if (!news.equals(told)) {
-            log.accept(news);
+                : lastNotice;
+        if (!notice.equals(lastNotice)) {
+            log.accept(notice);
         }
         long pauseNs = isRefused && last != null ? Math.min(2 * last.pauseNs, LAST_RETRY_NS) : FIRST_RETRY_NS;
-        attempts.put(token, new Attempt(System.nanoTime(), pauseNs, news, answer, isKnown));
+        attempts.put(token, new Attempt(System.nanoTime(), pauseNs, notice, answer, isKnown));
     }
 
     /** The revocation of a forgotten token would bring it back into the log, and push another out. */

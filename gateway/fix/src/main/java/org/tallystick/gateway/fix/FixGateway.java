@@ -110,7 +110,7 @@ public final class FixGateway implements AutoCloseable {
         DataDictionary dictionary = FixDictionary.load();
         ExchangeEndpoint exchange = config.exchange();
         SessionLease lease = own(exchange.leaseSession(MessageLimits.FIX_GATEWAY_SESSION));
-        connection = own(exchange.connect(config.principal(), new News()));
+        connection = own(exchange.connect(config.principal(), new ConnectionEvents()));
         // A FIX session resends what its client asks for, by its own numbers.
         connection.recoveryTimeout(Duration.ZERO);
         lists = new ExchangeLists(
@@ -155,7 +155,7 @@ public final class FixGateway implements AutoCloseable {
         sessions = own(new FixSessions(services, config.maxSessions()));
     }
 
-    private final class News implements ConnectionListener {
+    private final class ConnectionEvents implements ConnectionListener {
         @Override
         public void onNewLeader(int memberId) {
             config.log().accept("node " + memberId + " leads now");

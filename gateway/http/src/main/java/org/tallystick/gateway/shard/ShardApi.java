@@ -46,9 +46,9 @@ final class ShardApi {
             return;
         }
         ObjectNode answer = addShard(api, described);
-        boolean isUnited = scope.isList() && !described.has(ITEMS);
+        boolean isMerged = scope.isList() && !described.has(ITEMS);
         ObjectNode properties = answer.withObjectProperty(PROPERTIES);
-        if (isUnited) {
+        if (isMerged) {
             properties.valueStream().filter(list -> list.has(ITEMS)).toList().forEach(list -> addShard(api, list));
             if (properties.get("next") instanceof ObjectNode next) {
                 next.set(TYPE, ApiJson.MAPPER.valueToTree(NUMBER_OR_CURSOR));
@@ -60,7 +60,7 @@ final class ShardApi {
             }
             properties.putObject(ShardReplies.MISSING).put(OpenApi.REF, SCHEMAS + "MissingShards");
         }
-        if (isUnited
+        if (isMerged
                 || Set.of(Scope.ALL, Scope.CLOSURE, Scope.NEW_CURRENCY, Scope.NEW_OWNER)
                         .contains(scope)) {
             properties.putObject("shards").put(OpenApi.REF, SCHEMAS + "ShardAnswers");

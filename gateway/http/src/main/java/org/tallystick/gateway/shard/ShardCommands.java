@@ -31,7 +31,7 @@ record ShardCommands(ShardDirectory directory, ShardReplies replies) {
                 ? replies.ask(directory.all, call, ShardReplies.Change.NONE)
                 : replies.ask(
                         named, call, (slot, copy) -> copy.body().putArray(IDS).addAll(idsOf(slot, ids)));
-        return each.thenApply(all -> unite(call, all));
+        return each.thenApply(all -> merge(call, all));
     }
 
     /** Too many ids stay together, so that each shard refuses them. */
@@ -44,7 +44,7 @@ record ShardCommands(ShardDirectory directory, ShardReplies replies) {
                         .toList();
     }
 
-    static Object unite(Call call, List<ShardReply> all) {
+    static Object merge(Call call, List<ShardReply> all) {
         ShardResults<ShardReply> results = ShardReplies.results(all);
         List<ShardReply> done = List.copyOf(results.done().values());
         List<ShardReply> missed = all.stream()

@@ -161,7 +161,7 @@ final class ShardDefinitions {
                                             ? CompletableFuture.completedFuture(reply)
                                             : copy(call, slot, id, rules.has(slot.number(), wanted)))
                                     .toList())
-                            .thenApply(all -> ShardCommands.unite(call, all));
+                            .thenApply(all -> ShardCommands.merge(call, all));
                 });
     }
 

@@ -40,7 +40,7 @@ record ShardLists(ShardDirectory directory, ShardReplies replies) {
     /** The replies to one request, of which at least one is good. */
     private record Parts(List<ShardReply> all, List<ShardReply> good, List<ShardReply> missing) {}
 
-    CompletableFuture<Object> unite(Scope scope, Call call) {
+    CompletableFuture<Object> merge(Scope scope, Call call) {
         return switch (scope) {
             case OPEN_ORDERS -> openOrders(call);
             case HOLDINGS -> holdings(call);

@@ -29,7 +29,7 @@ record ShardOwners(ShardDirectory directory, ShardReplies replies) {
                         return CompletableFuture.completedFuture(ShardReplies.alone(reply, call));
                     }
                     return replies.ask(directory.all.subList(1, directory.all.size()), call, ShardReplies.Change.NONE)
-                            .thenApply(others -> unite(call, reply, others));
+                            .thenApply(others -> merge(call, reply, others));
                 });
     }
 
@@ -53,11 +53,11 @@ record ShardOwners(ShardDirectory directory, ShardReplies replies) {
     }
 
     /** A token's secret appears once, even if a shard has missed it: the repetition that completes it has none. */
-    private static Object unite(Call call, ShardReply first, List<ShardReply> others) {
+    private static Object merge(Call call, ShardReply first, List<ShardReply> others) {
         ObjectNode secret = first.json().<ObjectNode>deepCopy().retain(TOKEN);
         ((ObjectNode) first.json()).remove(TOKEN);
         try {
-            return ((ObjectNode) ShardCommands.unite(
+            return ((ObjectNode) ShardCommands.merge(
                             call,
                             Stream.concat(Stream.of(first), others.stream()).toList()))
                     .setAll(secret);
@@ -92,7 +92,7 @@ record ShardOwners(ShardDirectory directory, ShardReplies replies) {
                 throw error;
             }
             plan.isCheck = false;
-            return replies.ask(ready, call, ShardReplies.Change.NONE).thenApply(all -> ShardCommands.unite(call, all));
+            return replies.ask(ready, call, ShardReplies.Change.NONE).thenApply(all -> ShardCommands.merge(call, all));
         });
     }
 }

@@ -197,7 +197,7 @@ public final class ShardRoutes implements Request.Handler, AutoCloseable {
                         .thenApply(all -> ShardReplies.alone(ShardReplies.firstGood(all), call));
             case CLOSURE -> owners.close(call);
             case ALL -> commands.toAll(call);
-            default -> lists.unite(scope, call);
+            default -> lists.merge(scope, call);
         };
     }
 

@@ -68,10 +68,10 @@ final class FixSession {
     private final ReportRoutes routes;
     private final SessionPeriod period;
     private final FillSums fillSums = new FillSums();
-    private final Standstill reporting = new Standstill(15);
-    private final Standstill writing = new Standstill(10);
-    private final Standstill pausing = new Standstill(1);
-    private final Standstill leaving = new Standstill(1);
+    private final StallDetector reporting = new StallDetector(15);
+    private final StallDetector writing = new StallDetector(10);
+    private final StallDetector pausing = new StallDetector(1);
+    private final StallDetector leaving = new StallDetector(1);
 
     private State state = State.ATTACHING;
     private long stateNs = System.nanoTime();
@@ -355,9 +355,9 @@ final class FixSession {
     /** Called about ten times a second. */
     void onTimer(long nowNs) {
         boolean isAwaited = !line.isIdle() || state == State.ATTACHING;
-        boolean isSilent = reporting.isTooLong(isAwaited, attachment.session.nextReportSeq(), nowNs);
-        boolean isSlow = writing.isTooLong(!socket.hasRoom(), socket.writtenBytes(), nowNs);
-        isStalled = pausing.isTooLong(!socket.hasRoom(), socket.writtenBytes(), nowNs);
+        boolean isSilent = reporting.isStalled(isAwaited, attachment.session.nextReportSeq(), nowNs);
+        boolean isSlow = writing.isStalled(!socket.hasRoom(), socket.writtenBytes(), nowNs);
+        isStalled = pausing.isStalled(!socket.hasRoom(), socket.writtenBytes(), nowNs);
         if (recoveredBytes > 0 && nowNs - beganNs >= RECOVERY_NS) {
             recoveredBytes = 0;
             trimKept();
@@ -374,7 +374,7 @@ final class FixSession {
     }
 
     private void watch(long nowNs) {
-        if (leaving.isTooLong(socket.isClosed(), 0, nowNs)) {
+        if (leaving.isStalled(socket.isClosed(), 0, nowNs)) {
             // Under a throttle, what it has left behind could delay the cancel of its orders for minutes.
             line.dropUnsent();
             end("the client has disconnected");

@@ -10,9 +10,9 @@ import org.tallystick.codecs.DecimalText;
  * What a limit, a block, a collar or the check of money says of an order, in words and in JSON. The asset is null unless
  * money is missing.
  */
-public record RefusalNews(Refusal refusal, int priceDecimals, Asset asset) {
+public record RejectionNotice(Refusal refusal, int priceDecimals, Asset asset) {
     /** Null where the message states none. */
-    public static RefusalNews of(DeskDirectory directory, Refusal refusal, int instrumentId) {
+    public static RejectionNotice of(DeskDirectory directory, Refusal refusal, int instrumentId) {
         if (refusal == null) {
             return null;
         }
@@ -25,7 +25,7 @@ public record RefusalNews(Refusal refusal, int priceDecimals, Asset asset) {
             }
             asset = refusal.assetId() == instrument.quote().id() ? instrument.quote() : instrument.base();
         }
-        return new RefusalNews(refusal, directory.instrument(instrumentId).priceDecimals(), asset);
+        return new RejectionNotice(refusal, directory.instrument(instrumentId).priceDecimals(), asset);
     }
 
     /** Without capital and full stop. */

@@ -14,8 +14,8 @@ import org.tallystick.admin.ShardResults;
 import org.tallystick.archive.internal.TextTable;
 import org.tallystick.codecs.types.RejectReason;
 
-/** Collects what a command prints for each shard, and makes one answer of it. */
-final class UnitedAnswer {
+/** Collects what a command prints for each shard, and merges it. */
+final class MergedOutput {
     private final boolean isList;
     private final boolean isShared;
     private final boolean skipsEmpty;
@@ -28,7 +28,7 @@ final class UnitedAnswer {
     /** A table of each shard, with the sentence for no rows and the columns that begin at the left. */
     private record Table(String none, List<String> left, SortedMap<Integer, TextTable> parts) {}
 
-    UnitedAnswer(ShardScope.Mode mode) {
+    MergedOutput(ShardScope.Mode mode) {
         isShared = mode == ShardScope.Mode.SHARED_LIST;
         isList = isShared || mode == ShardScope.Mode.LIST;
         skipsEmpty = isList || mode == ShardScope.Mode.CLEAN_UP;
@@ -67,7 +67,7 @@ final class UnitedAnswer {
     List<String> lines() {
         List<String> lines = new ArrayList<>();
         for (Table table : tables.values()) {
-            TextTable all = TextTable.united(table.parts, isShared);
+            TextTable all = TextTable.merged(table.parts, isShared);
             if (!all.isEmpty()) {
                 lines.addAll(lines.isEmpty() ? List.of() : List.of(""));
                 lines.addAll(all.lines(
@@ -94,9 +94,9 @@ final class UnitedAnswer {
         objects.values().stream()
                 .flatMap(each -> each.names().stream())
                 .distinct()
-                .forEach(name -> all.put(name, united(name)));
+                .forEach(name -> all.put(name, merged(name)));
         if (isList) {
-            return all.put("shardsAway", away());
+            return all.put("shardsAway", unavailable());
         }
         Set<Integer> shards = new TreeSet<>(done);
         shards.addAll(failures.keySet());
@@ -111,7 +111,7 @@ final class UnitedAnswer {
                 : own.error(failure.code(), failure.getMessage());
     }
 
-    private Object united(String name) {
+    private Object merged(String name) {
         SortedMap<Integer, Object> values = new TreeMap<>();
         objects.forEach((shard, json) -> {
             if (json.names().contains(name)) {
@@ -145,7 +145,7 @@ final class UnitedAnswer {
         return all;
     }
 
-    private List<Integer> away() {
+    private List<Integer> unavailable() {
         return failures.keySet().stream()
                 .filter(shard -> failures.get(shard).isUnavailable())
                 .toList();
@@ -154,7 +154,7 @@ final class UnitedAnswer {
     /** What a list lacks, although it counts as shown. */
     List<String> warnings() {
         return isList && failure() == null
-                ? away().stream()
+                ? unavailable().stream()
                         .map(shard -> ShardAnswers.line(shard, failures.get(shard)))
                         .toList()
                 : List.of();
@@ -162,10 +162,10 @@ final class UnitedAnswer {
 
     /** Null where the command has done its job. */
     CommandFailure failure() {
-        SortedMap<Integer, CommandFailure> told = new TreeMap<>(failures);
-        told.keySet().retainAll(missed());
+        SortedMap<Integer, CommandFailure> reported = new TreeMap<>(failures);
+        reported.keySet().retainAll(missed());
         if (done.isEmpty()) {
-            SortedMap<Integer, CommandFailure> causes = told.isEmpty() ? failures : told;
+            SortedMap<Integer, CommandFailure> causes = reported.isEmpty() ? failures : reported;
             boolean isOfAll = failures.values().stream().allMatch(each -> ShardException.SKIPPED.equals(each.code()))
                     || causes.size() + skipped().size() == failures.size();
             if (ShardAnswers.isSame(causes) && isOfAll) {
@@ -174,15 +174,15 @@ final class UnitedAnswer {
             return ShardAnswers.together(
                     skipped().stream().findFirst().map(Throwable::getMessage).orElse(""), causes);
         }
-        if (isList ? told.values().stream().allMatch(CommandFailure::isUnavailable) : told.isEmpty()) {
+        if (isList ? reported.values().stream().allMatch(CommandFailure::isUnavailable) : reported.isEmpty()) {
             return null;
         }
         return ShardAnswers.together(
                 isList
                         ? "The list is not complete."
-                        : "NOT done on " + ShardResults.named(told.keySet())
+                        : "NOT done on " + ShardResults.named(reported.keySet())
                                 + ". It is done on the others; repeat it when the cause is fixed.",
-                told);
+                reported);
     }
 
     private List<CommandFailure> skipped() {

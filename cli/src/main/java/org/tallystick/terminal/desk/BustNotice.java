@@ -5,7 +5,7 @@ import org.tallystick.codecs.entry.TradeBustReportDecoder;
 import org.tallystick.codecs.types.Side;
 
 /** A report of a busted trade, in words and in JSON. */
-public record BustNews(TerminalSession desk, TradeBustReportDecoder report) {
+public record BustNotice(TerminalSession desk, TradeBustReportDecoder report) {
     public String line() {
         Tradable instrument = desk.directory().instrument(report.instrumentId());
         return "order " + ReportFormatter.number(report.orderId()) + ": trade "

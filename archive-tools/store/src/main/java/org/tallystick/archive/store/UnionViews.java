@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
 import org.tallystick.archive.table.ExportTable;
 
 /** The definitions that unite the tables, views and functions of all shards, each with the column {@code shard} in front. */
-final class UnitedViews {
+final class UnionViews {
     private static final Pattern VIEW = Pattern.compile("CREATE OR REPLACE VIEW (\\w+)");
     private static final Pattern MACRO = Pattern.compile("CREATE OR REPLACE MACRO (\\w+)\\(seconds\\) AS TABLE");
     private static final Pattern ANY_MACRO = Pattern.compile("CREATE OR REPLACE MACRO (\\w+)");
@@ -21,7 +21,7 @@ final class UnitedViews {
             "CREATE OR REPLACE FUNCTION (\\w+)\\(seconds BIGINT\\) RETURNS TABLE \\((.*?)\\)\\s+LANGUAGE",
             Pattern.DOTALL);
 
-    private UnitedViews() {}
+    private UnionViews() {}
 
     /** The views of the shards exist already. */
     static List<String> of(RowStore whole, List<Integer> shards) throws SQLException {

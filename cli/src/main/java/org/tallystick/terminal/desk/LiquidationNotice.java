@@ -17,24 +17,24 @@ import org.tallystick.codecs.events.MessageHeaderDecoder;
  * The liquidation or deleveraging of a position, in words and in JSON. Only an event has the mark, and only that of a liquidation
  * the collateral and the maintenance margin.
  */
-public record LiquidationNews(Liquidation closed, long mark, ExactNumber collateral, ExactNumber maintenance) {
-    static LiquidationNews of(LiquidationReportDecoder report) {
-        return new LiquidationNews(Liquidation.of(report, ""), Long.MIN_VALUE, null, null);
+public record LiquidationNotice(Liquidation closed, long mark, ExactNumber collateral, ExactNumber maintenance) {
+    static LiquidationNotice of(LiquidationReportDecoder report) {
+        return new LiquidationNotice(Liquidation.of(report, ""), Long.MIN_VALUE, null, null);
     }
 
     /** Null for any other event. */
-    public static LiquidationNews of(int templateId, DirectBuffer buffer, int offset) {
+    public static LiquidationNotice of(int templateId, DirectBuffer buffer, int offset) {
         if (templateId == DeleveragedDecoder.TEMPLATE_ID) {
             DeleveragedDecoder event =
                     new DeleveragedDecoder().wrapAndApplyHeader(buffer, offset, new MessageHeaderDecoder());
-            return new LiquidationNews(Liquidation.of(event, ""), event.markPrice(), null, null);
+            return new LiquidationNotice(Liquidation.of(event, ""), event.markPrice(), null, null);
         }
         if (templateId != ClosedOutDecoder.TEMPLATE_ID) {
             return null;
         }
         ClosedOutDecoder event = new ClosedOutDecoder().wrapAndApplyHeader(buffer, offset, new MessageHeaderDecoder());
         IntFunction<ExactNumber> wide = field -> new ExactNumber().read(buffer, event.offset() + field);
-        return new LiquidationNews(
+        return new LiquidationNotice(
                 Liquidation.of(event, ""),
                 event.price(),
                 wide.apply(ClosedOutDecoder.backingEncodingOffset()),

@@ -3,7 +3,7 @@ package org.tallystick.terminal.desk;
 import org.tallystick.codecs.entry.MassCancelReportDecoder;
 
 /** The counts of a mass cancel by conditions, in words and in JSON. */
-public record CancelNews(MassCancelReportDecoder report) {
+public record MassCancelNotice(MassCancelReportDecoder report) {
     public String line() {
         return Wording.count(report.cancelled(), "order") + " cancelled (" + report.found() + " found, "
                 + report.tooLate() + " too late)";
