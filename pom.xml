@@ -102,12 +102,15 @@
     <!-- Most tests end before the second compiler would pay. Long campaigns run with -Dtest.jvm= -->
     <test.jvm>-XX:TieredStopAtLevel=1</test.jvm>
 
-    <!-- Soaks and whole benchmarks run with -Pcampaigns. -->
-    <excludedGroups>campaign</excludedGroups>
+    <!-- The first tier of docs/internals/testing.md. The profiles slow and campaigns run the others. -->
+    <excludedGroups>campaign,(process|slow)&amp;!smoke</excludedGroups>
+    <quick.jvm>${no.process.jvm} -Dtallystick.random.flows=40 -Dtallystick.elections.seeds=40 -Dtallystick.lossy.seeds=10 -Dtallystick.seeds=2</quick.jvm>
+    <!-- The JDK knows no such launch mechanism, so a test that starts a process fails with this name in its error. -->
+    <no.process.jvm>-Djdk.lang.Process.launchMechanism=this_test_needs_the_tag_process -Djdk.attach.allowAttachSelf=true</no.process.jvm>
 
-    <!-- Two test processes at once, each with ports of its own: 11000 to 19999 and 21000 to 29999. -->
+    <!-- Up to three test processes at once, each with its own 2,700 ports from 10000, 20000 or 30000. -->
     <test.forks>2</test.forks>
-    <test.ports>${surefire.forkNumber}1000-${surefire.forkNumber}9999</test.ports>
+    <test.ports>${surefire.forkNumber}0000-${surefire.forkNumber}2699</test.ports>
 
     <!-- What tests print goes to target/surefire-reports/CLASS-output.txt. See the profile chosen-tests. -->
     <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
@@ -117,9 +120,6 @@
 
     <!-- Set by the profile jdk-24. -->
     <jdk.jvm/>
-
-    <!-- Set by the profile quick. -->
-    <quick.jvm/>
 
     <!-- Where tests look for recorded market data: -Dtallystick.data, else TALLYSTICK_DATA, else beside the checkout. -->
     <tallystick.root>${maven.multiModuleProjectDirectory}</tallystick.root>
@@ -587,15 +587,6 @@
             </palantirJavaFormat>
           </java>
         </configuration>
-        <executions>
-          <execution>
-            <id>format</id>
-            <phase>verify</phase>
-            <goals>
-              <goal>check</goal>
-            </goals>
-          </execution>
-        </executions>
       </plugin>
 
       <!-- Only an installation pays for sources and Javadoc. It comes after them, in the order of these plugins. -->
@@ -669,19 +660,7 @@
       </properties>
     </profile>
     <profile>
-      <!-- Leaves out the tests that start a process or take several seconds, the archive and the format check. Campaigns run fewer seeds. -->
-      <id>quick</id>
-      <properties>
-        <excludedGroups>campaign,process,slow</excludedGroups>
-        <assembly.skipAssembly>true</assembly.skipAssembly>
-        <spotless.check.skip>true</spotless.check.skip>
-        <!-- The JDK knows no such launch mechanism, so a test that starts a process fails with this name in its error. -->
-        <quick.jvm>-Djdk.lang.Process.launchMechanism=this_test_needs_the_tag_process -Djdk.attach.allowAttachSelf=true
-          -Dtallystick.random.flows=40 -Dtallystick.elections.seeds=40 -Dtallystick.lossy.seeds=10 -Dtallystick.seeds=2</quick.jvm>
-      </properties>
-    </profile>
-    <profile>
-      <!-- Tests that are named with -Dtest print to the console. -->
+      <!-- Tests that are named with -Dtest run as in CI, and print to the console. -->
       <id>chosen-tests</id>
       <activation>
         <property>
@@ -689,7 +668,41 @@
         </property>
       </activation>
       <properties>
+        <excludedGroups>campaign</excludedGroups>
+        <quick.jvm/>
         <maven.test.redirectTestOutputToFile>false</maven.test.redirectTestOutputToFile>
+      </properties>
+    </profile>
+    <profile>
+      <!-- So do tests that are chosen by tag, with -Dgroups. -->
+      <id>chosen-tags</id>
+      <activation>
+        <property>
+          <name>groups</name>
+        </property>
+      </activation>
+      <properties>
+        <excludedGroups>campaign</excludedGroups>
+        <quick.jvm/>
+      </properties>
+    </profile>
+    <profile>
+      <!-- The first tier without its cluster and the archive. -->
+      <id>quick</id>
+      <properties>
+        <excludedGroups>campaign,process,slow&amp;!smoke</excludedGroups>
+        <assembly.skipAssembly>true</assembly.skipAssembly>
+      </properties>
+    </profile>
+    <profile>
+      <!-- What CI runs after the first tier. These tests often wait, so three share two cores. -->
+      <id>slow</id>
+      <properties>
+        <groups>process,slow</groups>
+        <excludedGroups>campaign</excludedGroups>
+        <quick.jvm/>
+        <test.forks>3</test.forks>
+        <surefire.reportNameSuffix>slow</surefire.reportNameSuffix>
       </properties>
     </profile>
     <profile>
@@ -711,13 +724,27 @@
       </activation>
       <properties>
         <excludedGroups/>
+        <quick.jvm/>
       </properties>
     </profile>
     <profile>
-      <!-- PMD on the Java files that .ci/lint-exempt.txt does not name. -->
+      <!-- The format check, and PMD on the Java files that .ci/lint-exempt.txt does not name. -->
       <id>lint</id>
       <build>
         <plugins>
+          <plugin>
+            <groupId>com.diffplug.spotless</groupId>
+            <artifactId>spotless-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>format</id>
+                <phase>verify</phase>
+                <goals>
+                  <goal>check</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-antrun-plugin</artifactId>

@@ -19,6 +19,8 @@
     <!-- These tests mostly wait for timeouts: four at once, on the ports 21000 to 24999. -->
     <test.forks>4</test.forks>
     <test.ports>2${surefire.forkNumber}000-2${surefire.forkNumber}999</test.ports>
+    <!-- The first tier has a real cluster here. -->
+    <no.process.jvm/>
   </properties>
 
   <dependencies>

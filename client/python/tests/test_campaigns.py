@@ -17,7 +17,7 @@ import pytest
 from conftest import PATIENCE, SEED, TALLY, free_port, tally, wait_until
 from tallystick import Backtest, Client, Refused
 
-pytestmark = pytest.mark.campaign
+pytestmark = pytest.mark.slow
 
 
 class Gateway:

@@ -31,13 +31,12 @@ final class PythonClientTest {
 
     @Test
     void shouldPassTheTestsOfThePackageAndItsGuide() throws Exception {
-        pytest("not campaign");
+        pytest("not slow");
     }
 
     @Test
-    @Tag("campaign")
     void shouldKeepEveryFillThroughKillsAndRepeatABacktest() throws Exception {
-        pytest("campaign");
+        pytest("slow");
     }
 
     private void pytest(String selection) throws IOException, InterruptedException {

@@ -28,7 +28,6 @@ final class EngineBenchmarkTest {
     private Path dir;
 
     @Test
-    @Tag("campaign")
     void shouldMakeTheSameTradesAsThePeerAndAllocateNothing() throws Exception {
         List<FlowProfile> profiles = List.of(FlowProfile.EQUITY, FlowProfile.CRASH);
         BenchNotes notes = BenchNotes.begin("engine", null);

@@ -93,7 +93,6 @@ final class EventTailTest {
     }
 
     @Test
-    @Tag("campaign")
     void shouldFollowAnArchiveWhoseNodeIsStoppedAndStarted() throws InterruptedException {
         follow(tail ->
                 tail.follow(List.of(ArchiveAddress.parse(address)), EventTail.LAST, 5, new EventStreamListener() {}));

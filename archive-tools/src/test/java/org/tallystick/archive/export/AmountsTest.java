@@ -32,7 +32,6 @@ import org.tallystick.codecs.types.TradingPhase;
 /** Prices, quantities, their products and sums, for instruments at the limits of what the engine accepts. */
 @Timeout(120)
 @Tag("process")
-@Tag("campaign")
 final class AmountsTest {
     private static final long MAX = Long.MAX_VALUE;
     private static final BigDecimal GREATEST = BigDecimal.valueOf(MAX);

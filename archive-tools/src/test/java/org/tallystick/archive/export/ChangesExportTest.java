@@ -67,7 +67,6 @@ final class ChangesExportTest {
     }
 
     @Test
-    @Tag("campaign")
     void shouldResumeWithTheOwnersThatAnUnbrokenExportKnows(@TempDir Path folder) {
         String address = "duckdb:" + folder.resolve("day.duckdb");
         Scenario node = new Scenario(ClockMode.LOG).open(genesis -> {

@@ -159,7 +159,6 @@ final class DuckDbExportTest extends StoreExportContract {
 
     @ParameterizedTest
     @ValueSource(strings = {"x.duckdb", "a;b/c;d=e.duckdb", "it's \"a\" #1 %20 [*]{x}$/what?.duckdb "})
-    @Tag("campaign")
     void shouldMakeAWholeStoreBesideTheLogOfADeletedOne(String name) throws IOException {
         Path file = folder.resolve(name);
         leaveLog(file, ExportOptions.ALL);

@@ -108,7 +108,6 @@ final class LiveExportTest {
     }
 
     @Test
-    @Tag("campaign")
     void shouldFollowANodeThatIsKilledAndStartedAgain() throws Exception {
         String address = "duckdb:" + folder.resolve("store.duckdb");
         CompletableFuture<RunSummary> traded = trade(ROWS);

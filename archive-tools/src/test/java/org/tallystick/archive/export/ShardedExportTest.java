@@ -45,7 +45,7 @@ final class ShardedExportTest {
     }
 
     @Test
-    @Tag("campaign")
+    @Tag("slow")
     void shouldUniteShardsInDuckDb() throws Exception {
         String address = "duckdb:" + folder.resolve("shards.duckdb");
         assertUnites(address, () -> DriverManager.getConnection("jdbc:" + address));

@@ -203,7 +203,6 @@ abstract class StoreExportContract {
 
     @Test
     @Tag("process")
-    @Tag("campaign")
     void shouldSampleTheSameBooksWhenKilled() throws Exception {
         shouldSurviveKills(WITH_BOOKS);
 

@@ -209,7 +209,7 @@ final class ClockResetLogTest {
     }
 
     @Test
-    @Tag("campaign")
+    @Tag("slow")
     void shouldPurgeByTheRightAge() {
         fillTerm();
         log.pass(100 * YEAR_NS);

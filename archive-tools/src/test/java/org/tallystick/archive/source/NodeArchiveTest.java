@@ -184,7 +184,6 @@ final class NodeArchiveTest {
     /** An archive closes the session of a client that reads nothing: after some minutes, here after seconds. */
     @Test
     @Order(6)
-    @Tag("campaign")
     void shouldKeepItsSessionWhileItAsksForNothing(@TempDir Path other) {
 
         try (RunningNode node = impatientNode(other);

@@ -64,7 +64,6 @@ class RandomDamageTest {
     }
 
     @Test
-    @Tag("campaign")
     void shouldFindAnyStretchThatIsLost() {
         StoredNode node = new StoredNode(RecordedCluster.get().node(2)).copyTo(folder.resolve("node"));
         List<Recording> recordings = node.catalog().recordings();

@@ -76,7 +76,6 @@ final class RestoreAloneTest {
     }
 
     @Test
-    @Tag("campaign")
     void shouldTakeSettingsOverTheNetworkAndFollowRestores() throws IOException {
         start("c", NEW);
         open("c");
@@ -120,7 +119,6 @@ final class RestoreAloneTest {
     }
 
     @Test
-    @Tag("campaign")
     void shouldRestoreEachShardIntoItsOwnPlaceOnly() {
         start("s", NEW + " --shards 2 --require-keys");
         tally("participant add BOB --cluster @/s").done();

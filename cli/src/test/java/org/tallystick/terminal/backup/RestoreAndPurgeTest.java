@@ -59,7 +59,6 @@ final class RestoreAndPurgeTest implements SessionListener {
     }
 
     @Test
-    @Tag("campaign")
     void shouldPurgeReseedAndRestore() throws IOException {
         done("cluster start --dir @/c --require-keys --durability memory --threading quiet --set heartbeatTimeout=3s"
                 + " --set segmentLength=128k --set logTermLength=128k");

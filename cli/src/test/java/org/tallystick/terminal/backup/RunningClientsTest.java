@@ -28,7 +28,6 @@ import org.tallystick.testing.Polling;
 /** Programs that keep running while their exchange is lost and restored. */
 @Timeout(300)
 @Tag("process")
-@Tag("campaign")
 final class RunningClientsTest {
     @TempDir
     private Path dir;

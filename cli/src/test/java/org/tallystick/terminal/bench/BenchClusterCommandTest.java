@@ -45,7 +45,6 @@ final class BenchClusterCommandTest {
     /** The run that closes out writes more than a term of the event stream. */
     @Test
     @Tag("process")
-    @Tag("campaign")
     void shouldTimeRunsWhoseEventsAReaderGetsWhole() {
         assertDone("bench", "runs", "--nodes=1", "--positions=20000", "--rounds=1");
 
@@ -56,7 +55,6 @@ final class BenchClusterCommandTest {
 
     @Test
     @Tag("process")
-    @Tag("campaign")
     void shouldTellHowLongAFailoverTakesAndThatNothingWasLost() throws Exception {
         Path json = dir.resolve("failover.json");
         String folder = dir.resolve("clusters").toString();
@@ -90,7 +88,6 @@ final class BenchClusterCommandTest {
 
     @Test
     @Tag("process")
-    @Tag("campaign")
     void shouldTellHowLongASnapshotHoldsAMarketUpAndAStartFromItTakes() throws Exception {
         Path json = dir.resolve("snapshot.json");
 
@@ -118,7 +115,6 @@ final class BenchClusterCommandTest {
 
     @Test
     @Tag("process")
-    @Tag("campaign")
     void shouldTellWhatAClientThatStopsReadingDoesToAnother() throws Exception {
         Path json = dir.resolve("slow.json");
 
@@ -144,7 +140,6 @@ final class BenchClusterCommandTest {
 
     @Test
     @Tag("process")
-    @Tag("campaign")
     void shouldMeasureATraderAloneAndBesideAFlood() throws Exception {
         assertDone(
                 "bench",
@@ -189,7 +184,6 @@ final class BenchClusterCommandTest {
 
     @Test
     @Tag("process")
-    @Tag("campaign")
     void shouldPostOrdersWhileReadersFollowAndOneIsStuck() throws Exception {
         Path json = dir.resolve("gateway.json");
 
@@ -217,7 +211,6 @@ final class BenchClusterCommandTest {
 
     @Test
     @Tag("process")
-    @Tag("campaign")
     void shouldAnswerEveryOrderByFixBesideABareAcceptorAndWithManySessions() throws Exception {
         // On a busy machine a round may miss its rate, so the exit code says nothing here.
         tally(
@@ -244,7 +237,6 @@ final class BenchClusterCommandTest {
 
     @Test
     @Tag("process")
-    @Tag("campaign")
     void shouldAnswerEveryOrderThroughTheBinaryGatewayAndItsPeers() throws Exception {
         tally("bench", "binary", "--rate=100", "--rounds=1", "--warm-up=4", "--out=" + dir.resolve("run"));
 

@@ -69,7 +69,6 @@ final class BenchRigCommandTest {
 
     @Test
     @Tag("process")
-    @Tag("campaign")
     void shouldLetEightParticipantsTradeWhileAFeedProcessReads() throws Exception {
         Path run = dir.resolve("run");
 

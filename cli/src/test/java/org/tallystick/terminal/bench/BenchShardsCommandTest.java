@@ -16,7 +16,6 @@ import org.tallystick.terminal.console.ExitCodes;
 
 /** {@code tally bench shards}, at a size that proves no figure. */
 @Tag("process")
-@Tag("campaign")
 final class BenchShardsCommandTest {
     @Test
     void shouldJudgeTheRatioOfTwoShardsToOne(@TempDir Path dir) throws IOException {

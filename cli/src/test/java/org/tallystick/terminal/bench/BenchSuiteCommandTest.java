@@ -97,7 +97,6 @@ final class BenchSuiteCommandTest {
 
     @Test
     @Tag("process")
-    @Tag("campaign")
     void shouldTellHowLongANodeTakesUntilItTakesPartAgain() throws Exception {
         assertEquals(
                 ExitCodes.DONE,

@@ -32,7 +32,6 @@ final class BitRotTest {
     }
 
     @Test
-    @Tag("campaign")
     void shouldReportAFlippedBitUntilTheNodeIsReseeded() {
         nodes = new FolderOfNodes(
                 dir,

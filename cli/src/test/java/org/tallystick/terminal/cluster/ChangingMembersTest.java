@@ -34,7 +34,6 @@ import org.tallystick.testing.Polling;
 /** The manual's procedures for nodes on their own machines, and the mistakes that an operator can make in them. */
 @Timeout(1500)
 @Tag("process")
-@Tag("campaign")
 final class ChangingMembersTest {
     @TempDir
     private Path dir;

@@ -41,7 +41,6 @@ final class ClusterSoakCommandTest {
     @Test
     @Timeout(value = 240, unit = TimeUnit.SECONDS)
     @Tag("process")
-    @Tag("campaign")
     void shouldLoseNothingOverAKillAQuietTimeAndARestart() throws IOException {
         int exitCode = soak(
                 "--for=5s",

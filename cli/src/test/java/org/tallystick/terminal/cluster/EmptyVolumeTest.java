@@ -30,7 +30,6 @@ import org.tallystick.testing.Polling;
 /** {@code tally node run} with {@code whenEmpty=reseed}, in a cluster that has purged the beginning of its log. */
 @Timeout(600)
 @Tag("process")
-@Tag("campaign")
 final class EmptyVolumeTest {
     @TempDir
     private Path dir;

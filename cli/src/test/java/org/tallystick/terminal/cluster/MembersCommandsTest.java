@@ -76,7 +76,6 @@ final class MembersCommandsTest {
 
     @Test
     @Tag("process")
-    @Tag("campaign")
     void shouldOperateAClusterThatHasLostMembers() {
         startWithKeys();
         running[2].stop();

@@ -46,7 +46,6 @@ import org.tallystick.testing.Polling;
 /** {@code tally cluster resize} on a cluster of processes that trades. */
 @Timeout(900)
 @Tag("process")
-@Tag("campaign")
 final class ResizeTest {
     @TempDir
     private Path dir;
@@ -101,7 +100,6 @@ final class ResizeTest {
     }
 
     @Test
-    @Tag("campaign")
     void shouldKeepReadersOfAPurgedRecordWithoutAGap() throws Exception {
         cluster(DONE, "start");
         SteadyTrading trading = new SteadyTrading(nodes);
@@ -127,7 +125,6 @@ final class ResizeTest {
     }
 
     @Test
-    @Tag("campaign")
     void shouldFinishOrUndoAResizeThatWasKilled() throws Exception {
         cluster(DONE, "start --no-feed");
         SteadyTrading trading = new SteadyTrading(nodes);
@@ -155,7 +152,6 @@ final class ResizeTest {
     }
 
     @Test
-    @Tag("campaign")
     void shouldLeaveTheOldNodeAloneIfNewOnesCannotStart() {
         cluster(
                 DONE,
@@ -170,7 +166,6 @@ final class ResizeTest {
     }
 
     @Test
-    @Tag("campaign")
     void shouldResizeEveryShard() {
         try {
             nodes.expect(DONE, "cluster start --dir @/s --shards 2 --nodes 1 --threading quiet --no-feed");
@@ -186,7 +181,6 @@ final class ResizeTest {
     }
 
     @Test
-    @Tag("campaign")
     void shouldCountTheNewMembersForHashesAndUpgrades() {
         cluster(DONE, "start --no-feed");
         try (RemoteExchange exchange = nodes.exchange();

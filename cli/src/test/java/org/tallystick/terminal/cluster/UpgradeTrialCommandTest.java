@@ -36,7 +36,6 @@ final class UpgradeTrialCommandTest {
     @Test
     @Timeout(1_200)
     @Tag("process")
-    @Tag("campaign")
     void shouldLoseNothingFromTheOldBuildToTheNewRules() throws Exception {
         String built = System.getenv("TALLYSTICK_OLD_BUILD");
 

@@ -128,7 +128,6 @@ final class WrongClockTest {
     }
 
     @Test
-    @Tag("campaign")
     void shouldHoldANodeThatIsAloneForEachLongGap() throws Exception {
         int port = TestPorts.free();
         prepare(1, "-Dtallystick.metrics=127.0.0.1:" + port);
@@ -171,7 +170,6 @@ final class WrongClockTest {
     }
 
     @Test
-    @Tag("campaign")
     void shouldReplaceAnOutvotedLeaderAndTakeOverACorrectedClock() throws IOException {
         prepare(3);
         start("-2d", 0);
@@ -193,7 +191,6 @@ final class WrongClockTest {
     }
 
     @Test
-    @Tag("campaign")
     void shouldNeedOneConsentAndNoneOfALateFollower() throws IOException {
         prepare(3);
         start(RIGHT, 0, 1, 2);
@@ -213,7 +210,6 @@ final class WrongClockTest {
 
     @ParameterizedTest
     @CsvSource({"FLOW, 4", "LOG, 3"})
-    @Tag("campaign")
     void shouldOnlyWarnOnAFlowClockOrTheFolderOfARelease(ClockMode mode, int rules) throws IOException {
         prepare(1);
         start(RIGHT, 0);

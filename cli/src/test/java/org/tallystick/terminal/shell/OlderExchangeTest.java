@@ -62,7 +62,6 @@ final class OlderExchangeTest {
     }
 
     @Test
-    @Tag("campaign")
     void shouldTakePlainOrdersUnderTheFirstRules() {
         try (Seat seat = new Seat(dir)) {
             begin(seat, 1);

@@ -21,7 +21,6 @@ import org.tallystick.testing.TestJvm;
 
 /** Kills the relay's process while money is under way in both directions. */
 @Tag("process")
-@Tag("campaign")
 @Timeout(900)
 final class RelayProcessTest {
     private static final int KILLS = 12;

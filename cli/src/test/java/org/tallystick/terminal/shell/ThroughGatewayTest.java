@@ -131,7 +131,6 @@ class ThroughGatewayTest {
         }
     }
 
-    @Tag("campaign")
     @ParameterizedTest
     @ValueSource(
             strings = {
@@ -153,7 +152,6 @@ class ThroughGatewayTest {
         assertAsAtTheCluster(line + " --as CY" + operator);
     }
 
-    @Tag("campaign")
     @ParameterizedTest
     @ValueSource(
             strings = {
@@ -171,7 +169,6 @@ class ThroughGatewayTest {
         assertAsAtTheCluster(line + operator);
     }
 
-    @Tag("campaign")
     @Test
     void shouldRunAnAuctionAndShowItsTradesToEverybody() {
         String said = inShell(

@@ -49,7 +49,6 @@ import org.tallystick.testing.Polling;
 
 /** The drill of {@code docs/operating/backup.md}: a venue under load loses everything but its backup and its keys. */
 @Tag("process")
-@Tag("campaign")
 @Timeout(1500)
 final class VenueDrillTest {
     /** Their events fill more than one file, which is then purged. */

@@ -102,7 +102,6 @@ final class VenueLifeTest {
     }
 
     @Test
-    @Tag("campaign")
     void shouldContinueFromItsLastBackupAndRestartWithoutTheOperatorsKey() throws IOException {
         write("nodes = 1", "feeds = 0", "backup = backup", "seal = on", "instruments = ABC");
         tally("venue up").done();
@@ -124,7 +123,6 @@ final class VenueLifeTest {
     }
 
     @Test
-    @Tag("campaign")
     void shouldFollowEditsAndShowTheLogOfAPartThatFails() throws IOException {
         write("nodes = 1", "seal = on", "seal.options = --generation 0");
         tally("venue up").fails(1, "seal has exited", "--generation 0: expected 1 or more");
@@ -150,7 +148,6 @@ final class VenueLifeTest {
     }
 
     @Test
-    @Tag("campaign")
     void shouldRelayMoneyAndAddAShard() throws IOException {
         write("nodes = 1", "shards = 2", "feeds = 0", "relay = on");
         tally("venue up").says("relay started");
@@ -167,7 +164,6 @@ final class VenueLifeTest {
     }
 
     @Test
-    @Tag("campaign")
     void shouldRestoreInPlaceToAnEarlierPointWithoutKeysAndPastDamage() throws IOException {
         write("nodes = 1", "feeds = 0", "backup = backup", "seal = on", "instruments = ABC");
         tally("venue up").done();
@@ -202,7 +198,6 @@ final class VenueLifeTest {
     }
 
     @Test
-    @Tag("campaign")
     void shouldRestoreOneShardWhileTheOtherRuns() throws IOException {
         write("nodes = 1", "shards = 2", "feeds = 0", "backup = backup");
         tally("venue up").done();

@@ -71,7 +71,6 @@ import org.tallystick.testing.WebClient;
 
 /** Ticks and fees change while two traders send orders and the leader is killed. Nodes, feed, gateway and export are processes that run throughout. */
 @Tag("process")
-@Tag("campaign")
 final class AmendmentsUnderLoadTest {
     private static final Duration PATIENCE = Duration.ofMinutes(3);
     private static final List<String> SYMBOLS = List.of("GOLD", "FUT");

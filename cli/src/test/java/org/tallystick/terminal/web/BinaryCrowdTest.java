@@ -64,7 +64,6 @@ import org.tallystick.testing.TestJvm;
 
 /** One {@code tally binary} with a heap of 256 MB, before a real node and feed process, and clients on threads of their own. */
 @Tag("process")
-@Tag("campaign")
 @Timeout(value = 15, unit = TimeUnit.MINUTES)
 class BinaryCrowdTest {
     private static final int FIRMS = 10;

@@ -60,10 +60,8 @@ import org.tallystick.testing.TestJvm;
 
 /** A C++ and a Java client trade with each other over TLS, while their gateway and the leader are killed in turn. */
 @Tag("process")
-@Tag("campaign")
 class BinaryKillsTest {
-    private static final int ORDERS = Integer.getInteger("tallystick.orders", 100_000);
-    private static final int KILLS = Integer.getInteger("tallystick.binary.kills", 10);
+
     /** Neither client runs further ahead, so that the other's fills fit its ring while it is away. */
     private static final int STEP = 250;
 
@@ -79,6 +77,7 @@ class BinaryKillsTest {
     private LocalCluster cluster;
     private RemoteExchange admin;
     private Process alice;
+    private int total;
     private int sent;
     private int disconnectCancels;
 
@@ -139,14 +138,26 @@ class BinaryKillsTest {
     }
 
     @Test
-    @Timeout(value = 60, unit = TimeUnit.MINUTES)
+    @Timeout(value = 10, unit = TimeUnit.MINUTES)
     void shouldLoseAndRepeatNothing() throws IOException, InterruptedException {
+        run(3_000, 1);
+    }
+
+    @Test
+    @Tag("campaign")
+    @Timeout(value = 60, unit = TimeUnit.MINUTES)
+    void shouldLoseAndRepeatNothingThroughManyKills() throws IOException, InterruptedException {
+        run(Integer.getInteger("tallystick.orders", 100_000), Integer.getInteger("tallystick.binary.kills", 10));
+    }
+
+    private void run(int orders, int killsOfEach) throws IOException, InterruptedException {
+        total = orders;
         CppPrograms.build();
         start();
-        for (int kill = 1; kill <= 2 * KILLS; kill++) {
-            tradeAndKill(kill * (ORDERS / (2 * KILLS + 1)), kill % 2 == 0);
+        for (int kill = 1; kill <= 2 * killsOfEach; kill++) {
+            tradeAndKill(kill * (total / (2 * killsOfEach + 1)), kill % 2 == 0);
         }
-        tradeUntil(ORDERS);
+        tradeUntil(total);
 
         readEvents();
         String book = textOf(events.book("ABC"));
@@ -160,8 +171,8 @@ class BinaryKillsTest {
         int reconnections = Integer.parseInt(ask("flush 0")) - 1;
         System.out.printf(
                 "%d orders each, %d trades; C++: %d reports, %d reconnections; Java: %d, %d%n",
-                ORDERS, events.book("ABC").trades(), ofAlice.size(), reconnections, ofBob.size(), bob.reconnections);
-        assertTrue(reconnections >= KILLS && bob.reconnections >= KILLS);
+                total, events.book("ABC").trades(), ofAlice.size(), reconnections, ofBob.size(), bob.reconnections);
+        assertTrue(reconnections >= killsOfEach && bob.reconnections >= killsOfEach);
         assertCancelOnDisconnect();
     }
 
@@ -192,7 +203,7 @@ class BinaryKillsTest {
     }
 
     private void burst() throws IOException {
-        sent = Math.min(ORDERS, sent + BURST);
+        sent = Math.min(total, sent + BURST);
         tell("burst " + sent);
         bob.sendUpTo(sent);
         assertTrue(
@@ -230,9 +241,9 @@ class BinaryKillsTest {
                 && events.pollUntil(() -> events.market().marketHash() == hash, PATIENCE)));
     }
 
-    private static void assertAsRecorded(List<String> recorded, List<String> received) {
+    private void assertAsRecorded(List<String> recorded, List<String> received) {
         assertIterableEquals(
-                IntStream.rangeClosed(1, ORDERS).mapToObj(id -> id + " NEW").toList(),
+                IntStream.rangeClosed(1, total).mapToObj(id -> id + " NEW").toList(),
                 recorded.stream()
                         .filter(line -> line.contains("NEW") || line.contains("REJECTED"))
                         .map(line -> line.replaceAll("( \\d+)+$", ""))
@@ -308,7 +319,7 @@ class BinaryKillsTest {
     private void await(String what, BooleanSupplier condition) {
         assertTrue(
                 Polling.within(PATIENCE, condition, bob::work),
-                () -> "waited in vain for " + what + " after " + sent + " orders in " + folder);
+                () -> "timed out waiting for " + what + " after " + sent + " orders in " + folder);
     }
 
     private int awaitAllBack() {

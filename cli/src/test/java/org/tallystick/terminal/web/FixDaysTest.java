@@ -45,7 +45,6 @@ import org.tallystick.testing.TestJvm;
 
 /** One process of QuickFIX C++, with the printed settings, trades through three midnights that libfaketime brings. */
 @Tag("process")
-@Tag("campaign")
 class FixDaysTest {
     private static final String SCHEDULE = "00:00";
     private static final Duration EVENING = Duration.ofSeconds(45);

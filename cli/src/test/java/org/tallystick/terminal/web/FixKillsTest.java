@@ -69,7 +69,6 @@ class FixKillsTest {
 
     @Test
     @Timeout(value = 10, unit = TimeUnit.MINUTES)
-    @Tag("campaign")
     void shouldLoseAndDoubleNothingWhenAGatewayAndTheLeaderDie() throws Exception {
         run(2_000, 1, "1s");
     }

@@ -56,7 +56,6 @@ class GatewayProcessesTest {
 
     @Test
     @Timeout(280)
-    @Tag("campaign")
     void shouldLoseAndDoubleNothing() throws Exception {
         try (LocalCluster cluster = LocalCluster.start(LocalClusterConfig.builder(folder)
                 .nodes(3)

@@ -103,7 +103,6 @@ final class LostDirectoriesTest {
     }
 
     @Test
-    @Tag("campaign")
     void shouldAnswerAsBeforeFromBackupAndNodes() throws IOException {
         cluster.feed().leaveOut();
         delete("c/feed");
@@ -119,7 +118,6 @@ final class LostDirectoriesTest {
     }
 
     @Test
-    @Tag("campaign")
     void shouldSayWhatIsMissingUntilASoundBackupCompletesIt() throws IOException {
         startGateway("");
         JsonNode held = get(FIRST_FILLS);
@@ -177,7 +175,6 @@ final class LostDirectoriesTest {
     }
 
     @Test
-    @Tag("campaign")
     void shouldFollowARestoreAndRejectOtherBackups() throws IOException {
         String export = "log export --follow --books 1s --backup @/b --to duckdb:@/s.duckdb --connect "
                 + cluster.members().get(0).archive();

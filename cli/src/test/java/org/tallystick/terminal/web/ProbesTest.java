@@ -32,7 +32,6 @@ import org.tallystick.testing.WebClient;
 
 /** Each long-running command beside a cluster that comes late, and goes. */
 @Tag("process")
-@Tag("campaign")
 class ProbesTest {
     private static final String HOST = "node.test";
 

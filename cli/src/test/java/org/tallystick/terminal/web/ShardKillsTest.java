@@ -39,7 +39,6 @@ import quickfix.field.Side;
 
 /** Gateways as processes before two shards, of which one is killed. */
 @Tag("process")
-@Tag("campaign")
 @Timeout(900)
 class ShardKillsTest {
     private static final String BOTH = "SERVING SERVING";

@@ -79,7 +79,6 @@ class TokenCommandTest {
 
     @Test
     @Tag("process")
-    @Tag("campaign")
     @Timeout(400)
     void shouldReachAllShardsAndSayWhichHasMissedIt() {
         clusters.addAll(LocalShards.prepare(dir, 2, TokenCommandTest::config));

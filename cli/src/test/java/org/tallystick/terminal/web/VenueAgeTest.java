@@ -52,7 +52,6 @@ import org.tallystick.testing.WebClient;
  * come and gone. {@code -Dtallystick.age.futures=20000} sets the size, and there are a quarter as many customers. Below 16,000 it fails,
  * because the first tenth does not yet fill the rings and windows.
  */
-@Tag("campaign")
 @Tag("process")
 @Timeout(3_600)
 final class VenueAgeTest {

@@ -62,7 +62,6 @@ class WebDemoTest {
     }
 
     @Test
-    @Tag("campaign")
     void shouldLetANewcomerTradeAndStartAfreshAtItsBound() throws Exception {
         WebDemo demo = new WebDemo(port, TestPorts.free(), 0, 1, 51_000, said::add, System.err::println);
         FutureTask<Integer> run = new FutureTask<>(demo);

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.tallystick.client.ExchangeSession;
 import org.tallystick.client.trading.Dialog;
@@ -82,6 +83,8 @@ final class PollingConnectorTest implements DialogListener {
     }
 
     @Test
+    @Tag("slow")
+    @Tag("smoke")
     void shouldTellEveryDialogAsItWasWhateverTheAnswers() {
         int orders = 150;
         for (long seed : Seeded.seeds(Integer.getInteger("tallystick.seeds", 60))) {

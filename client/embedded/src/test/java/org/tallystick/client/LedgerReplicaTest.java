@@ -20,6 +20,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.agrona.DirectBuffer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.tallystick.client.clearing.Asset;
 import org.tallystick.client.clearing.ClearedInstrument;
@@ -99,6 +100,8 @@ class LedgerReplicaTest {
     }
 
     @Test
+    @Tag("slow")
+    @Tag("smoke")
     void shouldEqualTheListsAndTheReportsThroughRandomTrading() {
         for (long seed : Seeded.seeds(SEEDS)) {
             trade(seed);

@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.NoOpIdleStrategy;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.tallystick.codecs.entry.AdminReportDecoder;
 import org.tallystick.codecs.entry.ExecutionReportDecoder;
@@ -39,6 +40,8 @@ class LossyExchangeTest {
     private static final long MAX_AGE_MS = 400;
 
     @Test
+    @Tag("slow")
+    @Tag("smoke")
     void shouldApplyEachOrderOnceAndSeeEachReportOnce() {
         long first = Seeded.seed("tallystick.lossy.seed", 1);
         int applied = 0;

@@ -15,6 +15,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.tallystick.client.order.OrderBuilder;
 import org.tallystick.client.trading.Dialog;
@@ -34,6 +35,8 @@ class RandomDialogsTest {
     private static final int STEPS = 1_000;
 
     @Test
+    @Tag("slow")
+    @Tag("smoke")
     void shouldKeepEveryDialogRight() {
         long first = Seeded.seed("tallystick.lossy.seed", 1);
         Map<String, Integer> calls = new TreeMap<>();

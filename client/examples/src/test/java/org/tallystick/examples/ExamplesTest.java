@@ -54,7 +54,6 @@ class ExamplesTest {
 
     @Test
     @Timeout(value = 20, unit = TimeUnit.MINUTES)
-    @Tag("campaign")
     void shouldCountWhatTheEventStreamCountsThroughLeaderKills() throws Exception {
         try (LocalCluster cluster = LocalCluster.start(LocalClusterConfig.builder(folder)
                         .threading(Threading.QUIET)

@@ -78,7 +78,6 @@ class EmptyFolderTest {
     }
 
     @Test
-    @Tag("campaign")
     void shouldBeginNoSecondClusterAfterTheLossOfTwoDisks() {
         startAll(WhenEmpty.RESEED);
         int kept = leader();
@@ -100,7 +99,6 @@ class EmptyFolderTest {
     }
 
     @Test
-    @Tag("campaign")
     void shouldStartMachinesOneByOne() {
         start(WhenEmpty.JOIN, 0, 1);
         await(() -> marked(0) > 0 && marked(1) > 0);
@@ -118,7 +116,6 @@ class EmptyFolderTest {
 
     /** The test drives the node itself, so it sees the folder in the very duty cycle that makes the node ready. */
     @Test
-    @Tag("campaign")
     void shouldNotBeReadyWhileItsFolderSaysThatItLacksTheLog() {
         start(WhenEmpty.JOIN, 0, 1);
         await(() -> marked(0) > 0 && marked(1) > 0);
@@ -135,7 +132,6 @@ class EmptyFolderTest {
     }
 
     @Test
-    @Tag("campaign")
     void shouldLetAnOperatorGiveUpAMemberThatIsLostForGood() {
         startAll(WhenEmpty.JOIN);
         stop(0, 1, 2);

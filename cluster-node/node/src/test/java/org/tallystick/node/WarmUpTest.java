@@ -50,7 +50,6 @@ class WarmUpTest {
     @ParameterizedTest
     @ValueSource(ints = {0, 2, 5})
     @Tag("slow")
-    @Tag("campaign")
     void shouldPlayEveryShapeOfCluster(int members) {
         assertTradesAndLeavesNothing(members);
     }
@@ -89,7 +88,6 @@ class WarmUpTest {
 
     @Test
     @Tag("process")
-    @Tag("campaign")
     void shouldLeaveNoTraceAfterAKillAndStopWhenTold() throws Exception {
         Process process = startProcess();
         try {

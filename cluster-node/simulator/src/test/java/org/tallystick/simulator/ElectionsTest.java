@@ -30,6 +30,8 @@ class ElectionsTest {
     private static final Set<GuardRule> ALL_RULES = EnumSet.allOf(GuardRule.class);
 
     @Test
+    @Tag("slow")
+    @Tag("smoke")
     void shouldKeepRaftsPropertiesAndRecover() {
         int threads = Runtime.getRuntime().availableProcessors();
         Coverage coverage = new Coverage();

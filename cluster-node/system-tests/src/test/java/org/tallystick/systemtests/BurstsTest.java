@@ -103,7 +103,6 @@ class BurstsTest {
 
     /** Five threads spin, which a small machine bears only for a moment. */
     @Test
-    @Tag("campaign")
     void shouldReportEveryFillWhereTheServiceHasItsOwnThread() {
         rest(clusters.start(1, how -> how.threading(Threading.DEDICATED).setting("cpus", "0,0,0,1,1")));
 

@@ -53,7 +53,6 @@ import org.tallystick.testing.Polling;
  */
 @Timeout(1800)
 @Tag("process")
-@Tag("campaign")
 class CrashTest {
     private static final int ACCOUNTS = Integer.getInteger("tallystick.crash.accounts", 200);
     private static final int ROWS = 3_000 + 6 * ACCOUNTS;
@@ -78,7 +77,6 @@ class CrashTest {
     }
 
     @Test
-    @Tag("campaign")
     void shouldDoTheSameWithoutABudget() throws IOException, SQLException {
         assertEquals("0.00", crash(BigDecimal.ZERO).budgetSpent());
     }

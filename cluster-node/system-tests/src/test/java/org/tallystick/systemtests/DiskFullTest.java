@@ -79,7 +79,6 @@ class DiskFullTest {
     }
 
     @Test
-    @Tag("campaign")
     void shouldStopWhenTheDiskIsFull() throws Exception {
         shouldStopWithAClearLineAndComeBackWhenThereIsRoom("0", ExitCode.FAILED);
     }

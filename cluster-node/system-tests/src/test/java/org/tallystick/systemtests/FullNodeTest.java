@@ -160,8 +160,6 @@ class FullNodeTest {
     }
 
     @Test
-    @Tag("campaign")
-    @Tag("campaign")
     void shouldFreeTheBuffersOfUnfinishedHandshakes() throws IOException {
         start(1, "10s");
         File images = memory().resolve("images").toFile();
@@ -203,7 +201,6 @@ class FullNodeTest {
     }
 
     @Test
-    @Tag("campaign")
     void shouldFreeTheReportsThatAClosedConnectionDoesNotRead() {
         start(1, "5s");
         File publications = memory().resolve("publications").toFile();
@@ -219,7 +216,6 @@ class FullNodeTest {
     }
 
     @Test
-    @Tag("campaign")
     void shouldElectAndCatchUpWhileFull() {
         start(3, "5m");
         List<TestClient> alice = new ArrayList<>();
@@ -254,9 +250,19 @@ class FullNodeTest {
     }
 
     @Test
+    @Tag("process")
+    void shouldServeTwoHundredClientsWithTheSharedMemoryOfTheChart() throws Exception {
+        serveTwoHundredClients(1_000);
+    }
+
+    @Test
     @Tag("campaign")
     @Tag("process")
-    void shouldTakeFiveMillionOrdersOfTwoHundredClientsWithTheSharedMemoryOfTheChart() throws Exception {
+    void shouldTakeFiveMillionOrdersOfTwoHundredClients() throws Exception {
+        serveTwoHundredClients(25_000);
+    }
+
+    private void serveTwoHundredClients(int ordersOfEach) throws Exception {
         String confine = "exec unshare -m sh -c 'mount -t tmpfs -o size=512m tmpfs /dev/shm && exec \"$@\"' sh \"$@\"";
         assumeTrue(
                 new ProcessBuilder("sh", "-c", confine, "sh", "true").start().waitFor() == 0,
@@ -279,7 +285,7 @@ class FullNodeTest {
                 .toList();
 
         int[] sent = new int[sessions.size()];
-        for (int goal = 100; goal <= 25_000; goal += 100) {
+        for (int goal = 100; goal <= ordersOfEach; goal += 100) {
             int each = goal;
             operator.await(each + " orders of each are answered", () -> {
                 clients.forEach(TestClient::pollQuickly);

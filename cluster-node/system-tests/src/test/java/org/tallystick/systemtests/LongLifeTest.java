@@ -22,7 +22,6 @@ import org.tallystick.node.storage.ArchiveCatalog;
  * every spell of silence is longer than all of them.
  */
 @Timeout(600)
-@Tag("campaign")
 @Tag("process")
 class LongLifeTest {
     private static final Duration SILENCE = Duration.ofSeconds(9);

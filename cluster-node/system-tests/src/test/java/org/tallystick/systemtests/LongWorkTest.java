@@ -58,7 +58,6 @@ import org.tallystick.testing.Polling;
  */
 @Timeout(900)
 @Tag("process")
-@Tag("campaign")
 class LongWorkTest implements ConnectionListener, SessionListener {
     private static final int STOPS = Integer.getInteger("tallystick.system.stops", 100_000);
     private static final int ORDERS = Integer.getInteger("tallystick.system.orders", 1_000_000);
@@ -84,7 +83,11 @@ class LongWorkTest implements ConnectionListener, SessionListener {
         CloseHelper.closeAll(connection, access, cluster);
     }
 
-    /** Each stop buys the one ask whose price elects the next. */
+    @Test
+    void shouldRunAShortCascadeOfStops() {
+        cascade(5_000, 100);
+    }
+
     @Test
     @Tag("campaign")
     @EnabledIfSystemProperty(
@@ -92,16 +95,21 @@ class LongWorkTest implements ConnectionListener, SessionListener {
             matches = "true",
             disabledReason = "long: runs with -Dtallystick.system.long=true")
     void shouldRunACascadeOfStops() {
-        openMarket(Integer.getInteger("tallystick.system.step", STOPS / 10), USUAL_HEARTBEAT_TIMEOUT);
+        cascade(STOPS, Integer.getInteger("tallystick.system.step", STOPS / 10));
+    }
+
+    /** Each stop buys the one ask whose price elects the next. */
+    private void cascade(int stops, int step) {
+        openMarket(step, USUAL_HEARTBEAT_TIMEOUT);
         send(session.order(ABC).sell(1).limit(PRICE)::send);
-        for (int i = 0; i < STOPS; i++) {
+        for (int i = 0; i < stops; i++) {
             send(session.order(ABC).sell(1).limit(PRICE + i + 1)::send);
             send(session.order(ABC).buy(1).stop(PRICE + i)::send);
         }
-        await("all orders live", () -> liveOrders() == 2L * STOPS + 1);
+        await("all orders live", () -> liveOrders() == 2L * stops + 1);
         work(
-                "cascade of " + STOPS + " stops",
-                2L * STOPS,
+                "cascade of " + stops + " stops",
+                2L * stops,
                 () -> send(session.order(ABC).buy(1).market()::send));
     }
 
@@ -138,7 +146,11 @@ class LongWorkTest implements ConnectionListener, SessionListener {
         assertSameEndFrom(taking.join(), killed);
     }
 
-    /** Half of the orders are for the day, the others expire at the time of the close. */
+    @Test
+    void shouldCloseWithFewDatedAndDayOrders() {
+        closeWith(10_000, 100);
+    }
+
     @Test
     @Tag("campaign")
     @EnabledIfSystemProperty(
@@ -146,19 +158,24 @@ class LongWorkTest implements ConnectionListener, SessionListener {
             matches = "true",
             disabledReason = "long: runs with -Dtallystick.system.long=true")
     void shouldCloseWithDatedAndDayOrders() {
-        openMarket(Integer.getInteger("tallystick.system.step", ORDERS / 100), USUAL_HEARTBEAT_TIMEOUT);
+        closeWith(ORDERS, Integer.getInteger("tallystick.system.step", ORDERS / 100));
+    }
+
+    /** Half of the orders are for the day, the others expire at the time of the close. */
+    private void closeWith(int orders, int step) {
+        openMarket(step, USUAL_HEARTBEAT_TIMEOUT);
         long beganMs = System.currentTimeMillis();
-        for (int i = 0; i < ORDERS / 2; i++) {
+        for (int i = 0; i < orders / 2; i++) {
             send(session.order(ABC).buy(1).limit(PRICE - i % 1000)::send);
         }
         // The close comes when the second half has had three times as long as the first.
         long closeMs = beganMs + 4 * (System.currentTimeMillis() - beganMs) + 3_000;
         long closeNs = TimeUnit.MILLISECONDS.toNanos(closeMs);
-        for (int i = ORDERS / 2; i < ORDERS; i++) {
+        for (int i = orders / 2; i < orders; i++) {
             send(session.order(ABC).sell(1).limit(PRICE + 1 + i % 1000).goodTill(closeNs)::send);
         }
-        await("all orders live", () -> liveOrders() == ORDERS);
-        work("close with " + ORDERS + " orders", ORDERS, () -> {
+        await("all orders live", () -> liveOrders() == orders);
+        work("close with " + orders + " orders", orders, () -> {
             while (System.currentTimeMillis() < closeMs) {
                 poll();
             }

@@ -52,7 +52,6 @@ import org.tallystick.testing.Polling;
 /** One session enters resting orders until the bound of the genesis refuses them, or until the heap is full. */
 @Timeout(900)
 @Tag("process")
-@Tag("campaign")
 class MemoryTest implements ConnectionListener, SessionListener {
     private static final String OPERATOR = TestClient.OPERATOR;
     private static final GenesisParameters DEFAULTS = GenesisParameters.of(1, ClockMode.LOG, OPERATOR);

@@ -51,7 +51,6 @@ class MovingMembersTest {
     }
 
     @Test
-    @Tag("campaign")
     void shouldHandOverAndFollowMembersToNewAddresses() throws IOException {
         String ownNames = "-Djdk.net.hosts.file=" + hosts();
         TestCluster cluster = clusters.ofProcesses(

@@ -25,7 +25,6 @@ import org.tallystick.node.Member;
 /** Members and clients that are given by name; what a node's JVM can resolve stands in a file of its own. */
 @Timeout(120)
 @Tag("process")
-@Tag("campaign")
 class NamesTest {
     private static final String UNKNOWN = "client.test";
 

@@ -20,7 +20,6 @@ import org.tallystick.node.ExitCode;
 /** One node is a test build with a fault in its engine: it stops, and the market goes on. */
 @Timeout(300)
 @Tag("process")
-@Tag("campaign")
 class PlantedBuildsTest {
     private static final int FIRST = 200;
     private static final long ABOVE = TestClient.PRICE + 10;
@@ -102,7 +101,6 @@ class PlantedBuildsTest {
     }
 
     @Test
-    @Tag("campaign")
     void shouldStopTheNodeWhoseServiceFails() throws IOException {
         plant(write(PlantedFailure::writeTo));
 

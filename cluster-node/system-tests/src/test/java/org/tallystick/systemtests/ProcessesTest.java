@@ -62,6 +62,7 @@ class ProcessesTest {
     }
 
     @Test
+    @Tag("smoke")
     void shouldGoOnUnderAnotherLeaderWhenTheFirstIsKilled() {
         int sent = client.tryBids(session, FIRST + 1, 100);
         int first = cluster.killLeader();
@@ -88,7 +89,6 @@ class ProcessesTest {
 
     /** A machine that has no processor for a node does this; votes that come late, too. */
     @Test
-    @Tag("campaign")
     void shouldLoseNothingWhenNodesAreHeldAgainAndAgain() {
         long seed = Seeded.seed(1);
         System.out.println("nodes held " + HOLDS + " times, -Dtallystick.seed=" + seed);

@@ -52,7 +52,6 @@ import org.tallystick.testing.TestJvm;
 
 /** The client jars of each release, and those of this build, at a cluster of this build. Expectations are in that order. */
 @Tag("process")
-@Tag("campaign")
 @Timeout(1_200)
 final class ReleasedClientsTest {
     private static final String FUTURE = "FUT";

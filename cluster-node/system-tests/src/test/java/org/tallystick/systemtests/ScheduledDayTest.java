@@ -91,7 +91,6 @@ class ScheduledDayTest {
     }
 
     @Test
-    @Tag("campaign")
     void shouldTakeEachStepOnceThroughTwoLeaderKills() {
         setUpMarket();
         open();

@@ -81,13 +81,11 @@ class TortureTest {
     }
 
     @Test
-    @Tag("campaign")
     void shouldLoseNothingWhenTheLeaderIsKilled() throws IOException {
         torture(3, 1, false, 3_000, 0, ClockMode.FLOW);
     }
 
     @Test
-    @Tag("campaign")
     void shouldLoseNothingWhenAllAreKilledAtOnce() throws IOException {
         torture(3, 1, true, 3_000, 0, ClockMode.LOG);
     }

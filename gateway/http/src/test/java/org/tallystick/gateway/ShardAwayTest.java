@@ -121,7 +121,6 @@ class ShardAwayTest {
     }
 
     @Test
-    @Tag("campaign")
     void shouldReadOnlyARestoredShardAnew(@TempDir Path folder) throws IOException {
         try (ShardFixture fixture = new ShardFixture(folder)) {
             Gateway gateway = fixture.start();
@@ -158,7 +157,6 @@ class ShardAwayTest {
     }
 
     @Test
-    @Tag("campaign")
     void shouldSayThatAShardHasAnotherNumber(@TempDir Path folder) throws IOException {
         try (ShardFixture fixture = new ShardFixture(folder)) {
             List<Shard> swapped = List.of(new Shard(0, fixture.exchange(FAR)), new Shard(FAR, fixture.exchange(0)));

@@ -28,7 +28,6 @@ import org.tallystick.node.local.NodeHost;
 /** Three nodes and a client on links of 1,400 bytes, each in a network namespace. Needs root. */
 @Timeout(600)
 @Tag("process")
-@Tag("campaign")
 class NarrowLinkTest {
     private static final int NODES = 3;
     private static final int MESSAGES = 2_000;

@@ -10,7 +10,6 @@ import org.tallystick.node.Threading;
 import org.tallystick.perf.mix.MixChoice;
 import org.tallystick.perf.rig.BenchRun;
 
-@Tag("campaign")
 @Tag("process")
 final class IdleBenchmarkTest extends TinyRuns {
     @Test

@@ -12,7 +12,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.tallystick.perf.rig.BenchRun;
 
 /** The benchmarks of the rig on an embedded exchange: nothing is lost, and what came of it is in the folder. */
-@Tag("campaign")
 @Tag("process")
 final class RigBenchmarksTest extends TinyRuns {
     @ParameterizedTest

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.tallystick.client.market.DropCopyListener;
 import org.tallystick.client.market.MarketFeed;
@@ -81,6 +82,8 @@ final class DropCopyTest {
     }
 
     @Test
+    @Tag("slow")
+    @Tag("smoke")
     void shouldSayFieldForFieldWhatTheSessionsWereTold() {
         for (long seed : Seeded.seeds(Integer.getInteger("tallystick.seeds", 3))) {
             TwoFirms firms = new TwoFirms(4000, seed);

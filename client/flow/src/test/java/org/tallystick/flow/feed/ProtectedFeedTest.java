@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.tallystick.client.FrameReader;
 import org.tallystick.client.market.AccountPosition;
@@ -197,6 +198,8 @@ final class ProtectedFeedTest {
     }
 
     @Test
+    @Tag("slow")
+    @Tag("smoke")
     void shouldHaveTheEnginesMarketAndBandsOverRestarts() {
         Set<Object> met = new HashSet<>();
         for (long seed : Seeded.seeds(Integer.getInteger("tallystick.seeds", 3))) {

@@ -15,6 +15,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.codecs.events.MessageHeaderDecoder;
@@ -50,6 +51,8 @@ final class AllTypesFlowTest {
     private Path folder;
 
     @Test
+    @Tag("slow")
+    @Tag("smoke")
     void shouldHaveTheHashOfTheEngineInTheReplicaAfterEveryRow() {
         for (long seed : Seeded.seeds(SEEDS)) {
             FlowGenerator generator = new FlowGenerator(FlowProfile.ALL_TYPES, 1200, seed);

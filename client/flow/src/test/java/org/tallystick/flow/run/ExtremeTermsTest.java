@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.tallystick.client.ExchangeCommands;
 import org.tallystick.client.FrameReader;
@@ -36,6 +37,8 @@ final class ExtremeTermsTest {
     private long trades;
 
     @Test
+    @Tag("slow")
+    @Tag("smoke")
     void shouldTakeOrRefuseEveryOrder() {
         for (long seed : Seeded.seeds(SEEDS)) {
             random = new Random(seed);

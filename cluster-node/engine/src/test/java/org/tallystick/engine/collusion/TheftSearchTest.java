@@ -115,14 +115,12 @@ class TheftSearchTest {
 
     @ParameterizedTest
     @EnumSource(mode = EnumSource.Mode.MATCH_ANY, names = DEEP_LEAKS)
-    @Tag("campaign")
     void shouldFindADeepLeakOfVersion3(KnownLeak leak) {
         assertFoundAndClosed(leak);
     }
 
     @ParameterizedTest
     @EnumSource
-    @Tag("campaign")
     void shouldFindNothingWhereVersion3Leaks(KnownLeak leak) {
         assertEquals(
                 Optional.empty(),

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.tallystick.engine.reference.RareCase;
 import org.tallystick.engine.undertest.EngineUnderTest;
@@ -40,6 +41,8 @@ class RandomFlowsTest {
     private final AtomicReference<String> failure = new AtomicReference<>();
 
     @Test
+    @Tag("slow")
+    @Tag("smoke")
     void shouldHappenInTheEngineAsInTheReference() {
         long begin = System.nanoTime();
         LongStream.range(FIRST_SEED, FIRST_SEED + FLOWS).parallel().forEach(seed -> {

@@ -20,7 +20,6 @@ import org.tallystick.engine.randomflows.FlowMaker;
 
 /** Mistakes that somebody could make, each in a copy of the engine: every one of them is found. */
 @Tag("slow")
-@Tag("campaign")
 class SeededBugsTest {
     private static final int LEAST_BUGS = 120;
     private static final int FLOWS = 300;

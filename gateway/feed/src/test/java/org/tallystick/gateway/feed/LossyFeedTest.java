@@ -32,7 +32,6 @@ import org.tallystick.testing.TestJvm;
 
 /** Three nodes and two feed processes, of which a reader loses a tenth of all datagrams. */
 @Tag("process")
-@Tag("campaign")
 class LossyFeedTest {
     private static final double LOSS = 0.1;
     private static final int ROUNDS = Integer.getInteger("tallystick.feed.rounds", 8);

@@ -231,7 +231,6 @@ class BeyondTheRingTest {
 
     /** The searches of a participant take turns, so the drop copy's has failed when that of the trading session has. */
     @Test
-    @Tag("campaign")
     void aDropCopyWaitsForAFeedProcessWhereATradingSessionGoesOn() throws IOException {
         venue.setUp(market -> market.participant("CAROL"));
         try (RawFixClient drop = venue.client("CAROL.drop").logOn(first);

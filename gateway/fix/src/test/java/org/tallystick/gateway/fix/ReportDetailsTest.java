@@ -184,7 +184,6 @@ class ReportDetailsTest extends SmallRingCase {
     }
 
     @Test
-    @Tag("campaign")
     void shouldReuseOnlyTheRoutesOfEndedOrders() throws IOException {
         try (RawFixClient hub = buyer("").logOn(withoutFeed)) {
             for (int i = 0; i < 20_000; i++) {

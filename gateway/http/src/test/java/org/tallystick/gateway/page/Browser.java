@@ -1,6 +1,7 @@
 package org.tallystick.gateway.page;
 
 import static org.junit.jupiter.api.Assertions.fail;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -78,7 +79,13 @@ final class Browser implements AutoCloseable {
         desk();
     }
 
-    static Optional<File> onPath(String program) {
+    static void assumeInstalled() {
+        assumeTrue(
+                onPath("chromium").isPresent() && onPath("chromedriver").isPresent(),
+                "the tests of the page need chromium and chromedriver on the PATH");
+    }
+
+    private static Optional<File> onPath(String program) {
         return Stream.of(System.getenv().getOrDefault("PATH", "").split(File.pathSeparator))
                 .map(folder -> new File(folder, program))
                 .filter(file -> file.isFile() && file.canExecute())

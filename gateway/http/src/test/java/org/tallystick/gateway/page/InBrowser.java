@@ -1,7 +1,6 @@
 package org.tallystick.gateway.page;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -21,10 +20,7 @@ abstract class InBrowser {
 
     @RegisterExtension
     final BeforeEachCallback sharedFloor = context -> {
-        assumeTrue(
-                Browser.onPath("chromium").isPresent()
-                        && Browser.onPath("chromedriver").isPresent(),
-                "the tests of the page need chromium and chromedriver on the PATH");
+        Browser.assumeInstalled();
         floor = context.getRoot().getStore(ExtensionContext.Namespace.GLOBAL).getOrComputeIfAbsent(Floor.class);
     };
 

@@ -6,12 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.openqa.selenium.Keys;
 
 /** The ladder, the depth chart, the averages, and the room that they get. */
-@Tag("campaign")
 class MarketViewsTest extends InBrowser {
     private static final String FAR_ROW = "#bids [value='9.55']";
 
@@ -96,7 +94,6 @@ class MarketViewsTest extends InBrowser {
     }
 
     @Test
-    @Tag("campaign")
     void shouldGiveTheRoomOfALaptopToChartAndLadder() {
         alice.laptop().counts("[data-folded=true]", 1).drawn();
         assertTrue(alice.box("#own-panel", "height") < 40);

@@ -4,12 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.openqa.selenium.Keys;
 
 /** What the page tells of an order: in the ticket, in messages, in the history and under "Why". */
-@Tag("campaign")
 class OrderStoryTest extends InBrowser {
     private static final String MESSAGES = "#messages tbody tr";
 

@@ -114,7 +114,7 @@ class PerpetualTradingTest extends WithPerpetual {
     }
 
     @Test
-    @Tag("campaign")
+    @Tag("slow")
     void shouldKeepTheStopOfABracketWhoseTakeProfitIsRemoved() {
         view("trade");
         tap("#more-title").send("qty=5 limit=10.05 link=BRACKET profit=10.40 loss=9.70 lossOnMark=MARK lossLimit=9.60");

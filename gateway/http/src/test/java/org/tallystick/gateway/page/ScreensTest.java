@@ -6,8 +6,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.gateway.Gateway;
 import org.tallystick.gateway.GatewayConfig;
@@ -16,10 +16,11 @@ import org.tallystick.node.local.TestPorts;
 import org.tallystick.testing.WebClient;
 
 /** Makes the screens of the documentation, in the folder that the property names below the checkout. */
-@EnabledIfSystemProperty(named = "tallystick.screens", matches = ".+", disabledReason = "only redraws docs/screens")
+@Tag("process")
 class ScreensTest {
     @Test
     void shouldMakeTheScreens(@TempDir Path folder) throws IOException {
+        Browser.assumeInstalled();
         try (Morning day = new Morning(folder.resolve("node"));
                 Gateway gateway = Gateway.launch(GatewayConfig.of(
                                 day.exchange.withKey(day.exchange.developmentKey()),
@@ -80,7 +81,8 @@ class ScreensTest {
         }
         page.pointAt("#top img")
                 .until("import('/base/state.js').then(({state}) => state.candles.length === " + Morning.MINUTES + ")");
-        Path folder = Path.of(System.getProperty("tallystick.root")).resolve(System.getProperty("tallystick.screens"));
+        Path folder = Path.of(System.getProperty("tallystick.root"))
+                .resolve(System.getProperty("tallystick.screens", "gateway/http/target/screens"));
         Files.write(
                 Files.createDirectories(folder).resolve(name + ".png"),
                 page.drawn().screenshot());

@@ -1,7 +1,6 @@
 package org.tallystick.gateway.page;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import static org.tallystick.gateway.ShardFixture.FAR;
 import static org.tallystick.gateway.ShardFixture.order;
 
@@ -30,10 +29,7 @@ class ShardsPageTest {
 
     @Test
     void shouldTradeOnAndSayWhatIsAway(@TempDir Path folder) throws IOException {
-        assumeTrue(
-                Browser.onPath("chromium").isPresent()
-                        && Browser.onPath("chromedriver").isPresent(),
-                "the tests of the page need chromium and chromedriver on the PATH");
+        Browser.assumeInstalled();
         try (ShardFixture fixture = new ShardFixture(folder);
                 Browser page = new Browser(TestPorts.free())) {
             Gateway gateway = fixture.start();

@@ -3,14 +3,12 @@ package org.tallystick.gateway.page;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.openqa.selenium.Keys;
 import org.openqa.selenium.interactions.PointerInput;
 
 class TicketTest extends InBrowser {
     @Test
-    @Tag("campaign")
     void shouldSendEveryOrderThatWaits() {
         alice.click("#more-title");
         rests(

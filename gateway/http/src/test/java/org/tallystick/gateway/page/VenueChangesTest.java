@@ -1,10 +1,8 @@
 package org.tallystick.gateway.page;
 
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The page while an operator changes instruments and customers. */
-@Tag("campaign")
 class VenueChangesTest extends InBrowser {
     private static Browser send(Browser operator, String command, String... fields) {
         operator.choose("#operator-command", command).click("#operator-open").counts("#ask[open]", 1);

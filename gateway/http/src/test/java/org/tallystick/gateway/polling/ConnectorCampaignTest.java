@@ -150,7 +150,6 @@ final class ConnectorCampaignTest {
 
     @Test
     @Timeout(1800)
-    @Tag("campaign")
     void shouldTellEveryDialogAsTheEventStreamHasIt() throws IOException {
         try (GatewayFixture fixture = new GatewayFixture()) {
             Gateway[] gateways = {start(fixture, TestPorts.free()), start(fixture, TestPorts.free())};

@@ -81,7 +81,6 @@ class LiveAndRecordedTest {
     }
 
     @Test
-    @Tag("campaign")
     void shouldPlayADayOnWhichATickerAndANameAreReused() {
         try (GatewayFixture fixture = new GatewayFixture()) {
             List<JsonNode> days = new ArrayList<>();

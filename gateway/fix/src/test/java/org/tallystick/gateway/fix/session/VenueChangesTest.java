@@ -120,7 +120,6 @@ class VenueChangesTest {
     }
 
     @Test
-    @Tag("campaign")
     void shouldDeleteTheFilesOfAClosedCustomer() {
         defineGateway(Role.GATEWAY, Role.ALL_TRADERS);
         defineCarol(CAROL);
@@ -232,7 +231,6 @@ class VenueChangesTest {
     }
 
     @Test
-    @Tag("campaign")
     void shouldNotGuessDecimalsWithoutAHistory() throws IOException {
         try (RawFixClient carol = leaveReportsBehind()) {
             venue.startFeed().stopFeed();
