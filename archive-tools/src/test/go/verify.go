@@ -21,7 +21,7 @@ import (
 	"golang.org/x/mod/sumdb/tlog"
 )
 
-// The leaf of a trade, as docs/operating/audit.md lays it out.
+// The leaf of a trade, as docs/operating/seal.md lays it out.
 const tradeLeaf, tradeParts = 143, 47
 
 func must[T any](value T, err error) T {

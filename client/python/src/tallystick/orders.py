@@ -1,4 +1,4 @@
-"""Order attributes. docs/clients/http-api.md explains them, and the exchange checks that they are compatible."""
+"""Order attributes. docs/clients/http-orders.md explains them, and the exchange checks that they are compatible."""
 
 from __future__ import annotations
 

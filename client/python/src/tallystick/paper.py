@@ -1,4 +1,4 @@
-"""The process of `tally paper --backtest`. docs/architecture.md has the format of its lines."""
+"""The process of `tally paper --backtest`. docs/internals/code-map.md has the format of its lines."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-# Alerts for Prometheus, from the tables in docs/operating/operations.md and docs/operating/backup.md.
+# Alerts for Prometheus, from the tables in docs/operating/monitoring.md and docs/operating/backup.md.
 # They expect the job `tallystick`. If Prometheus watches several clusters, their targets must differ in one of the
 # labels `namespace`, `exchange` and `shard`.
 # A node that starts counts its log again. So rules on what all members count take the least of them.

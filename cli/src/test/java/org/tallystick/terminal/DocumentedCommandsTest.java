@@ -27,7 +27,7 @@ final class DocumentedCommandsTest {
     void shouldShowCommandsThatAreUnderstood() throws IOException {
         List<String> commands = new ArrayList<>();
         try (Stream<Path> pages =
-                Stream.concat(Stream.of(ROOT.resolve("README.md")), Files.list(ROOT.resolve("docs")))) {
+                Stream.concat(Stream.of(ROOT.resolve("README.md")), Files.walk(ROOT.resolve("docs")))) {
             for (Path page :
                     pages.filter(file -> file.toString().endsWith(".md")).toList()) {
                 commands.addAll(commandsIn(Files.readString(page)));

@@ -40,7 +40,7 @@ class VenueSimulatorTest {
         assertEquals(
                 List.of(),
                 commandsBesides(new Simulation(1, 0, Set.of()).actionNames()),
-                "commands without a generator; see 'Add a command' in docs/architecture.md");
+                "commands without a generator; see 'Add a command' in docs/internals/extending.md");
     }
 
     @Test

@@ -7,7 +7,7 @@ import static org.tallystick.archive.verify.Severity.WARNING;
 
 import java.util.Locale;
 
-/** What can be found, by the names of {@code docs/operating/audit.md}, and what to do about it. */
+/** What can be found, by the names of {@code docs/reference/verification.md}, and what to do about it. */
 public enum Problem {
     CATALOG_MISSING(DAMAGE, "the archive's catalog is missing", Advice.RESEED),
     CATALOG_DAMAGED(DAMAGE, "the archive's catalog is damaged", Advice.RESEED),

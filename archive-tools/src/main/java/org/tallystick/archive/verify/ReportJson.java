@@ -7,7 +7,7 @@ import org.tallystick.archive.source.Text;
 import org.tallystick.codecs.HighWaterMark;
 import org.tallystick.node.storage.LogEntries;
 
-/** A report as JSON for programs; {@code docs/operating/audit.md} describes its fields. */
+/** A report as JSON for programs; {@code docs/reference/verification.md} describes its fields. */
 public final class ReportJson {
     private static final int FORMAT = 1;
 

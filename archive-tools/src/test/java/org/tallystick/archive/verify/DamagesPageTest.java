@@ -9,13 +9,13 @@ import java.util.List;
 import java.util.Locale;
 import org.junit.jupiter.api.Test;
 
-/** docs/operating/audit.md lists every problem that a verification can find, with its severity. */
+/** docs/reference/verification.md lists every problem that a verification can find, with its severity. */
 class DamagesPageTest {
     private final List<String> lines;
 
     DamagesPageTest() throws IOException {
         lines = Files.readAllLines(
-                Path.of(System.getProperty("tallystick.root")).resolve("docs/operating/audit.md"));
+                Path.of(System.getProperty("tallystick.root")).resolve("docs/reference/verification.md"));
     }
 
     @Test

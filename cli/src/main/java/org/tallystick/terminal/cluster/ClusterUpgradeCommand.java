@@ -40,7 +40,7 @@ import picocli.CommandLine.Option;
             "Upgrades a running exchange to the newest version of the rules.",
             "First restart every node with this build, one after the other. The market stays open and keeps its",
             "orders. This cannot be undone: older builds cannot read what follows. See 'Upgrading' in",
-            "docs/operating/operations.md.",
+            "docs/operating/upgrading.md.",
             "Version 5 limits the work that one trader can cause.",
             "From version 3, every derivative is settled at its mark. That can cancel orders, and liquidate or",
             "deleverage open positions, so give fresh marks and run funding first."

@@ -95,7 +95,7 @@ final class ResizeCommands {
             description = {
                 "Copies the record to a new member, while its cluster trades.",
                 "The settings have the new, longer member list. Once started, the node waits until the old members",
-                "have restarted with that list. See 'Changing members' in docs/operating/operations.md."
+                "have restarted with that list. See docs/operating/members.md."
             },
             exitCodeList = {
                 "0:the node can be started",
@@ -122,7 +122,7 @@ final class ResizeCommands {
             name = "retire",
             description = {
                 "Keeps a stopped node from ever starting on its folder again.",
-                "The data stays. Prints a receipt for 'tally node shrink'. See 'Changing members' in docs/operating/operations.md."
+                "The data stays. Prints a receipt for 'tally node shrink'. See docs/operating/members.md."
             },
             exitCodeList = {"0:retired", "1:the node is running, or its log is incomplete", "2:usage error"},
             footer = "  tally node retire node.properties")
@@ -141,7 +141,7 @@ final class ResizeCommands {
             description = {
                 "Lets a stopped node start with fewer members.",
                 "The settings have the new, shorter member list. The receipts must show that this node has every",
-                "acknowledged command. See 'Changing members' in docs/operating/operations.md."
+                "acknowledged command. See docs/operating/members.md."
             },
             exitCodeList = {
                 "0:the node can be started",

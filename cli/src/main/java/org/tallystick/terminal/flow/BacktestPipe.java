@@ -14,7 +14,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import org.tallystick.flow.paper.SimulatedMarket;
 
-/** The lines between a backtest and Python's {@code paper.py}. {@code docs/architecture.md} has their format. */
+/** The lines between a backtest and Python's {@code paper.py}. {@code docs/internals/code-map.md} has their format. */
 final class BacktestPipe {
     static final char PART = '\u001e';
     static final char FIELD = '\t';

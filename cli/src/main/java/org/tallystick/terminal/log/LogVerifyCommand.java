@@ -29,7 +29,7 @@ import picocli.CommandLine.Option;
             "entries, event chain, snapshots and high-water mark. An engine also runs the log and must give the",
             "recorded events, byte for byte. It balances the ledger from the events, and prints a trial balance.",
             "Names each damage, its place and what to do. A running node is checked up to the last entry",
-            "committed when the check began. docs/operating/audit.md lists what it can find."
+            "committed when the check began. docs/reference/verification.md lists what it can find."
         },
         exitCodeList = {
             "0:clean; there may be warnings and notes",

@@ -103,7 +103,7 @@ public final class CalendarCommand extends CommandGroup {
 
     /** A command that reads a calendar file. */
     abstract static class OfFile extends DeskCommand {
-        @Parameters(paramLabel = "FILE", description = "The calendar file; see docs/reference/protection.md.")
+        @Parameters(paramLabel = "FILE", description = "The calendar file; see docs/operating/calendars.md.")
         private Path file;
 
         @Option(

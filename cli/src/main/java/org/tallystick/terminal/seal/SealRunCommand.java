@@ -39,7 +39,7 @@ import picocli.CommandLine.Option;
         description = {
             "Adds the new events to the seal's tree, and signs a checkpoint.",
             "An event counts once a majority of the named nodes have given the same bytes. The command may be killed",
-            "at any moment, and continues from its last checkpoint. docs/operating/audit.md says what a seal proves."
+            "at any moment, and continues from its last checkpoint. docs/operating/seal.md says what a seal proves."
         },
         exitCodeList = {
             "0:the events so far are sealed",

@@ -20,7 +20,7 @@ import org.tallystick.codecs.types.Side;
 import org.tallystick.node.Durability;
 import org.tallystick.testing.Seeded;
 
-/** The example of docs/clients/client.md: killed anywhere, restarted, and every trade is in the file once. */
+/** The example of docs/clients/event-stream.md: killed anywhere, restarted, and every trade is in the file once. */
 @Timeout(60)
 @Tag("slow")
 class TradeFileTest {

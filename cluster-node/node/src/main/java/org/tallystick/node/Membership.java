@@ -30,7 +30,7 @@ import org.tallystick.node.storage.StorageException;
  */
 public final class Membership {
     private static final String RETIRED = "retired.txt";
-    private static final String MANUAL = "'Changing members' in docs/operating/operations.md";
+    private static final String MANUAL = "docs/operating/members.md";
 
     private final NodeConfig node;
     private final Path folder;

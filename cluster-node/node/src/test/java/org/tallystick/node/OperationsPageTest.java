@@ -8,9 +8,9 @@ import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** What docs/operating/operations.md says about settings is what the node does. */
+/** What docs/reference/settings.md says about settings is what the node does. */
 final class OperationsPageTest {
-    private static final Path PAGE = Path.of(System.getProperty("tallystick.root"), "docs/operating/operations.md");
+    private static final Path PAGE = Path.of(System.getProperty("tallystick.root"), "docs/reference/settings.md");
 
     @ParameterizedTest
     @EnumSource

@@ -21,7 +21,7 @@ import org.tallystick.codecs.MessageLimits;
 import org.tallystick.codecs.types.TradingPhase;
 
 /**
- * A calendar file, whose format is in {@code docs/reference/protection.md}. It turns local times into the instants that an exchange
+ * A calendar file, whose format is in {@code docs/operating/calendars.md}. It turns local times into the instants that an exchange
  * follows. Immutable.
  *
  * <pre>{@code

@@ -264,7 +264,7 @@ public final class ShardReconciliation implements AutoCloseable {
             if (pair.numbers().equals(numbers)) {
                 problems.add("The recorded transfers from shard " + from + " to shard " + to
                         + " do not explain the totals. Is a backup older than a reset, or from an abandoned history?"
-                        + " See 'tally shards transfers', and 'After a restore' in docs/operating/shards.md.");
+                        + " See 'tally shards transfers', and 'After a restore' in docs/operating/shard-transfers.md.");
                 return;
             }
             numbers = pair.numbers();

@@ -12,7 +12,7 @@ import org.tallystick.codecs.events.TradeDecoder;
 import org.tallystick.codecs.events.TradeSideDecoder;
 
 /**
- * Makes the leaves of a seal's tree from events, in the format of {@code docs/operating/audit.md}. Every leaf depends on a secret salt,
+ * Makes the leaves of a seal's tree from events, in the format of {@code docs/operating/seal.md}. Every leaf depends on a secret salt,
  * because a proof holds hashes of other events, whose few unknown fields could else be guessed. A trade's leaf holds its
  * public facts, and salted hashes of each side and of the whole event. Hashing allocates nothing. For one thread.
  */

@@ -59,6 +59,7 @@ final class GoldenCasesTest {
         List<String> names = Pattern.compile("`([a-z-]+/[a-z-]+)`")
                 .matcher(Files.readString(Path.of("../../docs/reference/matching-rules.md"))
                         + Files.readString(Path.of("../../docs/reference/protection.md"))
+                        + Files.readString(Path.of("../../docs/operating/calendars.md"))
                         + Files.readString(Path.of("../../docs/reference/clearing.md")))
                 .results()
                 .map(found -> found.group(1))

@@ -13,7 +13,7 @@ import org.tallystick.node.throttle.Senders.Connection;
 
 /**
  * Decides when a leader appends each message of a client to the log, so that participants share the exchange fairly
- * and keep to their rates. {@code docs/reference/protection.md} has the rules.
+ * and keep to their rates. {@code docs/operating/floods.md} has the rules.
  *
  * <p>The {@link CommitWindow} keeps the queue before the service short. While it is full, busy participants wait and are
  * served by deficit round robin, and light ones pass them. {@link Budgets} hold even where capacity is spare.
@@ -385,7 +385,7 @@ public final class Throttle {
                     : "connection " + allowance.waiting.get(0).connectionId;
             warnings.accept(who + " has sent more than the leader lets through for "
                     + TimeUnit.NANOSECONDS.toSeconds(nowNs - allowance.waitsSinceNs)
-                    + " s, so its messages wait (docs/reference/protection.md, Floods)");
+                    + " s, so its messages wait (docs/operating/floods.md)");
         }
     }
 }

@@ -43,7 +43,7 @@ final class AlertRulesTest {
 
     @Test
     void shouldHaveARuleOrAReasonForEachMetricOfTheManual() throws IOException {
-        Set<String> listed = new TreeSet<>(metricsOfTable("operating/operations.md", "| metric | worry when |"));
+        Set<String> listed = new TreeSet<>(metricsOfTable("operating/monitoring.md", "| metric | worry when |"));
         metricsOfTable("operating/backup.md", "| `tallystick_backup_…` |").forEach(name -> listed.add("backup_" + name));
         assertTrue(listed.size() > 70, () -> "found only " + listed);
 
