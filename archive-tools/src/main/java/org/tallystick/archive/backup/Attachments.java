@@ -131,7 +131,7 @@ public final class Attachments {
             }
             commit(draft, whole);
         }
-        // A sealer refuses a checkpoint without a state, so it cannot start between these two.
+        // A sealer rejects a checkpoint without its state file, so it cannot start between these two.
         List<Path> files = new ArrayList<>(BackupFolder.list(whole, ".*"));
         files.sort(Comparator.comparingInt(
                 file -> file.endsWith(SealFolder.CHECKPOINT) ? 0 : file.endsWith(SealFolder.STATE) ? 2 : 1));

@@ -23,8 +23,9 @@ import org.tallystick.node.storage.Recording;
 import org.tallystick.node.storage.StorageException;
 
 /**
- * A backup as it is after one of its runs, read like a stopped node. Opening costs the same at any age, because older runs are
- * looked at only when they are read. A file that is then missing or damaged is named by a {@link StorageException}.
+ * A backup as of one of its increments (called runs in the API), read like a stopped node. Opening costs the same at
+ * any age, because older increments are inspected only when they are read. A file that is then missing or damaged is
+ * named by a {@link StorageException}.
  */
 public final class Backup implements NodeSource {
     private static final long LOG_ID = 0;
@@ -54,21 +55,21 @@ public final class Backup implements NodeSource {
                         && Files.exists(path.resolve(BackupFolder.LOCK));
     }
 
-    /** Whether a folder is a backup in which a run has finished. */
+    /** Whether a folder is a backup with at least one complete increment. */
     public static boolean hasIncrement(Path path) {
         return new BackupFolder(path).newestRun() > 0;
     }
 
-    /** Opens a backup up to its newest manifest; a {@link StorageException} names a file that this run lacks. */
+    /** Opens a backup up to its newest manifest; a {@link StorageException} names a file that this increment lacks. */
     public static Backup open(Path path) {
         return open(path, false, JobProgress.NONE);
     }
 
     /**
-     * Opens a backup, and gives notice of newer runs that it leaves out.
+     * Opens a backup, and reports newer increments that it leaves out.
      *
-     * @param takesLastComplete whether a run with a missing or damaged file ends the backup instead of being refused; all
-     *     files are read to find it
+     * @param takesLastComplete whether an increment with a missing or damaged file ends the backup instead of being
+     *                          rejected; all files are read to find it
      */
     public static Backup open(Path path, boolean takesLastComplete, JobProgress progress) {
         if (!isOne(path)) {
@@ -110,27 +111,27 @@ public final class Backup implements NodeSource {
         return newest.clusterId();
     }
 
-    /** When its last run ended. */
+    /** When its last increment was completed. */
     public Instant createdAt() {
         return Instant.parse(newest.createdAt());
     }
 
-    /** The manifest of its last run. */
+    /** The manifest of its last increment. */
     public Manifest manifest() {
         return newest;
     }
 
-    /** The manifest of a run, from 1 to the last. */
+    /** The manifest of an increment, from 1 to the last. */
     public Manifest manifest(long run) {
         return folder.manifest(run);
     }
 
-    /** Settings, seal and file-based tokens, as of its last run. */
+    /** Settings, seal and file-based tokens, as of its last increment. */
     public Attachments attachments() {
         return new Attachments(folder, newest.run());
     }
 
-    /** The manifest of the run that holds a log position, or of the last run. */
+    /** The manifest of the increment that holds a log position, or of the last increment. */
     public Manifest manifestAt(long logPosition) {
         return folder.manifest(folder.runAt(Manifest::log, logPosition, newest.run()));
     }
@@ -160,12 +161,12 @@ public final class Backup implements NodeSource {
         }
     }
 
-    /** Checks manifests and sums, and goes on behind a data file that is wrong. */
+    /** Checks manifests and checksums, and continues after a corrupt data file. */
     public void checkFiles(FileListener listener) {
         new BackupCheck(folder, JobProgress.NONE).files(this, listener);
     }
 
-    /** Hears of each data file that was checked. */
+    /** Is notified of each data file that was checked. */
     @FunctionalInterface
     public interface FileListener {
         /** What is wrong with it is null where nothing is. */

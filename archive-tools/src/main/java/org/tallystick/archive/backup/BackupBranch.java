@@ -47,7 +47,9 @@ public final class BackupBranch {
         }
     }
 
-    /** Keeps the whole backup in a subdirectory, and only then removes the runs after one, the newest first. */
+    /**
+     * Keeps the whole backup in a subdirectory, and only then removes the increments after a given one, newest first.
+     */
     static Path cut(BackupFolder folder, long lastRun, long name, Disk disk) throws IOException {
         Path kept = folder.path.resolve(BackupFolder.SUPERSEDED).resolve(Long.toString(name));
         long newest = folder.newestRun();

@@ -37,7 +37,7 @@ final class BackupCheck {
         }
     }
 
-    /** The run before the first that is wrong; a {@link StorageException} where that is the first of all. */
+    /** The increment before the first damaged one. Throws {@link StorageException} if the very first is damaged. */
     long lastComplete(long newest) {
         try {
             total = folder.manifest(newest).totalBytes();
@@ -66,7 +66,7 @@ final class BackupCheck {
         return newest;
     }
 
-    /** Checks the runs that hold a range of the log or of the events. */
+    /** Checks the increments that hold a range of the log or of the events. */
     void range(Function<Manifest, Part> part, Consumer<Manifest> check, long from, long to, long newest) {
         long first = folder.runAt(part, from, newest);
         long last = folder.runAt(part, to - 1, newest);
@@ -171,7 +171,7 @@ final class BackupCheck {
         }
     }
 
-    /** Checks the sums of what a run added to a recording, and answers that. */
+    /** Verifies the checksums of what an increment added to a recording, and returns that part. */
     private Recording sums(long run, Part part) {
         part.files().forEach(file -> sum(run, file));
         return folder.recording(0, run, part);

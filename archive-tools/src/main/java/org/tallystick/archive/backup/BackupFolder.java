@@ -22,8 +22,8 @@ import org.tallystick.node.storage.Recording;
 import org.tallystick.node.storage.StorageException;
 
 /**
- * Where the files of a backup lie. A folder holds those of a thousand runs, and a run is found by its number or by halving,
- * so nothing here reads all manifests.
+ * The file layout of a backup. A folder holds those of a thousand increments, and an increment is found by its number
+ * or by binary search, so nothing here reads all manifests.
  */
 final class BackupFolder {
     static final String MANIFESTS = "manifests";
@@ -63,12 +63,12 @@ final class BackupFolder {
         return folder(DATA, run).resolve(file.name());
     }
 
-    /** The sum is in the name, so that a run which is repeated never gives a name to other bytes. */
+    /** The checksum is in the name, so that a retried increment never reuses a name for different bytes. */
     static String dataName(long run, String kind, String sha256) {
         return number(run) + "-" + kind + "-" + sha256.substring(0, 16) + ".frames";
     }
 
-    /** The data files that carry the number of a run, whether its manifest names them or not. */
+    /** The data files that carry the number of an increment, whether its manifest names them or not. */
     List<Path> dataFiles(long run) {
         return list(folder(DATA, run), number(run) + "-[a-z]+-[0-9a-f]{16}\\.(frames|zip)");
     }
@@ -108,7 +108,7 @@ final class BackupFolder {
         return file;
     }
 
-    /** The manifest of a run, which must continue the one before. */
+    /** The manifest of an increment, which must continue the one before. */
     Manifest linked(long run) {
         Manifest manifest = manifest(run);
         if (run == 1 || manifest.previous().equals(read(run - 1).sha256())) {
@@ -116,7 +116,7 @@ final class BackupFolder {
         }
         Manifest before = manifest(run - 1);
         boolean isOtherCluster = before.clusterId() != manifest.clusterId();
-        // A third manifest tells which of the two is the foreign one.
+        // A third manifest shows which of the two is the foreign one.
         boolean isBeforeForeign = run > 2
                 ? !before.previous().equals(read(run - 2).sha256())
                 : newestRun() > run
@@ -152,7 +152,7 @@ final class BackupFolder {
         return low;
     }
 
-    /** The file of a run that holds a position. */
+    /** The file of an increment that holds a position. */
     Recording.Span span(long run, Part part, long position) {
         for (DataFile file : part.files()) {
             if (file.from() <= position && position < file.to()) {
@@ -162,12 +162,12 @@ final class BackupFolder {
         return new Recording.Span(null, position, Long.MAX_VALUE);
     }
 
-    /** What one run added of a recording. */
+    /** What one increment added to a recording. */
     Recording recording(long id, long run, Part part) {
         return part.stream().recording(id, part.from(), part.end(), position -> span(run, part, position));
     }
 
-    /** Refuses a data file that is missing or has another length. */
+    /** Throws if a data file is missing or has the wrong length. */
     static void checkLength(Path file, long expected) {
         try {
             long length = Files.size(file);
@@ -185,7 +185,7 @@ final class BackupFolder {
         }
     }
 
-    /** Refuses a data file that differs from its manifest, and reports each number of bytes that were read. */
+    /** Throws if a data file differs from its manifest. Reports progress in bytes read. */
     static void checkSum(Path path, DataFile file, LongConsumer onRead) {
         checkLength(path, file.length());
         try {
@@ -198,7 +198,7 @@ final class BackupFolder {
         }
     }
 
-    /** Refuses a run whose manifest does not continue the one before, or that lacks bytes. Reads no data. */
+    /** Throws if an increment lacks bytes, or its manifest does not continue the previous one. Reads no data. */
     void checkComplete(long run) {
         linked(run);
         for (DataFile file : read(run).files()) {

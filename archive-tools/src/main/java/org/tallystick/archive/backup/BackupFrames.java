@@ -25,7 +25,8 @@ final class BackupFrames extends RecordingFrames {
             return false;
         }
         BackupFolder.checkLength(span.file(), span.end() - span.begin());
-        // A reader may have been told a position at which no frame begins; that is no damage of the file.
+        // A reader may have been given a position at which no frame begins; that does not mean that the file is
+        // damaged.
         try (RecordingFrames whole = new RecordingFrames(recording, span.begin(), span.end())) {
             boolean hasFrame;
             do {

@@ -32,7 +32,7 @@ public final class BackupJob {
     private volatile Status status;
     private volatile String obstacle = "it has not read a node yet";
 
-    /** Hears of each run that was added. */
+    /** Is notified of each new increment. */
     @FunctionalInterface
     public interface Listener {
         void onRun(Backup backup, Result result) throws IOException;
@@ -68,7 +68,7 @@ public final class BackupJob {
         return obstacle;
     }
 
-    /** Ends the job after the run that it is at; for any thread. */
+    /** Stops the job after the current increment. Any thread may call it. */
     public void stop() {
         stopped.countDown();
     }
@@ -85,7 +85,7 @@ public final class BackupJob {
         } while (round.outcome == Outcome.MORE && stopped.getCount() > 0);
     }
 
-    /** Goes on until it is stopped, or every node has a record that can never continue the backup. */
+    /** Runs until it is stopped, or every node has a record that can never continue the backup. */
     public void follow(Duration interval) throws InterruptedException {
         long pauseNs = 0;
         while (!stopped.await(pauseNs, TimeUnit.NANOSECONDS)) {
@@ -161,7 +161,7 @@ public final class BackupJob {
         }
     }
 
-    /** Counts an attempt, and answers its outcome; null where it is a failure. */
+    /** Counts an attempt and returns its outcome, or null for a failure. */
     private Outcome judge(NodeSource node, Result result, List<String> problems) throws IOException {
         count(result, result.outcome() == Outcome.ADDED && result.shortfall() == null && node.isLive());
         writer.problems().stream().filter(each -> !problems.contains(each)).forEach(problems::add);
@@ -174,7 +174,7 @@ public final class BackupJob {
         }
         if (result.outcome() == Outcome.BEHIND) {
             problems.add(Continuity.behind(node, newest()));
-            // One that runs will catch up, or show that it has another history.
+            // A live node will catch up, or show that its history has diverged.
             return node.isLive() ? Outcome.BEHIND : null;
         }
         return result.outcome();
@@ -202,7 +202,7 @@ public final class BackupJob {
         return writer.backup() == null ? null : writer.backup().manifest();
     }
 
-    /** Tells each problem once for as long as it lasts. */
+    /** Reports each problem once for as long as it lasts. */
     private void tell(List<String> problems) {
         problems.stream().filter(problem -> !told.contains(problem)).forEach(progress::onNotice);
         told = new HashSet<>(problems);

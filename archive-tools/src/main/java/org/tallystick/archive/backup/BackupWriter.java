@@ -24,8 +24,8 @@ import org.tallystick.node.storage.Frames;
 import org.tallystick.node.storage.StorageException;
 
 /**
- * Adds runs to a backup, as its only writer. A run counts once its manifest has its name. Whatever ends it before that leaves
- * only drafts and data files that no manifest names, which the next run removes.
+ * Adds increments to a backup, as its only writer. An increment counts once its manifest has its name. An interruption
+ * before that leaves only drafts and data files that no manifest names, which the next increment removes.
  */
 public final class BackupWriter implements AutoCloseable {
     /** A long record takes many runs, so that files stay small and a failure loses little work. */
@@ -53,11 +53,11 @@ public final class BackupWriter implements AutoCloseable {
     private boolean followsRestores;
     private boolean isSealChecked;
 
-    /** What became of an attempt to add a run. */
+    /** The outcome of an incremental backup. */
     public enum Outcome {
-        /** A run was added, and the node had no more. */
+        /** An increment was added, and the node had no more. */
         ADDED,
-        /** A run was added, and the node has more. */
+        /** An increment was added, and the node has more. */
         MORE,
         NOTHING_NEW,
         /** The node has the same history as the backup, but less of it. */
@@ -65,7 +65,7 @@ public final class BackupWriter implements AutoCloseable {
     }
 
     /**
-     * An attempt to add a run.
+     * An attempt to add an increment.
      *
      * @param shortfall why the node gave less than it should have; null where it did not
      */
@@ -107,7 +107,7 @@ public final class BackupWriter implements AutoCloseable {
         }
     }
 
-    /** From now on, each run also copies what has changed in these. */
+    /** From now on, each increment also copies what has changed in these. */
     public void attach(AttachmentSources sources) {
         attached = sources;
     }
@@ -125,14 +125,14 @@ public final class BackupWriter implements AutoCloseable {
         return problems;
     }
 
-    /** The backup after its last run; null before the first. */
+    /** The backup after its last increment; null before the first. */
     public Backup backup() {
         return backup;
     }
 
     /**
-     * Adds a run with what a node has beyond the backup. A {@link StorageException} or {@link NodeLostException} is about the
-     * node, an {@link IOException} about the backup's disk.
+     * Adds an increment with what a node has beyond the backup. A {@link StorageException} or {@link NodeLostException}
+     * is about the node, an {@link IOException} about the backup's disk.
      */
     public Result add(NodeSource node, JobProgress progress) throws IOException {
         findNewest();
@@ -232,7 +232,7 @@ public final class BackupWriter implements AutoCloseable {
         Path drafts = folder.path.resolve(BackupFolder.DRAFTS);
         disk.makeFolder(drafts);
         String previous = last.run() == 0 ? "" : folder.read(last.run()).sha256();
-        // The events of one log entry stay in one run, however many they are.
+        // The events of one log entry stay in one increment, however many there are.
         for (long length = runLength; ; length *= 2) {
             removeDrafts();
             AttachmentCopy attachments = copyAttached(last);
@@ -266,7 +266,7 @@ public final class BackupWriter implements AutoCloseable {
         }
     }
 
-    /** Gives the data files their names, and the manifest last; answers the manifest's length. */
+    /** Gives the data files their names, and the manifest last; returns the manifest's length. */
     private long publish(Manifest manifest, List<Draft> drafts, AttachmentCopy attachments) throws IOException {
         Set<Path> named = new HashSet<>();
         Path data = folder.folder(BackupFolder.DATA, manifest.run());
@@ -301,7 +301,10 @@ public final class BackupWriter implements AutoCloseable {
         return bytes.length;
     }
 
-    /** A run may have failed after its manifest got its name, and the folder may have been unmounted or emptied since. */
+    /**
+     * An increment may have failed after its manifest got its name, and the folder may have been unmounted or emptied
+     * since.
+     */
     private void findNewest() throws IOException {
         long known = backup == null ? 0 : backup.manifest().run();
         if (known > 0 && !Files.exists(folder.manifestFile(known))) {

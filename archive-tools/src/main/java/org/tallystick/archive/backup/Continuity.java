@@ -50,7 +50,10 @@ final class Continuity {
                 && committed >= last.log().end();
     }
 
-    /** The last run that a restored cluster shares with the backup, which may be 0, and the generation of that restore. */
+    /**
+     * The last increment that a restored cluster shares with the backup, which may be 0, and the generation of that
+     * restore.
+     */
     record Fork(long lastCommonRun, long generation) {}
 
     boolean hasEndOf(Manifest run) {
@@ -111,7 +114,8 @@ final class Continuity {
         try (Frames frames = node.recordedFrames(recording, frame.position(), part.end())) {
             return frames.next() && LastFrame.of(frames).equals(frame);
         } catch (NodeLostException e) {
-            // An archive refuses to replay from where it has no frame. If it is lost, the next question tells.
+            // An archive refuses to replay from where it has no frame. If the archive is lost, the next request will
+            // show that.
             return false;
         }
     }
@@ -152,7 +156,7 @@ final class Continuity {
         }
     }
 
-    /** What to tell of a node that has less than the backup. */
+    /** The message for a node that has less than the backup. */
     static String behind(NodeSource node, Manifest last) {
         return Text.of(
                 "%s has less than the backup, which ends with event %,d. If it is a follower that lags, name another node or try"

@@ -9,7 +9,10 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import org.tallystick.node.storage.DataFolder;
 
-/** Every step by which a run changes the disk. Any of them can fail, and the process can end between any two. */
+/**
+ * Every step by which an incremental backup changes the disk. Any of them can fail, and the process can end between any
+ * two.
+ */
 class Disk {
     /** Opens a new file for writing. */
     WritableByteChannel create(Path file) throws IOException {

@@ -43,7 +43,7 @@ final class Draft implements AutoCloseable {
         return new Recording.Span(path, from, writer.position());
     }
 
-    /** Ends the writing, and answers the file as a recording up to a position. */
+    /** Finishes writing, and returns the file as a recording up to a position. */
     Recording written(long end) throws IOException {
         writer.flush();
         out.close();
@@ -51,7 +51,7 @@ final class Draft implements AutoCloseable {
         return stream.recording(0, from, end, position -> span);
     }
 
-    /** Keeps the frames up to a position, which were read back, as a file of a run. */
+    /** Keeps the frames up to a position, which were read back, as a file of an increment. */
     DataFile keep(long run, long to) throws IOException {
         disk.finish(path, to - from);
         String sha256 = Sha256.of(path, bytes -> {});

@@ -14,18 +14,18 @@ import org.tallystick.node.storage.Frames;
 import org.tallystick.node.storage.Recording;
 
 /**
- * What one run added to a backup, and what the backup holds with it. The components are the keys of its JSON.
+ * What one increment added to a backup, and what the backup holds with it. The components are the keys of its JSON.
  *
- * @param run           number of the run, from 1
- * @param previous      SHA-256 that the manifest of the run before states; empty in the first
- * @param createdAt     when the run ended, ISO 8601
+ * @param run           number of the increment, from 1
+ * @param previous      SHA-256 that the manifest of the previous increment states; empty in the first
+ * @param createdAt     when the increment was completed, ISO 8601
  * @param source        folder or address of the node that was read
  * @param recordTimeNs  log time up to which the backup holds the record
  * @param firstEventSeq number of the backup's first event; 0 while it has none
  * @param eventSeq      number of its last event
  * @param runningHash   over all events up to that one, in hex
- * @param totalBytes    of the data files of this run and all before
- * @param snapshots     that this run added, the oldest first
+ * @param totalBytes    of the data files of this and all earlier increments
+ * @param snapshots     that this increment added, the oldest first
  */
 public record Manifest(
         int format,
@@ -112,19 +112,21 @@ public record Manifest(
         }
     }
 
-    /** A recording as the backup has it, from {@code start} to {@code end}, with the files that this run added. */
+    /**
+     * A recording as the backup has it, from {@code start} to {@code end}, with the files that this increment added.
+     */
     public record Part(Stream stream, long start, long end, LastFrame lastFrame, List<DataFile> files) {
         static Part before(Recording recording) {
             long start = recording.startPosition();
             return new Part(Stream.of(recording), start, start, LastFrame.NONE, List.of());
         }
 
-        /** As the next run has it if it adds nothing. */
+        /** This part as it appears in the next increment, if that adds nothing. */
         Part unchanged() {
             return new Part(stream, start, end, lastFrame, List.of());
         }
 
-        /** Position at which this run began. */
+        /** Position at which this increment began. */
         public long from() {
             return files.isEmpty() ? end : files.get(0).from();
         }
@@ -137,7 +139,7 @@ public record Manifest(
     /** Both parts of a snapshot, and the number of the last event before it. */
     public record Snapshot(long logPosition, long eventSeq, Part consensus, Part service) {}
 
-    /** How many snapshots there are, and the run and log position of the newest; all 0 where there is none. */
+    /** How many snapshots there are, and the increment and log position of the newest; all 0 where there is none. */
     public record SnapshotIndex(int count, long run, long logPosition) {
         static final SnapshotIndex NONE = new SnapshotIndex(0, 0, 0);
     }
@@ -162,7 +164,7 @@ public record Manifest(
                 SnapshotIndex.NONE);
     }
 
-    /** The next run, if it adds nothing to the record. */
+    /** The next increment, if it adds nothing to the record. */
     Manifest next(String sha256) {
         return new Manifest(
                 format,
@@ -201,7 +203,7 @@ public record Manifest(
                 snapshotsBefore);
     }
 
-    /** The snapshots of this run and all before. */
+    /** The snapshots of this and all earlier increments. */
     public SnapshotIndex allSnapshots() {
         return snapshots.isEmpty()
                 ? snapshotsBefore
@@ -209,7 +211,7 @@ public record Manifest(
                         snapshotsBefore.count + snapshots.size(), run, snapshots.get(snapshots.size() - 1).logPosition);
     }
 
-    /** The data files that this run added. */
+    /** The data files that this increment added. */
     public List<DataFile> files() {
         List<DataFile> files = new ArrayList<>(log.files);
         files.addAll(events.files);
@@ -220,7 +222,7 @@ public record Manifest(
         return files;
     }
 
-    /** Of the data files that this run added. */
+    /** The size of the data files that this increment added. */
     public long bytes() {
         return files().stream().mapToLong(DataFile::length).sum();
     }
@@ -233,7 +235,9 @@ public record Manifest(
         return new EventStreamPoint(events.end, eventSeq, HexFormat.fromHexDigitsToLong(runningHash));
     }
 
-    /** Goes on behind the last event. It believes the first frame of a stream that was purged before its first backup. */
+    /**
+     * Continues after the last event. It trusts the first frame of a stream that was purged before its first backup.
+     */
     EventChain chain() {
         return events.isEmpty() ? chainFrom(events.start) : new EventChain(eventsEnd());
     }

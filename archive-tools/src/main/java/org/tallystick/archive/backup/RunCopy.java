@@ -37,7 +37,7 @@ import org.tallystick.node.storage.StorageException;
 final class RunCopy implements AutoCloseable {
     private static final int STEP = 1024;
 
-    /** Whether the node has more than one run takes. */
+    /** Whether the node has more than fits in one increment. */
     boolean hasMore;
     /** Why the node gave less than it should have; null where it did not. */
     String shortfall;
@@ -62,10 +62,10 @@ final class RunCopy implements AutoCloseable {
     private long firstEventSeq;
     private EventStreamPoint point;
 
-    /** Where drafts are written, and the bytes of events after which a run ends. */
+    /** Where drafts are written, and the bytes of events after which an increment ends. */
     record Target(Path folder, Disk disk, long runLength, Set<String> refusedSnapshots) {}
 
-    /** Continues behind a manifest, which is one of run 0 for a new backup. */
+    /** Continues after a manifest. For a new backup, that is the manifest of increment 0. */
     RunCopy(NodeSource node, Manifest last, Target target, JobProgress progress) {
         this.node = node;
         this.last = last;

@@ -21,7 +21,7 @@ final class Sha256 {
         return HexFormat.of().formatHex(digest.digest());
     }
 
-    /** Tells of each number of bytes that were read. */
+    /** Reports progress in bytes read. */
     static String of(Path file, LongConsumer onRead) throws IOException {
         MessageDigest digest = digest();
         byte[] buffer = new byte[BUFFER_LENGTH];

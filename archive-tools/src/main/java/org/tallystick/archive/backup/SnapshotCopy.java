@@ -40,7 +40,7 @@ final class SnapshotCopy {
         this.service = new Half("snapshot", node.recording(snapshot.serviceRecordingId()));
     }
 
-    /** Copies it and reads it back; answers why it is not whole, or null. */
+    /** Copies it and reads it back; returns why it is incomplete, or null. */
     String copy() throws IOException {
         try {
             List<Recording> parts = List.of(consensus.copy(), service.copy());

@@ -13,9 +13,9 @@ import org.tallystick.codecs.schema.WireSchema;
 import org.tallystick.codecs.types.Topic;
 import org.tallystick.node.storage.StorageException;
 
-/** Finds the close-outs and deleveragings of an account. */
+/** Finds the liquidations and deleveragings of an account. */
 public record CloseOutSearch(NodeSource node, JobProgress progress) {
-    /** The numbers of the events of its close-outs, the oldest first; a {@link StorageException} if there is none. */
+    /** The sequence numbers of its liquidation events, oldest first; a {@link StorageException} if there is none. */
     public List<Long> of(String account) {
         return find(account, ClosedOutDecoder.TEMPLATE_ID, "liquidation");
     }

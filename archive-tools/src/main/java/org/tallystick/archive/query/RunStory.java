@@ -29,7 +29,10 @@ import org.tallystick.codecs.schema.Names;
 import org.tallystick.codecs.schema.WireMessage;
 import org.tallystick.codecs.schema.WireSchema;
 
-/** What a run did to the account that one of its events is about, in sentences. It keeps only a few events of the run. */
+/**
+ * What a settlement cycle did to the account that one of its events is about, in sentences. It keeps only a few events
+ * of the cycle.
+ */
 final class RunStory implements EventHandler {
     private static final Set<String> OF_ACCOUNTS =
             Set.of("ClosedOut", "Deleveraged", "MarginCalled", "LossUnpaid", "HaircutApplied");
@@ -43,7 +46,10 @@ final class RunStory implements EventHandler {
     private final MessageLines lines;
     private final long accountId;
 
-    /** The last event of each kind that concerns the run as a whole, the account or the house. */
+    /**
+     * The last event of each kind that concerns the settlement cycle as a whole, the account or the liquidation
+     * account.
+     */
     private final Map<Part, FoundEvent> parts = new EnumMap<>(Part.class);
 
     private Contract contract;
@@ -114,7 +120,10 @@ final class RunStory implements EventHandler {
                 .orElse(null);
     }
 
-    /** A stop that the house's trade elects may lack money too. It is cancelled later than the orders of a margin call. */
+    /**
+     * A stop triggered by the liquidation account's trade may lack funds too. It is cancelled later than the orders of
+     * a margin call.
+     */
     private boolean isMarginCall() {
         FoundEvent call = parts.get(Part.MARGIN_CALL);
         FoundEvent house = parts.get(Part.HOUSE_ORDER);
@@ -292,7 +301,7 @@ final class RunStory implements EventHandler {
                 + (cancelledOrders == 0 ? "" : " The account lost " + count(cancelledOrders, "order") + ".");
     }
 
-    /** Why the house took no more, and no less. */
+    /** Why the liquidation account took exactly this quantity. */
     private String size(FoundEvent closeOut) {
         BigInteger lot = BigInteger.valueOf(contract.units().lotSize());
         BigInteger all = closeOut.wide(POSITION).abs().divide(lot);

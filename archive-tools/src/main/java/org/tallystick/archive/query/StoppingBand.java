@@ -19,8 +19,8 @@ import org.tallystick.codecs.types.RestateReason;
 import org.tallystick.engine.market.Instrument;
 
 /**
- * The price band that stopped an order. It is fixed before the order's first trade, and earlier orders of the transaction may
- * have moved it, so it is worked out from the events before the one that tells of the stop.
+ * The price band that stopped an order. It is fixed before the order's first trade, and earlier orders of the
+ * transaction may have moved it, so it is worked out from the events before the one that reports the stop.
  */
 final class StoppingBand implements EventHandler {
     private final PriceProtection protection;
@@ -43,7 +43,10 @@ final class StoppingBand implements EventHandler {
         this.stopSeq = stopSeq;
     }
 
-    /** The edges as text, from the instrument as it was before the transaction; null where no reference price tells them. */
+    /**
+     * The edges as text, from the instrument as it was before the transaction; null if no reference price determines
+     * them.
+     */
     static String of(NodeSource node, EventPlace stop, Instrument instrument, Name name) {
         PriceProtection before = instrument.protection();
         PriceProtection copy = new PriceProtection(instrument.definition().tickSize());

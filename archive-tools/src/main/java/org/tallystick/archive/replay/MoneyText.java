@@ -21,7 +21,7 @@ import org.tallystick.engine.ledger.Position;
 import org.tallystick.engine.ledger.PriceGuard;
 import org.tallystick.engine.request.NewOrder;
 
-/** What an engine's ledger holds, as text with the decimals that the names tell. */
+/** What an engine's ledger holds, as text with the decimals of the definitions. */
 public record MoneyText(Names names) {
     public String amount(int assetId, long units) {
         return names.asset(assetId).quantity(units);
@@ -39,7 +39,7 @@ public record MoneyText(Names names) {
                 + " available=" + amount(asset, balance.available(new ExactNumber()));
     }
 
-    /** The house has neither margin nor liquidation price. */
+    /** The liquidation account has neither margin nor liquidation price. */
     public String of(ClearedInstrument instrument, Position position) {
         Contract.Units units = instrument.contract().units();
         BigInteger quantity =
@@ -94,7 +94,7 @@ public record MoneyText(Names names) {
         return lines;
     }
 
-    /** Mark and pool of a derivative, and the safeguards that it has. */
+    /** Mark price, insurance fund and safeguards of a derivative. */
     public String of(ClearedInstrument instrument) {
         String mark = instrument.hasMark() ? price(instrument, instrument.prices().mark) : "none";
         PriceGuard guard = instrument.guard();
@@ -122,7 +122,7 @@ public record MoneyText(Names names) {
                         : " UNPROTECTED");
     }
 
-    /** House range and margin tiers of a derivative. */
+    /** Liquidation range and margin tiers of a derivative. */
     public String margins(ClearedInstrument instrument) {
         ClearingTerms terms = instrument.contract().terms();
         return (terms.houseRangePpm() == ClearingTerms.ABSENT ? "" : "house_range_ppm=" + terms.houseRangePpm() + " ")

@@ -16,7 +16,7 @@ import java.util.TreeMap;
 import org.tallystick.node.storage.Frames;
 import org.tallystick.node.storage.StorageException;
 
-/** Learns the terms of leadership from the entries of a log, and lists them for a consensus module. */
+/** Learns the leadership terms from the entries of a log, and lists them for a consensus module. */
 final class LogTerms {
     private final NavigableMap<Long, Term> terms = new TreeMap<>();
     private final Map<Long, SnapshotPlace> snapshots = new HashMap<>();

@@ -113,7 +113,7 @@ final class NodeCopy implements AutoCloseable {
         Files.deleteIfExists(folder.path().resolve(HighWaterMarkFormat.FILE_NAME));
     }
 
-    /** Refuses copies that the disk has no room for, together with what their nodes need to start. */
+    /** Throws if the disk lacks free space for the copies and for what their nodes need to start. */
     static void checkRoom(List<NodeCopy> copies, RecordSpan span) throws IOException {
         Map<FileStore, Long> needs = new HashMap<>();
         for (NodeCopy copy : copies) {
@@ -130,7 +130,7 @@ final class NodeCopy implements AutoCloseable {
         }
     }
 
-    /** Copies the record of a cluster that goes on. */
+    /** Copies the record of a cluster that keeps running. */
     void write(RecordSpan span, JobProgress progress) throws IOException {
         write(span, span.logTo(), null, progress);
     }

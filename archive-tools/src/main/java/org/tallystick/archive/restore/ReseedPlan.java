@@ -34,7 +34,7 @@ public record ReseedPlan(RecordSpan span) {
     /**
      * Plans to copy as much of a record as the peers have.
      *
-     * @throws StorageException where a peer has another history, or no longer has what follows the record
+     * @throws StorageException if a peer's history has diverged, or the peer no longer has what follows the record
      */
     public static ReseedPlan from(NodeSource source, List<? extends NodeSource> peers, JobProgress progress) {
         List<? extends NodeSource> others =

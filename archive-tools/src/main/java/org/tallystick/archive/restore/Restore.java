@@ -17,7 +17,7 @@ import org.tallystick.node.storage.StorageException;
 public final class Restore {
     private Restore() {}
 
-    /** Refuses with a {@link StorageException} where a folder holds other data than this restore would write. */
+    /** Throws {@link StorageException} if a folder holds other data than this restore would write. */
     public static void checkEmpty(List<Path> folders, RecordSpan span) {
         for (Path folder : folders) {
             if (!isEmpty(folder, span)) {

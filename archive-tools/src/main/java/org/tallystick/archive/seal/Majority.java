@@ -61,7 +61,7 @@ final class Majority implements AutoCloseable {
                 work += poll(voice, agreed, logTimeNs, nowNs);
             } catch (EventsPurgedException e) {
                 if (voice.source.waiting.nextSeq() < agreed.nextSeq()) {
-                    // It was away for long, and what it has missed is not needed any more.
+                    // It was unavailable for a long time, and what it missed is no longer needed.
                     voice.close(nowNs);
                 } else {
                     fail(voice, e);

@@ -24,8 +24,8 @@ import org.tallystick.codecs.internal.AtomicFile;
 import org.tallystick.node.storage.DataFolder;
 
 /**
- * The folder of a seal for its one writer: the lock, files that survive a loss of power, and the change of generations. A new
- * generation is written into a draft folder, and replaces the current one once it has a state.
+ * The folder of a seal for its one writer: the lock, files that survive a loss of power, and the change of generations.
+ * A new generation is written into a draft folder, and replaces the current one once it has a state file.
  */
 final class SealFiles implements AutoCloseable {
     static final String SIGNING_KEY = "signing.key";
@@ -34,7 +34,7 @@ final class SealFiles implements AutoCloseable {
     private static final String UNFINISHED = ".part";
     private static final String DRAFT = "next" + UNFINISHED;
 
-    /** The draft, once the previous generation has made room for it. */
+    /** The draft, once the previous generation has been moved aside. */
     private static final String ARRIVING = "current" + UNFINISHED;
 
     /** Holds the seal from a backup until the record has confirmed it. */

@@ -36,7 +36,7 @@ public abstract class SealSource {
                 .toList();
     }
 
-    /** A node's folder or a backup. It is opened anew when it may have changed. */
+    /** A node's folder or a backup. It is reopened when it may have changed. */
     public static SealSource of(String name, Supplier<NodeSource> node) {
         return new Recorded(name, node);
     }

@@ -24,9 +24,9 @@ import org.tallystick.codecs.events.GenesisAppliedDecoder;
 import org.tallystick.codecs.schema.Names;
 
 /**
- * Seals the events that a majority of its sources has. It signs at the end of a block, and when it ends. Every checkpoint
- * costs disk for ever, so blocks in which nothing else happened share one checkpoint a minute. It follows a restored
- * exchange into a new generation.
+ * Seals the events that a majority of its sources has. It signs at the end of a block, and when it ends. Every
+ * checkpoint costs disk space forever, so blocks in which nothing else happened share one checkpoint a minute. It
+ * follows a restored exchange into a new generation.
  */
 public final class Sealer {
     private static final long LEAST_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(500);
@@ -103,7 +103,7 @@ public final class Sealer {
                 : new Status(frames.nextSeq() - 1, logTimeNs, signed.size(), signed.logTimeNs());
     }
 
-    /** Ends a run from another thread. */
+    /** Stops the sealer from another thread. */
     public void stop() {
         isStopped = true;
     }

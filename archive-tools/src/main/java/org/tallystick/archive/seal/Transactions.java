@@ -92,7 +92,7 @@ final class Transactions implements EventHandler {
         }
     }
 
-    /** Drops the transactions before an event, and tells whether another waits. */
+    /** Drops the transactions before an event, and returns whether another is waiting. */
     boolean hasFrom(long seq) {
         while (head < tail && bytes.getLong(head + NEXT_SEQ) <= seq) {
             head += bytes.getInt(head);

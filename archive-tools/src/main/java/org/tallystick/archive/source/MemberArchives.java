@@ -25,7 +25,7 @@ public final class MemberArchives implements AutoCloseable {
 
     private MemberArchives() {}
 
-    /** Connects to all members, with a key that may be null. Throws where one refuses it. */
+    /** Connects to all members, with a key that may be null. Throws if one rejects the key. */
     public static MemberArchives of(List<Member> members, ClientKey key) {
         return connect(members, NOBODY, key);
     }

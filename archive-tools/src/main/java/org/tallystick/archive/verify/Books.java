@@ -77,7 +77,7 @@ final class Books {
     /** A spot order that counts. A buy without a limit has 0. */
     private record HoldingOrder(int instrumentId, int accountId, boolean isBuy, long limit, long leavesQty) {}
 
-    /** The books as an engine has loaded them from a snapshot. An {@link Imbalance} if they break an invariant. */
+    /** The ledger as an engine has loaded it from a snapshot. Throws {@link Imbalance} if it breaks an invariant. */
     static Books of(ExchangeEngine engine) {
         Books books = new Books();
         Consumer<EventFrame> events = event -> books.onEvent(WireSchema.events().message(event.templateId()), event);

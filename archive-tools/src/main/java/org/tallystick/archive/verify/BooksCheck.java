@@ -25,8 +25,8 @@ import org.tallystick.engine.ExchangeEngine;
 import org.tallystick.node.storage.LogEntries;
 
 /**
- * Balances the {@link Books} from the recorded events. Where earlier events are missing, or one has broken the books, it goes
- * on from the next snapshot.
+ * Balances the {@link Books} from the recorded events. Where earlier events are missing, or one has unbalanced the
+ * ledger, it continues from the next snapshot.
  */
 final class BooksCheck {
     static final String NAME = "books";
@@ -99,7 +99,7 @@ final class BooksCheck {
         }
     }
 
-    /** Null unless the snapshot is whole, and of the state behind this event. The check of the snapshots tells of its damage. */
+    /** Null unless the snapshot is whole, and of the state behind this event. The snapshot check reports any damage. */
     private Books restore(LogEntries.Snapshot snapshot, long lastSeq) {
         try {
             ExchangeEngine engine = LogReplay.engineOf(node, snapshot);

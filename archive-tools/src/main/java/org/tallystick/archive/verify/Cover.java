@@ -59,7 +59,7 @@ final class Cover {
         return cash(own.accountId).subtract(sum(own.accountId, each -> each.equals(own) ? ZERO : each.stress()));
     }
 
-    /** The lesser of backing and spare money, for a position that was just settled. */
+    /** The lesser of the position's collateral and the spare funds, for a position that was just settled. */
     BigInteger collateral(Exposure own) {
         BigInteger needed = sum(
                 own.accountId,

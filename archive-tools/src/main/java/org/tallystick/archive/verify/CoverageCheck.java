@@ -30,7 +30,7 @@ final class CoverageCheck {
         return run;
     }
 
-    /** Answers the position from which a recording is there to its end. */
+    /** Returns the position from which a recording is complete up to its end. */
     private long check(String part, Function<NodeView, Recording> of) {
         List<NodeView> inOrder = views.stream()
                 .filter(view -> of.apply(view) != null)

@@ -122,7 +122,7 @@ final class DerivativeBooks {
         }
     }
 
-    /** A run begins: every position is settled at the mark. */
+    /** A settlement cycle begins: every position is settled at the mark price. */
     void onMark(MarkSetDecoder event) {
         checkNoRun();
         run = new Run();

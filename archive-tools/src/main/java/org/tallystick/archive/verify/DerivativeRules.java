@@ -82,7 +82,7 @@ final class DerivativeRules {
         exposure.settledValue = exposure.settledValue.add(valuation.value(lots, valueOf(ticks)));
     }
 
-    /** Notes how an order stands now; its terms may be null. */
+    /** Records an order's working state; its attributes may be null. */
     void onOrder(OrderStateDecoder order, OrderTermsDecoder terms) {
         long limit = terms != null && order.ordType() == OrdType.PEGGED ? terms.pegLimit() : order.price();
         exposures

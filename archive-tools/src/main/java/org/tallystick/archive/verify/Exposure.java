@@ -104,7 +104,7 @@ final class Exposure {
         });
     }
 
-    /** The mark or the terms have changed, and a run has settled the position. */
+    /** The mark price or the margin parameters have changed, and a settlement cycle has settled the position. */
     void settle() {
         settledValue = valuation.valueAtMark(lots);
         shocks = null;

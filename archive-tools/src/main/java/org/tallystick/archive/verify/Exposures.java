@@ -10,7 +10,7 @@ import org.tallystick.codecs.clearing.Contract;
 import org.tallystick.codecs.types.LedgerAccount;
 import org.tallystick.engine.ledger.ClearedInstrument;
 
-/** The exposures of all accounts in one derivative, and that of the house. */
+/** The exposures of all accounts in one derivative, and that of the liquidation account. */
 final class Exposures {
     final Valuation valuation;
     final Cover cover;
@@ -36,7 +36,7 @@ final class Exposures {
         return exposure;
     }
 
-    /** By account id, without the house. */
+    /** By account id, without the liquidation account. */
     Collection<Exposure> all() {
         return byAccount.values();
     }

@@ -2,7 +2,7 @@ package org.tallystick.archive.verify;
 
 import java.util.function.Function;
 
-/** An event breaks the books, or a rule of clearing. */
+/** An event unbalances the ledger, or breaks a clearing rule. */
 final class Imbalance extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
@@ -28,7 +28,7 @@ final class Imbalance extends RuntimeException {
         return new Imbalance(Problem.CLEARING_RULE_BROKEN, found, expected, null);
     }
 
-    /** It disregards the terms of an instrument, a delisting, a freeze or a closure. */
+    /** It disregards an instrument's parameters, a delisting, a freeze or a closure. */
     static Imbalance ofTerms(String found, String expected) {
         return new Imbalance(Problem.TERMS_VIOLATED, found, expected, null);
     }

@@ -20,7 +20,10 @@ import org.tallystick.codecs.schema.OrderNumber;
 import org.tallystick.codecs.types.LedgerAccount;
 import org.tallystick.codecs.types.MarkKind;
 
-/** Works out who must pay, be liquidated and be deleveraged in the runs of one derivative, and compares the events with that. */
+/**
+ * Works out who must pay, be liquidated and be deleveraged in the settlement cycles of one derivative, and compares the
+ * events with that.
+ */
 final class RunRules {
     private static final String PRICE = "price";
     private static final String POSITION = "position";
@@ -44,7 +47,7 @@ final class RunRules {
 
     private boolean isFinal;
 
-    /** Null unless the house has a position to close. */
+    /** Null unless the liquidation account has a position to close. */
     private Unwinding unwinding;
 
     private record Liquidation(Exposure exposure, BigInteger collateral, BigInteger lots, BigInteger charge) {}
@@ -59,7 +62,7 @@ final class RunRules {
         }
     }
 
-    /** How the house must close its position. */
+    /** How the liquidation account must close its position. */
     private final class Unwinding {
         final BigInteger lots;
         final BigInteger charges;
@@ -68,7 +71,7 @@ final class RunRules {
         final long limit;
         BigInteger deleveraged = ZERO;
 
-        /** Null until the house's order has ended, since its trades change positions and cash. */
+        /** Null until the liquidation account's order has ended, since its trades change positions and cash. */
         private Queue<Counterparty> queue;
 
         Unwinding(BigInteger lots, BigInteger charges, long nowNs) {
@@ -236,7 +239,7 @@ final class RunRules {
         expectMoveToHouse(due.exposure, lots, unwinding.price);
     }
 
-    /** The common pool has added to the instrument's pool. */
+    /** The common insurance fund has topped up the instrument's fund. */
     void onTopUp() {
         unwinding();
         exposures.expectAmount(
@@ -294,7 +297,7 @@ final class RunRules {
         }
     }
 
-    /** Before the next run, and at the end of a transaction. */
+    /** Before the next settlement cycle, and at the end of a transaction. */
     void checkEnded() {
         checkLiquidated();
         if (unwinding != null) {

@@ -25,8 +25,8 @@ import org.tallystick.client.seal.SignedCheckpoint;
 import org.tallystick.node.storage.StorageException;
 
 /**
- * Builds the seal's tree anew from each record, and compares it with signed checkpoints. A purged record continues the tree
- * of another record that has the older events, or else the hashes in the seal's folder.
+ * Rebuilds the seal's tree from each record, and compares it with signed checkpoints. A purged record continues the
+ * tree of another record that has the older events, or else the hashes in the seal's folder.
  */
 final class SealCheck implements Runnable {
     private static final String NAME = "seal";

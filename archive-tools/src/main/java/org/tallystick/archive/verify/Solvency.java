@@ -178,7 +178,7 @@ final class Solvency {
         } else if (transfer.transferKind() == TransferKind.BUDGET) {
             derivative(transfer.instrumentId()).runs.onTopUp();
         } else if (transfer.fromLedger() == LedgerAccount.POOL) {
-            // The end of the transaction checks that the house's loss is still there.
+            // The end of the transaction checks that the liquidation account's loss is still there.
             derivative(transfer.instrumentId());
         }
     }

@@ -41,7 +41,7 @@ import org.tallystick.testing.TestFiles;
 import org.tallystick.testing.TestJvm;
 import org.tallystick.testing.TestNode;
 
-/** Backups of one node: what they hold, what they refuse, and what a failure leaves. */
+/** Backups of one node: what they hold, what they reject, and what a failure leaves. */
 @Timeout(120)
 final class BackupTest {
     private static final int ORDERS = 10_000;
@@ -74,7 +74,7 @@ final class BackupTest {
     @Test
     void shouldReadAndWriteAboutOnePercentOfARecordThatGrewByOnePercent() throws IOException {
         BackupWriter.Result first = add(early, new Disk(), Long.MAX_VALUE / 4);
-        // A run that read older data again could not do without it.
+        // An incremental backup that read older data again could not do without it.
         Path older = Files.createDirectory(folder.resolve("older"));
         BackupWriter.Result second;
         try (BackupWriter writer = BackupWriter.open(to())) {

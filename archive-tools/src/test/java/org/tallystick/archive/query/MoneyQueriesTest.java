@@ -64,7 +64,7 @@ final class MoneyQueriesTest {
                 dump(new DumpFilter().type("ClearingSet"), DumpFormat.JSONL, true),
                 dump(new DumpFilter().type("MarkSet").symbol("PERP"), DumpFormat.JSONL, true),
                 dump(new DumpFilter().type("TransferBooked").symbol("GOLD").limit(1), DumpFormat.JSONL, true),
-                // A snapshot tells the names.
+                // A snapshot supplies the names.
                 dump(new DumpFilter().type("ClosedOut").fromSeq(closeOut("bob")), DumpFormat.JSONL, true));
         Golden.check(
                 "money/dumps.txt",
@@ -187,7 +187,9 @@ final class MoneyQueriesTest {
                 .isSame());
     }
 
-    /** The ids of orders and trades also stand in transfers, and as the client order ids of the house. */
+    /**
+     * The ids of orders and trades also appear in transfers, and as the client order ids of the liquidation account.
+     */
     @Test
     void shouldFindNoDifferenceInARunWithOtherIds() {
         Scenario other = new Scenario(ClockMode.LOG).open(genesis -> {

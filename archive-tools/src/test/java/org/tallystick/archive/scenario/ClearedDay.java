@@ -44,7 +44,7 @@ public final class ClearedDay {
         this(new Scenario(clock).open(ClearedDay::withClearing));
     }
 
-    /** Goes on with the log of an exchange that follows version 3 of the rules. */
+    /** Continues the log of an exchange that follows version 3 of the rules. */
     public ClearedDay(Scenario node) {
         this.node = node;
         ops = node.client(Scenario.OPERATOR, "money");
@@ -185,7 +185,7 @@ public final class ClearedDay {
         ops.command("MarkRequest instrumentId=14 price=" + many);
     }
 
-    /** The operator plays the relay to a shard 1, which sends 5 USD, and has no room for 3 USD. */
+    /** The operator plays the relay to a shard 1, which sends 5 USD, and has no capacity for 3 USD. */
     private void shards() {
         Genesis own = node.engine().venue().genesis();
         String send = "ShardTransferRequest assetId=99 accountId=14 amount=300 toShard=1 reference=2";

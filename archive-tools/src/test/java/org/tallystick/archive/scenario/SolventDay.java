@@ -13,8 +13,8 @@ import org.tallystick.codecs.types.ClockMode;
 import org.tallystick.codecs.types.TradingPhase;
 
 /**
- * An exchange that is upgraded to version 4 while the house has a position, and then sees every event and reason of that
- * version. It has snapshots before the upgrade, after the budget is used, and while a price is held.
+ * An exchange that is upgraded to version 4 while the liquidation account has a position, and then sees every event and
+ * reason of that version. It has snapshots before the upgrade, after the budget is used, and while a price is held.
  */
 public final class SolventDay {
     public static final int EUR = 96;
@@ -43,7 +43,7 @@ public final class SolventDay {
         this(new Scenario(clock).open(ClearedDay::withClearing));
     }
 
-    /** Goes on with the log of an exchange that follows version 3 of the rules. */
+    /** Continues the log of an exchange that follows version 3 of the rules. */
     public SolventDay(Scenario node) {
         this.node = node;
         ops = node.client(Scenario.OPERATOR, "risk");

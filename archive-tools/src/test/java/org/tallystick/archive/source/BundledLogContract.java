@@ -65,7 +65,7 @@ abstract class BundledLogContract {
         bundled = days.get().trade(true);
     }
 
-    /** One session whose orders rest, trade, or are refused. */
+    /** One session whose orders rest, trade, or are rejected. */
     static final class Day {
         final Scenario log;
         final ScenarioClient client;

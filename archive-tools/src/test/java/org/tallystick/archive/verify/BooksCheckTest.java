@@ -31,7 +31,7 @@ import org.tallystick.codecs.types.LedgerAccount;
 import org.tallystick.node.storage.Frames;
 import org.tallystick.testing.Golden;
 
-/** The books of a day with money balance, and no longer do when a figure of an event is changed. */
+/** The ledger of a cleared day balances, and no longer does when a figure of an event is changed. */
 final class BooksCheckTest {
     private static final Scenario DAY = new ClearedDay(ClockMode.LOG).node;
 
@@ -214,7 +214,7 @@ final class BooksCheckTest {
                 ReportJson.of(report).at("/nodes/0/trialBalance/0/OUTSIDE").asText());
     }
 
-    /** The forger also mends the running hashes, and the log is not replayed. */
+    /** The forger also fixes the running hashes, and the log is not replayed. */
     @Test
     void shouldFindAForgeryThatOnlyTheBooksShow(@TempDir Path folder) throws IOException {
         long seq = eventsOf("TransferBooked").get(1);

@@ -12,7 +12,7 @@ import org.tallystick.codecs.types.ClockMode;
 import org.tallystick.codecs.types.PegType;
 import org.tallystick.engine.ledger.ClearedInstrument;
 
-/** Continues a {@link SolventDay} with random orders, prices and terms in its two derivatives. */
+/** Continues a {@link SolventDay} with random orders, prices and margin parameters in its two derivatives. */
 final class RandomMargins {
     private final SolventDay day = new SolventDay(ClockMode.LOG);
     private final SplittableRandom random;

@@ -27,18 +27,18 @@ import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.codecs.types.TradingPhase;
 
 /**
- * What the original did by the clock of its log, which a play at another time and pace cannot repeat. So the play sets no
- * schedule, no interval of marks, no price age and no message rate. It sends the phases and marks as an operator's commands,
- * and leaves out what the rate or a stale price refused.
+ * What the original did by the clock of its log, which a play at another time and pace cannot repeat. So the play sets
+ * no schedule, no interval of marks, no price age and no message rate. It sends the phases and marks as an operator's
+ * commands, and omits what was rejected for the rate or a stale price.
  */
 final class TimedEffects {
     /** Commands for the phases and marks that the original set by itself in its last transaction. */
     final List<OperatorCommand> commands = new ArrayList<>();
 
-    /** Whether a message rate refused the command of that transaction. */
+    /** Whether a message rate limit rejected the command of that transaction. */
     boolean isThrottled;
 
-    /** Whether stale prices refused an order of that command. */
+    /** Whether an order of that command was rejected for stale prices. */
     boolean isStale;
 
     /** Whether a given mark would also move the anchor and meet the price guard, which a timed one does not. */

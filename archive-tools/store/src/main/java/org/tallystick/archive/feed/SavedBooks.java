@@ -10,7 +10,7 @@ import org.tallystick.client.EventStreamConfig.Checkpoint;
 import org.tallystick.client.market.MarketFeed;
 
 /**
- * All that the samples of books after a place depend on.
+ * All state that order book samples after a position depend on.
  *
  * @param causeSessionId of the last transaction, to which the next sample belongs
  * @param sampledChanges by instrument, the count of its book's changes at its last sample

@@ -7,8 +7,8 @@ import org.tallystick.client.seal.Leaves;
 import org.tallystick.client.seal.TreeHasher;
 
 /**
- * The right edge of a seal's tree, which is enough to add leaves and to tell the root. A tile is a complete subtree of 256
- * leaves. The tile that is not full yet is open.
+ * The right edge of a seal's tree, which is enough to add leaves and to compute the root. A tile is a complete subtree
+ * of 256 leaves. The tile that is not full yet is open.
  */
 public final class GrowingTree {
     public static final int TILE_HEIGHT = 8;
@@ -16,7 +16,7 @@ public final class GrowingTree {
 
     private static final int HASH = TreeHasher.LENGTH;
 
-    /** Hears of each tile that has become full. */
+    /** Is notified of each tile that has become full. */
     @FunctionalInterface
     public interface TileListener {
         /** The completed nodes are the tile's root, then those above it that end with the tile. */
@@ -38,7 +38,7 @@ public final class GrowingTree {
         this(0, null, new byte[0]);
     }
 
-    /** Goes on after so many leaves, with the nodes of the full tiles and the leaf hashes of the open one. */
+    /** Resumes after a number of leaves, with the nodes of the full tiles and the leaf hashes of the open one. */
     public GrowingTree(long size, Nodes full, byte[] openHashes) {
         this.size = size;
         long tiles = size >> TILE_HEIGHT;

@@ -151,7 +151,7 @@ public final class SealFolder {
         }
     }
 
-    /** The proof of a sealed event. It is verified, so that a seal of another history gives none. */
+    /** The proof of a sealed event. It is verified, so that a seal of a diverged history gives none. */
     public InclusionProof inclusion(long seq, Leaves.Part part, EventRange events) {
         requireSealed(seq);
         long tile = (seq - 1) / TILE;

@@ -11,12 +11,12 @@ import org.tallystick.client.seal.SignedCheckpoint;
 import org.tallystick.client.seal.TreeHasher;
 
 /**
- * The file {@code state} of a seal: the newest checkpoint, and all that is needed to go on from it without old events.
+ * The file {@code state} of a seal: the newest checkpoint, and all that is needed to resume from it without old events.
  * Replacing this file is what makes a checkpoint count.
  *
  * @param place       in the event stream, after the last sealed event
  * @param logTimeNs   of that event
- * @param saltCheck   tells whether a salt is this seal's; see {@link #checkOf}
+ * @param saltCheck   shows whether a salt is this seal's; see {@link #checkOf}
  * @param paths       how many records of the file {@code paths} count
  * @param signedSizes the sizes of the checkpoints that end in the open tile, modulo the size of a tile
  * @param openHashes  of the leaves of the open tile
@@ -64,7 +64,7 @@ public record SealState(
         return restores.stream().filter(restore -> restore.seq() < seq).toList();
     }
 
-    /** Part of a cryptographic hash, so it tells nothing about the salt. */
+    /** Part of a cryptographic hash, so it reveals nothing about the salt. */
     public static long checkOf(byte[] salt) {
         return ByteBuffer.wrap(new TreeHasher().node(salt, salt)).getLong();
     }

@@ -73,12 +73,12 @@ public final class Retention {
         return start;
     }
 
-    /** Where the samples of books begin. */
+    /** Where the order book samples begin. */
     public HistoryStart booksStart() {
         return start.orLater(booksStart);
     }
 
-    /** Notes that the samples of books begin later than the other rows. */
+    /** Notes that the order book samples begin later than the other rows. */
     public void beginBooksAt(HistoryStart next) {
         try {
             store.begin();

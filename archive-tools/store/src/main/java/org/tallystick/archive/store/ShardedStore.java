@@ -14,8 +14,9 @@ import org.tallystick.archive.table.ExportOptions;
 import org.tallystick.archive.table.ExportTable;
 
 /**
- * A store of several shards. Each has a schema with its own tables and checkpoint, and is a {@link RowStore} that one thread
- * may feed. The store's own schema has views of the same names that unite them. Close it after the stores of its shards.
+ * A store of several shards. Each has a schema with its own tables and checkpoint, and is a {@link RowStore} that one
+ * thread may feed. The store's own schema has views of the same names that merge them. Close it after the stores of its
+ * shards.
  */
 public final class ShardedStore implements AutoCloseable {
     private final RowStore whole;

@@ -8,7 +8,10 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.List;
 
-/** The table with the saved books of an export. They are cut into parts, so that a database never needs much memory for one value. */
+/**
+ * The table with the saved order books of an export. They are cut into parts, so that a database never needs much
+ * memory for one value.
+ */
 record StoredBooks(RowStore store) {
     private static final String TABLE = "export_books";
     private static final int PART_LENGTH = 1 << 20;
@@ -19,7 +22,7 @@ record StoredBooks(RowStore store) {
         }
     }
 
-    /** Changes rows in place, because DuckDB keeps the room of deleted rows in a small table. */
+    /** Changes rows in place, because DuckDB does not free the space of deleted rows in a small table. */
     void write(ByteBuffer books) throws SQLException {
         long rows = store.number("SELECT coalesce(max(part) + 1, 0) FROM " + TABLE);
         int part = 0;

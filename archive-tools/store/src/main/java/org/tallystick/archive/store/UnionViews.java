@@ -12,7 +12,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.tallystick.archive.table.ExportTable;
 
-/** The definitions that unite the tables, views and functions of all shards, each with the column {@code shard} in front. */
+/**
+ * The definitions that merge the tables, views and functions of all shards, each with the column {@code shard} first.
+ */
 final class UnionViews {
     private static final Pattern VIEW = Pattern.compile("CREATE OR REPLACE VIEW (\\w+)");
     private static final Pattern MACRO = Pattern.compile("CREATE OR REPLACE MACRO (\\w+)\\(seconds\\) AS TABLE");

@@ -6,7 +6,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.List;
 
-/** Decimals of DuckDB's views in columns of 38 digits; the notional is less than 0 where its sum has no room. */
+/** Decimals of DuckDB's views in columns of 38 digits; the notional is negative if its sum does not fit. */
 record ViewScales(int price, int qty, int notional, int volume, int amount) {
     private static final int DIGITS = 38;
 
