@@ -272,7 +272,7 @@ final class BackupCreateCommand extends TallyCommand {
     private BackupSources sources(Path seal) {
         ShardFile.Entry named = named();
         Path local = named == null ? null : named.cluster();
-        // A folder that was named by mistake is refused before the backup's is made.
+        // A folder that was named by mistake is rejected before the backup folder is created.
         dirs.forEach(NodeFolder::open);
         List<Path> folders = local == null
                 ? dirs

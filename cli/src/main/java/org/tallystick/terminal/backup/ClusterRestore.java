@@ -284,7 +284,7 @@ public final class ClusterRestore {
         try {
             return LocalShards.portsFor(folder, nodes, basePort(settings), avoided);
         } catch (LocalClusterException e) {
-            // The range may have room for only one cluster.
+            // The range may fit only one cluster.
             return LocalShards.portsFor(folder, nodes, 0, taken);
         }
     }

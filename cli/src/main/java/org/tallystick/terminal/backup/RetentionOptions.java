@@ -93,7 +93,7 @@ final class RetentionOptions extends SharedOptions implements AutoCloseable {
                 progress);
     }
 
-    /** Purges if a whole file could have become free. A failure is told once, and the backup goes on. */
+    /** Purges if a whole file could have become free. A failure is reported once, and the backup continues. */
     void purgeIfDue(Backup backup, Progress progress, Consumer<String> say) {
         long bytes = backup.log().stopPosition() + backup.events().stopPosition();
         if (isStopping
@@ -111,7 +111,7 @@ final class RetentionOptions extends SharedOptions implements AutoCloseable {
         }
     }
 
-    /** The process ends, so a purge that fails now is no news. For any thread. */
+    /** The process is exiting, so a purge that fails now is not reported. For any thread. */
     void stop() {
         isStopping = true;
     }

@@ -11,7 +11,7 @@ import org.tallystick.perf.rig.Benchmark;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@code tally bench runs}: the runs of a derivative with many positions. */
+/** {@code tally bench runs}: times the settlement cycles of a derivative with many positions. */
 @Command(
         name = "runs",
         description = {

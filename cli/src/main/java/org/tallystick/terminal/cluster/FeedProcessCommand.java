@@ -33,7 +33,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code tally feed}: is a feed process until it is told to stop. */
+/** {@code tally feed}: runs a feed process until it is stopped. */
 @Command(
         name = "feed",
         abbreviateSynopsis = true,

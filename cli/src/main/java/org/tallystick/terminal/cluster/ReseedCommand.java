@@ -22,7 +22,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code tally cluster reseed}: lets a node get its data anew from the others. */
+/** {@code tally cluster reseed}: lets a node fetch its data again from the others. */
 @Command(
         name = "reseed",
         description = {

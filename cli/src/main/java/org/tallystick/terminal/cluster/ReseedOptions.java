@@ -38,7 +38,7 @@ final class ReseedOptions extends SharedOptions {
     /** Reseeds a node on its own machine, from the archives of the other members. */
     void reseedOverNetwork(NodeConfig node, Consumer<String> warn, Consumer<String> say) throws IOException {
         try {
-            // Only the lock tells for sure: in another container, a process id means another process.
+            // Only the lock is conclusive: in another container, a process id means another process.
             DataFolder.take(node.folder()).close();
         } catch (IllegalStateException e) {
             throw new IllegalStateException("node " + node.memberId() + " is running: stop it first", e);

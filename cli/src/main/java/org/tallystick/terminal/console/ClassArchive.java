@@ -53,7 +53,7 @@ public final class ClassArchive {
                 new ClassArchive(loaded).update();
             }
         } catch (IOException | IllegalStateException e) {
-            // The disk refuses, or the JVM is shutting down. The command has done its job, and needs no archive.
+            // The write failed, or the JVM is shutting down. The command has done its job, and needs no archive.
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

@@ -19,7 +19,7 @@ import org.tallystick.client.access.ExchangeFullException;
 public final class ClusterWait {
     private static final long PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(500);
 
-    /** A cluster that runs answers sooner, and then nobody need read of the wait. */
+    /** A running cluster responds sooner, so the wait is not reported. */
     private static final long SILENT_NS = TimeUnit.SECONDS.toNanos(2);
 
     private final BooleanSupplier isStopped;
@@ -27,7 +27,7 @@ public final class ClusterWait {
     private final Consumer<String> log;
     private String told = "";
 
-    /** Both consumers hear each new reason to wait. */
+    /** Both consumers receive each new reason to wait. */
     public ClusterWait(BooleanSupplier isStopped, Consumer<String> onObstacle, Consumer<String> log) {
         this.isStopped = isStopped;
         this.onObstacle = onObstacle;
@@ -51,7 +51,10 @@ public final class ClusterWait {
         }
     }
 
-    /** Returns when a leader has answered. A refusal is an answer, and is returned; else null. */
+    /**
+     * Returns when a leader has responded. A rejection counts as a response and is returned; otherwise the result is
+     * null.
+     */
     public AccessRefusedException awaitLeader(ExchangeEndpoint exchange) {
         IdleStrategy idle = exchange.idleStrategy();
         long beganNs = System.nanoTime();

@@ -85,7 +85,7 @@ public final class MetricsPages extends SharedOptions implements AutoCloseable {
         probes.notReady(why);
     }
 
-    /** Sets why only a restart can help the process, or null. A cluster that is away is no such reason. */
+    /** Sets why only a restart can help the process, or null. An unavailable cluster is no such reason. */
     public void liveness(Supplier<String> why) {
         probes.liveness(why);
     }

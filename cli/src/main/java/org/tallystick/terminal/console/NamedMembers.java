@@ -8,7 +8,7 @@ import org.tallystick.node.Member;
 import org.tallystick.node.local.ClusterStatus;
 import org.tallystick.node.status.RemoteCluster;
 
-/** A cluster that a user has named by its members. It is refused where its genesis has another shard number. */
+/** A cluster that a user has named by its members. It is rejected if its genesis has another shard number. */
 public final class NamedMembers {
     private final RemoteCluster cluster;
     private final int shard;
@@ -29,7 +29,7 @@ public final class NamedMembers {
         return checked(cluster.look());
     }
 
-    /** Checks the shard number, if one is expected and the members tell theirs. */
+    /** Checks the shard number, if one is expected and the members report theirs. */
     public NamedMembers check() {
         if (shard != ExchangeEndpoint.ANY_SHARD) {
             look();

@@ -83,7 +83,7 @@ final class MergedOutput {
         return lines;
     }
 
-    /** Whether a shard has answered in JSON. */
+    /** Whether a shard has responded in JSON. */
     boolean hasJson() {
         return !objects.isEmpty();
     }

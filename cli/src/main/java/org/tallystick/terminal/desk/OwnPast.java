@@ -25,7 +25,10 @@ public final class OwnPast {
         this.desks = desks;
     }
 
-    /** Tells the reports of an order, on another thread. Returns false where no feed process can, and the events must. */
+    /**
+     * Delivers the reports of an order, on another thread. Returns false where no feed process can, and the events
+     * must.
+     */
     public boolean lookUp(OrderHistory order, int participantId, DropCopyListener listener) {
         order.participant(participantId).including(desk.eventSeq());
         return desks.interruptibly(() -> {
@@ -90,17 +93,22 @@ public final class OwnPast {
         }
     }
 
-    /** The oldest event from which {@link #feed} can tell a participant's reports. Without a feed process it is 1. */
+    /**
+     * The oldest event from which {@link #feed} can deliver a participant's reports. Without a feed process it is 1.
+     */
     public long oldest(int participantId) {
         long kept = firstKept(participantId);
         return kept <= 1 || desk.pastEvents().oldest() == 1 ? 1 : kept;
     }
 
-    /** A new feed whose listeners hear a participant's reports and money from an event on. They may hear more. */
+    /**
+     * A new feed whose listeners receive a participant's reports and ledger events from an event on. They may receive
+     * more.
+     */
     public MarketFeed feed(int participantId, long fromSeq) {
         MarketFeed feed = new MarketFeed().startAt(fromSeq);
         long kept = firstKept(participantId);
-        // Where the events are gone too, the feed process has the more helpful refusal.
+        // If the events are gone too, the feed process gives the more helpful error.
         return kept > 0 && (kept <= fromSeq || desk.pastEvents().oldest() != 1) ? feed.viewOf(participantId) : feed;
     }
 

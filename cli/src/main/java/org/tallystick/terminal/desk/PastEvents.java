@@ -98,7 +98,7 @@ public final class PastEvents {
         }
     }
 
-    /** Tells the events of a topic from one number up to another. */
+    /** Delivers the events of a topic from one number up to another. */
     public void read(long fromSeq, long toSeq, Topic wanted, EventHandler handler) {
 
         EventHandler upToEnd = new EventHandler() {

@@ -14,9 +14,9 @@ import org.tallystick.client.trading.NameDirectory;
 import org.tallystick.codecs.types.RejectReason;
 
 /**
- * What the shards have said to one question, by their numbers.
+ * The shards' responses to one request, by shard number.
  *
- * @param failures of the shards that gave no answer: away, empty or refusing
+ * @param failures of the shards that are unavailable, are empty or rejected the request
  */
 public record ShardAnswers<T>(SortedMap<Integer, T> values, SortedMap<Integer, CommandFailure> failures) {
     ShardAnswers() {
@@ -31,7 +31,7 @@ public record ShardAnswers<T>(SortedMap<Integer, T> values, SortedMap<Integer, C
                 .toList();
     }
 
-    /** Ends the command unless each shard has answered, or is empty and so has nothing to say. */
+    /** Ends the command unless each shard has responded, or is empty and so has nothing to say. */
     public void requireAll(String lead) {
         SortedMap<Integer, CommandFailure> unknown = unknown();
         if (!unknown.isEmpty()) {
@@ -39,14 +39,14 @@ public record ShardAnswers<T>(SortedMap<Integer, T> values, SortedMap<Integer, C
         }
     }
 
-    /** Ends the command if this shard has not answered. */
+    /** Ends the command if this shard has not responded. */
     void requireFrom(int shard) {
         if (failures.containsKey(shard)) {
             throw failures.get(shard).saying(line(shard, failures.get(shard)));
         }
     }
 
-    /** Ends the command if no shard has answered. */
+    /** Ends the command if no shard has responded. */
     public ShardAnswers<T> requireAny() {
         if (values.isEmpty()) {
             throw isSame(failures) ? failures.get(failures.firstKey()) : together("", failures);
@@ -54,7 +54,7 @@ public record ShardAnswers<T>(SortedMap<Integer, T> values, SortedMap<Integer, C
         return this;
     }
 
-    /** Whether the exchange as a whole refuses, so that there is nothing to say about shards. */
+    /** Whether the exchange as a whole rejects the request, so that there is nothing to say about shards. */
     static boolean isSame(Map<Integer, CommandFailure> failures) {
         return failures.values().stream().noneMatch(CommandFailure::isUnavailable)
                 && failures.values().stream()

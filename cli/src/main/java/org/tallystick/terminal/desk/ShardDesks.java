@@ -19,8 +19,9 @@ import org.tallystick.embedded.ShardFile;
 import org.tallystick.terminal.console.ConnectionOptions;
 
 /**
- * A desk at each shard, over one media driver and under one session's name. Each shard has a thread that connects and asks
- * questions, so one that is away holds up no other. While that thread has no work, the desk belongs to the command's thread.
+ * A desk at each shard, over one media driver and under one session's name. Each shard has a thread that connects and
+ * sends requests, so an unavailable shard delays no other. While that thread has no work, the desk belongs to the
+ * command's thread.
  */
 final class ShardDesks implements AutoCloseable {
     private static final long CLOSE_TIMEOUT_S = 2;
@@ -44,7 +45,7 @@ final class ShardDesks implements AutoCloseable {
         return shards.file();
     }
 
-    /** Whether the shard has not answered the last question, or not yet. */
+    /** Whether the shard has yet to respond to the last request. */
     boolean isSilent(int shard) {
         return workers.get(shard).isBusy() || workers.get(shard).wasAway;
     }
@@ -59,7 +60,7 @@ final class ShardDesks implements AutoCloseable {
         Worker worker = workers.get(shard);
         long askedNs = System.nanoTime();
         worker.jobs.incrementAndGet();
-        // Whoever hears the answer may use the desk at once, so the job ends before that.
+        // Whoever receives the response may use the desk at once, so the job ends before that.
         return CompletableFuture.supplyAsync(
                         () -> isWanted.getAsBoolean()
                                 ? question.apply(worker.desk(options, givesGenesis, askedNs))
@@ -123,7 +124,7 @@ final class ShardDesks implements AutoCloseable {
 
         TerminalSession desk(ConnectionOptions options, boolean givesGenesis, long askedNs) {
             if (wasAway && failedNs - askedNs > 0) {
-                // An earlier question has waited in vain until now, so this one need not wait again.
+                // An earlier request has just timed out, so this one need not wait again.
                 throw lastFailure;
             }
             try {
@@ -143,7 +144,7 @@ final class ShardDesks implements AutoCloseable {
             }
         }
 
-        /** The folder of a cluster tells at once what a connection learns by its time-out. */
+        /** A cluster's folder shows at once what a connection learns only by timing out. */
         private void checkRunning() {
             try {
                 if (entry.cluster() != null) {

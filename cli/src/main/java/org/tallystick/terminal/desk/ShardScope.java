@@ -6,9 +6,9 @@ import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
 import org.tallystick.admin.Definition;
 
-/** On which shards a command runs, and how their answers become one. It counts only where several shards are named. */
+/** On which shards a command runs, and how their results are merged. It counts only where several shards are named. */
 public final class ShardScope {
-    /** How the runs of a command on its shards become one answer. */
+    /** How a command's results from its shards are merged. */
     enum Mode {
         /** The user must name the shard. */
         NAMED,
@@ -29,13 +29,13 @@ public final class ShardScope {
     /** Runs once, and uses {@link DeskCommand#shards} by itself. */
     public static final ShardScope OWN = new ShardScope(Mode.OWN, null);
 
-    /** Shows what each shard has, in one list with a column for the shard. A shard that is away is named. */
+    /** Shows what each shard has, in one list with a column for the shard. An unavailable shard is named. */
     public static final ShardScope LIST = new ShardScope(Mode.LIST, null);
 
     /** The same for what all shards should have alike: equal rows are shown once. */
     public static final ShardScope SHARED_LIST = new ShardScope(Mode.SHARED_LIST, null);
 
-    /** Changes all shards that answer, tells the answer of each, and fails if one missed it. */
+    /** Changes all shards that respond, reports the result of each, and fails if one missed it. */
     public static final ShardScope CHANGE = change(shards -> shards.file().numbers());
 
     final Mode mode;
@@ -55,7 +55,7 @@ public final class ShardScope {
         this.asksAllAlways = asksAllAlways;
     }
 
-    /** Runs on one shard, and answers as for one cluster. */
+    /** Runs on one shard, and reports as for one cluster. */
     public static ShardScope one(ToIntFunction<ShardSearch> choice) {
         return new ShardScope(Mode.ONE, shards -> List.of(choice.applyAsInt(shards)));
     }
@@ -70,12 +70,12 @@ public final class ShardScope {
         return symbol == null ? otherwise : ofSymbol(symbol);
     }
 
-    /** Runs on the shard that has something, or on any where none has it: that one then refuses. */
+    /** Runs on the shard that has something, or on any where none has it: that one then rejects the command. */
     public static ShardScope having(String what, Predicate<TerminalSession> hasIt) {
         return one(shards -> shards.having(what, hasIt).stream().findFirst().orElseGet(shards::any));
     }
 
-    /** As {@link #CHANGE} for some shards. If that is a single one, it answers as for one cluster. */
+    /** As {@link #CHANGE} for some shards. If that is a single one, it reports as for one cluster. */
     public static ShardScope change(Function<ShardSearch, List<Integer>> choice) {
         return new ShardScope(Mode.CHANGE, choice);
     }

@@ -45,7 +45,7 @@ public final class ShardSearch {
     private final boolean givesGenesis;
     private final Map<String, Integer> bySymbol = new HashMap<>();
 
-    /** The desks that have answered the last question to their shard. */
+    /** The desks whose shard responded to the last request. */
     private final Map<Integer, TerminalSession> ready = new HashMap<>();
 
     /** An answer with the desk that gave it. */
@@ -67,12 +67,12 @@ public final class ShardSearch {
         return ask(question, any -> false, Duration.ZERO, false);
     }
 
-    /** For what is only shown: once a shard has answered, the others have a part of the time-out. */
+    /** For what is only shown: once a shard has responded, the others have a part of the time-out. */
     public <T> ShardAnswers<T> askBriefly(Function<TerminalSession, T> question) {
         return ask(question, any -> true, options.timeout().dividedBy(LIST_PART), false);
     }
 
-    /** Once a shard has what is sought, the others have a moment more; one that was away before has none. */
+    /** Once a shard has what is sought, the others have a moment more; one that was unavailable before has none. */
     public <T> ShardAnswers<T> askUntil(Function<TerminalSession, T> question, Predicate<T> isFound) {
         return ask(question, isFound, FOR_DUPLICATES, true);
     }
@@ -126,7 +126,7 @@ public final class ShardSearch {
                 desk -> new Answer<>(desk, question.apply(desk)));
     }
 
-    /** Moves what has come from the open questions to the answers. */
+    /** Moves completed requests from the pending ones to the results. */
     private <T> void take(Map<Integer, CompletableFuture<Answer<T>>> open, ShardAnswers<T> answers) {
         for (int shard : List.copyOf(open.keySet())) {
             if (open.get(shard).isDone()) {
@@ -160,7 +160,7 @@ public final class ShardSearch {
         }
     }
 
-    /** Gives each of these shards to a job on this thread, as soon as it answers. Returns those that did not. */
+    /** Gives each of these shards to a job on this thread, as soon as it responds. Returns those that did not. */
     Map<Integer, CommandFailure> asTheyAnswer(List<Integer> numbers, Consumer<TerminalSession> job) {
         Map<Integer, CompletableFuture<Answer<TerminalSession>>> open = new TreeMap<>();
         ShardAnswers<TerminalSession> answers = new ShardAnswers<>();
@@ -276,14 +276,14 @@ public final class ShardSearch {
         return found;
     }
 
-    /** A shard that answers, for a command that turns to others later, or that any shard would refuse. */
+    /** An available shard, for a command that turns to others later, or that any shard would reject. */
     public int any() {
         return askUntil(desk -> true, any -> true).requireAny().values().firstKey();
     }
 
     /**
-     * Runs a job on the thread of each shard, until one of them ends or fails. A shard that is away or empty joins later. The
-     * other jobs must end by themselves then.
+     * Runs a job on the thread of each shard, until one of them ends or fails. A shard that is unavailable or empty
+     * joins later. The other jobs must end by themselves then.
      */
     public void follow(Consumer<TerminalSession> job, Consumer<String> warn) {
         AtomicBoolean isWanted = new AtomicBoolean(true);

@@ -59,7 +59,7 @@ final class BacktestRoutes implements AutoCloseable {
         return route != null && route.isCommand();
     }
 
-    /** Answers from what has reached the strategy: public data by the feed, and its own by responses. */
+    /** Responds with what has reached the strategy: public data by the feed, and its own by responses. */
     Reply read(Question question) {
         Route route = gateway().present().routeOf(question);
         if (route != null && route.isPublic()) {

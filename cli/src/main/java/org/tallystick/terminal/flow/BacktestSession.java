@@ -18,7 +18,9 @@ import org.tallystick.flow.paper.PaperFlow;
 import org.tallystick.flow.paper.SimulatedMarket;
 import org.tallystick.gateway.http.LocalDispatcher.Question;
 
-/** Answers a strategy's requests. Commands travel to the exchange and back, and reads see what has reached the strategy. */
+/**
+ * Serves a strategy's requests. Commands travel to the exchange and back, and reads see what has reached the strategy.
+ */
 final class BacktestSession implements AutoCloseable {
     private static final String PARTS = String.valueOf(BacktestPipe.PART);
     private static final String FIELDS = String.valueOf(BacktestPipe.FIELD);

@@ -19,13 +19,13 @@ import org.tallystick.node.storage.StorageException;
 record LastRestore(long seq, long generation) {
     private static final long EVENTS_A_STEP = 1_000_000;
 
-    /** Null if the first node that answers holds none. */
+    /** Null if the first node that responds holds none. */
     static LastRestore at(List<ArchiveAddress> archives, UnaryOperator<NodeSource> withBackup) {
         for (ArchiveAddress address : archives) {
             try (NodeSource node = withBackup.apply(NodeArchive.connect(address))) {
                 return in(node);
             } catch (NodeLostException | StorageException | AccessRefusedException e) {
-                // The next node may tell.
+                // The next node may know.
             }
         }
         return null;

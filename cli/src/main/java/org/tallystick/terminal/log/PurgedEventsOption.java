@@ -91,7 +91,7 @@ public final class PurgedEventsOption extends SharedOptions {
                     return;
                 }
             } catch (NodeLostException e) {
-                // If no node answers now, the backup is still compared before any of its events is used.
+                // If no node responds now, the backup is still compared before any of its events is used.
             }
         }
     }

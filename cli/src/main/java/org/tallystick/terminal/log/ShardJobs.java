@@ -13,7 +13,7 @@ import org.tallystick.terminal.console.ExitCodes;
 import org.tallystick.terminal.console.Failures;
 import picocli.CommandLine.ParameterException;
 
-/** Does a job for each shard that a command line names. A shard that fails is told, and stops no other. */
+/** Does a job for each shard that a command line names. A shard's failure is reported, and does not stop the others. */
 final class ShardJobs {
     private final LogSources sources;
     private final PurgedEventsOption backup;
@@ -63,7 +63,7 @@ final class ShardJobs {
         return file == null ? sources.archives() : sources.archives(file.entry(shard));
     }
 
-    /** One line of progress cannot show several jobs, so only their notices are told. */
+    /** One line of progress cannot show several jobs, so only their notices are printed. */
     JobProgress notices(int shard) {
         return new JobProgress() {
             @Override
@@ -93,7 +93,7 @@ final class ShardJobs {
         return jobs.stream().mapToInt(CompletableFuture::join).max().orElseThrow();
     }
 
-    @SuppressWarnings("PMD.AvoidCatchingGenericException") // Whatever is wrong with one shard, the others go on.
+    @SuppressWarnings("PMD.AvoidCatchingGenericException") // Whatever is wrong with one shard, the others continue.
     private int run(IntUnaryOperator job, int shard) {
         try {
             return job.applyAsInt(shard);

@@ -294,7 +294,7 @@ final class FeedCommand extends DeskCommand {
         }
     }
 
-    /** Why a request was refused, or null. What ends the feed is thrown. */
+    /** Why a request was rejected, or null. What ends the feed is thrown. */
     private String refusalOf(Runnable request) {
         try {
             request.run();

@@ -87,7 +87,7 @@ public final class PositionsCommand extends AboutAccounts {
         return print(table, "no positions", "account", "symbol");
     }
 
-    /** Returns the accounts that the key may not read in a feed, of which the lists have something to tell. */
+    /** Returns the accounts that the key may not read in a feed, and for which the lists have data. */
     private List<NameDirectory.Account> addFromFeed(List<NameDirectory.Account> accounts) {
         int ownId = directory().self().id();
         MarketFeed whole =

@@ -92,7 +92,7 @@ final class SendCommand extends DeskCommand {
                                 .toList(),
                         lease::name,
                         SystemNanoClock.INSTANCE)) {
-            // A trader's key may not relay, but the refusal shows that the other shard is there.
+            // A trader's key may not relay, but the rejection shows that the other shard is available.
             await(
                     relay,
                     () -> relay.isRefusedBy(toShard)

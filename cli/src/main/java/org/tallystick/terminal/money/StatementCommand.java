@@ -259,7 +259,7 @@ public final class StatementCommand extends AboutAccounts {
         } else {
             readStream(oldest);
             if (lacksClosings && oldest == 1) {
-                // Only the first events have the terms of a derivative that is no longer listed.
+                // Only the first events have the parameters of a derivative that is no longer listed.
                 lacksClosings = false;
                 clearRows();
                 areAllCounted = true;
@@ -271,7 +271,7 @@ public final class StatementCommand extends AboutAccounts {
         }
     }
 
-    /** JSON tells how many earlier rows there are. */
+    /** The JSON states how many earlier rows there are. */
     private boolean needsAllRows() {
         return isJson() || isCsv && last == null;
     }

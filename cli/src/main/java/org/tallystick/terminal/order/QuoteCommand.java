@@ -81,7 +81,7 @@ final class QuoteCommand extends DeskCommand {
         }
     }
 
-    /** What became of a side; the refusal is null unless it is the first that was refused with figures. */
+    /** The outcome of one side. The rejection is null except for the first side that was rejected with figures. */
     private record Answer(
             Sent sent, long orderId, long clOrdId, boolean isKept, RejectReason reason, RejectionNotice refusal) {
         boolean stands() {

@@ -102,7 +102,10 @@ public final class CapacityCommand extends CommandGroup {
             return Wording.value(CapacityKind.class, "limit", limit.replaceFirst("^max-", ""));
         }
 
-        /** The exchange checks the same. Asking first names the node, and leaves all shards unchanged if one lacks the room. */
+        /**
+         * The exchange checks the same. Asking first names the node, and leaves all shards unchanged if one lacks the
+         * capacity.
+         */
         private ListedCapacityDecoder checked(TerminalSession desk) {
             if (value < 1 || value > Genesis.ceiling(kind())) {
                 throw new IllegalArgumentException(limit + " " + value + ": expected 1 to " + Genesis.ceiling(kind()));

@@ -170,7 +170,10 @@ final class ClearingOptions {
         }
     }
 
-    /** The terms of a planned instrument. The exchange names only the field of a fault, so the figures are checked here. */
+    /**
+     * The clearing parameters of a planned instrument. The exchange names only the field of a fault, so the figures are
+     * checked here.
+     */
     ClearingTerms terms(DeskDirectory directory, Tradable planned) {
         Asset quote = directory.asset(quoteSymbol);
         Asset base = baseSymbol == null ? null : directory.asset(baseSymbol);

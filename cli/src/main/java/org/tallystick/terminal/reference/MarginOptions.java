@@ -17,7 +17,7 @@ import org.tallystick.terminal.desk.CommandFailure;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.TypeConversionException;
 
-/** The options for the terms of a derivative that can be replaced. Wrong usage is an {@link IllegalArgumentException}. */
+/** The options for a derivative's replaceable margin parameters. Wrong usage is an {@link IllegalArgumentException}. */
 final class MarginOptions {
     /** The value that removes a setting. */
     static final String OFF = "off";
@@ -59,12 +59,12 @@ final class MarginOptions {
         return margin != null;
     }
 
-    /** The terms of a new derivative. */
+    /** The margin parameters of a new derivative. */
     MarginTerms terms(Asset quote) {
         return appliedTo(new MarginTerms(List.of(), ClearingTerms.ABSENT, ClearingTerms.ABSENT), quote);
     }
 
-    /** The present terms, with what the options name. */
+    /** The current parameters, overridden by the options. */
     MarginTerms appliedTo(MarginTerms present, Asset quote) {
         return new MarginTerms(
                 tiers(present.tiers(), quote),

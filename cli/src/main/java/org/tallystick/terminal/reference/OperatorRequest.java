@@ -100,7 +100,7 @@ public final class OperatorRequest {
         return this;
     }
 
-    /** Sends it and waits. A refusal ends the command, with {@code lead} before its reason. */
+    /** Sends it and waits. A rejection ends the command, with {@code lead} before its reason. */
     public void send(TerminalSession desk, String lead) {
         if (command.definition().rules() >= CONTROL_RULES) {
             desk.requireRules(command.definition().rules());
@@ -167,7 +167,7 @@ public final class OperatorRequest {
         }
     }
 
-    /** Ends the command if the exchange refused it, with the cause and the field that is to blame. */
+    /** Ends the command if the exchange rejected it, with the cause and the offending field. */
     static void check(ReasonFacts facts, CommandDefinition definition, RequestOutcome answer, String lead) {
         if (answer.status() != RequestOutcome.Status.REFUSED) {
             return;
@@ -187,7 +187,7 @@ public final class OperatorRequest {
         throw new CommandFailure(reason, lead + " " + cause + hint);
     }
 
-    /** The command that tells what became of it. */
+    /** The command that shows its outcome. */
     private String findOut(long firstSeq) {
         if (ownerName != null) {
             return "participant limits " + ownerName;
@@ -223,7 +223,7 @@ public final class OperatorRequest {
                 .id();
     }
 
-    /** Whether a parameter takes an asset as well as an instrument: it names a pool. */
+    /** Whether a parameter takes an asset as well as an instrument: it names an insurance fund. */
     static boolean takesAnySymbol(CommandDefinition definition, CommandParameter parameter) {
         return parameter.kind() == FieldKind.INSTRUMENT
                 && !isAsset(parameter)

@@ -13,7 +13,10 @@ import org.tallystick.terminal.desk.Amounts;
 import org.tallystick.terminal.desk.CommandFailure;
 import org.tallystick.terminal.desk.TerminalSession;
 
-/** Sets the margin terms, the budget and the price guard of a derivative. A rejection ends the command, after a given lead. */
+/**
+ * Sets the margin parameters, the budget and the price guard of a derivative. A rejection ends the command, after a
+ * given lead.
+ */
 record SafeguardRequests(TerminalSession desk, Tradable instrument) {
     /** In percent: above a real move between two prices of a feed, and far below a slipped digit. */
     static final String DEFAULT_GUARD = "10";

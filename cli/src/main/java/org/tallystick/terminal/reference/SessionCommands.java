@@ -134,7 +134,7 @@ final class SessionCommands {
                 "  tally participant remove-session --idle --prefix http-"
             })
     static final class Remove extends DeskCommand {
-        /** The answers to so many fit into the smallest ring of reports. */
+        /** The responses to this many requests fit into the smallest report ring. */
         private static final int AT_ONCE = 32;
 
         @Parameters(index = "0", paramLabel = "PARTICIPANT", arity = "0..1", description = "Whose session it is.")

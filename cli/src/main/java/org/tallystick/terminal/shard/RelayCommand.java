@@ -37,7 +37,7 @@ import picocli.CommandLine.Option;
 final class RelayCommand extends TallyCommand {
     private static final long STATUS_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
-    /** A shard that runs answers sooner, and then nobody need read of the wait. */
+    /** A running shard responds sooner, so the wait is not reported. */
     private static final long SILENT_NS = TimeUnit.SECONDS.toNanos(5);
 
     private static final long STALL_NS = TimeUnit.MINUTES.toNanos(2);

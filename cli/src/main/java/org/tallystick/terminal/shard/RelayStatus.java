@@ -16,14 +16,17 @@ record RelayStatus(long timeNs, List<Integer> shards, Map<Integer, String> away,
         return new RelayStatus(System.nanoTime(), shards, relay.away(), relay.routes());
     }
 
-    /** A sentence for each shard that is away, and each route that is held up. */
+    /** A sentence for each unavailable shard and each stalled route. */
     Set<String> troubles() {
         Set<String> all = new LinkedHashSet<>(away.values());
         routes.stream().map(ShardRelay.Route::problem).filter(Objects::nonNull).forEach(all::add);
         return all;
     }
 
-    /** Null while it can move money between any two shards, or the only shard answers. A restored venue must start before it is reconciled, so a hold does not count. */
+    /**
+     * Null while it can move money between any two shards, or the only shard responds. A restored venue must start
+     * before it is reconciled, so a hold does not count.
+     */
     String obstacle() {
         if (routes.stream().anyMatch(route -> route.isOpen() || route.isHeld())
                 || shards.size() == 1 && away.isEmpty()) {

@@ -141,7 +141,7 @@ final class ShardsCheckCommand extends DeskCommand {
                 : "--dir " + Wording.quoted(shard.cluster().toString());
     }
 
-    /** The file refuses a name that stands twice; this finds two names of one address. */
+    /** The file rejects a duplicate name; this finds two names of one address. */
     private static List<Difference> sameClusters(ShardFile file) {
         List<Difference> found = new ArrayList<>();
         Map<InetSocketAddress, Integer> owners = new HashMap<>();
@@ -169,7 +169,7 @@ final class ShardsCheckCommand extends DeskCommand {
                 ? shard.members()
                 : LocalCluster.open(shard.cluster()).members()) {
             InetSocketAddress address = new InetSocketAddress(member.host(), member.basePort());
-            // A shard without addresses is told as away.
+            // A shard without addresses is reported as unavailable.
             if (!address.isUnresolved()) {
                 all.add(address);
             }

@@ -137,7 +137,7 @@ final class Watch {
             firstSeq = lastSeq + 1;
             lastSeq = Long.MAX_VALUE;
         }
-        // A feed that is to go on must not depend on a feed process if its key can do without.
+        // A feed that is to keep running must not depend on a feed process if its key can do without.
         MarketFeed feed = new MarketFeed().startAt(firstSeq);
         try {
             tellReports(feed);
@@ -177,7 +177,7 @@ final class Watch {
         }
     }
 
-    /** The names come from a state. Without a feed process they take all events, as far as those are held. */
+    /** The names come from a snapshot. Without a feed process they take all events, as far as those are held. */
     private EventStreamReader readerOf(EventTail tail) {
         EventStreamConfig config = desk.exchange().eventStreamConfig();
         long oldest = firstSeq == 1 ? 1 : desk.pastEvents().oldest();

@@ -49,7 +49,7 @@ final class DemoBinary {
         new Thread(certificate, "demo-certificate").start();
     }
 
-    /** Serves an exchange until {@link #stop}, and returns what to tell the user. */
+    /** Serves an exchange until {@link #stop}, and returns the messages for the user. */
     List<String> start(ExchangeEndpoint admin) throws IOException, InterruptedException {
         ServerCertificate ready;
         try {

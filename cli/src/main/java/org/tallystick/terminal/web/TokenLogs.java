@@ -37,11 +37,11 @@ final class TokenLogs implements AutoCloseable {
             "the log keeps tokens from version 3 of the rules on: run 'tally cluster upgrade'";
 
     /**
-     * What one log has said.
+     * One log's response.
      *
-     * @param tokens null where it has not answered
+     * @param tokens null if it has not responded
      * @param failure null where it has all that it was to take
-     * @param reason of a refusal, else {@code NONE}
+     * @param reason of a rejection, else {@code NONE}
      * @param changes how many tokens it has taken or revoked
      */
     record Answer(TokenTable tokens, String failure, RejectReason reason, int changes) {}
@@ -82,7 +82,9 @@ final class TokenLogs implements AutoCloseable {
         return Set.copyOf(forgotten);
     }
 
-    /** Gives each log those of these tokens that it lacks. One that has not answered before is not waited for again. */
+    /**
+     * Gives each log those of these tokens that it lacks. One that has not responded before is not waited for again.
+     */
     List<Answer> write(List<TokenTable.Entry> tokens) {
         Optional<ExchangeEndpoint> any =
                 exchanges.values().stream().filter(Objects::nonNull).findAny();
@@ -194,7 +196,7 @@ final class TokenLogs implements AutoCloseable {
                 + (reason == RejectReason.NONE ? "" : " (" + reason + ")");
     }
 
-    /** All tokens of the logs that have answered. A revocation in any wins. */
+    /** All tokens of the logs that have responded. A revocation in any wins. */
     static TokenTable union(List<Answer> answers) {
         TokenTable all = new TokenTable();
         answers.stream()

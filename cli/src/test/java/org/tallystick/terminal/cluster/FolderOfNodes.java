@@ -84,7 +84,7 @@ final class FolderOfNodes {
         return members.stream().map(Member::toString).collect(Collectors.joining(","));
     }
 
-    /** Runs a command that must end with a code and say some things; answers all that it said. */
+    /** Runs a command that must end with a code and print certain texts; returns all its output. */
     String expect(int exitCode, String line, String... parts) {
         StringWriter said = new StringWriter();
         assertEquals(exitCode, run(line, said), () -> line + ": " + said);

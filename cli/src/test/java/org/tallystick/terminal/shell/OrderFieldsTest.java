@@ -208,7 +208,7 @@ final class OrderFieldsTest {
         return valueName.toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
-    /** Runs a flow of an accepted and a refused order that have this value, and answers the folder of its node. */
+    /** Runs a flow of an accepted and a rejected order that have this value, and returns the folder of its node. */
     private String run(String name, FieldDefinition field, String value) throws IOException {
         Path flow = Files.writeString(folder.resolve(name + ".csv"), """
                 time_ns,action,symbol,cl_ord_id,side,type,price,qty,%s

@@ -37,7 +37,7 @@ import org.tallystick.testing.Polling;
 final class TwoTradersTest {
     private static final int FAILED = ExitCodes.FAILED;
 
-    /** Her name, stop price, dark price, iceberg with and without its fill, text id, note and deposit. */
+    /** Her name, stop price, limit-if-touched price, iceberg with and without its fill, text id, note and deposit. */
     private static final List<String> SECRETS =
             List.of("ALICE", "8.88", "7.77", "66661", "66657", "her-id", "her-note", "555555");
 
