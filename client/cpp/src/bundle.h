@@ -43,7 +43,7 @@ private:
     std::size_t distanceToBase(std::size_t length) const;
 
     Unpacked messages_;
-    // With room to pack a message before its packed length is known.
+    // With space to pack a message before its packed length is known.
     std::array<char, 3 * MAX_MESSAGE_BYTES> packed_{};
     std::size_t end_ = FIRST_BUNDLED;
 };

@@ -29,7 +29,7 @@ public:
     void put(const Message& message) override;
     /// Writes what the socket takes, and a heartbeat if one is due.
     void flush();
-    /// Gives up this gateway. The next event tells.
+    /// Gives up this gateway. The next event reports it.
     void drop(const std::string& why);
     /// Pins the first cluster, and drops a gateway of any other.
     bool acceptCluster(std::int64_t clusterId);

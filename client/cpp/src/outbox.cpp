@@ -206,7 +206,7 @@ bool Outbox::sendAndSkip() {
         listener_.onGivenUp({to, kept.rejection, kept.message(), newOrdersOf(kept.message())});
     }
     if (to > next_ && next_ == first_ && wire_.hasRoom()) {
-        // A fill is answered only if there is nothing to skip, so the second brings the acknowledgement.
+        // A fill gets a response only if there is nothing to skip, so the second brings the acknowledgement.
         fillBelow(to);
         fillBelow(to);
         next_ = to;

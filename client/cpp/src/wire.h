@@ -11,7 +11,7 @@ public:
 
     /// Whether several messages of any length would fit.
     virtual bool hasRoom() const = 0;
-    /// Queues a message. Without room it is lost, like any message may be.
+    /// Queues a message. Without buffer space it is lost, like any message may be.
     virtual void put(const Message& message) = 0;
     virtual Nanos now() const { return std::chrono::steady_clock::now().time_since_epoch(); }
     virtual Nanos wallTime() const { return std::chrono::system_clock::now().time_since_epoch(); }

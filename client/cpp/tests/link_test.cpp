@@ -15,7 +15,7 @@ namespace {
 namespace control = org::tallystick::codecs::gateway;
 using Event = detail::GatewayLink::Event;
 
-/// A listening socket without TLS, which says what the test tells it, and never reads.
+/// A listening socket without TLS, which sends what the test gives it, and never reads.
 struct Puppet {
     Puppet() {
         sockaddr_in address{AF_INET, 0, {htonl(INADDR_LOOPBACK)}, {}};

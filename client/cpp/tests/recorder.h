@@ -15,7 +15,7 @@ inline Message viewOf(std::string& bytes) {
     return {bytes.data(), bytes.size()};
 }
 
-/// Notes what a session tells, and checks that each report comes once and in order.
+/// Records a session's callbacks, and checks that each report comes once and in order.
 struct Recorder : SessionListener {
     void onEstablished() override { ++logons; }
     void onDisconnected(const std::string& why) override { failures += why + "\n"; }

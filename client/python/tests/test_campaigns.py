@@ -37,7 +37,7 @@ class Gateway:
 
 
 class Bot:
-    """Trades at random on its own thread, and keeps what its answers and its stream have told it."""
+    """Trades at random on its own thread, and keeps what its responses and its stream have reported."""
 
     def __init__(self, client, name):
         self.client, self.random = client, random.Random(f"{SEED} {name}")

@@ -57,7 +57,7 @@ class Handler(BaseHTTPRequestHandler):
 
 
 class Server(socketserver.ThreadingTCPServer):
-    """Answers with `status` if there is one, and closes its first `drops` connections during the handshake."""
+    """Responds with `status` if there is one, and closes its first `drops` connections during the handshake."""
 
     daemon_threads = True
 

@@ -53,7 +53,7 @@ class Socket:
 
 
 class Scripted(Client):
-    """A client of two gateways. It gets these answers over HTTP, and a list of messages for each socket."""
+    """A client of two gateways. It gets these responses over HTTP, and a list of messages for each socket."""
 
     def __init__(self, *answers, sockets=(), patience=PATIENCE):
         super().__init__(["http://127.0.0.1:1", "http://127.0.0.1:2"], "token", patience=patience)

@@ -8,7 +8,7 @@
 
 namespace tallystick {
 
-/// Whether the session took a command. If so, it is applied once, or the listener is told onGivenUp or onEnded.
+/// Whether the session took a command. If so, it is applied once, or the listener receives onGivenUp or onEnded.
 struct [[nodiscard]] Sent {
     enum class Status {
         OK,
@@ -23,7 +23,7 @@ struct [[nodiscard]] Sent {
     };
 
     Status status;
-    /// Its direct answers repeat this number.
+    /// Its direct responses repeat this number.
     Seq clientSeq = ABSENT;
     /// Of the first new order, or of the mass cancel.
     std::int64_t clOrdId = ABSENT;

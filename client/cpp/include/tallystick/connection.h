@@ -16,7 +16,7 @@ struct GatewayConfig {
     std::string url;
     /// PEM file with the trusted certificates; empty for those of the system.
     std::string tlsCa;
-    /// The only cluster to accept. With 0, the first one that answers is pinned.
+    /// The only cluster to accept. With 0, the first one that responds is pinned.
     std::int64_t clusterId = 0;
     /// -1 for the gateway's only cluster.
     std::int32_t shard = -1;
@@ -37,7 +37,7 @@ struct Ending {
         TERMINATED,
         /// The exchange was restored from a backup. Nothing was resent: reconcile orders and fills.
         RESTORED,
-        /// The session was removed, or has another history. Nothing was resent.
+        /// The session was removed, or its history has diverged. Nothing was resent.
         DIVERGED
     };
 

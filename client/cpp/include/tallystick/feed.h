@@ -15,7 +15,7 @@ namespace items = org::tallystick::codecs::feed;
 
 struct FeedConfig {
     GatewayConfig gateway;
-    /// Bounds on memory: the books and their entries, and the bytes of one snapshot or update. Beyond them the feed
+    /// Memory limits: the books and their entries, and the bytes of one snapshot or update. Beyond them the feed
     /// disconnects, and says so.
     std::size_t maxEntries = 4'000'000;
     std::size_t maxSnapshotBytes = std::size_t{256} << 20;
@@ -27,7 +27,7 @@ class FeedListener {
 public:
     virtual ~FeedListener() = default;
 
-    /// A snapshot has replaced the books, which are live now. Trades since they were last live are not told.
+    /// A snapshot has replaced the books, which are live now. Trades since they were last live are not reported.
     virtual void onSnapshot() {}
     /// The books are not live until the next snapshot. Also called for each failed attempt to connect.
     virtual void onStale(const std::string& /*why*/) {}
@@ -36,7 +36,7 @@ public:
     virtual void onTrade(const Book& /*book*/, const items::PublicTrade& /*trade*/) {}
     /// The book is destroyed after this call.
     virtual void onDelisted(const Book& /*book*/) {}
-    /// The exchange was restored from a backup, and may have lost trades that were told.
+    /// The exchange was restored from a backup, and may have lost trades that were reported.
     virtual void onRestored(std::int64_t /*generation*/) {}
     /// Every item of updates and snapshots, such as busts, bands, auctions and mark prices.
     virtual void onItem(const Message& /*item*/) {}

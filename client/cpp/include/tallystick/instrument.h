@@ -8,7 +8,7 @@
 
 namespace tallystick {
 
-/// An instrument's terms. Keep it by id: symbols change, and are reused.
+/// An instrument's parameters. Keep it by id: symbols change, and are reused.
 struct Instrument {
     Id id = NO_ID;
     std::string symbol;

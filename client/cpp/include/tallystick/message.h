@@ -53,7 +53,7 @@ public:
 private:
     entry::MessageHeader header() const { return {data_, size_}; }
 
-    // Generated decoders trust the version alone. These are the answers and public events whose block has grown.
+    // Generated decoders trust the version alone. These are the responses and public events whose block has grown.
     template <class Codec>
     static constexpr std::size_t blockLengthOf([[maybe_unused]] unsigned version) {
         constexpr int id = Codec::SBE_SCHEMA_ID * 1000 + Codec::SBE_TEMPLATE_ID;

@@ -23,7 +23,7 @@ struct OrderRef {
     }
 };
 
-/// The new terms of an order. What is absent stays.
+/// The new attributes of an order. What is absent stays.
 struct Replacement {
     Price price = ABSENT;
     Quantity quantity = ABSENT;

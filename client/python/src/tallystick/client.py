@@ -21,7 +21,7 @@ if TYPE_CHECKING:
 class Client(Reader):
     """Trades and reads at the gateways of one exchange. Any thread may use it.
 
-    Every command gets an id, and is retried with it until a gateway answers. So it takes effect at most once. Pass
+    Every command gets an id, and is retried with it until a gateway responds. So it takes effect at most once. Pass
     your own `client_order_id` or `request_id` to keep that guarantee across restarts of your program.
     """
 
@@ -187,7 +187,7 @@ class Client(Reader):
         max_price_age_ms: int | None,
         request_id: str | None = None,
     ) -> Asset:
-        """Replaces all three terms, and None removes one; role money. Higher margins can liquidate immediately."""
+        """Replaces all three parameters, and None removes one; role money. Higher margins can liquidate immediately."""
         listed = [{name: getattr(tier, name) for name in field_types(Tier)} for tier in tiers]
         fields = {"tiers": listed, "house_range_ppm": house_range_ppm, "max_price_age_ms": max_price_age_ms}
         return Asset.from_json(self._operate(ticker, "terms", request_id, **fields))

@@ -100,7 +100,7 @@ class Gateways:
                     if may_be_done and request_id and _was_turned_away(refusal):
                         raise OutcomeUnknown(f"the retry was rejected with {problem}", request_id) from refusal
                     raise refusal
-                # A proxy's 503 does not tell how far the request got.
+                # A proxy's 503 does not show how far the request got.
                 may_be_done |= answer.status_code not in (429, 503) or refusal.code == "HTTP_503"
             problem = f"{self.urls[index]}: {problem}"
             log.info("%s %s failed at %s", method, path, problem)

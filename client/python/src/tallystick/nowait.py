@@ -1,4 +1,4 @@
-"""Commands that a strategy sends without waiting for their answers."""
+"""Commands that a strategy sends without waiting for their responses."""
 
 from __future__ import annotations
 

@@ -16,7 +16,7 @@ _LONGEST_PAUSE_SECONDS = 2.0
 class Spinner:
     """A processor that sleeps between requests loses its caches, which can triple the time of a step.
 
-    On a busy machine, though, spinning costs each request a time slice. So it pauses when answers are slow on
+    On a busy machine, though, spinning costs each request a time slice. So it pauses when responses are slow on
     average, and for longer each time.
     """
 

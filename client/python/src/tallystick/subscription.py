@@ -139,7 +139,7 @@ class Subscription:
             self.restart(self.seq)
             raise ValueError("this exchange has shards, and a subscription follows one: pass shard")
         if self._hello.get("clusterID") != hello["clusterID"] or self._hello["history"] < hello["history"]:
-            # Another history may give the id to another instrument.
+            # A diverged history may give the id to another instrument.
             self._instrument = {}
         self._hello = hello
         request = {"op": "subscribe", **self._request, **to_json(self._instrument)}

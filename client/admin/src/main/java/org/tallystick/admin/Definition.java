@@ -106,7 +106,10 @@ public record Definition(Kind kind, String name, int id, String attributes) {
         return new Definition(Kind.INSTRUMENT, symbol, id, "");
     }
 
-    /** Sends the definition of an instrument like this one, under an id and a symbol. The terms are null unless it is cleared. */
+    /**
+     * Sends the definition of an instrument like this one, under an id and a symbol. The clearing parameters are null
+     * unless it is cleared.
+     */
     public static long send(ExchangeSession session, int id, String symbol, Tradable like, ClearingTerms terms) {
         return terms == null
                 ? session.defineInstrument(

@@ -31,9 +31,9 @@ import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.codecs.types.TradingPhase;
 
 /**
- * Moves an instrument to another shard. Shards share no transaction, so it first builds a halted copy there under a temporary
- * symbol, then delists the original, and then renames the copy. No symbol is ever on two shards, and no failure loses the
- * terms: repeating an interrupted move completes it.
+ * Moves an instrument to another shard. Shards share no transaction, so it first builds a halted copy there under a
+ * temporary symbol, then delists the original, and then renames the copy. No symbol is ever on two shards, and no
+ * failure loses the instrument's parameters: repeating an interrupted move completes it.
  */
 public final class InstrumentMove {
     private static final String INSTRUMENT = "instrumentId";

@@ -7,7 +7,7 @@ public final class ShardException extends RuntimeException {
     /** A shard that the command needs does not answer. Nothing was sent to it. */
     public static final String UNAVAILABLE = "UNAVAILABLE";
 
-    /** The command was sent but not answered, so it may have been applied. */
+    /** The command was sent but got no response, so it may have been applied. */
     public static final String OUTCOME_UNKNOWN = "OUTCOME_UNKNOWN";
 
     /** A definition was not sent, because the first shard does not have it. */

@@ -14,12 +14,12 @@ import org.tallystick.codecs.types.RejectReason;
 /**
  * What each shard did with a command. Shards share no transaction, so a result can be partial.
  *
- * @param done     the answers of the shards that applied it, by shard number
+ * @param done     the responses of the shards that applied it, by shard number
  * @param failures why the others did not
  * @param <T>      an answer
  */
 public record ShardResults<T>(SortedMap<Integer, T> done, SortedMap<Integer, ShardException> failures) {
-    /** The JSON keys of answers whose values are added up over the shards. */
+    /** The JSON keys of responses whose values are added up over the shards. */
     public static final Set<String> COUNTS =
             Set.of("cancelled", "found", "tooLate", "removed", "kept", "earlierEntries");
 

@@ -49,7 +49,7 @@ public abstract class AdminRequests extends CommandWriter {
     }
 
     /**
-     * Replaces the steps of a calendar from an instant on; role operator. An {@code AdminReport} answers it.
+     * Replaces the steps of a calendar from an instant on; role operator. The response is an {@code AdminReport}.
      *
      * @param name       of the calendar, which its first message creates
      * @param fromTimeNs steps at or after it are removed; {@link #ABSENT}: all
@@ -198,8 +198,9 @@ public abstract class AdminRequests extends CommandWriter {
     }
 
     /**
-     * Replaces the margin tiers, house range and price age of a derivative; role money. It needs version 4 of the rules. A
-     * settlement cycle follows, so higher margins can liquidate at once. An {@code AdminReport} answers it.
+     * Replaces the margin tiers, liquidation range (house range) and price age of a derivative; role money. It
+     * needs version 4 of the rules. A settlement cycle follows, so higher margins can liquidate at once. The response
+     * is an {@code AdminReport}.
      *
      * @param instrumentId of the derivative
      * @param terms        what they leave out takes its default, and does not stay as it was
@@ -212,7 +213,7 @@ public abstract class AdminRequests extends CommandWriter {
         return send(message, () -> terms.write(message.instrumentId(instrumentId)));
     }
 
-    /** A few tiers too many still reach the exchange, whose refusal is then on record. */
+    /** A few tiers too many still reach the exchange, whose rejection is then on record. */
     private static void requireEncodable(List<ClearingTerms.Tier> tiers) {
         if (tiers.size() > 2 * MessageLimits.MAX_TIERS) {
             throw new IllegalArgumentException("a derivative has at most " + MessageLimits.MAX_TIERS + " margin tiers");
@@ -302,7 +303,7 @@ public abstract class AdminRequests extends CommandWriter {
     }
 
     /**
-     * Revokes a key for ever, and cuts its connections; needs a key with role admin.
+     * Revokes a key permanently, and closes its connections; needs a key with role admin.
      *
      * @param key the public half
      * @return clientSeq or a negative result
@@ -313,7 +314,8 @@ public abstract class AdminRequests extends CommandWriter {
     }
 
     /**
-     * Asks for up to 16 keys. An {@code AdminReport} follows them; its entity, if it has one, is the number to go on with.
+     * Asks for up to 16 keys. An {@code AdminReport} follows them; its entity, if it has one, is the number to continue
+     * from.
      *
      * @param fromKeyId 1 for the first
      * @return clientSeq or a negative result
@@ -324,7 +326,8 @@ public abstract class AdminRequests extends CommandWriter {
     }
 
     /**
-     * Registers an API token of the gateways; see "API tokens" in the page on keys for who may. An {@code AdminReport} answers it.
+     * Registers an API token of the gateways; see "API tokens" in the page on keys for who may. The response is an
+     * {@code AdminReport}.
      *
      * @param sha256      of the token, as 64 small hexadecimal digits
      * @param participant for whom its bearer acts
@@ -347,7 +350,7 @@ public abstract class AdminRequests extends CommandWriter {
     }
 
     /**
-     * Revokes an API token for ever. An {@code AdminReport} answers it.
+     * Revokes an API token permanently. The response is an {@code AdminReport}.
      *
      * @param sha256      of the token
      * @param participant whose it is; it counts only if the token was never registered
@@ -359,7 +362,8 @@ public abstract class AdminRequests extends CommandWriter {
     }
 
     /**
-     * Asks for up to 16 API tokens. An {@code AdminReport} follows them; its entity is the number to go on with, now or later.
+     * Asks for up to 16 API tokens. An {@code AdminReport} follows them; its entity is the number to continue from, now
+     * or later.
      *
      * @param fromChange 1 for all
      * @return clientSeq or a negative result
@@ -370,7 +374,8 @@ public abstract class AdminRequests extends CommandWriter {
     }
 
     /**
-     * Tells all gateways that a log-in of the session's participant has ended. An {@code AdminReport} answers it.
+     * Notifies all gateways that a log-in of the session's participant has ended. The response is an
+     * {@code AdminReport}.
      *
      * @param logInId   the number in its cookie, 0 or more
      * @param expiresNs when it would have ended by itself

@@ -15,9 +15,9 @@ import org.tallystick.codecs.entry.ListEndDecoder;
 import org.tallystick.codecs.types.RejectReason;
 
 /**
- * A connection for a caller that waits: for each {@linkplain #request request}, or only for room to {@linkplain #send
- * send} the next message. A wait outlasts a failover. It fails when no report has come for the timeout, or when the
- * connection or the newest session has ended. One thread at a time.
+ * A connection for a caller that waits: for each {@linkplain #request request}, or only for buffer space to
+ * {@linkplain #send send} the next message. A wait outlasts a failover. It fails when no report has come for the
+ * timeout, or when the connection or the newest session has ended. One thread at a time.
  *
  * @param <E> what a wait throws when it fails
  */
@@ -34,7 +34,7 @@ public class BlockingClient<E extends Exception> implements AutoCloseable {
      *
      * @param connection whose clock it uses
      * @param idle       called after each poll with the work that was done, like {@code IdleStrategy::idle}
-     * @param timeout    of a wait; each report begins it anew
+     * @param timeout    of a wait; each report restarts it
      * @param failure    makes the exception from a text that says what was waited for, and what is in the way
      */
     public BlockingClient(
@@ -71,8 +71,8 @@ public class BlockingClient<E extends Exception> implements AutoCloseable {
      * {@return a session, once it is established}
      *
      * @param config   which session, and how
-     * @param listener hears the session
-     * @throws E where it is refused, or not established in time
+     * @param listener receives the session's callbacks
+     * @throws E if it is rejected, or not established in time
      */
     public ExchangeSession attach(SessionConfig config, SessionListener listener) throws E {
         ExchangeSession session = connection.openSession(config, listener);
@@ -129,7 +129,7 @@ public class BlockingClient<E extends Exception> implements AutoCloseable {
      * @param listing of the newest session, at its first page
      * @param entry   makes a decoder of the list's entries
      * @param <D>     the decoder
-     * @throws E where the exchange refuses the list, or a page does not come in time
+     * @throws E if the exchange rejects the list, or a page times out
      */
     public <D extends MessageDecoderFlyweight> List<D> list(Listing listing, Supplier<D> entry) throws E {
         List<D> entries = new ArrayList<>();
@@ -169,7 +169,7 @@ public class BlockingClient<E extends Exception> implements AutoCloseable {
     }
 
     /**
-     * Polls until everything that its sessions have sent is answered.
+     * Polls until everything that its sessions have sent has a response.
      *
      * @throws E where that does not happen in time
      */

@@ -57,7 +57,7 @@ public abstract class CommandWriter {
     /** {@return the clientSeq that the next message will have} */
     public abstract long nextClientSeq();
 
-    /** Makes room for a message and fills its headers; false where there is none. All begin with the command header. */
+    /** Claims space for a message and fills its headers; false if there is none. All begin with the command header. */
     final boolean begin(MessageEncoderFlyweight message) {
         int offset = claim();
         if (offset < 0) {
@@ -97,7 +97,7 @@ public abstract class CommandWriter {
     }
 
     /**
-     * Sends any operator command of the data dictionary. An {@code AdminReport} answers it.
+     * Sends any operator command of the data dictionary. The response is an {@code AdminReport}.
      *
      * @param operatorCommand with its values
      * @return clientSeq or a negative result

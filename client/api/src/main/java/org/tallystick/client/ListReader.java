@@ -21,14 +21,14 @@ import org.tallystick.codecs.types.RejectReason;
 
 /**
  * Reads the paged lists of an exchange. It has no thread and knows no kind of list: the caller names the decoder of the
- * entries, and decides how a request is sent. A page whose reports were lost is requested again. One that is rejected or
- * not answered fails the result with a {@link PageException}.
+ * entries, and decides how a request is sent. A page whose reports were lost is requested again. One that is rejected
+ * or gets no response fails the result with a {@link PageException}.
  */
 public final class ListReader {
     private final ExchangeSession session;
     private final Function<LongSupplier, CompletableFuture<RequestOutcome>> requests;
 
-    /** A page was rejected, or not answered. */
+    /** A page was rejected, or got no response. */
     public static final class PageException extends IllegalStateException {
         private static final long serialVersionUID = 1;
 

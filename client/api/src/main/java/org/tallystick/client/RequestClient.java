@@ -25,12 +25,13 @@ import org.tallystick.codecs.types.RejectReason;
  * Sends requests through a session, and gives each its {@link RequestOutcome}. A request is any function that sends one
  * sequenced message. It waits under back pressure and during a failover, and the session applies it exactly once.
  *
- * <p>A request ends with the report that concludes it, such as a refusal or an {@code AdminReport}. Without one, it ends
- * when all reports of its transaction have come. A mass cancel ends with its report, found by its {@code massCancelId}.
+ * <p>A request ends with the report that concludes it, such as a rejection or an {@code AdminReport}. Without one, it
+ * ends when all reports of its transaction have come. A mass cancel ends with its report, found by its
+ * {@code massCancelId}.
  *
- * <p>The session's listener still hears every report. Messages that are sent on the session directly cost nothing here.
- * Call {@link #work} after each {@link ExchangeConnection#poll}, on the same thread; the futures complete in these two
- * calls. {@link BlockingClient} does that for a caller that waits.
+ * <p>The session's listener still receives every report. Messages that are sent on the session directly cost nothing
+ * here. Call {@link #work} after each {@link ExchangeConnection#poll}, on the same thread; the futures complete in
+ * these two calls. {@link BlockingClient} does that for a caller that waits.
  */
 public final class RequestClient {
     /** Result of a request's function: it is held back for now, and later requests may be sent first. */
@@ -116,12 +117,12 @@ public final class RequestClient {
     }
 
     /**
-     * {@return the outcome of a cancel, mass cancel or kill} It keeps its place, but a full window does not stop it: the
-     * requests that wait before it are sent with {@link ExchangeSession#aheadOfCancel}.
+     * {@return the outcome of a cancel, mass cancel or kill} It keeps its place, but a full window does not stop it:
+     * the requests that wait before it are sent with {@link ExchangeSession#aheadOfCancel}.
      *
      * @param writer            see {@link #submit(LongSupplier, int, boolean)}
      * @param maxOpen           the request is {@code OVERLOADED} if so many are open; choose more than for orders
-     * @param endsAtFirstReport whether the first report that answers it is its outcome
+     * @param endsAtFirstReport whether the first report in response to it is its outcome
      */
     public CompletableFuture<RequestOutcome> submitUrgent(LongSupplier writer, int maxOpen, boolean endsAtFirstReport) {
         CompletableFuture<RequestOutcome> outcome = submit(writer, maxOpen, endsAtFirstReport);
@@ -274,7 +275,7 @@ public final class RequestClient {
                 return cause != null && done.equals(cause.massCancel) ? cause : oldest(done);
             }
             if (templateId == OrderMassCancelReportDecoder.TEMPLATE_ID) {
-                // The timer or a later request may complete a mass cancel. Only a refusal always comes at once.
+                // The timer or a later request may complete a mass cancel. Only a rejection always comes at once.
                 OrderMassCancelReportDecoder done = RequestOutcome.decode(report, new OrderMassCancelReportDecoder());
                 return done.reason() == RejectReason.NONE
                         ? oldest(new MassCancel(templateId, done.massCancelId()))

@@ -2,7 +2,7 @@ package org.tallystick.client;
 
 import org.agrona.DirectBuffer;
 
-/** What a session tells the one who matches its reports with its requests. */
+/** A session's callbacks for the code that matches its reports to its requests. */
 interface RequestObserver {
     /** The next report, alone in its buffer. */
     default void onReport(DirectBuffer report, int templateId, long clientSeq) {}

@@ -37,7 +37,7 @@ public final class RequestOutcome {
     public enum Status {
         /** The exchange applied it. */
         APPLIED,
-        /** The exchange refused it, for the {@link RequestOutcome#reason()}. */
+        /** The exchange rejected it, for the {@link RequestOutcome#reason()}. */
         REFUSED,
         /** Its {@linkplain ExchangeSession#once key} was known, so nothing was done. */
         REPEATED,
@@ -74,8 +74,8 @@ public final class RequestOutcome {
     }
 
     /**
-     * {@return why the request was refused, else {@code NONE}} With {@code REPEATED} it is why the first request was
-     * refused, and with {@code NOT_SENT} why the session was.
+     * {@return why the request was rejected, else {@code NONE}} With {@code REPEATED} it is why the first request was
+     * rejected, and with {@code NOT_SENT} why the session was.
      */
     public RejectReason reason() {
         return reason;
@@ -100,17 +100,18 @@ public final class RequestOutcome {
     }
 
     /**
-     * {@return what the limit, block, collar or check of money says that refused the request, or null} Of a mass quote, it is about the first
-     * side that one of them refused. A mass quote counts as {@code REFUSED} only if all its sides are.
+     * {@return the details of the limit, trading block, collar or funds check that rejected the request, or null} Of a
+     * mass quote, it is about the first side that one of them rejected. A mass quote counts as {@code REFUSED} only if
+     * all its sides are.
      */
     public Refusal refusal() {
         return refusal;
     }
 
     /**
-     * {@return whether a report is of a kind that answers a request} All others tell what the exchange did by itself. Those may
-     * come before the answer, and with its {@code clientSeq}: a scheduled uncross or an expiry happens in the transaction of
-     * whichever command comes next.
+     * {@return whether a report is of a kind that responds to a request} All others report what the exchange did by
+     * itself. Those may come before the response, and with its {@code clientSeq}: a scheduled uncross or an expiry
+     * happens in the transaction of whichever command comes next.
      *
      * @param report of an order
      */
@@ -136,7 +137,7 @@ public final class RequestOutcome {
         };
     }
 
-    /** Whether the first report has come that answers the request. */
+    /** Whether the first response to the request has arrived. */
     boolean isAnswered() {
         return isAnswered;
     }
@@ -246,7 +247,7 @@ public final class RequestOutcome {
         }
     }
 
-    /** Of the orders of a pair or a bracket, the one that caused the refusal counts. */
+    /** Of the orders of a pair or a bracket, the one that caused the rejection counts. */
     private void refuse(RejectReason why, OrderField field, RefusalDecoder details) {
         if (why != RejectReason.NONE && (status != Status.REFUSED || reason == RejectReason.LINKED_ORDER_REJECTED)) {
             set(Status.REFUSED, why);

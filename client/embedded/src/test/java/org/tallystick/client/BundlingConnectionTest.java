@@ -56,7 +56,7 @@ final class BundlingConnectionTest implements SessionListener {
         assertEquals(List.of(counts), venue.exchange.bundlesUnderWay());
     }
 
-    /** The clock stands still, so nothing is sent again or asked for again. */
+    /** The clock is frozen, so nothing is sent again or asked for again. */
     private void assertAllAnswered() {
         for (int i = 0; i < 1_000 && answered.size() < lastId; i++) {
             connection.poll();

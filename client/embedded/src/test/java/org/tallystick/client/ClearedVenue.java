@@ -145,7 +145,7 @@ final class ClearedVenue implements AutoCloseable {
         client.await("the upgrade", feed.ledger()::hasSafeguards);
     }
 
-    /** Lets time pass, and then a transaction tell it. */
+    /** Lets time pass, and then publishes it with a transaction. */
     void skip(Duration time) {
         venue.skip(time);
         apply(session::hash);

@@ -32,7 +32,7 @@ import org.tallystick.codecs.types.Standing;
 import org.tallystick.codecs.types.TrailUnit;
 import org.tallystick.testing.Seeded;
 
-/** Quotes, mass cancels, refusals, busts and links of a trader, against the real engine. */
+/** Quotes, mass cancels, rejections, busts and links of a trader, against the real engine. */
 @Timeout(60)
 final class QuotingTraderTest {
     private static final int ABC = 1;

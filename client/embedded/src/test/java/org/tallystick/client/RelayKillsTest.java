@@ -13,7 +13,7 @@ import org.tallystick.client.relay.ShardRelay;
 import org.tallystick.client.relay.TransferAudit;
 import org.tallystick.client.relay.TransferSums;
 
-/** Stops the relay after each message that it sends or gets: sent is always received plus returned plus under way. */
+/** Stops the relay after each message that it sends or gets: sent is always received plus returned plus in flight. */
 class RelayKillsTest {
     /** What else happens at the step. */
     enum Trouble {
@@ -21,7 +21,7 @@ class RelayKillsTest {
         NONE,
         /** It still arrives, after another relay has done all the work. */
         LATE_MESSAGES,
-        /** A second relay works beside it, and goes on. */
+        /** A second relay works beside it, and keeps running. */
         SECOND_RELAY,
         /** The relay lives, and the shard restarts from its snapshot. */
         SHARD_0_RESTARTS,

@@ -17,7 +17,7 @@ import org.tallystick.codecs.types.ClockMode;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.testing.Seeded;
 
-/** A client whose session was removed while it was away. */
+/** A client whose session was removed while it was disconnected. */
 class RemovedSessionTest implements SessionListener {
     private final LossyExchange exchange =
             new LossyExchange((buffer, offset, length) -> {}, new Random(Seeded.seed(1)));
@@ -47,7 +47,7 @@ class RemovedSessionTest implements SessionListener {
         ExchangeSession session = connection.openSession(SessionConfig.of("operator", "s"), this);
         passTenSeconds(connection);
         assertTrue(session.isEstablished());
-        // The session that begins anew expects this very number, so only its id tells the two apart.
+        // The recreated session expects this very number, so only its id tells the two apart.
         exchange.dropIngress(() -> assertEquals(1, session.defineAccount(1, 1, "lost")));
         exchange.disconnect();
         exchange.closeOldConnections();

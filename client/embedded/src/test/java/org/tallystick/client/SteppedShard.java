@@ -61,7 +61,7 @@ final class SteppedShard implements ExchangeEndpoint, EgressSink, IdleStrategy {
         mayStep = condition;
     }
 
-    /** Sets what else goes on while a client waits. */
+    /** Sets what else runs while a client waits. */
     void whileIdle(Runnable work) {
         meanwhile = work;
     }
@@ -85,7 +85,7 @@ final class SteppedShard implements ExchangeEndpoint, EgressSink, IdleStrategy {
         engine.onTimer(clock.get(), nextPosition());
     }
 
-    /** Tells all events of its present history. */
+    /** Delivers all events of its current history. */
     void replay(EventHandler handler) {
         FrameReader events = new FrameReader(handler);
         recording.forEach(frame -> events.onFrame(new UnsafeBuffer(frame), 0, frame.length));

@@ -43,7 +43,7 @@ final class SteppedShards {
     final AtomicLong clock = new AtomicLong(TimeUnit.SECONDS.toNanos(1_800_000_000));
     final List<SteppedShard> shards = new ArrayList<>();
 
-    /** The events about money and the refusals of all shards, as text. */
+    /** The events about money and the rejections of all shards, as text. */
     final List<String> events = new ArrayList<>();
 
     private final Map<String, BlockingClient<IllegalStateException>> desks = new HashMap<>();
@@ -166,7 +166,7 @@ final class SteppedShards {
         return new ShardRelay(all(), this::sessionName, clock::get);
     }
 
-    /** Runs a new relay until all shards are linked and nothing is under way. */
+    /** Runs a new relay until all shards are linked and nothing is in flight. */
     void relayAll() {
         try (ShardRelay relay = relay()) {
             run(relay, () -> isDone(relay));

@@ -67,7 +67,7 @@ public final class ClearingColumns {
         return InstrumentsFile.COLUMNS.indexOf(header);
     }
 
-    /** Gives the instrument of the present row its terms, if it has any. */
+    /** Gives the instrument of the current row its clearing parameters, if it has any. */
     InstrumentSpec read(InstrumentSpec spec, String kind) throws FlowFormatException {
         boolean isDerivative = "FUTURE".equals(kind) || "PERPETUAL".equals(kind);
         if (isDerivative || before.hasAssets()) {
@@ -300,7 +300,9 @@ public final class ClearingColumns {
         }
     }
 
-    /** The fields of terms, which may be null. One is empty where it would say what holds without it. */
+    /**
+     * The fields of the clearing parameters, which may be null. One is empty where it would say what holds without it.
+     */
     public static List<String> fields(ClearingTerms terms, IntFunction<InstrumentSpec> assetOfId) {
         if (terms == null) {
             return Collections.nCopies(HEADERS.size(), "");

@@ -103,7 +103,7 @@ final class CommandReader {
         return participants.size() + 1;
     }
 
-    /** A missing price has its row refused, as that of an order has. */
+    /** A row without its price is rejected, as for an order. */
     private long amount(CommandParameter parameter, int column, int decimals) throws FlowFormatException {
         long number = fields.number(column, decimals, parameter.kind());
         if (number == FlowRow.ABSENT && parameter.kind() == FieldKind.PRICE && fields.instruments.hasAssets()) {

@@ -6,7 +6,10 @@ import org.tallystick.codecs.DecimalText;
 import org.tallystick.codecs.MessageLimits;
 import org.tallystick.codecs.types.TradingPhase;
 
-/** Reads quotes, mass cancels by conditions, margin terms and steps of calendars, and tells which of their rows form one message. */
+/**
+ * Reads quotes, mass cancels by conditions, margin parameters and steps of calendars, and determines which of their
+ * rows form one message.
+ */
 final class DetailReader {
     private static final int TIME_NS = FlowColumn.TIME_NS.ordinal();
     private static final int ACTION = FlowColumn.ACTION.ordinal();

@@ -37,7 +37,7 @@ final class FieldReader {
         unused = new UnusedFields(rows, HEADERS);
     }
 
-    /** Refuses the row if it fills in a column that its action does not take. */
+    /** Rejects the row if it fills in a column that its action does not take. */
     void takeOnly(String action, List<String> taken) throws FlowFormatException {
         for (int column = FlowColumn.ACTION.ordinal() + 1; column < HEADERS.size(); column++) {
             if (taken.contains(HEADERS.get(column))) {
@@ -187,7 +187,7 @@ final class FieldReader {
                         column, decimals, HEADERS.get(column).endsWith("price") ? FieldKind.PRICE : FieldKind.QUANTITY);
     }
 
-    /** In a flow with assets, a number that is too large only has its row refused, as one with too many decimals has. */
+    /** In a flow with assets, a number that is too large rejects only its row, as does one with too many decimals. */
     long number(int column, int decimals, FieldKind kind) throws FlowFormatException {
         if (rows.isEmpty(column)) {
             return FlowRow.ABSENT;
@@ -224,7 +224,9 @@ final class FieldReader {
         refusal = null;
     }
 
-    /** The refusal of the row that was just read. The kind of its symbol comes first, since that gave the decimals. */
+    /**
+     * The rejection of the row that was just read. The kind of its symbol comes first, since that gave the decimals.
+     */
     RowRefusal refusal(FlowRow row) {
         if (refusal == null || row.symbol() < 0) {
             return refusal;

@@ -10,7 +10,7 @@ public final class FlowRules {
     /** The version that brought money, quotes, calendars, links and most commands. */
     public static final int PROTECTED = 3;
 
-    /** The version that brought price ages, new terms, position limits and stops on the mark. */
+    /** The version that brought price ages, parameter changes, position limits and stops on the mark price. */
     public static final int SOLVENT = 4;
 
     private FlowRules() {}

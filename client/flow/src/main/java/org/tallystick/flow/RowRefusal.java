@@ -7,9 +7,9 @@ import org.tallystick.codecs.schema.FieldKind;
 import org.tallystick.codecs.types.RejectReason;
 
 /**
- * Why a row of a flow with assets is refused before it is sent: no message can carry one of its numbers.
+ * Why a row of a flow with assets is rejected before it is sent: no message can carry one of its numbers.
  *
- * @param reason what the exchange answers to such a number
+ * @param reason the exchange's reject reason for such a number
  * @param detail the column and the figures, for people
  */
 public record RowRefusal(RejectReason reason, String detail) {
@@ -38,7 +38,7 @@ public record RowRefusal(RejectReason reason, String detail) {
         return column + " " + FlowFormatException.shown(text).replace("\"", "");
     }
 
-    /** Of a field for which {@link DecimalText#parse} has answered that it is too large or has too many decimals. */
+    /** Of a field for which {@link DecimalText#parse} has reported that it is too large or has too many decimals. */
     static RowRefusal ofNumber(String action, FieldKind kind, String column, String text, int decimals, long answer) {
         String field = field(column, text);
         if (answer == DecimalText.TOO_MANY_DECIMALS) {

@@ -36,7 +36,7 @@ public final class TermsColumns {
         this.rows = fields.rows;
     }
 
-    /** The fields that state these terms, by column. {@code decimals} are those of the quote asset. */
+    /** The fields that state these margin parameters, by column. {@code decimals} are those of the quote asset. */
     public static Map<String, String> fields(MarginTerms terms, int decimals) {
         Map<String, String> texts = new LinkedHashMap<>();
         texts.put(INITIAL, text(terms.tiers().get(0).initialPpm(), ABSENT));
@@ -64,7 +64,7 @@ public final class TermsColumns {
                 .collect(Collectors.joining(" "));
     }
 
-    /** The terms of the present row. They mean nothing if the row then has a refusal. */
+    /** The margin parameters of the current row. They mean nothing if the row is then rejected. */
     MarginTerms read(int decimals) throws FlowFormatException {
         List<Tier> tiers = new ArrayList<>(List.of(new Tier(0, required(INITIAL), required(MAINTENANCE))));
         if (!rows.isMissing(column(TIERS))) {

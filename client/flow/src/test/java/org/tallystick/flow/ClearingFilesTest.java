@@ -18,7 +18,7 @@ import org.tallystick.codecs.clearing.ClearingTerms;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.flow.run.RowSender;
 
-/** Assets, terms of clearing and the rows of money, in files. */
+/** Assets, clearing parameters and the rows of money, in files. */
 class ClearingFilesTest {
     private static final String HEADER =
             "symbol,price_decimals,tick_size,qty_decimals,lot_size,kind,quote_asset,base_asset,maker_fee_ppm,taker_fee_ppm,"

@@ -25,10 +25,12 @@ public final class IdleSessions {
     }
 
     /**
-     * Begins the removal, which goes on while the client works. It takes only sessions of the client's own participant that are
-     * not in use. A missing role or answer ends it quietly, for the next run tries again.
+     * Begins the removal, which continues while the client works. It takes only sessions of the client's own
+     * participant that are not in use. A missing role or response ends it quietly, since the program's next run tries
+     * again.
      *
-     * @param client of a session under version 3 of the rules. Its key has the role admin or risk, or is a gateway's with trade
+     * @param client of a session under version 3 of the rules. Its key has the role admin or risk, or is a gateway's
+     *               with trade
      * @param prefix that of the leases
      */
     public static void remove(RequestClient client, String prefix) {

@@ -38,7 +38,7 @@ public final class LogOuts implements EventHandler {
     /**
      * Makes an empty table.
      *
-     * @param onDropped hears the number of each event that no longer counts
+     * @param onDropped receives the number of each event that no longer counts
      */
     public LogOuts(LongConsumer onDropped) {
         this.onDropped = onDropped;

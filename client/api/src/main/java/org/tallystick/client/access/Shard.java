@@ -10,7 +10,7 @@ import org.tallystick.client.transport.GatewayAddress;
  * One of the independent clusters of an exchange.
  *
  * @param number   that its genesis has, 0 to 4,095
- * @param exchange its connections refuse a cluster with another number, and give this number to a genesis
+ * @param exchange its connections reject a cluster with another number, and give this number to a genesis
  */
 @SuppressWarnings("PMD.DanglingJavadoc") // PMD does not see that a compact constructor has Javadoc.
 public record Shard(int number, ExchangeEndpoint exchange) {

@@ -31,11 +31,11 @@ import org.tallystick.codecs.keys.KeyRole;
 import org.tallystick.codecs.types.RejectReason;
 
 /**
- * The API tokens of an exchange, from its events of topic {@code ACCOUNTS} or from the answers to {@code listTokens}. One thread
- * feeds it, any may read it.
+ * The API tokens of an exchange, from its events of topic {@code ACCOUNTS} or from the responses to {@code listTokens}.
+ * One thread feeds it, any may read it.
  *
- * <p>The exchange forgets tokens, above all those of a closed participant. From then on, an older token that the table lacks is
- * <em>in doubt</em> until the exchange has been asked about it.
+ * <p>The exchange forgets tokens, above all those of a closed participant. From then on, an older token that the table
+ * lacks is <em>in doubt</em> until the exchange has been asked about it.
  */
 @InternalApi
 public final class TokenTable implements EventHandler {
@@ -47,7 +47,7 @@ public final class TokenTable implements EventHandler {
      * @param roles       what it may do while it is live; none if it was revoked without being registered
      * @param label       a note
      * @param createdNs   when it was made
-     * @param isRevoked   whether it has ended, for ever
+     * @param isRevoked   whether it has been revoked, which is permanent
      */
     public record Entry(
             String sha256, String participant, Set<KeyRole> roles, String label, long createdNs, boolean isRevoked) {
@@ -233,7 +233,7 @@ public final class TokenTable implements EventHandler {
     }
 
     /**
-     * Forgets the answers about all other tokens.
+     * Forgets the responses about all other tokens.
      *
      * @param unlogged those that have a file, and are not in the log
      */

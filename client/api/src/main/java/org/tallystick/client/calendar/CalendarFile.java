@@ -126,7 +126,7 @@ final class CalendarFile {
         return weekdays.contains(date.getDayOfWeek()) && !holidayLines.containsKey(date);
     }
 
-    /** Answers whether it begins the holidays. */
+    /** Returns whether it begins the holidays. */
     private boolean readSetting(CalendarLine line) {
         Matcher parts = SETTING.matcher(line.text());
         String setting =
@@ -254,7 +254,7 @@ final class CalendarFile {
         }
     }
 
-    /** A range passes over closed days, unless it has no others. A date or range within a longer range overrides that. */
+    /** A range skips closed days, unless it has no others. A date or range within a longer range overrides that. */
     private void assignDates() {
         dated.sort(Comparator.comparingInt(range -> -range.dates().size()));
         for (Dated range : dated) {

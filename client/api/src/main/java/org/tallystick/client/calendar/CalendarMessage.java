@@ -85,7 +85,7 @@ public record CalendarMessage(String calendar, long fromTimeNs, List<ScheduledSt
     }
 
     /**
-     * Sends it; needs a key with role market. An {@code AdminReport} answers.
+     * Sends it; needs a key with role market. The response is an {@code AdminReport}.
      *
      * @param session of an operator
      * @return clientSeq or a negative result

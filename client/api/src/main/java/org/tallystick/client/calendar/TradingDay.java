@@ -10,7 +10,7 @@ import org.tallystick.codecs.types.TradingPhase;
 final class TradingDay {
     static final int SECONDS_A_DAY = 86_400;
 
-    /** Times are seconds from the midnight that begins the day's date, so they go on beyond the next midnight. */
+    /** Times are seconds from the midnight that begins the day's date, so they continue past the next midnight. */
     record Period(int line, int start, int end, TradingPhase phase, int randomEndSeconds) {
         @Override
         public String toString() {

@@ -26,7 +26,7 @@ public record Balance(
         BigDecimal hold,
         BigDecimal margin,
         BigDecimal available) {
-    /** Accounts by id, then fees, common pools and pools; within these by asset. */
+    /** Accounts by id, then fees, common insurance funds and instruments' insurance funds; within these by asset. */
     static final Comparator<Balance> ORDER = Comparator.comparing(Balance::kind)
             .thenComparingInt(Balance::accountId)
             .thenComparing(each -> each.asset.symbol())

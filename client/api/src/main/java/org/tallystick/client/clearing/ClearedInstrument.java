@@ -13,13 +13,13 @@ import org.tallystick.codecs.types.ClearingKind;
  *
  * @param id          of the instrument
  * @param symbol      of the instrument
- * @param contract    its terms, units and arithmetic
+ * @param contract    its clearing parameters, units and arithmetic
  * @param quote       the asset of values, fees and margin
  * @param base        the asset that a spot trade delivers; null for a derivative
  * @param mark        null for spot, and before the first
  * @param index       of a derivative; null before the first
  * @param pool        the insurance of a derivative, in the quote asset
- * @param makerFeePpm what the participant pays for which it was asked; else the rate of the terms
+ * @param makerFeePpm what the participant pays for which it was asked; else the instrument's default rate
  * @param takerFeePpm likewise
  * @param isExpired   whether it has had its final price
  * @param safeguards  anchor, price guard and budget; never null
@@ -42,13 +42,13 @@ public record ClearedInstrument(
      *
      * @param id          of the instrument
      * @param symbol      of the instrument
-     * @param contract    its terms, units and arithmetic
+     * @param contract    its clearing parameters, units and arithmetic
      * @param quote       the asset of values, fees and margin
      * @param base        the asset that a spot trade delivers; null for a derivative
      * @param mark        null for spot, and before the first
      * @param index       of a derivative; null before the first
      * @param pool        the insurance of a derivative, in the quote asset
-     * @param makerFeePpm what the participant pays for which it was asked; else the rate of the terms
+     * @param makerFeePpm what the participant pays for which it was asked; else the instrument's default rate
      * @param takerFeePpm likewise
      * @param isExpired   whether it has had its final price
      */

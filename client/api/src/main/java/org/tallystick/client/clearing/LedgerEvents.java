@@ -58,7 +58,7 @@ final class LedgerEvents {
     private final MarkSetDecoder mark = new MarkSetDecoder();
     private final IndexSetDecoder index = new IndexSetDecoder();
 
-    /** The instruments that have had no terms of clearing. */
+    /** The instruments that have had no clearing parameters. */
     private final Int2ObjectHashMap<Definition> definitions = new Int2ObjectHashMap<>();
 
     private record Definition(String symbol, long tickSize, long lotSize, int priceDecimals, int qtyDecimals) {}

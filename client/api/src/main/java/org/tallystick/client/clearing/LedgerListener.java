@@ -1,24 +1,28 @@
 package org.tallystick.client.clearing;
 
-/** Hears what a transaction has changed in a {@link LedgerReplica}, once for each thing, when the transaction has ended. */
+/**
+ * Is notified of what a transaction has changed in a {@link LedgerReplica}, once for each thing, when the transaction
+ * has ended.
+ */
 @FunctionalInterface
 public interface LedgerListener {
     /**
      * A balance or a position of an account may have changed.
      *
-     * @param accountId 0 for the house
+     * @param accountId 0 for the liquidation account
      */
     void onAccount(int accountId);
 
     /**
-     * A cleared instrument is new, or has a new mark, index, pool, terms or safeguards. An anchor that ages is no change.
+     * A cleared instrument is new, or has a new mark price, index price, insurance fund balance, parameters or
+     * safeguards. An anchor that ages is no change.
      *
      * @param instrumentId of the instrument
      */
     default void onInstrument(int instrumentId) {}
 
     /**
-     * An asset is new, or its fees or its common pool have changed.
+     * An asset is new, or its fees or its common insurance fund have changed.
      *
      * @param assetId of the asset
      */

@@ -74,7 +74,7 @@ public final class LedgerListing {
      *
      * @param client whose newest session is that of this walk
      * @param <E>    what the client throws
-     * @throws E where the exchange refuses a list, or a page does not come in time
+     * @throws E if the exchange rejects a list, or a page times out
      */
     public <E extends Exception> ListedLedger read(BlockingClient<E> client) throws E {
         while (!lists.isEmpty()) {
@@ -87,7 +87,7 @@ public final class LedgerListing {
     }
 
     /**
-     * {@return the result, which fails with an {@link IllegalStateException} where a page is refused or not answered}
+     * {@return the result, which fails with an {@link IllegalStateException} if a page is rejected or gets no response}
      *
      * @param requests sends a request on the session of this walk, like {@link RequestClient#submit(LongSupplier)}
      */

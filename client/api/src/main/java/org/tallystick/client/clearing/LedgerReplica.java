@@ -34,7 +34,7 @@ public final class LedgerReplica implements LedgerView, EventHandler {
     }
 
     /**
-     * Takes one event. Those that change no money are passed over.
+     * Takes one event. Those that change no money are skipped.
      *
      * @param templateId of its message in the schema of events
      * @param buffer     holding the event
@@ -63,7 +63,7 @@ public final class LedgerReplica implements LedgerView, EventHandler {
         onTime(header.engineTime());
     }
 
-    /** A transaction has ended: the listeners hear what it has changed. */
+    /** A transaction has ended: the listeners are notified of its changes. */
     public void onCommit() {
         state.publish(listeners);
     }
@@ -74,7 +74,7 @@ public final class LedgerReplica implements LedgerView, EventHandler {
     }
 
     /**
-     * Lets a listener hear the changes from now on.
+     * Subscribes a listener to all further changes.
      *
      * @param listener takes the changes
      */
@@ -95,9 +95,9 @@ public final class LedgerReplica implements LedgerView, EventHandler {
     }
 
     /**
-     * {@return false where an event spoke of an asset or an instrument whose definition it has missed} That happens after a
-     * state that a release without clearing has saved from an exchange with assets, or one without version 4 of the rules
-     * from an exchange with derivatives under it. Then read all events again.
+     * {@return false if an event referred to an asset or an instrument whose definition it has missed} That happens
+     * after loading a snapshot that a release without clearing has saved from an exchange with assets, or one without
+     * version 4 of the rules from an exchange with derivatives under it. Then read all events again.
      */
     public boolean isComplete() {
         return state.isComplete;
@@ -163,8 +163,8 @@ public final class LedgerReplica implements LedgerView, EventHandler {
     }
 
     /**
-     * Goes on where another one was saved. This one must have had that one's {@linkplain Names#isDefinition definitions},
-     * their {@linkplain Names#isChange changes}, and the freezes.
+     * Resumes from the snapshot of another replica. This one must have had that one's
+     * {@linkplain Names#isDefinition definitions}, their {@linkplain Names#isChange changes}, and the freezes.
      *
      * @param saved at the first byte that {@link #save} wrote; it is left behind the last
      */

@@ -13,7 +13,7 @@ import org.agrona.collections.Long2ObjectHashMap;
 import org.tallystick.codecs.clearing.ExactNumber;
 import org.tallystick.codecs.events.InstrumentAmendedDecoder;
 
-/** What a {@link LedgerReplica} knows, and what the transaction under way has changed of it. */
+/** What a {@link LedgerReplica} knows, and what the current transaction has changed. */
 final class LedgerState {
     final Int2ObjectHashMap<Asset> assets = new Int2ObjectHashMap<>();
     final Int2ObjectHashMap<ReplicaInstrument> instruments = new Int2ObjectHashMap<>();
@@ -98,7 +98,7 @@ final class LedgerState {
         position.add(order, scratch);
     }
 
-    /** An order has a lower open quantity, or counts no longer if that is 0. Orders that do not count are passed over. */
+    /** An order has a lower open quantity, or counts no longer if that is 0. Orders that do not count are skipped. */
     void lower(long orderId, long leavesQty) {
         ReplicaPosition.CountedOrder order = orders.get(orderId);
         if (order == null) {
@@ -186,7 +186,7 @@ final class LedgerState {
         List.of(fees, commonPools, makerFeesPpm, takerFeesPpm).forEach(Long2LongHashMap::clear);
     }
 
-    /** Tells what has changed, and forgets it. */
+    /** Reports the changes, and clears them. */
     void publish(LedgerListener... listeners) {
         if (changedAccounts.isEmpty() && changedAssets.isEmpty() && changedInstruments.isEmpty() && notices.isEmpty()) {
             return;

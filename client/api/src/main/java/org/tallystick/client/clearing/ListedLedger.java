@@ -92,7 +92,7 @@ public final class ListedLedger implements LedgerView {
      *
      * @param client that has attached a session
      * @param <E>    what the client throws
-     * @throws E where the exchange refuses a list, or a page does not come in time
+     * @throws E if the exchange rejects a list, or a page times out
      */
     public static <E extends Exception> ListedLedger read(BlockingClient<E> client) throws E {
         return LedgerListing.ofAll(client.session()).read(client);

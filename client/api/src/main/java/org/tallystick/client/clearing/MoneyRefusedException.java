@@ -5,7 +5,7 @@ import org.tallystick.client.ExchangeCommands;
 import org.tallystick.client.RequestOutcome;
 import org.tallystick.codecs.types.RejectReason;
 
-/** The exchange has refused a command about money, and has booked nothing. */
+/** The exchange has rejected a money command, and has booked nothing. */
 public final class MoneyRefusedException extends RuntimeException {
     private static final long serialVersionUID = 1;
 

@@ -8,10 +8,10 @@ import org.tallystick.codecs.clearing.ExactNumber;
 import org.tallystick.codecs.entry.ListedPositionDecoder;
 
 /**
- * What an account, or the house, has in a derivative. The quantity is 0 where it has only counted orders or an unsettled
- * amount. Money is in the quote asset.
+ * What an account, or the liquidation account, has in a derivative. The quantity is 0 where it has only counted orders
+ * or an unsettled amount. Money is in the quote asset.
  *
- * @param accountId        {@link Contract#HOUSE} for the house, which has no margin
+ * @param accountId        {@link Contract#HOUSE} for the liquidation account, which has no margin
  * @param instrumentId     of the derivative
  * @param symbol           of the derivative
  * @param asset            its quote asset
@@ -19,7 +19,7 @@ import org.tallystick.codecs.entry.ListedPositionDecoder;
  * @param mark             at which the figures are
  * @param cost             the signed value at which it was opened
  * @param unrealised       the value at the mark less the cost; runs have paid all of it but the unsettled part
- * @param unsettled        what the next run would pay at this mark, negative for a loss
+ * @param unsettled        what the next settlement cycle would pay at this mark price, negative for a loss
  * @param initial          the initial margin, with the counted orders
  * @param maintenance      the maintenance margin
  * @param orderLoss        what the counted orders would lose against the mark

@@ -13,7 +13,7 @@ import org.tallystick.codecs.clearing.Contract;
 import org.tallystick.codecs.clearing.ExactNumber;
 import org.tallystick.codecs.types.LedgerAccount;
 
-/** The cash, holds and positions of an account, or the positions of the house. */
+/** The cash, holds and positions of an account, or the positions of the liquidation account. */
 final class ReplicaAccount {
     final int id;
 
@@ -22,7 +22,7 @@ final class ReplicaAccount {
 
     final Int2ObjectHashMap<ReplicaPosition> positions = new Int2ObjectHashMap<>();
 
-    /** Whether the transaction under way has changed it. */
+    /** Whether the current transaction has changed it. */
     boolean isChanged;
 
     ReplicaAccount(int id) {

@@ -8,7 +8,7 @@ import org.tallystick.codecs.clearing.ExactNumber;
 import org.tallystick.codecs.clearing.MarginTerms;
 import org.tallystick.codecs.events.InstrumentAmendedDecoder;
 
-/** A cleared instrument as the events tell it, with its positions. */
+/** A cleared instrument as the events describe it, with its positions. */
 final class ReplicaInstrument {
     static final long ABSENT = Long.MIN_VALUE;
 

@@ -102,7 +102,7 @@ final class ReplicaPosition {
         }
     }
 
-    /** What a run does to it. */
+    /** Applies a settlement cycle. */
     void settle() {
         instrument.contract.value(settledValue.set(lots), instrument.markTicks());
     }

@@ -72,7 +72,7 @@ final class ReplicaSafeguards {
                 !isExpired && (heldPrice != ABSENT || Safeguards.isTooOld(anchorTimeNs, maxPriceAgeMs, timeNs)));
     }
 
-    /** The price age is saved with the other margin terms. */
+    /** The price age is saved with the other margin parameters. */
     void write(LongStream.Builder out, boolean withSpending) {
         out.add(maxJump).add(budget).add(anchor).add(anchorTimeNs);
         out.add(heldPrice).add(heldKind.value());

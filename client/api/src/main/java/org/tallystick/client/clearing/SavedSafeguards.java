@@ -9,7 +9,10 @@ import java.util.stream.LongStream;
 import org.tallystick.codecs.clearing.ClearingTerms;
 import org.tallystick.codecs.clearing.MarginTerms;
 
-/** What version 4 of the rules adds to a saved ledger: the time, each derivative's terms and safeguards, and reduce-only orders. */
+/**
+ * What version 4 of the rules adds to a saved ledger: the time, each derivative's parameters and safeguards, and
+ * reduce-only orders.
+ */
 final class SavedSafeguards {
     /** Ends each list. A released reader that saves the state again keeps only the last number, which is this one. */
     private static final long END = 0;

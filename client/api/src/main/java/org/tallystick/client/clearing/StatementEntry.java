@@ -18,8 +18,9 @@ import org.tallystick.codecs.types.TransferKind;
  * @param kind           why the money moved
  * @param amount         negative where the cash fell
  * @param cash           afterwards, without the hold
- * @param instrumentId   of the order, the trade or the run; else 0
- * @param causeId        the order of a hold, the trade of a payment or fee, or a command's reference; else {@link Long#MIN_VALUE}
+ * @param instrumentId   of the order, the trade or the settlement cycle; else 0
+ * @param causeId        the order of a hold, the trade of a payment or fee, or a command's reference; else
+ *                       {@link Long#MIN_VALUE}
  * @param otherAccountId of a {@code TRANSFER} within the participant; else 0
  */
 public record StatementEntry(

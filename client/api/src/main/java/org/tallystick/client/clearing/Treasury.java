@@ -15,8 +15,8 @@ import org.tallystick.codecs.types.PayoutSource;
 import org.tallystick.codecs.types.RejectReason;
 
 /**
- * The operator's commands about money, by symbol and with decimal numbers. Each waits for its answer. They need a key with
- * the role {@code money}; defining an asset needs {@code market}.
+ * The operator's commands about money, by symbol and with decimal numbers. Each waits for its answer. They need a key
+ * with the role {@code money}; defining an asset needs {@code market}.
  *
  * <pre>{@code
  * Treasury<IOException> money = new Treasury<>(client);
@@ -24,8 +24,8 @@ import org.tallystick.codecs.types.RejectReason;
  * money.mark("ABC-PERP", new BigDecimal("10.05"));
  * }</pre>
  *
- * <p>A refusal is a {@link MoneyRefusedException}. An unknown symbol, or a number that would have to be rounded, is an
- * {@link IllegalArgumentException}. In both cases nothing was booked.
+ * <p>A rejection is a {@link MoneyRefusedException}. An unknown symbol, or a number that would have to be rounded, is
+ * an {@link IllegalArgumentException}. In both cases nothing was booked.
  *
  * @param <E> what the client throws where the outcome is not known; repeat the command with the same reference then
  */
@@ -134,9 +134,9 @@ public final class Treasury<E extends Exception> {
     }
 
     /**
-     * Books money from outside into a pool.
+     * Books money from outside into an insurance fund (pool).
      *
-     * @param symbol    of a derivative for its pool, or of an asset for the common pool
+     * @param symbol    of a derivative for its own fund, or of an asset for the common fund
      * @param amount    positive
      * @param reference makes it safe to repeat (under version 3 of the rules, for 24 hours); or {@link #NO_REFERENCE}
      * @return false where this reference was booked before
@@ -147,10 +147,10 @@ public final class Treasury<E extends Exception> {
     }
 
     /**
-     * Books fees or pool money to outside.
+     * Pays out fees, or money of an insurance fund (pool).
      *
-     * @param source    the fees or a pool
-     * @param symbol    of an asset for its fees or its common pool, or of a derivative for its pool
+     * @param source    the fees or a fund
+     * @param symbol    of an asset for its fees or its common fund, or of a derivative for its own fund
      * @param amount    positive
      * @param reference makes it safe to repeat (under version 3 of the rules, for 24 hours); or {@link #NO_REFERENCE}
      * @return false where this reference was booked before
@@ -162,7 +162,7 @@ public final class Treasury<E extends Exception> {
     }
 
     /**
-     * Sets a mark, which starts a run.
+     * Sets a mark price, which starts a settlement cycle.
      *
      * @param derivative its symbol
      * @param price      null lets the exchange compute it from the book and the last trade
@@ -184,11 +184,12 @@ public final class Treasury<E extends Exception> {
     }
 
     /**
-     * Replaces margin tiers, house range and price age. A settlement cycle follows, so higher margins can liquidate at once. This
-     * command and the next three need version 4 of the rules.
+     * Replaces margin tiers, liquidation range (house range) and price age. A settlement cycle follows, so higher
+     * margins can liquidate at once. This command and the next three need version 4 of the rules.
      *
      * @param derivative its symbol
-     * @param terms      what they leave out takes its default; {@link ClearedInstrument#marginTerms} has the present ones
+     * @param terms      what they leave out takes its default; {@link ClearedInstrument#marginTerms} has the present
+     *                   ones
      * @throws E where the outcome is not known
      */
     public void marginTerms(String derivative, MarginTerms terms) throws E {
@@ -263,7 +264,7 @@ public final class Treasury<E extends Exception> {
     }
 
     /**
-     * Settles a derivative for the last time, and closes it for ever.
+     * Settles a derivative for the last time, and closes it permanently.
      *
      * @param derivative its symbol
      * @param price      on the tick

@@ -13,7 +13,7 @@ import org.tallystick.client.access.ExchangeEndpoint;
  * The events that running nodes hold.
  *
  * @param configs  gives each cursor its configuration, because an idle strategy serves one thread
- * @param listener is told which node is read
+ * @param listener is notified of the node that is read
  */
 public record NodeEvents(Supplier<EventStreamConfig> configs, EventStreamListener listener) implements EventRecord {
     private static final Duration MOMENT = Duration.ofMillis(5);

@@ -9,13 +9,13 @@ import org.tallystick.client.EventStreamException;
 import org.tallystick.client.EventsPurgedException;
 
 /**
- * The nodes' events, with the purged ones from a backup. No event of the backup is handed over before the nodes have confirmed
- * its running hash where the two meet. If the backup is of no use, an {@link EventsPurgedException} says why, and from which
- * event to try again. It has no thread and no clock.
+ * The nodes' events, with the purged ones from a backup. No event of the backup is handed over before the nodes have
+ * confirmed its running hash where the two meet. If the backup is of no use, an {@link EventsPurgedException} says why,
+ * and from which event to try again. It has no thread and no clock.
  *
  * @param nodes  are read wherever they have the events
  * @param backup is opened only for purged events, and named by its {@code toString}; null for none
- * @param log    is told when the backup is read
+ * @param log    is notified when the backup is read
  */
 public record WholeRecord(EventRecord nodes, EventRecord backup, Consumer<String> log) implements EventRecord {
     @Override

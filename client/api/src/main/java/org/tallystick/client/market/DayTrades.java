@@ -27,7 +27,7 @@ final class DayTrades {
     /** Whether it may lack the first trades of its day. */
     private boolean isPartial;
 
-    /** Begins with what the last trades tell, which is all that most saved states have. */
+    /** Starts from the last trades, which are all that most snapshots have. */
     DayTrades(LastTrades recent) {
         this.recent = recent;
         List<LastTrade> trades = recent.all();
@@ -108,7 +108,7 @@ final class DayTrades {
                         notional.toBigInteger());
     }
 
-    /** Whether it knows more than a full ring of last trades tells. */
+    /** Whether it knows more than a full ring of last trades holds. */
     boolean isWorthSaving() {
         return !isPartial && recent.lastBefore(firstTradeId) == null;
     }

@@ -32,8 +32,9 @@ import org.tallystick.codecs.feed.MessageHeaderEncoder;
 import org.tallystick.codecs.schema.Names;
 
 /**
- * The definitions and freezes that a saved feed repeats. An amendment is written into its instrument's definition, and what has
- * ended is left out. So they do not grow with age, and a release that knows no amendments still loads the present terms.
+ * The definitions and freezes that a saved feed repeats. An amendment is written into its instrument's definition, and
+ * what has ended is left out. So they do not grow with age, and a release that knows no amendments still loads the
+ * current parameters.
  */
 final class Definitions {
     private static final int BODY = MessageHeaderDecoder.ENCODED_LENGTH;

@@ -61,9 +61,9 @@ public final class KeptEvent {
     }
 
     /**
-     * Tells the event behind an {@code onBegin} with the header of its transaction.
+     * Delivers the event after an {@code onBegin} with the header of its transaction.
      *
-     * @param handler takes it, and hears no commit
+     * @param handler receives it, without a commit
      */
     public void tell(EventHandler handler) {
         DirectBuffer buffer = new UnsafeBuffer(bytes);

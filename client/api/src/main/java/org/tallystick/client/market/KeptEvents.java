@@ -58,9 +58,10 @@ import org.tallystick.codecs.types.MarkKind;
 import org.tallystick.codecs.types.TraderStatus;
 
 /**
- * The past events that still say how things are: definitions, keys, tokens, log-outs, alerts, blocks, and the last of each setting. A reader that
- * starts from a state gets them as they were, with their numbers and times. Only an instrument's definition is updated: it has the
- * present symbol, terms and fees. Their count follows the live state.
+ * The past events that still say how things are: definitions, keys, tokens, log-outs, alerts, trading blocks, and the
+ * last of each setting. A reader that starts from a snapshot gets them as they were, with their numbers and times. Only
+ * an instrument's definition is updated: it has the current symbol, parameters and fees. Their count follows the live
+ * state.
  */
 @InternalApi
 public final class KeptEvents {
@@ -269,9 +270,9 @@ public final class KeptEvents {
     }
 
     /**
-     * Tells the events, the oldest first. Each comes behind an {@code onBegin} with the header of its transaction.
+     * Delivers the events, oldest first. Each comes after an {@code onBegin} with the header of its transaction.
      *
-     * @param handler takes them; it hears no commit
+     * @param handler receives them, without a commit
      */
     public void replay(EventHandler handler) {
         byKey.forEach((key, event) -> {

@@ -17,8 +17,9 @@ import org.tallystick.codecs.feed.ReaderRequestKind;
 import org.tallystick.codecs.types.RejectReason;
 
 /**
- * Chooses how a feed reads by what its key may see. With the role {@code view} it reads the event stream, from a state where
- * a feed process has one. Otherwise, and through a gateway, it follows its participant's view at a feed process.
+ * Chooses how a feed reads by what its key may see. With the role {@code view} it reads the event stream, from a
+ * snapshot if a feed process has one. Otherwise, and through a gateway, it follows its participant's view at a feed
+ * process.
  */
 final class KeyedSource implements FeedSource {
     private static final Duration MOMENT = Duration.ofMillis(5);
@@ -34,7 +35,7 @@ final class KeyedSource implements FeedSource {
     private EventsPurgedException purged;
     private RuntimeException failure;
 
-    /** Why the last question for a state, which it cannot do without, had no answer; else null. */
+    /** Why the last request for a required snapshot got no response; otherwise null. */
     private String unanswered;
 
     private long askNs = System.nanoTime();
@@ -74,7 +75,7 @@ final class KeyedSource implements FeedSource {
         if (state.viewer != FeedState.WHOLE_MARKET || config.isThroughGateway()) {
             own = new OwnStream(state, config, nodes);
         } else if (state.seq == 0 && (greatestSeq > 0 || config.key() != null)) {
-            // Also where no state is of use, the answer tells what the key may see.
+            // Even if no snapshot is usable, the response shows what the key may see.
             ask(greatestSeq);
         }
     }
@@ -100,7 +101,7 @@ final class KeyedSource implements FeedSource {
             ask(Long.MAX_VALUE);
         } else if (question.isDone()) {
             unanswered = null;
-            // After another refusal the archive decides: a feed process need not know the nodes' bootstrap keys.
+            // After any other rejection the archive decides: a feed process need not know the nodes' bootstrap keys.
             Checkpoint place = SavedFeed.checkpointOf(question.answer());
             if (place != null && place.nextSeq() - 1 <= greatestSeq && place.nextSeq() > state.seq) {
                 state.offer(question.answer(), place.nextSeq() - 1);

@@ -12,14 +12,17 @@ import org.tallystick.codecs.events.ClearingSetEncoder;
 import org.tallystick.codecs.events.MessageHeaderDecoder;
 import org.tallystick.codecs.events.MessageHeaderEncoder;
 
-/** Definitions for readers without {@code MarginTermsSet} and {@code InstrumentAmended}, which take terms from nothing else. */
+/**
+ * Definitions for readers without {@code MarginTermsSet} and {@code InstrumentAmended}, which have no other source of
+ * an instrument's parameters.
+ */
 final class OlderTerms {
     /** The schema version that brought both. */
     static final int REPLACEABLE_SINCE = 3;
 
     private OlderTerms() {}
 
-    /** An outdated {@code ClearingSet} with the present terms, and any other event as it is. */
+    /** An outdated {@code ClearingSet} with the current parameters, and any other event as it is. */
     static byte[] update(byte[] event, LedgerView ledger) {
         MessageHeaderDecoder header = new MessageHeaderDecoder().wrap(new UnsafeBuffer(event), 0);
         if (header.templateId() != ClearingSetDecoder.TEMPLATE_ID) {

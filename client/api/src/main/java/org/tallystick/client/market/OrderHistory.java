@@ -70,7 +70,7 @@ public final class OrderHistory {
     /**
      * {@return this, for another participant than that of the key}
      *
-     * @param id number of the participant; the listener hears it as it is given here
+     * @param id number of the participant; the listener receives it as it is given here
      */
     public OrderHistory participant(int id) {
         participantId = id;
@@ -89,12 +89,12 @@ public final class OrderHistory {
     }
 
     /**
-     * Waits for the reports, and tells them oldest first. Of an order with more than 100,000 it tells the newest.
+     * Waits for the reports, and delivers them oldest first. Of an order with more than 100,000 it delivers the newest.
      *
      * @param config   names the feed processes, and has the key
      * @param listener takes execution reports and busts; nothing where there never was such an order
-     * @throws IOException where no feed process answers, or none keeps enough history to know
-     * @throws org.tallystick.client.access.AccessRefusedException where the key is refused
+     * @throws IOException if no feed process responds, or none keeps enough history to know
+     * @throws org.tallystick.client.access.AccessRefusedException if the key is rejected
      */
     public void read(EventStreamConfig config, DropCopyListener listener) throws IOException {
         try (FeedQuestion question = new FeedQuestion(config, request)) {

@@ -18,9 +18,9 @@ import org.tallystick.codecs.feed.ReaderRequestKind;
 import org.tallystick.codecs.types.RejectReason;
 
 /**
- * Follows the market as one participant may see it, at a feed process. Each connection brings a state, then the reports that
- * the listeners have missed, then every transaction. Where a feed process is lost, the next one is asked, for as
- * long as it takes.
+ * Follows the market as one participant may see it, at a feed process. Each connection brings a snapshot, then the
+ * reports that the listeners have missed, then every transaction. Where a feed process is lost, the next one is asked,
+ * for as long as it takes.
  */
 final class OwnStream implements FeedSource {
     private static final int FRAMES_A_POLL = 64;

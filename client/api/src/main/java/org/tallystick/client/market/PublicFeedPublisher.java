@@ -9,8 +9,9 @@ import org.tallystick.client.transport.DriverClient;
 import org.tallystick.codecs.InternalApi;
 
 /**
- * Sends the public feed of a state over Aeron: updates as they happen, and snapshots while anybody listens for them. It waits
- * for no reader. It runs on the thread of the state's feed, and begins when that has caught up.
+ * Sends the public feed of a {@link ReaderState} over Aeron: updates as they happen, and snapshots while anybody
+ * listens for them. It waits for no reader. It runs on the thread of the state's feed, and begins when that has caught
+ * up.
  */
 @InternalApi
 public final class PublicFeedPublisher implements AutoCloseable {
@@ -52,7 +53,7 @@ public final class PublicFeedPublisher implements AutoCloseable {
         source.onPacket(this::send);
     }
 
-    /** A packet that finds no room is lost, and its readers rejoin by a snapshot. */
+    /** A packet that finds no buffer space is lost, and its readers rejoin by a snapshot. */
     private void send(DirectBuffer packet) {
         if (isLive && updates != null) {
             offer(updates, packet);

@@ -215,7 +215,7 @@ final class PublicItems {
         checksum(book);
     }
 
-    /** What the recent trades do not tell of a book's day. */
+    /** The daily statistics of a book that its recent trades do not show. */
     void day(ReplicaBook book) {
         if (book.recent.isFull() && book.day().isWorthSaving()) {
             DayTrades day = book.day();

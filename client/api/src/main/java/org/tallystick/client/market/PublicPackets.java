@@ -54,7 +54,7 @@ final class PublicPackets implements EventHandler, BookChanges.EntryListener {
     Consumer<DirectBuffer> sink = packet -> {};
     long packetSeq;
 
-    /** Of the last packet. The feed's own time would tell when something hidden has happened. */
+    /** Of the last packet. The feed's own time would reveal when something hidden has happened. */
     long timeNs;
 
     PublicPackets(FeedState state) {

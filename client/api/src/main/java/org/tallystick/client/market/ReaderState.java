@@ -27,8 +27,9 @@ import org.tallystick.codecs.events.RulesUpgradedDecoder;
 import org.tallystick.codecs.feed.ReaderRequestKind;
 
 /**
- * All that a server needs to go on from an event without the events before it: a {@link MarketFeed} of the whole market, the
- * {@link KeptEvents}, and the number of the public feed. Programs that trade need only the feed. One thread at a time.
+ * All that a server needs to resume from an event without the events before it: a {@link MarketFeed} of the whole
+ * market, the {@link KeptEvents}, and the number of the public feed. Programs that trade need only the feed. One thread
+ * at a time.
  */
 @InternalApi
 public final class ReaderState {
@@ -42,7 +43,7 @@ public final class ReaderState {
     private final MarketFeed feed;
     private final KeptEvents kept;
 
-    /** A state before the first event. */
+    /** The state before the first event. */
     public ReaderState() {
         this(new MarketFeed());
     }
@@ -59,7 +60,7 @@ public final class ReaderState {
     }
 
     /**
-     * A state that goes on where another one was saved. A reader that connects it checks it against the exchange's running hash.
+     * Restores the state from a snapshot. A reader that connects it checks it against the exchange's running hash.
      *
      * @param saved what {@link #save} returned
      * @return the state, whose feed is not connected
@@ -74,7 +75,7 @@ public final class ReaderState {
         restored.kept.read(in);
         new ViewUpdates(restored.state)
                 .applyItems(new UnsafeBuffer(saved), in.position(), saved.length - Integer.BYTES);
-        // Only these events have the version of the rules in a state that an older release saved after an upgrade.
+        // Only these events have the version of the rules in a snapshot that an older release saved after an upgrade.
         restored.kept.replay((seq, topic, templateId, buffer, offset, length) -> {
             if (templateId == RulesUpgradedDecoder.TEMPLATE_ID) {
                 restored.feed.ledger().onEvent(templateId, buffer, offset);
@@ -124,10 +125,10 @@ public final class ReaderState {
     }
 
     /**
-     * Asks each feed process of an exchange for its oldest saved state. The events after that state must stay.
+     * Asks each feed process of an exchange for its oldest snapshot. The events after that snapshot must stay.
      *
      * @param config names the feed processes, and has a key with the role {@code view}
-     * @return the last event of the oldest state of all; empty where no feed process answers
+     * @return the last event of the oldest snapshot of all; empty if no feed process responds
      */
     public static OptionalLong oldestSeq(EventStreamConfig config) {
         return config.feeds().stream()
@@ -145,10 +146,10 @@ public final class ReaderState {
     }
 
     /**
-     * Asks the feed processes of an exchange for their newest state, and waits for it.
+     * Asks the feed processes of an exchange for their newest snapshot, and waits for it.
      *
      * @param config names the feed processes, and has a key with the role {@code view}
-     * @param log    hears why there is none
+     * @param log    receives the reason if there is none
      * @return bytes for {@link #restore}; null where no feed process gives any
      */
     public static byte[] fetch(EventStreamConfig config, Consumer<String> log) {

@@ -68,7 +68,7 @@ final class RelayedPublicFeed implements FeedSource {
             work++;
             heardNs = nowNs;
             if (event == GatewayConnection.Event.SNAPSHOT_BEGIN) {
-                // The poll ends here, so that the listeners hear that the feed is stale.
+                // The poll ends here, so that the listeners are notified that the feed is stale.
                 snapshot = packets.startOver();
                 return work;
             }

@@ -33,7 +33,10 @@ import org.tallystick.codecs.schema.FieldKind;
 import org.tallystick.codecs.schema.Names;
 import org.tallystick.codecs.types.AggressorSide;
 
-/** Applies what a feed process sends to a state that has only a view of the market: the public one, or a participant's. */
+/**
+ * Applies what a feed process sends to a replica that has only a view of the market: the public one, or a
+ * participant's.
+ */
 final class ViewUpdates {
     private static final int HEADER = MessageHeaderDecoder.ENCODED_LENGTH;
     private static final int RECORD = OwnRecordDecoder.BLOCK_LENGTH;
@@ -49,7 +52,7 @@ final class ViewUpdates {
     private final NewerEventDecoder newer = new NewerEventDecoder();
     private final PublicItems.Checksum checksums = new PublicItems.Checksum();
 
-    // Of the state that was loaded last. The feed reaches them when it has told the past.
+    // Of the snapshot that was loaded last. The feed reaches them when it has replayed the past.
     private long loadedSeq;
     private long loadedTimeNs;
     private long loadedLogPosition;
@@ -88,7 +91,7 @@ final class ViewUpdates {
         return true;
     }
 
-    /** Tells reports and events from before the state. They change nothing in it. */
+    /** Delivers reports and events from before the snapshot. They change nothing in it. */
     void tellPast(DirectBuffer records) {
         state.names.forgetEnded();
         state.isApplying = true;

@@ -95,7 +95,7 @@ public final class QuoteBuilder {
         return this;
     }
 
-    /** Each side of the message is refused where it would trade on arrival. */
+    /** Each side of the message is rejected if it would trade on arrival. */
     public QuoteBuilder postOnly() {
         isPostOnly = true;
         return this;
@@ -110,7 +110,7 @@ public final class QuoteBuilder {
     /**
      * Sends the quotes. After a negative result nothing was sent, and the call can be repeated.
      *
-     * @return clientSeq, with a {@code Trader} the id of the first side's dialog; or a negative result
+     * @return clientSeq, with a {@code Trader} the id of the first side's {@code OrderDialog}; or a negative result
      */
     public long send() {
         long result = sender.begin(message);

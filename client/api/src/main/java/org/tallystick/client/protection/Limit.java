@@ -10,7 +10,7 @@ import org.tallystick.codecs.types.Permission;
  *
  * @param owner        whose limit it is
  * @param instrumentId the instrument, or {@link Owner#NO_ID} for all together
- * @param kind         what it bounds
+ * @param kind         what it limits
  * @param value        the greatest number, quantity or value; of {@code SHORT_SALES}, the holding
  * @param permission   of {@code MARKET} and {@code SHORT_SALES}; else null
  * @param dayStartHour of a daily limit, the hour in UTC at which its day begins; else {@link Owner#NO_ID}

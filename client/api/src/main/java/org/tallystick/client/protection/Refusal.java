@@ -10,14 +10,15 @@ import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.codecs.types.Scope;
 
 /**
- * What a limit, a block, a collar or the check of money says of an order that it refuses.
+ * The details of an order's rejection by a limit, a trading block, a collar or the funds check.
  *
  * @param limitKind   the limit; else null
  * @param scope       whose limit or block it is; else null
  * @param limitValue  what the limit allows, with four decimals; else {@link #ABSENT}
  * @param asked       what the order would have made of it, with four decimals; else {@link #ABSENT}
  * @param collarPrice the furthest price that the collar allows; else {@link #ABSENT}
- * @param shortfall   the money that is missing, in the smallest unit of its asset and at most 2^63 - 1; else {@link #ABSENT}
+ * @param shortfall   the money that is missing, in the smallest unit of its asset and at most 2^63 - 1; else
+ *                    {@link #ABSENT}
  * @param assetId     the asset that is missing; else 0
  */
 public record Refusal(
@@ -26,7 +27,7 @@ public record Refusal(
     public static final long ABSENT = Long.MIN_VALUE;
 
     /**
-     * A refusal that is not about money.
+     * A rejection that is not about funds.
      *
      * @param limitKind   the limit, or null
      * @param scope       whose limit or block it is, or null

@@ -61,7 +61,7 @@ public final class ShardReconciliation implements AutoCloseable {
     public record Lost(int shard, RecordedTransfer transfer, Asset asset, String owner, boolean wasInFlight) {}
 
     /**
-     * What a run has found and done.
+     * What a reconciliation has found and done.
      *
      * @param lost by direction and number
      * @param released the shards whose hold it has ended
@@ -382,7 +382,10 @@ public final class ShardReconciliation implements AutoCloseable {
         }
     }
 
-    /** Two restored shards may both have lost a transfer whose money went on to a third. The debt is then on one, and the money on the other. */
+    /**
+     * Two restored shards may both have lost a transfer whose money moved on to a third. The debt is then on one, and
+     * the money on the other.
+     */
     private void freezeDebtors(int shard, int otherShard) {
         Set<String> debtors = debtorsOf(otherShard);
         debtors.removeAll(debtorsOf(shard));

@@ -51,7 +51,7 @@ public final class ShardRelay implements AutoCloseable {
      *
      * @param fromShard   that sends
      * @param toShard     that receives
-     * @param sent        how many there ever were, when the sender last answered
+     * @param sent        how many there ever were, when the sender last responded
      * @param underWay    how many of them had not ended then
      * @param oldestAgeNs of those; 0 without any
      * @param relayed     how many this relay has ended

@@ -25,7 +25,7 @@ import org.tallystick.codecs.types.ClockMode;
 import org.tallystick.codecs.types.ListKind;
 import org.tallystick.codecs.types.RejectReason;
 
-/** A session on one shard that never waits, and begins anew when it ends. Its futures complete in {@link #poll}. */
+/** A session on one shard that never waits, and restarts when it ends. Its futures complete in {@link #poll}. */
 final class ShardSession implements AutoCloseable {
     private static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(10);
     private static final long RETRY_NS = TimeUnit.SECONDS.toNanos(1);
@@ -85,7 +85,7 @@ final class ShardSession implements AutoCloseable {
                 : null;
     }
 
-    /** Whether waiting will not help: the shard answers, and does not take this key or this number. */
+    /** Whether waiting will not help: the shard responds, but rejects this key or this number. */
     boolean isRefused() {
         return isRefused;
     }
@@ -114,7 +114,7 @@ final class ShardSession implements AutoCloseable {
             }
             return work;
         } catch (IllegalStateException | AeronException | UncheckedIOException e) {
-            // Such as a host name that does not resolve. The other shards must go on.
+            // Such as a host name that does not resolve. The other shards must continue.
             end(e.getMessage(), null);
             return 0;
         }

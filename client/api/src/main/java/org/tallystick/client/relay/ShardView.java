@@ -118,7 +118,7 @@ final class ShardView {
         return links;
     }
 
-    /** The oldest transfer under way to a shard, or null. */
+    /** The oldest transfer in flight to a shard, or null. */
     ShardTransferReportDecoder oldestTo(int shard) {
         return oldest.get(shard);
     }

@@ -17,7 +17,7 @@ import org.tallystick.codecs.schema.OperatorCommand;
 import org.tallystick.codecs.types.RejectReason;
 
 /**
- * Adds up the transfers between shards: for each asset and pair, sent = received + returned + under way. The result is
+ * Adds up the transfers between shards: for each asset and pair, sent = received + returned + in flight. The result is
  * right while money moves, too. The key must be of a participant that sees all accounts. One thread at a time.
  */
 @InternalApi
@@ -114,15 +114,16 @@ public final class TransferAudit implements AutoCloseable {
     }
 
     /**
-     * Lets the transfers from one shard to another go on after one of the two was restored or replaced. The receiver then
-     * expects the sender's oldest transfer under way, and their sums begin anew. It books nothing: the
-     * {@linkplain TransferSums#excess excess} is for the operator to correct, and under version 4 of the rules it stays listed.
-     * A shard that holds its money needs {@link ShardReconciliation} instead. The key needs the role {@code money}.
+     * Lets the transfers from one shard to another resume after one of the two was restored or replaced. The receiver
+     * then expects the sender's oldest transfer in flight, and their sums restart. It books nothing: the
+     * {@linkplain TransferSums#excess excess} is for the operator to correct, and under version 4 of the rules it stays
+     * listed. A shard that holds its money needs {@link ShardReconciliation} instead. The key needs the role
+     * {@code money}.
      *
      * @param fromShard that sends
      * @param toShard   that receives
      * @return false where the two agree, and nothing was changed
-     * @throws IllegalStateException where one of them does not answer, or refuses
+     * @throws IllegalStateException if one of them does not respond, or rejects the command
      */
     public boolean reset(int fromShard, int toShard) {
         ShardSession from = sessions.get(fromShard);

@@ -11,8 +11,8 @@ import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.codecs.types.ShardTransferStatus;
 
 /**
- * The relay's work for the transfers from one shard to another. Each step follows from what the two shards list, and both
- * refuse a step that was taken before. So nothing is lost with the relay, and an old list does no harm.
+ * The relay's work for the transfers from one shard to another. Each step follows from what the two shards list, and
+ * both reject a step that was taken before. So nothing is lost with the relay, and an old list does no harm.
  */
 final class TransferRoute {
     private static final long PAUSE_NS = TimeUnit.SECONDS.toNanos(1);
@@ -39,7 +39,7 @@ final class TransferRoute {
         return isLinked;
     }
 
-    /** Whether the sender has refused this key as a relay. */
+    /** Whether the sender has rejected this key as a relay. */
     boolean isForbidden() {
         return isForbidden;
     }

@@ -193,7 +193,7 @@ public final class Leaves {
             hasher.sha256(writeSide(Part.SELL), 0, SIDE, bytes, 1 + PARTS + 2 * HASH);
         }
 
-        /** Absent fields become zeros: their presence would tell that the other side has a text id or a fee. */
+        /** Absent fields become zeros: their presence would reveal that the other side has a text id or a fee. */
         private byte[] writeSide(Part part) {
             boolean isBuy = part == Part.BUY;
             int order = isBuy ? TradeDecoder.buyEncodingOffset() : TradeDecoder.sellEncodingOffset();

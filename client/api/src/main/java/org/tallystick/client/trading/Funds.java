@@ -142,8 +142,9 @@ public final class Funds {
     }
 
     /**
-     * Gives every change of the account's cash from an event on, 1 being the first, and completes when it has reached the present.
-     * Its result is the event to go on from. Without the role view it comes from a feed process, and the key needs trade or read.
+     * Gives every change of the account's cash from an event on, 1 being the first, and completes when it has reached
+     * the present. Its result is the event to resume from. Without the role view it comes from a feed process, and the
+     * key needs trade or read.
      */
     public CompletableFuture<Long> statement(long fromSeq, Consumer<StatementEntry> entries) {
         return venue.money.statement(accountId, fromSeq, entries);

@@ -68,7 +68,7 @@ final class InstrumentSearch {
             case PRICE_OFF_TICK, QUANTITY_OFF_LOT, QUANTITY_BELOW_MINIMUM, QUANTITY_ABOVE_MAXIMUM, UNKNOWN_INSTRUMENT ->
                 check();
             default -> {
-                // Other terms would not have helped.
+                // Newer instrument parameters would not have helped.
             }
         }
     }

@@ -6,7 +6,7 @@ import java.util.SortedMap;
  * What a mass cancel did on several shards, by their numbers.
  *
  * @param done   the counts of each shard that carried it out
- * @param missed why each of the others did not: it refused, or it is away. Orders may be live there
+ * @param missed why each of the others did not: it rejected the request, or is unavailable. Orders may be live there
  */
 public record ShardCancels(SortedMap<Integer, CancelCounts> done, SortedMap<Integer, TradingException> missed) {
     /** Whether no shard has missed it. */

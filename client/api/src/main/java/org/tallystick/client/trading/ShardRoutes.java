@@ -166,7 +166,7 @@ final class ShardRoutes {
         private final SortedMap<Integer, CancelCounts> done = new TreeMap<>();
         private final SortedMap<Integer, TradingException> missed = new TreeMap<>();
 
-        /** Returns whether each shard has answered or is away. */
+        /** Returns whether each shard has responded or is unavailable. */
         boolean takeAnswers() {
             open.forEach((number, answer) -> {
                 if (answer.isDone()) {

@@ -7,7 +7,7 @@ import org.tallystick.codecs.MessageLimits;
 import org.tallystick.codecs.bundle.BundleWriter;
 import org.tallystick.codecs.internal.CommandBundler;
 
-/** Sends the messages of a connection in order, and packs the commands into bundles while it is told to collect them. */
+/** Sends the messages of a connection in order, and packs the commands into bundles while collecting is switched on. */
 @InternalApi
 public final class BundlingSender {
     /** So many messages in a row without a word from the exchange mean that it is behind, and that more would only queue. */
@@ -33,7 +33,7 @@ public final class BundlingSender {
     private long holdsSinceNs;
     private boolean isTaken;
     private boolean isCollecting;
-    /** While there is no leader, each command is offered at once, so that its sender hears of that. */
+    /** While there is no leader, each command is offered at once, so that its sender finds out. */
     private boolean isLeaderMissing;
 
     public BundlingSender(ClusterLink link) {

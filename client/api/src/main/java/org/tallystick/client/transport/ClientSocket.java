@@ -27,7 +27,7 @@ final class ClientSocket implements AutoCloseable {
         this.turn = turn;
     }
 
-    /** Goes on connecting, and returns whether it is done. */
+    /** Continues connecting, and returns whether it is done. */
     boolean connect() throws IOException {
         if (!targets.isDone()) {
             return false;

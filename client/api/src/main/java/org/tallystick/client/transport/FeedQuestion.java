@@ -10,7 +10,7 @@ import org.tallystick.codecs.InternalApi;
 import org.tallystick.codecs.feed.ReaderFrame;
 import org.tallystick.codecs.feed.ReaderRequestEncoder;
 
-/** A request whose answer is one frame. It asks the feed processes in turn until one answers, each once. */
+/** A request whose response is one frame. It asks the feed processes in turn until one responds, each once. */
 @InternalApi
 public final class FeedQuestion implements AutoCloseable {
     private final EventStreamConfig config;
@@ -76,12 +76,12 @@ public final class FeedQuestion implements AutoCloseable {
         return answer != null || refusal != null || feed == routes.count();
     }
 
-    /** Null where no feed has answered. */
+    /** Null if no feed process has responded. */
     public byte[] answer() {
         return answer;
     }
 
-    /** Null unless a feed has refused the key. */
+    /** Null unless a feed process has rejected the key. */
     public AccessRefusedException refusal() {
         return refusal;
     }

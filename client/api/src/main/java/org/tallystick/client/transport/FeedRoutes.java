@@ -32,7 +32,7 @@ public final class FeedRoutes {
         hosts = gateways == null ? config.feeds() : gateways.address.hosts();
     }
 
-    /** It grows when a gateway tells how many feed processes it knows. */
+    /** It grows when a gateway reports how many feed processes it knows. */
     public int count() {
         return hosts.size() * feedsOfHost;
     }
@@ -72,7 +72,7 @@ public final class FeedRoutes {
         }
     }
 
-    /** Turns to the next way. Returns what ends the reader, or null if it should go on. */
+    /** Switches to the next route. Returns what ends the reader, or null if it should continue. */
     public RuntimeException onFailure(IOException cause) {
         route = (route + 1) % count();
         attemptNs = System.nanoTime() + (route == 0 ? RETRY_NS : 0);

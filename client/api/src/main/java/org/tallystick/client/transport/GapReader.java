@@ -187,7 +187,7 @@ public final class GapReader implements AutoCloseable {
         }
     }
 
-    /** Gives up the reports before the longest history that it has heard of, or else all. */
+    /** Gives up the reports before the longest history that it knows of, or else all. */
     private void skipToShortHistory() {
         floor = leastGone;
         leastGone = to;

@@ -65,7 +65,7 @@ public final class GatewayConnection implements AutoCloseable {
     private final ClientSocket socket;
     /** Null for plain TCP. */
     private final TlsClient tls;
-    /** Beyond a batch, it has room for control messages and for the last bundle. */
+    /** Beyond a batch, it has space for control messages and for the last bundle. */
     private final ByteBuffer out = ByteBuffer.allocate(BATCH_LENGTH + 2 * GatewayFrames.MAX_CLIENT_LENGTH);
 
     private final UnsafeBuffer outView = new UnsafeBuffer(out);
@@ -267,7 +267,7 @@ public final class GatewayConnection implements AutoCloseable {
         return out.position() > 0 || tls != null && tls.hasUnwritten();
     }
 
-    /** Writes what the socket takes. A poll tells of a failure, after it has read the gateway's last words. */
+    /** Writes what the socket takes. A poll reports a failure only after it has read the gateway's last messages. */
     void flush() {
         if (!hasUnsent() || writeFailure != null) {
             return;

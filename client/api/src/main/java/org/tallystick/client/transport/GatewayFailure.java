@@ -10,7 +10,7 @@ final class GatewayFailure extends IOException {
     enum Kind {
         /** Another attempt may succeed. */
         PASSING,
-        /** The gateway or the exchange has no room. */
+        /** The gateway or the exchange is at capacity. */
         FULL,
         /** The wrong certificate, protocol or cluster, until an operator corrects it. */
         MISCONFIGURED,

@@ -66,7 +66,7 @@ public final class Gateways {
         servedNs = nowNs;
     }
 
-    /** Turns to the next gateway. Returns what ends the client, or null if it should go on. */
+    /** Turns to the next gateway. Returns what ends the client, or null if it should continue. */
     public RuntimeException onFailure(IOException cause, long nowNs) {
         GatewayFailure failure = cause instanceof GatewayFailure known
                 ? known
@@ -123,7 +123,7 @@ public final class Gateways {
                 || failure.kind == GatewayFailure.Kind.MISCONFIGURED && !hasBeenServed;
     }
 
-    /** Whether all have failed, and one for lack of room. */
+    /** Whether all have failed, and one for lack of capacity. */
     boolean isFull() {
         return failures.size() == count()
                 && failures.values().stream().anyMatch(failure -> failure.kind == GatewayFailure.Kind.FULL);

@@ -15,7 +15,7 @@ import org.tallystick.codecs.InternalApi;
 /** Finds this machine's address on the route to the first member that has one. Nothing is sent, and nothing waits. */
 @InternalApi
 public final class OwnAddress {
-    /** A channel for answers whose address is found when it is first needed. */
+    /** A response channel whose address is found when it is first needed. */
     public static final String ON_THE_ROUTE = "aeron:udp?endpoint=0.0.0.0:0";
 
     private final List<String> members;
@@ -36,7 +36,7 @@ public final class OwnAddress {
     }
 
     /**
-     * The channel for answers; null while names are being looked up.
+     * The response channel; null while names are being looked up.
      *
      * @throws AeronException where no member has a name and a route; the next call asks again
      */

@@ -82,8 +82,8 @@ public final class ReaderLink implements AutoCloseable {
     /**
      * The kind of the next frame, whose bytes are in {@link #payload}; null while there is none.
      *
-     * @throws IOException where this feed cannot answer, is silent or is gone
-     * @throws AccessRefusedException where it refuses the key
+     * @throws IOException where this feed process cannot respond, is silent or is gone
+     * @throws AccessRefusedException if it rejects the key
      */
     public ReaderFrame poll() throws IOException {
         ReaderFrame kind = next();
@@ -134,7 +134,7 @@ public final class ReaderLink implements AutoCloseable {
         } else {
             in.position(in.limit());
         }
-        // Java copies through a direct buffer as large as the room that it is offered.
+        // Java copies through a direct buffer as large as the free space that it is offered.
         in.limit(Math.min(in.capacity(), in.position() + USUAL_LENGTH));
         int count = relayed == null ? socket.read(in) : relayed.read(in);
         if (!in.hasRemaining()) {

@@ -8,7 +8,7 @@ public interface RelayedClient {
     /** Its credentials. */
     byte[] hello();
 
-    /** The channel for its answers, from that of the configuration. */
+    /** Its response channel, derived from the configured one. */
     String egressChannel(String configured);
 
     /** The leader has sent a challenge or a rejection. */

@@ -15,7 +15,7 @@ final class RelayedView implements AutoCloseable {
 
     private IOException end;
 
-    /** The consumer hears how many feed processes the gateway knows. */
+    /** The consumer receives the number of feed processes that the gateway knows. */
     RelayedView(GatewayConnection connection, IntConsumer feedCounts) {
         this.connection = connection;
         this.feedCounts = feedCounts;

@@ -34,7 +34,7 @@ import org.tallystick.codecs.InternalApi;
 /** TLS 1.3 over a connected socket. It verifies the server's chain and host name, and never waits. */
 @InternalApi
 public final class TlsClient {
-    /** The room that {@link #read} needs. So no whole record stays behind, where it would wake nobody. */
+    /** The buffer space that {@link #read} needs. So no whole record stays behind, where it would wake nobody. */
     static final int READ_LENGTH = 32 << 10;
 
     private static final String PROTOCOL = "TLSv1.3";
@@ -174,7 +174,7 @@ public final class TlsClient {
                 : "it does not speak TLS 1.3" + detail + "; a gateway with --allow-plain takes tcp://";
     }
 
-    /** Takes what the socket has room for, and one record more. */
+    /** Takes what the socket has space for, and one record more. */
     void write(ByteBuffer bytes) throws IOException {
         while (socket.write(out) && isEstablished && bytes.hasRemaining()) {
             encrypt(bytes);

@@ -64,7 +64,7 @@ class GatewayFrameReaderTest {
         }
     }
 
-    /** Whether bytes after some good frames are refused. The good ones, and nothing else, must come out. */
+    /** Whether bytes after some good frames are rejected. The good ones, and nothing else, must come out. */
     private static boolean isRefused(Random random, byte[] tail) {
         ByteArrayOutputStream stream = new ByteArrayOutputStream();
         List<ByteBuffer> sent = new ArrayList<>();

@@ -28,8 +28,8 @@ import org.tallystick.flow.NameTable;
 import org.tallystick.flow.run.FlowMarket;
 
 /**
- * The perpetual of {@link FlowProfile#LIQUIDATION}, and the rows that act on it. Only an engine can tell who is left after a
- * run, so each row runs in one as it is handed out.
+ * The perpetual of {@link FlowProfile#LIQUIDATION}, and the rows that act on it. Only an engine can determine who is
+ * left after a settlement cycle, so each row runs in an engine as it is handed out.
  *
  * <p>Here prices are ticks and quantities lots. A lot at one tick is worth one cent, so their product is an amount.
  */
@@ -57,7 +57,7 @@ final class CrashMarket {
     private final ExactNumber number = new ExactNumber();
     private final FlowMarket engine;
 
-    // By the id of the account, which is its index plus 1. The house has 0.
+    // By the id of the account, which is its index plus 1. The liquidation account has 0.
     private final long[] cash;
     private final long[] positions;
     private final long[] lastOrderIds;
@@ -118,7 +118,7 @@ final class CrashMarket {
         return replica().order(lastOrderIds[account + 1]);
     }
 
-    /** The longs less the shorts that were closed out since the last call. */
+    /** The longs less the shorts that were liquidated since the last call. */
     long takeClosedOutLots() {
         long lots = closedOutLots;
         closedOutLots = 0;

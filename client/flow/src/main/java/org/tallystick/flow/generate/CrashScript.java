@@ -12,16 +12,17 @@ import org.tallystick.flow.FlowRules;
 import org.tallystick.flow.NameTable;
 
 /**
- * Makes the rows of {@link FlowProfile#LIQUIDATION}, minute by minute. Each minute has an index price, new quotes of the
- * market makers, the traders' rows and a mark. Traders open their positions in the first quarter. Then the index falls by
- * a third while the bids thin out, and recovers. What a run closes out lowers the next quotes, so close-outs cascade.
+ * Makes the rows of {@link FlowProfile#LIQUIDATION}, minute by minute. Each minute has an index price, new quotes of
+ * the market makers, the traders' rows and a mark. Traders open their positions in the first quarter. Then the index
+ * falls by a third while the bids thin out, and recovers. What a settlement cycle liquidates lowers the next quotes, so
+ * liquidations cascade.
  */
 final class CrashScript {
     static final int MOST_TRADERS = 100_000;
 
     private static final int ROWS_TO_OPEN = 3;
 
-    /** Shares are in parts of this. */
+    /** The denominator of all fractions. */
     private static final int WHOLE = 10_000;
 
     private static final long FIRST_TICKS = 10_000;
@@ -33,7 +34,7 @@ final class CrashScript {
     /** How far each market maker quotes from the fair price. */
     private static final int[] DISTANCES = {2, 10, 30, 80, 150};
 
-    /** Beyond the house's range, so only a budget reaches this bid. It does not thin out. */
+    /** Beyond the liquidation range, so only a budget reaches this bid. It does not thin out. */
     private static final int DEEP_DISTANCE = 300;
 
     private static final int MAKERS = DISTANCES.length;
@@ -83,7 +84,7 @@ final class CrashScript {
     private boolean isMarked = true;
     private long fairTicks = FIRST_TICKS;
 
-    /** How far close-outs have pushed the fair price below the index. */
+    /** How far liquidations have pushed the fair price below the index. */
     private long discount;
 
     CrashScript(long count, CrashOptions options, long startNs, SplitMix64 random) {

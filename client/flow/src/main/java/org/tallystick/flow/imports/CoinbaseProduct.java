@@ -49,7 +49,7 @@ final class CoinbaseProduct {
         need(market.terms().priceDecimals(symbol), market.terms().qtyDecimals(symbol));
     }
 
-    /** Makes room for the decimals of a message or a book. */
+    /** Widens the scale to fit the decimals of a message or a book. */
     void needDecimalsOf(CoinbaseMessage message) throws FlowFormatException {
         need(message.decimals(Field.PRICE), message.decimals(Field.SIZE));
         need(message.decimals(Field.NEW_PRICE), message.decimals(Field.REMAINING_SIZE));

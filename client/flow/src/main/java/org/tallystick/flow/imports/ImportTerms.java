@@ -33,7 +33,7 @@ public record ImportTerms(
     /** Nothing is known. */
     public static final ImportTerms NONE = new ImportTerms(Map.of(), Map.of(), Map.of(), Map.of());
 
-    /** Refuses numbers that are not above 0 or have more than 18 digits, and currencies that cannot name an asset. */
+    /** Rejects numbers that are not above 0 or have more than 18 digits, and currencies that cannot name an asset. */
     public ImportTerms {
         ticks = checked("--tick", ticks);
         lots = checked("--lot", lots);

@@ -47,7 +47,7 @@ final class ImportedInstruments {
         return defined.add(with(spec, symbol, FlowSymbols.shown(recorded), spec.kind()));
     }
 
-    /** The step of the terms, else one above the smallest unit that the importer states, else 0. */
+    /** The step from the import options, else one above the smallest unit that the importer states, else 0. */
     private static long given(String option, Map<String, BigDecimal> steps, String symbol, int decimals, long stated) {
         BigDecimal step = ImportTerms.of(steps, symbol, null);
         if (step == null) {

@@ -111,7 +111,7 @@ final class InvalidNumbers {
         }
     }
 
-    /** Why the message that ends with this row is invalid by mistake, or null. It answers once for each. */
+    /** Why the message that ends with this row is invalid by mistake, or null. It reports each only once. */
     RejectReason takeMistake(long row) {
         return mistakes.remove(row);
     }

@@ -35,7 +35,7 @@ final class PaperClearing {
     private static final int MARK_INTERVAL_MS = 1000;
     private static final int LEAST_DECIMALS = 2;
 
-    // An asset has less than 2^63 units in all. These shares of it leave room for 32 paper accounts with the most cash.
+    // An asset has less than 2^63 units in all. These quotas leave enough for 32 paper accounts with the most cash.
     private static final long OF_RECORDED_ACCOUNTS = 1L << 62;
     private static final long LEAST_OF_RECORDED_ACCOUNT = 1L << 41;
     private static final long OF_POOL = 1L << 59;
@@ -186,7 +186,9 @@ final class PaperClearing {
                         .withMarkInterval(MARK_INTERVAL_MS));
     }
 
-    /** Lets the house trade at any price, since deleveraging a recorded account would cancel its orders. */
+    /**
+     * Lets the liquidation account trade at any price, since deleveraging a recorded account would cancel its orders.
+     */
     List<OperatorCommand> budget(int index) {
         return isCleared(index)
                 ? List.of(OperatorCommand.of("LiquidationBudgetRequest")
@@ -205,7 +207,10 @@ final class PaperClearing {
                 .toList();
     }
 
-    /** The number of accounts is unknown, so they get 1/2, 1/6, 1/12 and so on of their share, which adds up to all of it. */
+    /**
+     * The number of accounts is unknown, so they get 1/2, 1/6, 1/12 and so on of their quota, which adds up to all of
+     * it.
+     */
     List<OperatorCommand> recordedAccount(int index, int accountId) {
         long amount = Math.max(LEAST_OF_RECORDED_ACCOUNT, OF_RECORDED_ACCOUNTS / (index + 1) / (index + 2));
         return added.keySet().stream().map(id -> deposit(id, accountId, amount)).toList();
@@ -236,7 +241,7 @@ final class PaperClearing {
         amendedTicks.put(row.symbol(), tick);
     }
 
-    /** Notes a row, and answers the first mark of its instrument if it has the first price; else null. */
+    /** Notes a row, and returns the first mark price of its instrument if it has the first price; else null. */
     OperatorCommand firstMark(FlowRow row) {
         if (row.command != null || !isCleared(row.symbol())) {
             return null;
@@ -266,7 +271,7 @@ final class PaperClearing {
                 : null;
     }
 
-    /** Gives a limit that is not in their way to the orders that a cleared instrument refuses without one. */
+    /** Adds a non-binding limit price to orders that a cleared instrument would reject without one. */
     void limit(FlowRow row) {
         Recorded seen =
                 row.action == FlowAction.NEW && row.price == FlowRow.ABSENT ? recorded.get(row.instrument) : null;

@@ -9,8 +9,8 @@ import java.util.TreeMap;
 import org.tallystick.flow.Instruments;
 
 /**
- * What each paper account starts with, and on which terms it trades. The terms are for a flow without assets, whose
- * instruments become futures in the one asset of the cash. A flow with assets keeps its own terms. An {@link
+ * What each paper account starts with, and its fees and margins. These are for a flow without assets, whose
+ * instruments become futures in the one asset of the cash. A flow with assets keeps its own parameters. An {@link
  * IllegalArgumentException} says which figure is out of range.
  *
  * <pre>{@code
@@ -21,7 +21,7 @@ import org.tallystick.flow.Instruments;
  * @param makerFeePpm parts per million of a trade's value, negative for a rebate
  * @param takerFeePpm 0 to 1,000,000
  * @param initialPpm the share of a position's value that it needs to be opened
- * @param maintenancePpm the share below which it is closed out
+ * @param maintenancePpm the share below which it is liquidated
  */
 public record PaperMoney(
         Map<String, BigDecimal> cash, int makerFeePpm, int takerFeePpm, int initialPpm, int maintenancePpm) {

@@ -28,18 +28,18 @@ public record PaperStatement(
      * @param fees what was paid, less rebates
      */
     public record Funds(Balance balance, BigDecimal deposited, BigDecimal fees) {
-        /** What the balance has gained, after fees and close-outs. It lacks what the next mark will settle. */
+        /** What the balance has gained, after fees and liquidations. It lacks what the next mark price will settle. */
         public BigDecimal change() {
             return balance.balance().subtract(deposited);
         }
     }
 
     /**
-     * A position, or the part of it, that went to the house.
+     * A position, or the part of it, that was liquidated.
      *
      * @param quantity negative for a short
      * @param price the mark
-     * @param forfeited what went to the pool: the charge, or under version 3 of the rules the backing
+     * @param forfeited what went to the insurance fund: the charge, or under version 3 of the rules the collateral
      */
     public record CloseOut(
             long timeNs, String symbol, BigDecimal quantity, BigDecimal price, BigDecimal forfeited, String asset) {}

@@ -25,7 +25,7 @@ import org.tallystick.flow.paper.PaperStatement.Deleveraging;
 import org.tallystick.flow.paper.PaperStatement.Funds;
 import org.tallystick.flow.run.FlowGenesis;
 
-/** Adds up the deposits, fees and close-outs of paper accounts, which a feed does not keep. */
+/** Adds up the deposits, fees and liquidations of paper accounts, which a feed does not keep. */
 public final class PaperStatements implements EventHandler {
     private final MarketFeed feed;
     private final ObjIntConsumer<CloseOut> listener;
@@ -46,7 +46,9 @@ public final class PaperStatements implements EventHandler {
         this.listener = listener;
     }
 
-    /** Follows a feed that has read nothing yet. The listener hears each close-out, with the number of its account. */
+    /**
+     * Follows a feed that has read nothing yet. The listener receives each liquidation, with the number of its account.
+     */
     public static PaperStatements of(MarketFeed feed, ObjIntConsumer<CloseOut> listener) {
         PaperStatements statements = new PaperStatements(feed, listener);
         feed.tap(statements);
@@ -59,7 +61,7 @@ public final class PaperStatements implements EventHandler {
         return this;
     }
 
-    /** Whether an account is neither the flow's nor the house. */
+    /** Whether an account is neither the flow's nor the liquidation account. */
     public boolean isPaper(int accountId) {
         return accountId != Contract.HOUSE
                 && !FlowGenesis.OPERATOR.equals(feed.names()

@@ -11,8 +11,8 @@ import org.tallystick.codecs.types.LedgerAccount;
 import org.tallystick.codecs.types.TransferKind;
 
 /**
- * The books of one asset. Balances are those that the transfers state, and what came in is added up from their amounts. So
- * the two agree only if no transfer has made or lost money.
+ * The ledger of one asset. Balances are those that the transfers state, and what came in is added up from their
+ * amounts. So the two agree only if no transfer has made or lost money.
  */
 final class AssetBooks {
     final int assetId;
@@ -29,7 +29,7 @@ final class AssetBooks {
 
     /** What derivatives have cost one account. */
     static final class Payments {
-        /** Losses less gains of runs, funding included. */
+        /** Losses less gains of settlement cycles, funding included. */
         final ExactNumber lost = new ExactNumber();
 
         final ExactNumber forfeited = new ExactNumber();

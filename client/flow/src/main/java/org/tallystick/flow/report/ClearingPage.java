@@ -302,7 +302,7 @@ final class ClearingPage {
                     .orElse(DAY_NS);
         }
 
-        /** Short enough for the room beside the axis. */
+        /** Short enough for the space beside the axis. */
         private static String label(double units, int decimals) {
             BigDecimal value = BigDecimal.valueOf(units)
                     .round(new MathContext(LABEL_DIGITS))

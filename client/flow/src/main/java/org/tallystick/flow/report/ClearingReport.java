@@ -29,8 +29,9 @@ import org.tallystick.codecs.schema.Names;
 import org.tallystick.codecs.types.ClearingKind;
 
 /**
- * Follows an exchange's events from the first, and writes a page on its derivatives: marks, close-outs, the house, the
- * pools, who paid, and the books. Its memory follows the number of accounts and derivatives, not that of events.
+ * Follows an exchange's events from the first, and writes a page on its derivatives: mark prices, liquidations, the
+ * liquidation account, the insurance funds, who paid, and the ledger. Its memory follows the number of accounts and
+ * derivatives, not that of events.
  */
 public final class ClearingReport implements EventHandler {
     /** Name of the page in the folder of a run. */
@@ -52,7 +53,7 @@ public final class ClearingReport implements EventHandler {
     private final IndexSetDecoder index = new IndexSetDecoder();
     private final LiquidationEndedDecoder ended = new LiquidationEndedDecoder();
 
-    /** Of the instrument that was defined last, whose terms of clearing follow at once. */
+    /** Of the instrument that was defined last, whose clearing parameters follow at once. */
     private long lotSize;
 
     private long timeNs;
@@ -202,7 +203,7 @@ public final class ClearingReport implements EventHandler {
         return bySymbol;
     }
 
-    /** Whether a derivative has had a run since this event. */
+    /** Whether a derivative has had a settlement cycle since this event. */
     public boolean hasRunAfter(long seq) {
         return lastMarkSeq > seq;
     }

@@ -17,7 +17,7 @@ import org.tallystick.codecs.types.LedgerAccount;
 import org.tallystick.codecs.types.PositionCause;
 import org.tallystick.codecs.types.TransferKind;
 
-/** What the runs of one derivative did: exact totals, and series to plot. */
+/** What the settlement cycles of one derivative did: exact totals, and series to plot. */
 final class DerivativeHistory {
     final int instrumentId;
     final AssetBooks books;
@@ -170,7 +170,7 @@ final class DerivativeHistory {
                 asset.text());
     }
 
-    /** The transaction of a run has ended. */
+    /** The transaction of a settlement cycle has ended. */
     void afterRun(long timeNs) {
         closeOutsOfRun.add(timeNs, closeOuts - closeOutsBefore);
         closeOutsBefore = closeOuts;

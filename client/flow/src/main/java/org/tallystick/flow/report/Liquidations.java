@@ -1,13 +1,15 @@
 package org.tallystick.flow.report;
 
 /**
- * What became of the liquidated positions of one derivative. Figures are decimal text, since they may need more than 64 bits.
+ * What became of the liquidated positions of one derivative. Figures are decimal text, since they may need more than 64
+ * bits.
  *
- * @param liquidatedLots that the house took. Longs and shorts cancel each other in it, so the next two may add up to less
- * @param tradedLots that the house's orders traded
+ * @param liquidatedLots that the liquidation account took. Longs and shorts cancel each other in it, so the next two
+ *                       may add up to less
+ * @param tradedLots that the liquidation account's orders traded
  * @param deleveragedLots that were closed against opposite positions
  * @param haircuts what winners went without
- * @param budgetSpent what the house lost beyond the charges
+ * @param budgetSpent what the liquidation account lost beyond the charges
  * @param asset of the two amounts
  */
 public record Liquidations(

@@ -26,12 +26,12 @@ import org.tallystick.flow.RowRefusal;
 import org.tallystick.flow.TermsColumns;
 
 /**
- * What the refusal of a row needs to say, but its event does not tell.
+ * What the rejection of a row needs to say, but its event lacks.
  *
  * @param symbol null if the row has none
  * @param column of its price, amount or rate; null if it has none
  * @param decimals of that number
- * @param refusal null unless the row was refused before it was sent
+ * @param refusal null unless the row was rejected before it was sent
  * @param terms of a {@code TERMS} row, else null
  * @param change the fields of a row that changes an instrument, a customer or a capacity limit, else null
  */
@@ -125,7 +125,7 @@ record AskedRow(
         return change != null;
     }
 
-    /** The ids of accounts mean nothing to the author of a flow, so only a capacity limit shows its bound. */
+    /** The ids of accounts mean nothing to the author of a flow, so only a capacity limit shows its value. */
     private String textOfChange(CommandRejectedDecoder event) {
         if (event.reason() == RejectReason.PRICE_OFF_TICK || event.reason() == RejectReason.PRICE_NOT_POSITIVE) {
             return subject() + change + ": The final price must be a positive multiple of the tick.";
@@ -141,7 +141,7 @@ record AskedRow(
                         .text(facts::get);
     }
 
-    /** Of a definition, whose refusal may not even tell its number; {@code kind} is instrument or account. */
+    /** Of a definition, whose rejection may not even state its number; {@code kind} is instrument or account. */
     static AskedRow definition(String kind, String name) {
         return new AskedRow(RowLedger.NONE, DEFINITION + kind + " \"" + name + '"', null, null, 0, 0, null);
     }
@@ -178,7 +178,7 @@ record AskedRow(
         return subject() + ": " + refusal.detail();
     }
 
-    /** Says why the exchange has refused the row. */
+    /** Says why the exchange has rejected the row. */
     String text(CommandRejectedDecoder event) {
         if (isChange()) {
             return textOfChange(event);

@@ -135,7 +135,7 @@ final class EarlierFlows implements EventHandler {
                 expired.set(mark.instrumentId(), mark.markKind() == MarkKind.FINAL);
             }
             default -> {
-                // Told by the replica, or of no interest.
+                // Reported by the replica, or of no interest.
             }
         }
     }
@@ -174,7 +174,7 @@ final class EarlierFlows implements EventHandler {
         market.onCommit();
     }
 
-    /** Refuses an exchange that no flow has set up, once its first event was read. */
+    /** Rejects an exchange that no flow has set up, once its first event was read. */
     void checkGenesis() throws IOException {
         if (clockMode != ClockMode.FLOW || !FlowGenesis.OPERATOR.equals(operator)) {
             throw new IOException("the exchange was set up by " + operator + " with clock mode " + clockMode

@@ -21,13 +21,16 @@ import org.tallystick.flow.RowDetail;
 
 /**
  * The rows that are sent beside those of a flow's file. They have the number 0 and the flow's own times. They set its
- * {@link FlowProtection}, keep its calendar loaded, and give up the reserve of the shares before a large flow can meet it.
+ * {@link FlowProtection}, keep its calendar loaded, and give up the quota reserve before a large flow can meet it.
  */
 public final class ImpliedRows {
     /** A file may be a pipe, so its end is unknown. The calendar is loaded twice so far whenever less than this is left. */
     private static final Duration AHEAD = Duration.ofDays(7);
 
-    /** Nine tenths of the least bound of a {@link FlowGenesis}. A row adds at most one order to what counts for it. */
+    /**
+     * Nine tenths of the smallest capacity limit of a {@link FlowGenesis}. A row adds at most one order to what counts
+     * for it.
+     */
     private static final long ROWS_WITHIN_SHARES = MessageLimits.MAX_WORK_PER_STEP / 10 * 9;
 
     private static final long BAND_UNIT = MessageLimits.DECIMAL_ONE / 100;
@@ -70,7 +73,7 @@ public final class ImpliedRows {
         return this;
     }
 
-    /** For a flow that must leave the shares as they are. */
+    /** For a flow that must leave the quotas as they are. */
     public void keepReserve() {
         reserveEndsAtRow = Long.MAX_VALUE;
     }

@@ -16,7 +16,7 @@ import org.tallystick.codecs.types.OrderField;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.flow.CsvFile;
 
-/** Writes {@code refusals.csv}: each refusal with its row, its reason and its figures. */
+/** Writes {@code refusals.csv}: each rejection with its row, its reason and its figures. */
 final class RefusalsFile implements AutoCloseable {
     static final String NAME = "refusals.csv";
 
@@ -29,7 +29,7 @@ final class RefusalsFile implements AutoCloseable {
     private final List<FlowRun.Refusal> first = new ArrayList<>();
     private CsvFile csv;
 
-    /** Unless the file is always written, it begins with the first refusal. */
+    /** Unless the file is always written, it begins with the first rejection. */
     RefusalsFile(Path folder, boolean isAlwaysWritten, FlowRun.Listener listener) {
         this.listener = listener;
         this.folder = folder;
@@ -53,7 +53,7 @@ final class RefusalsFile implements AutoCloseable {
         }
     }
 
-    /** The line of an event that refuses an order. */
+    /** The line of an event that rejects an order. */
     String line(int templateId, DirectBuffer buffer, int offset) {
         return text.event(templateId, buffer, offset);
     }
@@ -64,7 +64,7 @@ final class RefusalsFile implements AutoCloseable {
     }
 
     /**
-     * Adds a refusal of the exchange.
+     * Adds a rejection by the exchange.
      *
      * @param event name of the event's message
      * @param field that the event names; may be the null value

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.flow.InstrumentSpec;
 import org.tallystick.flow.InstrumentsFile;
 
-/** Recorded symbols that the exchange would refuse. */
+/** Recorded symbols that the exchange would reject. */
 final class ImportedSymbolsTest {
     @TempDir
     private Path folder;

@@ -20,7 +20,7 @@ import org.tallystick.flow.generate.FlowGenerator;
 import org.tallystick.flow.report.ClearingReport;
 import org.tallystick.flow.report.Liquidations;
 
-/** The profile {@code liquidation} is a crash, and the page of its run tells of it. */
+/** The profile {@code liquidation} is a crash, and the page of its run reports it. */
 class LiquidationFlowTest {
     @TempDir
     private Path folder;
@@ -88,7 +88,7 @@ class LiquidationFlowTest {
                         .getMessage());
     }
 
-    /** A house that finds no buyer under version 3, with names that are markup. */
+    /** A liquidation account that finds no buyer under version 3, with names that are markup. */
     @Test
     void shouldReportWhoPaidToTheLastUnitAndKeepNamesAsText() throws IOException {
         RunFixture fixture = new RunFixture(folder).rules(3).files(RunFixture.HEADER + """

@@ -11,7 +11,7 @@ import org.tallystick.flow.imports.china.RecordedTick.Kind;
 final class WindSequence {
     private WindSequence() {}
 
-    /** Numbers the rows anew. Shenzhen's own numbers stay, if the table of trades has them. */
+    /** Renumbers the rows. Shenzhen's own numbers stay, if the table of trades has them. */
     static void number(List<RecordedTick> day, ChinaExchange exchange) {
         List<RecordedTick> orders = table(day, false);
         List<RecordedTick> trades = table(day, true);

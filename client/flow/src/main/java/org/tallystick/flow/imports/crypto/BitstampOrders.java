@@ -157,7 +157,7 @@ final class BitstampOrders implements CryptoImporter.Mapper {
         }
     }
 
-    /** An order from before the recording enters the book with its first fill, if the aggressor tells the volume. */
+    /** An order from before the recording enters the book with its first fill, if the aggressor states the volume. */
     private Outcome execute(Change fill) {
         Order order = fill.order;
         long open = market.qty(order.instrument, order.id);

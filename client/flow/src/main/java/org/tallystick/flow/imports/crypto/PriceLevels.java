@@ -76,7 +76,7 @@ final class PriceLevels implements CryptoImporter.Mapper {
         }
     }
 
-    /** An update of the same time is the trade's effect. Of a snapshot, only the sequence of the file tells. */
+    /** An update of the same time is the trade's effect. For a snapshot, only the order in the file decides. */
     private boolean isBefore(Waiting trade, Waiting level) {
         boolean isFirst = trade.venueNs == level.venueNs
                 ? level.event.kind() == Kind.UPDATE || trade.arrival < level.arrival

@@ -10,7 +10,7 @@ import java.util.function.Supplier;
 
 /**
  * What fills the gaps in a stream of numbered messages: messages that came late, and order books. A first pass over the
- * log collects them, and the second one takes them at their places. Books that mend nothing are not kept.
+ * log collects them, and the second one takes them at their places. Books that fill no gap are not kept.
  *
  * @param <M> a message or a book
  */

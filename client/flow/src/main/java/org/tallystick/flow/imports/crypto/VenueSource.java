@@ -12,7 +12,7 @@ interface VenueSource extends AutoCloseable {
     /** A fault of the current record. */
     FlowFormatException fault(String problem);
 
-    /** Reports what was passed over. */
+    /** Reports what was skipped. */
     void addPassedOver(ImportCounts counts);
 
     long bytesRead();

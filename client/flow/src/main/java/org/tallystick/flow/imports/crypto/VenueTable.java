@@ -18,7 +18,7 @@ import org.tallystick.flow.imports.Importer;
 import org.tallystick.flow.imports.crypto.VenueRecord.Kind;
 import org.tallystick.flow.imports.internal.PassedOver;
 
-/** A table of one of the {@link CryptoFormat}s. Columns are found by name; others are passed over. */
+/** A table of one of the {@link CryptoFormat}s. Columns are found by name; others are skipped. */
 final class VenueTable implements VenueSource {
     private static final int SYMBOL = 0;
     private static final int TIME = 1;

@@ -17,7 +17,7 @@ import org.tallystick.flow.imports.ImportCounts;
 import org.tallystick.flow.imports.JsonLines;
 import org.tallystick.flow.imports.Outcome;
 
-/** What a reader passes over in one file: filler rows, and the columns and keys that its format does not have. */
+/** What a reader skips in one file: filler rows, and the columns and keys that its format does not have. */
 public final class PassedOver {
     private static final int MAX_NAMES = 50;
     private static final Pattern NOTHING =
