@@ -33,7 +33,7 @@ class LongRunsTest {
     @RegisterExtension
     final TestClusters clusters = new TestClusters();
 
-    /** An election ends by waiting for the service, which is then still replaying a run. */
+    /** An election ends by waiting for the service, which is then still replaying a settlement cycle. */
     @Test
     void shouldReplayThemWhileItIsElected() throws IOException {
         TestCluster cluster = clusters.start(1);
@@ -45,7 +45,8 @@ class LongRunsTest {
             for (int price = 101; price < 110; price++) {
                 mark(client, price);
             }
-            // More than a round replays: the consensus module reaches the end of the log from within the runs.
+            // More than a round replays: the consensus module reaches the end of the log from within the settlement
+            // cycles.
             for (int i = 0; i < 1_500; i++) {
                 deposit(client, MarketClient.ACCOUNT);
             }
