@@ -118,7 +118,7 @@ public final class FrameSplitter {
     }
 
     /**
-     * Passes over the parts before an event.
+     * Skips the parts before an event.
      *
      * @param seq its number
      * @return whether the frame is joined, and its next part now begins with that event

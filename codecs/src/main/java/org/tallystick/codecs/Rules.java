@@ -19,13 +19,13 @@ public record Rules(int version) {
         /** A market order may wait for an uncross. */
         MARKET_ORDERS_IN_CALLS(2),
         SELF_TRADE_PREVENTION(2),
-        /** An uncross is refused while the day orders of its instrument expire. */
+        /** An uncross is rejected while the day orders of its instrument expire. */
         UNCROSS_WAITS_FOR_EXPIRY(2),
         /** A connection may prove a key, and gets the roles of that key. */
         KEYS(2),
         /** Orders and reports may carry {@link TaggedTerms}. */
         TAGGED_TERMS(3),
-        /** The bounds that participants have in common keep a reserve. */
+        /** Quotas: the capacity limits that participants share keep a reserve. */
         SHARES(3),
         /** Limits, blocks, bands, schedules and mass quotes; the recent trades are kept for a bust. */
         CONTROLS(3),

@@ -4,7 +4,10 @@ import org.agrona.DirectBuffer;
 import org.tallystick.codecs.types.OrderField;
 import org.tallystick.codecs.types.RejectReason;
 
-/** Which tagged terms a message may carry: known tags with valid values, each at most once for each of its orders. */
+/**
+ * Which tagged order attributes a message may carry: known tags with valid values, each at most once for each of its
+ * orders.
+ */
 final class TaggedTermRules {
     private static final int TAGS = 256;
 

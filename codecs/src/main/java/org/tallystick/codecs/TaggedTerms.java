@@ -11,15 +11,15 @@ import org.tallystick.codecs.types.OrderField;
 import org.tallystick.codecs.types.TaggedTermDecoder;
 
 /**
- * The tagged terms of one order: those for which the fixed fields of a message have no place. A message that has any
- * states schema version {@value #VERSION}, and carries them as a group behind its block.
+ * The tagged attributes (terms) of one order: those for which the fixed fields of a message have no place. A message
+ * that has any states schema version {@value #VERSION}, and carries them as a group behind its block.
  *
  * <pre>{@code
  * long algoId = new TaggedTerms().read(report).get(OrderField.ALGO_ID);
  * }</pre>
  *
- * <p>It keeps them as that group, in the order of their tags, also those that this release does not know. It can be filled
- * again and again, and allocates nothing then. For one thread.
+ * <p>It keeps them as that group, in the order of their tags, also those that this release does not know. It can be
+ * filled again and again, and allocates nothing then. For one thread.
  */
 public final class TaggedTerms {
     /** The version of the schemas that brought the group. */
@@ -43,7 +43,7 @@ public final class TaggedTerms {
     private final long[] values = new long[MessageLimits.MAX_TAGGED_TERMS];
     private int count;
 
-    /** Forgets all terms. */
+    /** Removes all attributes. */
     public TaggedTerms clear() {
         count = 0;
         return this;
@@ -54,7 +54,7 @@ public final class TaggedTerms {
         return count == 0;
     }
 
-    /** Number of terms. */
+    /** Number of attributes. */
     public int count() {
         return count;
     }
@@ -108,7 +108,7 @@ public final class TaggedTerms {
         count += by;
     }
 
-    /** Takes the terms of another in place of its own. */
+    /** Replaces its attributes with those of another instance. */
     public TaggedTerms copy(TaggedTerms other) {
         count = other.count;
         System.arraycopy(other.tags, 0, tags, 0, count);
@@ -116,7 +116,7 @@ public final class TaggedTerms {
         return this;
     }
 
-    /** Takes the terms of a report in place of its own. */
+    /** Replaces its attributes with those of a report. */
     public TaggedTerms read(ExecutionReportDecoder report) {
         return report.actingVersion() < VERSION
                 ? clear()
@@ -124,7 +124,8 @@ public final class TaggedTerms {
     }
 
     /**
-     * Takes the terms of an order of a message in place of its own. The message's schema has the group {@code taggedTerms}.
+     * Replaces its attributes with those of one order in a message. The message's schema has the group
+     * {@code taggedTerms}.
      *
      * @param offset of the message's SBE header
      * @param leg    which order of a pair or bracket, from 0; 0 for all other messages
@@ -138,8 +139,9 @@ public final class TaggedTerms {
     }
 
     /**
-     * The value of one term of a message, or {@link #ABSENT}. The arguments are those of {@link #read(DirectBuffer, int, int)}.
-     * It also reads a message that the exchange has refused for having too many terms.
+     * The value of one attribute of a message, or {@link #ABSENT}. The arguments are those of
+     * {@link #read(DirectBuffer, int, int)}. It also reads a message that the exchange has rejected for having too many
+     * attributes.
      */
     public static long find(DirectBuffer buffer, int offset, int leg, OrderField tag) {
         if (uint16(buffer, offset + MessageHeaderDecoder.versionEncodingOffset()) < VERSION) {
@@ -171,12 +173,12 @@ public final class TaggedTerms {
         return this;
     }
 
-    /** Length in bytes of the group that {@link #write} writes; 0 without terms. */
+    /** Length in bytes of the group that {@link #write} writes; 0 without attributes. */
     public int length() {
         return count == 0 ? 0 : HEADER_LENGTH + count * ENTRY_LENGTH;
     }
 
-    /** Writes the group of one order, or nothing where it has no terms. */
+    /** Writes the group of one order, or nothing where it has no attributes. */
     public void write(MutableDirectBuffer buffer, int group) {
         if (count > 0) {
             beginGroup(buffer, group);
@@ -190,7 +192,7 @@ public final class TaggedTerms {
         buffer.putShort(group + COUNT, (short) 0, LITTLE_ENDIAN);
     }
 
-    /** Adds its terms to a group as those of one leg, and answers where the group ends. */
+    /** Adds its attributes to a group as those of one leg, and returns where the group ends. */
     public int appendTo(MutableDirectBuffer buffer, int group, int leg) {
         int before = uint16(buffer, group + COUNT);
         buffer.putShort(group + COUNT, (short) (before + count), LITTLE_ENDIAN);

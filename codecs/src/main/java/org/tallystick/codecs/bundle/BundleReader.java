@@ -17,7 +17,7 @@ import org.tallystick.codecs.entry.MessageHeaderDecoder;
 public final class BundleReader extends BundledMessages {
     private static final int NIBBLE = 15;
 
-    /** Keeps so many low bytes of a word. A count above 8 is refused before its word is used. */
+    /** Keeps so many low bytes of a word. A count above 8 is rejected before its word is used. */
     private static final long[] MASKS = new long[NIBBLE + 1];
 
     private final RowReader rows = new RowReader();

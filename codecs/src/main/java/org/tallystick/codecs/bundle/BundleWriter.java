@@ -29,13 +29,13 @@ public final class BundleWriter extends BundledMessages {
     }
 
     /**
-     * Adds a message behind those that it holds.
+     * Adds a message after those that it holds.
      *
      * @param buffer holding the message
      * @param offset of its SBE header
      * @param length in bytes, header included
-     * @return false if the bundle has no room for it; then nothing has changed. Where an empty bundle has none, send the
-     *     message alone
+     * @return false if the bundle has no space for it; then nothing has changed. Where an empty bundle has none, send
+     *     the message alone
      */
     public boolean add(DirectBuffer buffer, int offset, int length) {
         if (count == MessageLimits.MAX_BUNDLE_COUNT

@@ -32,7 +32,7 @@ public abstract class BundledMessages {
     /** Bytes that the longest message takes where it has nothing in common with its base. */
     static final int MAX_ENTRY_LENGTH = Short.BYTES + MAX_LENGTH / STEP * (1 + STEP);
 
-    /** Has room for a last entry that ends behind the bound, and for a word that is written whole. */
+    /** Has space for a last entry that ends beyond the limit, and for a word that is written whole. */
     final byte[] packed = new byte[MAX_LENGTH + MAX_ENTRY_LENGTH + 2 * STEP];
     /** One step of zeros, then the messages, each filled up to whole steps. A packed byte gives at most one step. */
     final byte[] unpacked = new byte[STEP + MAX_LENGTH * STEP + 2 * MAX_LENGTH];

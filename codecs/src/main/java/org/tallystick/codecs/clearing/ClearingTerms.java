@@ -12,8 +12,8 @@ import org.tallystick.codecs.types.ClearingTermsDecoder;
 import org.tallystick.codecs.types.ClearingTermsEncoder;
 
 /**
- * How an instrument is cleared, as an operator states it. {@code clearingTerms} in the schema says what each value means.
- * What is left out is {@link #ABSENT}.
+ * How an instrument is cleared, as an operator states it. {@code clearingTerms} in the schema says what each value
+ * means. What is left out is {@link #ABSENT}.
  *
  * @param kind           spot, future or perpetual
  * @param quoteAssetId   the asset of values, fees and margin
@@ -22,8 +22,8 @@ import org.tallystick.codecs.types.ClearingTermsEncoder;
  * @param makerFeePpm    negative for a rebate
  * @param takerFeePpm    0 to 1,000,000
  * @param tiers          the margin tiers of a derivative, the first from 0
- * @param markIntervalMs time from a run to the next timed mark
- * @param houseRangePpm  how far from the mark the house trades
+ * @param markIntervalMs time from a settlement cycle to the next timed mark price
+ * @param houseRangePpm  how far from the mark price the liquidation account (house) trades
  * @param maxPositions   most accounts with a position, an unsettled amount or a counted order
  */
 // PMD does not see that Javadoc belongs to a compact constructor, and the compiler requires it there.
@@ -59,7 +59,7 @@ public record ClearingTerms(
         tiers = List.copyOf(tiers);
     }
 
-    /** The terms of a spot instrument. */
+    /** The parameters of a spot instrument. */
     public static ClearingTerms spot(int baseAssetId, int quoteAssetId, int makerFeePpm, int takerFeePpm) {
         return new ClearingTerms(
                 ClearingKind.SPOT,
@@ -74,14 +74,14 @@ public record ClearingTerms(
                 ABSENT);
     }
 
-    /** The terms of a future or a perpetual with the multiplier 1 and without timed marks. */
+    /** The parameters of a future or a perpetual with the multiplier 1 and without timed marks. */
     public static ClearingTerms derivative(
             ClearingKind kind, int quoteAssetId, int makerFeePpm, int takerFeePpm, List<Tier> tiers) {
         return new ClearingTerms(
                 kind, quoteAssetId, ABSENT, BigDecimal.ONE, makerFeePpm, takerFeePpm, tiers, ABSENT, ABSENT, ABSENT);
     }
 
-    /** The same terms with timed marks. */
+    /** The same parameters with timed marks. */
     public ClearingTerms withMarkInterval(int intervalMs) {
         return new ClearingTerms(
                 kind,
@@ -96,7 +96,7 @@ public record ClearingTerms(
                 maxPositions);
     }
 
-    /** The same terms with another multiplier. */
+    /** The same parameters with another multiplier. */
     public ClearingTerms withMultiplier(BigDecimal size) {
         return new ClearingTerms(
                 kind,
@@ -116,7 +116,7 @@ public record ClearingTerms(
         return kind != ClearingKind.SPOT;
     }
 
-    /** Reads the terms of a message, whose group {@code tiers} begins at an offset of the same buffer. */
+    /** Reads the parameters of a message, whose group {@code tiers} begins at an offset of the same buffer. */
     public static ClearingTerms read(ClearingTermsDecoder from, int groupOffset) {
         return new ClearingTerms(
                 from.clearingKind(),
@@ -150,7 +150,7 @@ public record ClearingTerms(
     }
 
     /**
-     * Writes the terms of a message, and its group {@code tiers} at an offset of the same buffer.
+     * Writes the parameters of a message, and its group {@code tiers} at an offset of the same buffer.
      *
      * @return the offset behind the group
      * @throws ArithmeticException where the digits of the multiplier exceed 63 bits

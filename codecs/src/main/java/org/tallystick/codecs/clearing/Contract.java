@@ -11,7 +11,7 @@ import org.tallystick.codecs.events.InstrumentAmendedDecoder;
  * contract never changes.
  */
 public final class Contract {
-    /** The account id of the house, in orders, trades and positions. */
+    /** The id of the liquidation account, in orders, trades and positions. */
     public static final int HOUSE = 0;
 
     /** What people read for that account. No account can have this name, because it has a blank. */
@@ -104,7 +104,10 @@ public final class Contract {
         }
     }
 
-    /** For terms that the exchange has accepted; an {@link ArithmeticException} where the units do not fit them. */
+    /**
+     * For clearing parameters that the exchange has accepted; an {@link ArithmeticException} where the units do not fit
+     * them.
+     */
     public Contract(ClearingTerms terms, Units units) {
         this.terms = terms;
         this.units = units;
@@ -241,18 +244,19 @@ public final class Contract {
     }
 
     /**
-     * The highest mark that would close out a long, or the lowest for a short. It changes none of its arguments.
+     * The highest mark price that would liquidate a long, or the lowest for a short. It changes none of its arguments.
      *
      * @param lots    the position, negative for a short
-     * @param backing the cash, less the position's settled value, less the unsettled losses and the maintenance margins of
-     *                the account's other positions
+     * @param backing the cash, less the position's settled value, less the unsettled losses and the maintenance margins
+     *                of the account's other positions
      * @return in ticks; 0 where there is none
      */
     public long liquidationTicks(ExactNumber lots, ExactNumber backing) {
         boolean isLong = lots.signum() > 0;
         ExactNumber left = new ExactNumber();
         ExactNumber needed = new ExactNumber();
-        // A long is closed out up to some mark and a short from some mark on. The search doubles, then halves.
+        // A long is liquidated at or below some mark price, and a short at or above one. The search doubles, then
+        // halves.
         long low = 0;
         long high = mostTicks();
         while (lots.signum() != 0 && low < high) {

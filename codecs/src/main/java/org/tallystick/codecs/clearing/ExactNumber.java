@@ -8,7 +8,7 @@ import org.agrona.MutableDirectBuffer;
 
 /**
  * A whole number of any width that changes in place. It is a {@code long} while it fits one, and allocates only beyond
- * that. A method that changes it answers itself.
+ * that. A method that changes it returns {@code this}.
  */
 public final class ExactNumber {
     /** Length in bytes of a {@code WideAmount} or a {@code WideQuantity}. */

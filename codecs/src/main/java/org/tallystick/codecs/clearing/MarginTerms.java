@@ -7,10 +7,11 @@ import org.tallystick.codecs.events.MarginTermsSetDecoder;
 import org.tallystick.codecs.events.MarginTermsSetEncoder;
 
 /**
- * The terms of a derivative that can be replaced while it trades. What is left out is {@link ClearingTerms#ABSENT}.
+ * The margin parameters of a derivative that can be replaced while it trades. What is left out is
+ * {@link ClearingTerms#ABSENT}.
  *
  * @param tiers         the margin tiers, the first from 0
- * @param houseRangePpm how far from the mark the house trades
+ * @param houseRangePpm how far from the mark price the liquidation account (house) trades
  * @param maxPriceAgeMs age above which the latest index or given mark is stale
  */
 // PMD does not see that Javadoc belongs to a compact constructor, and the compiler requires it there.
@@ -21,7 +22,7 @@ public record MarginTerms(List<ClearingTerms.Tier> tiers, int houseRangePpm, int
         tiers = List.copyOf(tiers);
     }
 
-    /** Those of a derivative's terms of clearing, with a price age. */
+    /** Those of a derivative's clearing parameters, with a price age. */
     public static MarginTerms of(ClearingTerms terms, int maxPriceAgeMs) {
         return new MarginTerms(terms.tiers(), terms.houseRangePpm(), maxPriceAgeMs);
     }
@@ -52,7 +53,7 @@ public record MarginTerms(List<ClearingTerms.Tier> tiers, int houseRangePpm, int
                 .limit(ClearingTerms.writeTiers(tiers, to.buffer(), to.limit()));
     }
 
-    /** A derivative's terms of clearing, with these tiers and this house range. */
+    /** A derivative's clearing parameters, with these tiers and this liquidation range. */
     public ClearingTerms applyTo(ClearingTerms terms) {
         return new ClearingTerms(
                 terms.kind(),

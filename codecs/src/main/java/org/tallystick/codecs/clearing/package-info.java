@@ -1,2 +1,2 @@
-/** The terms of cleared instruments and their arithmetic, which the engine and its readers share. */
+/** The parameters of cleared instruments and their arithmetic, which the engine and its readers share. */
 package org.tallystick.codecs.clearing;

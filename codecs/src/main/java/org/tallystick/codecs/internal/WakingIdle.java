@@ -11,7 +11,7 @@ import org.agrona.concurrent.IdleStrategy;
 public final class WakingIdle implements IdleStrategy {
     private static final long LEAST_SLEEP_NS = TimeUnit.MICROSECONDS.toNanos(500);
     private static final long LONGEST_SLEEP_NS = TimeUnit.MILLISECONDS.toNanos(4);
-    /** After so many messages the driver is woken, to tell their sender that there is room again. */
+    /** After this many messages the driver is woken, to notify their sender that there is free space again. */
     private static final int WORK_A_RING = 32;
 
     private final Doorbell arrivals;
@@ -31,7 +31,7 @@ public final class WakingIdle implements IdleStrategy {
     }
 
     /**
-     * Tells the driver that it has something to do, such as a message to send.
+     * Notifies the driver that it has something to do, such as a message to send.
      *
      * @param idle of the driver's client; nothing happens for any other kind than this
      */

@@ -13,7 +13,7 @@ import org.tallystick.codecs.entry.ClearedInstrumentDefinitionDecoder;
 import org.tallystick.codecs.entry.ClearedInstrumentDefinitionEncoder;
 import org.tallystick.codecs.types.ClearingKind;
 
-/** Terms are written as the generated codecs read them. */
+/** Clearing parameters are written as the generated codecs read them. */
 final class ClearingTermsTest {
     private static final int GROUP = ClearedInstrumentDefinitionEncoder.BLOCK_LENGTH;
     private static final List<ClearingTerms.Tier> TIERS =

@@ -38,7 +38,7 @@ public final class RowShape {
     // All messages with a shape have these at one place.
     static final int ACCOUNT = BLOCK + NewOrderSingleEncoder.accountIdEncodingOffset();
     static final int NAME = BLOCK + NewOrderSingleEncoder.clOrdIdEncodingOffset();
-    /** Room for any such message, in whole words. */
+    /** Space for any such message, in whole words. */
     static final int ROOM = Words.wholeSteps(BLOCK + OrderChangeRequestEncoder.BLOCK_LENGTH);
 
     /** The options of new orders are the bits below this one, and those of changes the others. */
