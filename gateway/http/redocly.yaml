@@ -5,5 +5,5 @@ telemetry: off
 rules:
   # /orders/{orderID}/why stands beside /orders/by-client-id/{clientOrderID}. An order's id is a number, so it is never that word.
   no-ambiguous-paths: off
-  # The WebSocket answers with 101.
+  # The WebSocket responds with 101.
   operation-2xx-response: off

@@ -128,7 +128,7 @@ func (s savedState) int64() int64  { return int64(be.Uint64(s.Next(8))) }
 func (s savedState) count() int    { return int(be.Uint32(s.Next(4))) }
 func (s savedState) bytes() []byte { return s.Next(s.count()) }
 
-// load takes the books and the drop copy number from a saved state.
+// load takes the books and the drop copy number from a snapshot.
 func (v *ownView) load(content []byte) {
 	end := len(content) - 4
 	in := savedState{bytes.NewBuffer(content)}

@@ -7,7 +7,7 @@ const COUNTER_BITS = 51n;
 
 export const hasShards = () => state.shards.size > 0;
 
-/** Whether an instrument, order or other row is of a shard that gives no news now. */
+/** Whether an instrument, order or other row is of a shard that sends no updates now. */
 export const isAway = ({ shard } = {}) => state.shards.get(shard)?.isAway ?? false;
 
 export const phaseOf = (asset) => (isAway(asset) ? "AWAY" : asset.phase);

@@ -18,7 +18,7 @@ export const state = {
   /** Of the selected instrument: its collar and bands, and what the exchange does next by itself. */
   protection: undefined,
   nextPhase: undefined,
-  /** Of the selected derivative: its mark, index, pool and last funding. */
+  /** Of the selected derivative: its mark price, index price, insurance fund and last funding. */
   marks: {},
   interval: "1m",
   candles: [],
@@ -30,7 +30,7 @@ export const state = {
   fillsKeptFrom: new Map(),
   positions: new Map(),
   balances: new Map(),
-  /** The newest close-outs, margin calls, haircuts and unpaid losses, oldest first. */
+  /** The newest liquidations, margin calls, haircuts and unpaid losses, oldest first. */
   marginEvents: [],
   /** One page, newest first. It is only loaded while it is shown. */
   statement: [],

@@ -106,7 +106,7 @@ export function partOf({ account, accountID, session, sessionID }) {
   return sessionID ? `session ${session ?? sessionID}` : "";
 }
 
-/** The figures of a refusal, as pairs of a title and a text. */
+/** The figures of a rejection, as pairs of a title and a text. */
 export function refusalFigures({ limit, scope, value, asked, collarPrice, shortfall, currency } = {}) {
   return [
     [limit ? "Limit" : "Blocked", [words(limit), words(scope).toLowerCase()].filter(Boolean).join(", ")],

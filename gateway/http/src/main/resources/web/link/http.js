@@ -58,7 +58,7 @@ export async function request(method, path, body, { headers, timeoutMs = TIMEOUT
   return markRows(answer);
 }
 
-/** Asks until a gateway answers. Gives undefined once the answer is no longer wanted. */
+/** Retries until a gateway responds. Returns undefined once the response is no longer wanted. */
 export async function read(path, isWanted) {
   for (let waitMs = 250; isWanted(); waitMs = Math.min(2 * waitMs, 4000)) {
     try {

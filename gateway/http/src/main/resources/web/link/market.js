@@ -96,7 +96,10 @@ function define(asset) {
   select(asset);
 }
 
-/** A ticker lacks tick, lot and bounds. A shard that is away sends no tickers, but the gateway remembers its instruments. */
+/**
+ * A ticker lacks tick, lot and limits. An unavailable shard sends no tickers, but the gateway remembers its
+ * instruments.
+ */
 async function loadDefinitions() {
   const mine = tickers;
   if (loadingFor === mine) return;

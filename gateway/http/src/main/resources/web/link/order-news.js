@@ -1,4 +1,4 @@
-// What the messages say about reports of orders. A bracket is told as one thing, in the messages of its entry.
+// What the messages say about reports of orders. A bracket is reported as one thing, in the messages of its entry.
 
 import { describe, ending, isLeg, isOpen, legsText, ticketID } from "../base/order.js";
 import { feeText, grouped, words } from "../base/words.js";
@@ -25,7 +25,7 @@ function bracketText(event, order, legs) {
 }
 
 function tell({ order, event, fill, seq = order.seq, time = order.time, past }, legs = []) {
-  // The answer to the page's own request tells of the same rejection, with more detail.
+  // The response to the page's own request reports the same rejection, with more detail.
   const key = (order.status === "REJECTED" && ticketID(order)) || `${order.shard} ${seq} ${order.orderID}`;
   if (isPosted(key) || order.reason === "LINKED_ORDER_REJECTED") return;
   const parts = [
@@ -48,7 +48,7 @@ function tell({ order, event, fill, seq = order.seq, time = order.time, past }, 
   });
 }
 
-/** Tells the reports of one update. A leg has the id of its entry as `legOf`. */
+/** Shows the reports of one update. A leg has the id of its entry as `legOf`. */
 export function tellReports(reports) {
   const legsByEntry = new Map();
   const lastTrades = new Map();
@@ -72,7 +72,7 @@ export function tellReports(reports) {
   }
 }
 
-/** Tells how an order ended before the page was there. */
+/** Shows how an order ended before the page was there. */
 export function tellEnd(order) {
   if (order.status && !(isLeg(order) && order.reason === "OCO")) tell({ order, past: true });
 }

@@ -23,7 +23,7 @@ export class PagedList {
   #asked;
 
   /**
-   * The rows are the `key` of the answers at the `path`. They go to that `part` of the state: newest first, or in the
+   * The rows are the `key` of the responses at the `path`. They go to that `part` of the state: newest first, or in the
    * gateway's order if the list `isRanking`.
    */
   constructor({ path, key, part, isRanking }) {

@@ -57,7 +57,7 @@ async function settle(call) {
       forget(call);
       return failure ? new Error(failure) : undefined;
     } catch (error) {
-      // A session that ended says nothing about the order. The next log-in goes on from here.
+      // A session that ended says nothing about the order. The next log-in continues from here.
       if ((!error.temporary || error.refusal) && error.status !== 401) {
         tell(call, `Rejected: ${error.message}`, "sell");
         forget(call);
@@ -68,7 +68,10 @@ async function settle(call) {
   }
 }
 
-/** Resolves when the outcome is known, with the error of a refusal. The reports on the socket tell of an order that was accepted. */
+/**
+ * Resolves when the outcome is known, with the error of a rejection. The reports on the socket announce an order that
+ * was accepted.
+ */
 export async function place(asset, order) {
   if (isAlert(order)) return setAlert(asset, order).then(() => undefined);
   const call = newCall(`${assetPath(asset)}/orders/makeOrder`, describe(order, asset.ticker));

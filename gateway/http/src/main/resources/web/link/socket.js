@@ -1,4 +1,4 @@
-// One WebSocket to whichever gateway answers. Subscriptions outlive it, and resume where they were.
+// One WebSocket to whichever gateway responds. Subscriptions outlive it, and resume where they were.
 
 import { exactName, hasShards, isAway, markRows } from "../base/shards.js";
 import { changed, hasChanges, isRecorded, set, state } from "../base/state.js";
@@ -69,7 +69,7 @@ function distrust(subscription, why) {
   Object.assign(subscription, { id: undefined, confirmed: false, parts: new Map(), stale: why });
 }
 
-/** The page does not wait for a shard that is away. */
+/** The page does not wait for an unavailable shard. */
 const hasCaughtUp = ({ confirmed, parts }) =>
   confirmed && [...parts.values()].every((part) => part.current || part.isRefused || isAway(part));
 
@@ -98,7 +98,7 @@ const isAnother = ({ shard, clusterID }) =>
   clusterID && (state.shards.get(shard)?.clusterID ?? clusterID) !== clusterID;
 
 function onShard(news) {
-  // The hello of a new socket starts everything anew.
+  // The hello of a new socket restarts everything.
   if (news.history > state.link.history || isAnother(news)) return connect();
   state.shards.get(news.shard).clusterID ??= news.clusterID;
   setAway(news.shard, news.state === "AWAY");
@@ -157,7 +157,7 @@ function onAnswer(answer) {
   const { type, id, code, message, shard } = answer;
   const subscription = id && [...subscriptions.values()].find((candidate) => candidate.id === id);
   if (code === "DELISTED" || code === "RENAMED") {
-    // The tickers tell what became of the instrument.
+    // The tickers show what became of the instrument.
     const ended = subscriptions.get(keyOf(answer));
     if (ended) distrust(ended, message);
   } else if (!subscription) {
@@ -219,7 +219,7 @@ function tryNextGateway() {
   setTimeout(() => mine === attempt && connect(next), Math.min(round * 250, 2000) + Math.random() * 100);
 }
 
-/** Connects anew, also after a change of user: a socket belongs to the user who opened it. */
+/** Reconnects, also after a change of user: a socket belongs to the user who opened it. */
 export async function connect(gateway = state.link.gateway) {
   const mine = disconnect();
   set({ link: { ...state.link, gateway } });

@@ -13,7 +13,7 @@ const showRiskFigures = figures("risk", ["Equity", "Leverage", "Margin ratio"]);
 const TYPING_MS = 120;
 const REFRESH_MS = 1000;
 
-/** The request that the ticket makes now, and the last one that was answered. */
+/** The request that the ticket makes now, and the last one that got a response. */
 let wanted;
 let answered;
 let isLoading = false;

@@ -17,7 +17,7 @@ import { MAIN_FIELDS, MORE_FIELDS, TYPES, toOrder } from "./fields.js";
 import { createInput, createShares, faultOf } from "./input.js";
 import { freshPreview, knownPreview, showPreview } from "./preview.js";
 
-// These stay for the next order, and the send button shows them. All other terms are for one order only.
+// These stay for the next order, and the send button shows them. All other attributes are for one order only.
 const KEPT_FIELDS = ["account", "type", "sizeIn", "qty", "onMark", "limit", "stopPrice", "triggerPrice"];
 
 function createInputs(parent, fields) {
@@ -108,7 +108,7 @@ function caption(order) {
   return order ? describe(order, state.asset.ticker) : "Send";
 }
 
-/** The terms that make more of the order than the caption says. */
+/** The attributes that make more of the order than the caption says. */
 function captionTerms({ onMark, displayQty, oco, takeProfit, stopLoss } = {}) {
   const legs = [takeProfit, stopLoss].filter(Boolean);
   return [
@@ -231,7 +231,7 @@ async function send() {
   const refusal = await place(asset, order);
   if (mine !== ownersSoFar) return;
   showRefusal(refusal, describe(order, asset.ticker));
-  // A refused order stays for correction. What the trader has typed since the click is for the next order.
+  // A rejected order stays for correction. What the trader has typed since the click is for the next order.
   for (const [input, content] of refusal ? [] : sent) {
     if (!KEPT_FIELDS.includes(input.name) && contentOf(input) === content) clear(input);
   }

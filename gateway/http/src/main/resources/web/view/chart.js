@@ -29,7 +29,7 @@ let drawn = [];
 let pointedAt;
 let legendPx = 0;
 
-/** The room at the top that the legend takes. Neither candles nor tags go there. */
+/** The space at the top that the legend takes. Neither candles nor tags go there. */
 export const topPx = () => legendPx + 22;
 
 export const isNarrow = () => byId("plot").clientWidth < 480;

@@ -95,7 +95,7 @@ function symbolsFor(name, parameter) {
 }
 
 function createField(name, parameter, assetOf) {
-  // New terms need not fit the present tick and lot.
+  // New instrument parameters need not fit the present tick and lot.
   const kind = (name === "AMEND" && !isSymbol(parameter) ? undefined : KINDS[parameter.kind]) ?? "text";
   const label = parameter.kind === "CURRENCY" ? "Currency" : words(parameter.label);
   const input = createInput("command", { ...parameter, kind, label }, assetOf);
@@ -129,7 +129,7 @@ function createField(name, parameter, assetOf) {
   return input;
 }
 
-/** The bounds of an order's quantity do not hold here, and the exchange judges a zero. */
+/** The limits on an order's quantity do not hold here, and the exchange judges a zero. */
 function faultOfField(name, input, symbol) {
   const asset = assetNamed(symbol);
   const text = textOf(input);

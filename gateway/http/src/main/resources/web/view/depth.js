@@ -32,7 +32,7 @@ const quantityLabels = labels("depth-quantities", 4);
 const sides = [BIDS, ASKS].map((side) => ({ ...side, rows: [] }));
 const [bids, asks] = sides;
 let zoom = 0;
-/** The `middle` price and the `reach` to each edge, in units. It stands still while the trader points at a price. */
+/** The `middle` price and the `reach` to each edge, in units. It is frozen while the trader points at a price. */
 let view;
 let pointed;
 

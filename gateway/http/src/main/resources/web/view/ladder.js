@@ -20,7 +20,7 @@ import { toneOfSide } from "../base/words.js";
 import { focusTicket, takePrice } from "../ticket/ticket.js";
 import { showView } from "./layout.js";
 
-// A pointer that merely rests on the ladder must not hide new prices for ever.
+// A pointer that merely rests on the ladder must not hide new prices forever.
 const HOLD_MS = 2500;
 const GROUP_TICKS = ["1", "2", "5", "10", "25", "50", "100", "500", "1000"];
 const REMEMBERED_GROUPS = 100;
@@ -43,7 +43,7 @@ let holding;
 let offset = 0;
 let drawnScrollTop = 0;
 let rowPx;
-/** The room on each side of the middle. */
+/** The space on each side of the middle. */
 let halfPx;
 
 function isOutsideBands(price) {

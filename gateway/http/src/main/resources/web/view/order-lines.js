@@ -32,7 +32,7 @@ function labelOf(order) {
 }
 
 class OrderLine {
-  /** The price that the trader has moved the line to, until the exchange has answered. */
+  /** The price that the trader has moved the line to, until the exchange has responded. */
   draft;
   isSending = false;
   isDragged = false;

@@ -1,4 +1,5 @@
-// Whether the data is live, which shards are away, the exchange's time, whether the user is blocked, and the newest messages.
+// Whether the data is live, which shards are unavailable, the exchange's time, whether the user is blocked, and the
+// newest messages.
 
 import { byId, element, keyedList, setText } from "../base/dom.js";
 import { isAway } from "../base/shards.js";

@@ -1,4 +1,4 @@
-// The life of one order, step by step, as the event stream tells it.
+// The lifecycle of one order, step by step, as the event stream records it.
 
 import { CITED_RULES } from "../base/cited-rules.js";
 import { byId, element, setText } from "../base/dom.js";
@@ -68,7 +68,7 @@ function begin(title) {
   byId("why-earlier").hidden = true;
 }
 
-/** Rejected orders and alerts have no steps. The `message` about them tells what happened. */
+/** Rejected orders and alerts have no steps. The `message` about them says what happened. */
 export function explain(order, message = "It is waiting.") {
   const hasSteps = order.orderID && !isAlert(order);
   begin(hasSteps ? "Reading the record…" : [describe(order), terms(order)].filter(Boolean).join(", "));

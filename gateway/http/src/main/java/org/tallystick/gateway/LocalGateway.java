@@ -29,8 +29,8 @@ import org.tallystick.gateway.market.MarketState;
 import org.tallystick.gateway.market.RecentHistory;
 
 /**
- * The routes of a gateway for one trader, in the caller's thread and without a web server. A backtest therefore gets the answers
- * that the same strategy gets live. A database starts only when a request needs the history.
+ * The routes of a gateway for one trader, in the caller's thread and without a web server. A backtest therefore gets
+ * the responses that the same strategy gets live. A database starts only when a request needs the history.
  */
 public final class LocalGateway implements AutoCloseable {
     /** A session whose commands the routes can {@link #explain}. */

@@ -26,12 +26,12 @@ import org.tallystick.gateway.shard.ServedShard;
 import org.tallystick.gateway.shard.ShardRoutes;
 import org.tallystick.gateway.shard.ShardSlot;
 
-/** Keeps one shard in service, on a thread of its own: waits for it, reads its market, and begins anew after a failure. */
+/** Keeps one shard in service, on a thread of its own: waits for it, reads its market, and restarts after a failure. */
 final class ShardKeeper implements AutoCloseable {
     private static final long PAUSE_NS = TimeUnit.SECONDS.toNanos(1);
     private static final long POLL_NS = TimeUnit.MILLISECONDS.toNanos(10);
 
-    /** A shard that runs answers sooner. */
+    /** A running shard responds sooner. */
     private static final long FIRST_ANSWER_NS = TimeUnit.SECONDS.toNanos(3);
 
     private static final String OTHER_HISTORY =
@@ -39,7 +39,10 @@ final class ShardKeeper implements AutoCloseable {
 
     final ShardSlot slot;
 
-    /** Completes when the shard serves, is silent or fails for the first time: with its refusal of the gateway, or null. */
+    /**
+     * Completes when the shard serves, is silent or fails for the first time: with its rejection of the gateway, or
+     * null.
+     */
     final CompletableFuture<AccessRefusedException> firstTry = new CompletableFuture<>();
 
     private final Shard shard;
@@ -114,7 +117,10 @@ final class ShardKeeper implements AutoCloseable {
         lastNotice = notice;
     }
 
-    /** Unlike a connection that waits by itself, this ends at once when the gateway stops. A refusal is an answer. */
+    /**
+     * Unlike a connection that waits by itself, this ends at once when the gateway stops. A rejection counts as a
+     * response.
+     */
     private void awaitLeader() {
         long beganNs = System.nanoTime();
         try (ExchangeConnection connection = shard.exchange().open("", new ConnectionListener() {})) {

@@ -20,7 +20,7 @@ final class ShardedService implements AutoCloseable {
 
     private final List<ShardKeeper> keepers = new ArrayList<>();
 
-    /** Starts to reach all shards. {@code onFailure} hears what ends the whole gateway. */
+    /** Starts to reach all shards. {@code onFailure} receives any failure that ends the whole gateway. */
     ShardedService(
             GatewayConfig config,
             Sites sites,
@@ -39,7 +39,9 @@ final class ShardedService implements AutoCloseable {
         keepers.forEach(keeper -> keeper.start(shared, onFailure));
     }
 
-    /** Waits until each shard serves or is known to be away. If all refuse the gateway, waiting would not help. */
+    /**
+     * Waits until each shard serves or is known to be unavailable. If all reject the gateway, waiting would not help.
+     */
     void awaitFirstTries(CompletableFuture<Void> ended) {
         CompletableFuture.anyOf(
                         ended,

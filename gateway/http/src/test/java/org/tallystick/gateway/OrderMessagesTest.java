@@ -25,7 +25,10 @@ import org.tallystick.gateway.door.ApiTokens;
 import org.tallystick.testing.Polling;
 import org.tallystick.testing.WebClient;
 
-/** Changes by the client's id, batches, and orders over the socket. Each test has an asset and two users of its own. */
+/**
+ * Changes by the client's id, batches, and orders over the socket. Each test has an instrument and two users of its
+ * own.
+ */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class OrderMessagesTest {
     private static final String BATCH = "/orders/batch";
@@ -34,7 +37,7 @@ class OrderMessagesTest {
     private static final String CANCEL_A = "{'op':'cancelOrder','clientOrderID':'a'}";
     private final GatewayFixture fixture = new GatewayFixture();
     private final Gateway one = fixture.start();
-    /** Its clock stands still, so each user has four requests there. */
+    /** Its clock is frozen, so each user has four requests there. */
     private final Gateway strict =
             fixture.start(config -> config.rateLimit(2).clock(Clock.fixed(Instant.now(), ZoneOffset.UTC)));
 

@@ -20,7 +20,9 @@ import org.tallystick.gateway.door.ApiTokens;
 import org.tallystick.testing.Polling;
 import org.tallystick.testing.WebClient;
 
-/** Limits, blocks, bands, calendars, mass actions and busts over HTTP. Each test has its own asset and two traders. */
+/**
+ * Limits, blocks, bands, calendars, mass actions and busts over HTTP. Each test has its own instrument and two traders.
+ */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class ProtectionTest {
     private static final String LIMITS = "/limits";

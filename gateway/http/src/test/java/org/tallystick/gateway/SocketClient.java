@@ -17,7 +17,7 @@ import org.tallystick.gateway.http.ApiJson;
 import org.tallystick.testing.Polling;
 import org.tallystick.testing.WebClient;
 
-/** A WebSocket of a user, which keeps the answers by the ids of their requests. */
+/** A WebSocket of a user, which keeps the responses by the ids of their requests. */
 final class SocketClient implements WebSocket.Listener, AutoCloseable {
     final CompletableFuture<Integer> closed = new CompletableFuture<>();
     final List<JsonNode> messages = new CopyOnWriteArrayList<>();

@@ -231,7 +231,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
         return service != null && service.onResponse(response);
     }
 
-    /** Completes the logon, if there is room for one more connection of this holder. */
+    /** Completes the logon, if there is capacity for one more connection of this holder. */
     void logOn(String holder, long connectionId, int feedCount) {
         if (!isLeaving && owner.onLogon(this, holder)) {
             isLoggedOn = true;

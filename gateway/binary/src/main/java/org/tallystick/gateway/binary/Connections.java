@@ -20,7 +20,7 @@ import org.tallystick.gateway.common.Buckets;
 import org.tallystick.gateway.common.LoginLimits;
 import org.tallystick.gateway.common.Metrics;
 
-/** All connections of a gateway: who gets room, and which service. For the gateway's thread. */
+/** All connections of a gateway: which are admitted, and to which service. For the gateway's thread. */
 final class Connections implements Connection.Owner {
     /** Connections before their logon, and after their Goodbye. */
     static final int MAX_PENDING = 1024;

@@ -18,7 +18,7 @@ import org.tallystick.codecs.internal.GatewayFrames;
 
 /** Collects the frames for one client, so that those of one round share a TLS record and a system call. */
 final class FrameWriter {
-    /** Leaves room for one more frame in the largest TLS record. */
+    /** Leaves space for one more frame in the largest TLS record. */
     static final int BATCH_LENGTH = 14 << 10;
 
     private static final int FIRST_LENGTH = 2048;

@@ -30,7 +30,7 @@ final class PublicFeed {
     /** The last packet without items. */
     final UnsafeBuffer heartbeat = new UnsafeBuffer(new byte[HEARTBEAT_LENGTH]);
 
-    /** Null until a publisher is heard. */
+    /** Null until a packet arrives from a publisher. */
     PacketRing updates;
 
     long newestSeq;

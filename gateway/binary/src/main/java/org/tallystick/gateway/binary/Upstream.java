@@ -8,7 +8,7 @@ import org.tallystick.client.transport.DriverClient;
 
 /** What the connections to one cluster share. */
 final class Upstream implements AutoCloseable {
-    /** A connection maps six terms, here and at the leader. */
+    /** A connection maps six term buffers, here and at the leader. */
     static final int TERM_LENGTH = 128 << 10;
 
     /** For the streams of the public feed. */

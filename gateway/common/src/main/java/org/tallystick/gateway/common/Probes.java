@@ -3,7 +3,7 @@ package org.tallystick.gateway.common;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
-/** What a server answers at {@code /live} and {@code /ready}: null for yes, or the reason why not. Thread-safe. */
+/** What a server returns at {@code /live} and {@code /ready}: null for yes, or the reason why not. Thread-safe. */
 public final class Probes {
     public static final String LIVE = "/live";
     public static final String READY = "/ready";

@@ -115,7 +115,9 @@ public final class ServerCertificate {
         return true;
     }
 
-    /** Reloads the file, and tells the operator once of each renewal, failure or expiry. Call it every second or so. */
+    /**
+     * Reloads the file, and notifies the operator once of each renewal, failure or expiry. Call it every second or so.
+     */
     public synchronized void watch(Consumer<String> log) {
         String notice = notice();
         if (!notice.isEmpty() && !notice.equals(lastNotice)) {

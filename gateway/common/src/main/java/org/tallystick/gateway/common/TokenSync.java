@@ -26,7 +26,7 @@ public final class TokenSync implements AutoCloseable {
     private static final long PASS_NS = TimeUnit.SECONDS.toNanos(2);
     private static final long FIRST_RETRY_NS = TimeUnit.SECONDS.toNanos(5);
 
-    /** Each refusal is an event, so what keeps failing is tried ever more seldom. */
+    /** Each rejection is an event, so repeated failures back off. */
     private static final long LAST_RETRY_NS = TimeUnit.HOURS.toNanos(1);
 
     private record Attempt(long atNs, long pauseNs, String lastNotice, RejectReason answer, boolean wasKnown) {}

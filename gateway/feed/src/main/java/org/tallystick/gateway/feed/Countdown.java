@@ -21,7 +21,7 @@ final class Countdown {
 
     private long certainFrom;
 
-    /** This command and all later ones have their answers in the history. 0 where that is not known of any. */
+    /** This command and all later ones have their responses in the history. 0 where that is not known of any. */
     private long answeredFrom;
 
     /** The last command whose mass quote has got its number. */
@@ -36,7 +36,7 @@ final class Countdown {
         COUNT,
         DETACHED,
         REPORT,
-        /** A report that answers its command, which has had no report of another kind. */
+        /** A report that responds to its command, which has had no report of another kind. */
         ANSWER,
         /** All sides of one mass quote took one number together. */
         QUOTE_SIDE,
@@ -139,7 +139,7 @@ final class Countdown {
         }
     }
 
-    /** Whether earlier entries can tell nothing more about the reports from a number on. */
+    /** Whether earlier entries can reveal nothing more about the reports from a number on. */
     boolean hasSettled(long fromReportSeq) {
         return countSeq != 0
                 && (certainFrom <= fromReportSeq || number <= fromReportSeq && (isLost || answeredFrom == 0));

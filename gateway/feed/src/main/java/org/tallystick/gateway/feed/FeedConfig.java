@@ -24,8 +24,9 @@ import org.tallystick.codecs.keys.VerifyingKey;
  * @param channel       Aeron channel of the public feed
  * @param isOpen        whether anybody may have the whole market, as at nodes that require no keys
  * @param bootstrapKeys public keys that see everything until they are registered or revoked
- * @param keep          how long it keeps past reports; null for ever
- * @param isFromPeer    whether a new folder starts from another feed process's state, and so lacks the history before that
+ * @param keep          how long it keeps past reports; null means forever
+ * @param isFromPeer    whether a new folder starts from another feed process's state, and so lacks the history before
+ *                      that
  * @param log           takes what an operator should know
  * @param backup has the events that the nodes have purged; null for none
  */

@@ -26,8 +26,8 @@ import org.tallystick.client.market.ReaderState;
 import org.tallystick.codecs.internal.AtomicFile;
 
 /**
- * The folder of a feed process: its last two states, and the history up to the newer one. A state is written only after the
- * history before it is on the disk. All of it follows from the events, so what is damaged is made anew.
+ * The folder of a feed process: its last two snapshots, and the history up to the newer one. A snapshot is written only
+ * after the history before it is on the disk. All of it follows from the events, so what is damaged is rebuilt.
  */
 final class FeedFolder implements AutoCloseable {
     static final String STATE = "state";

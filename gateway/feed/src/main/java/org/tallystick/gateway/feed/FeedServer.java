@@ -18,8 +18,8 @@ import org.tallystick.client.market.ReaderState;
 import org.tallystick.client.transport.FeedAddress;
 
 /**
- * One feed process: the public feed, states for new readers, and each participant's own view with its history. Where the
- * exchange has another history than its folder, it makes everything anew.
+ * One feed process: the public feed, snapshots for new readers, and each participant's own view with its history. If
+ * its folder has diverged from the exchange's history, it rebuilds everything.
  */
 public final class FeedServer implements AutoCloseable {
     private static final int BACKLOG = 4096;
@@ -126,7 +126,7 @@ public final class FeedServer implements AutoCloseable {
     private ReaderState begin() {
         folder.awaitSaved();
         ReaderState state = folder.load();
-        // A state that was wrong may have come from a peer, which would give it again.
+        // A bad snapshot may have come from a peer, which would give it again.
         return state != null
                 ? state
                 : beginWith(config.isFromPeer() && !folder.hasDropped() ? askPeers(why -> {}) : null);
@@ -154,7 +154,7 @@ public final class FeedServer implements AutoCloseable {
                 log);
     }
 
-    /** Empties the folder for a state of another feed process, or with null for the first event. */
+    /** Empties the folder for a snapshot of another feed process, or with null for the first event. */
     private ReaderState beginWith(byte[] saved) {
         ReaderState state = saved == null ? new ReaderState() : ReaderState.restore(saved);
         folder.clear();

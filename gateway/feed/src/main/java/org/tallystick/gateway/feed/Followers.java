@@ -68,7 +68,7 @@ final class Followers implements EventHandler {
             }
         }
 
-        /** A session that is too far behind, or misled, is closed, and its reader resumes from a state. */
+        /** A session that is too far behind, or misled, is closed, and its reader resumes from a snapshot. */
         boolean mustClose() {
             return isMisled || isOverrun;
         }

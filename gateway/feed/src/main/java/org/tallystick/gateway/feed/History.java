@@ -63,7 +63,7 @@ final class History {
         boolean has(int participantId, long seq);
     }
 
-    /** The feed goes on after the event of its state. */
+    /** The feed resumes after the last event of its snapshot. */
     History(FeedFolder.HistoryStart start, long stateSeq, int segmentLength) {
         this(start, stateSeq, segmentLength, (participantId, seq) -> true);
     }
@@ -133,7 +133,7 @@ final class History {
         }
     }
 
-    /** Writes what is pending. The result must have run, on any thread, before a state after this event counts. */
+    /** Writes what is pending. The result must have run, on any thread, before a snapshot after this event counts. */
     Runnable flush(long seq) {
         List<Path> changed = new ArrayList<>(List.of(ended.file()));
         Map<Integer, ParticipantHistory.End> ends = new HashMap<>(savedEnds);

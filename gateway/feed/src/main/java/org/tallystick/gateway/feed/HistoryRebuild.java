@@ -11,8 +11,8 @@ import org.tallystick.client.market.MarketFeed;
 import org.tallystick.client.market.ReaderState;
 
 /**
- * Fills the gaps that damage has left in a history. It reads the events from the first one, on a thread of its own, while the
- * feed goes on serving.
+ * Fills the gaps that damage has left in a history. It reads the events from the first one, on a thread of its own,
+ * while the feed process keeps serving.
  */
 final class HistoryRebuild implements AutoCloseable {
     private final FeedConfig config;

@@ -81,7 +81,7 @@ final class HistorySearch {
                 : record.reportHeader().sessionId();
     }
 
-    /** Whether it has all that a request wants of the past before a state. */
+    /** Whether it has all that a request wants of the past before a snapshot. */
     boolean covers(ReaderRequestDecoder request, ServedMarket.Cut state) throws IOException {
         if (request.fromSeq() >= firstSeq || request.fromReportSeq() > state.reportSeq()) {
             return true;
@@ -104,7 +104,7 @@ final class HistorySearch {
         return reportSeq > 0 && reportSeq <= request.fromReportSeq();
     }
 
-    /** Gives the wanted records up to a state. Throws where a report is missing. */
+    /** Gives the wanted records up to a snapshot. Throws where a report is missing. */
     void readPast(ReaderRequestDecoder request, ServedMarket.Cut state, Sink sink) throws IOException {
         int first = 0;
         while (first + 1 < segments.size() && isBefore(segments.get(first + 1), request)) {
@@ -125,7 +125,7 @@ final class HistorySearch {
                 throw segment.damageAt(end);
             }
             if (batch.size() == 0) {
-                // The reader hears that the search goes on.
+                // Notifies the reader that the search continues.
                 sink.accept(new byte[0]);
             }
         }

@@ -29,14 +29,14 @@ import org.tallystick.codecs.keys.VerifyingKey;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.gateway.common.LoginLimits;
 
-/** One connection until its key is admitted or refused. It never waits, and holds a few hundred bytes. */
+/** One connection until its key is admitted or rejected. It never waits, and holds a few hundred bytes. */
 final class Login {
     private static final int PREFIX = ReaderPrefixDecoder.BLOCK_LENGTH;
     private static final int MAX_FRAME_LENGTH = 1024;
     private static final int OPERATOR_ID = 1;
     private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(10);
 
-    /** Time in which the feed hears of a key that was just registered, or reads its first event. */
+    /** Time in which the feed process learns of a key that was just registered, or reads its first event. */
     private static final long MOMENT_NS = TimeUnit.MILLISECONDS.toNanos(500);
 
     private static final SecureRandom RANDOM = new SecureRandom();

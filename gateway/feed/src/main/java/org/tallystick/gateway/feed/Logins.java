@@ -17,8 +17,9 @@ import org.agrona.CloseHelper;
 import org.tallystick.gateway.common.Turns;
 
 /**
- * Accepts connections, and holds them until they have proved a key. One thread serves them all. Room and signature checks are
- * shared by address, and within an address by the participant whose key is claimed. So a flood harms only its own share.
+ * Accepts connections, and holds them until they have proved a key. One thread serves them all. Connection slots and
+ * signature checks are shared by address, and within an address by the participant whose key is claimed. So a flood
+ * exhausts only its own quota.
  */
 final class Logins implements Runnable {
     static final int MOST = 2048;

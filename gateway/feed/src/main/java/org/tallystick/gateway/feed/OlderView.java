@@ -14,8 +14,9 @@ import org.tallystick.codecs.events.PositionChangedDecoder;
 import org.tallystick.codecs.schema.OrderView;
 
 /**
- * Finds the event from which a participant's view would be wrong in a reader that skips {@code InstrumentAmended}. Its connection
- * ends there. The reader then rejects the next snapshot, which has other instruments, and a new one starts with the present terms.
+ * Finds the event from which a participant's view would be wrong in a reader that skips {@code InstrumentAmended}. Its
+ * connection ends there. The reader then rejects the next snapshot, which has other instruments, and a new one starts
+ * with the current parameters.
  */
 final class OlderView {
     private final ReaderState state;

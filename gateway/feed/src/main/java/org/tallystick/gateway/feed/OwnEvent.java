@@ -41,7 +41,7 @@ final class OwnEvent {
     private static final List<String> OF_ACCOUNT =
             List.of("PositionChanged", "ClosedOut", "Deleveraged", "MarginCalled", "LossUnpaid", "HaircutApplied");
 
-    /** A refused request may name the account of another participant, so the session decides. */
+    /** A rejected request may name the account of another participant, so the session decides. */
     private static final List<String> OF_SESSION = List.of(
             "OrderRejected", "OrderChangeRejected", "MassCancelCompleted", "MassCancelRejected", "MassCancelEnded");
 
@@ -171,7 +171,7 @@ final class OwnEvent {
         };
     }
 
-    /** Always the longest form, since the length would tell whether a side has a text id or pays a fee. */
+    /** Always the longest form, since the length would reveal whether a side has a text id or pays a fee. */
     private DirectBuffer tradeFor(boolean hasBuy, boolean hasSell) {
         copy.setMemory(0, BODY + TradeEncoder.BLOCK_LENGTH, (byte) 0);
         tradeCopy
@@ -217,7 +217,7 @@ final class OwnEvent {
         return copied(event.capacity());
     }
 
-    /** The other end of a transfer becomes the outside, whether it is an account, the fees or a pool. */
+    /** The other end of a transfer becomes the outside, whether it is an account, the fees or an insurance fund. */
     private DirectBuffer transferFor(boolean pays, boolean isPaid) {
         copy.putBytes(0, event, 0, event.capacity());
         transferCopy.wrap(copy, BODY);

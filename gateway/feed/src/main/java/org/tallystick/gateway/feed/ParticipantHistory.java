@@ -21,8 +21,8 @@ import org.agrona.collections.LongArrayList;
 import org.tallystick.codecs.feed.OwnRecordEncoder;
 
 /**
- * Writes the history of one participant. Only the last segment grows, and its index is in memory. After a crash that segment
- * is cut back to the feed's state, and its index is made anew. Readers' threads ask it where things are.
+ * Writes the history of one participant. Only the last segment grows, and its index is in memory. After a crash that
+ * segment is truncated to the feed's snapshot, and its index is rebuilt. Readers' threads ask it where things are.
  */
 final class ParticipantHistory {
     /** Has the first event that it still covers once segments were removed, and then the one from which it is being rebuilt. */
@@ -38,9 +38,9 @@ final class ParticipantHistory {
     private int pendingLength;
     /** For each link that the pending records still lack: its key, and then where record and link begin. */
     private LongArrayList unlinked = new LongArrayList();
-    /** The keys that {@link History} has been told of. */
+    /** The keys that have been reported to {@link History}. */
     private int countedKeys;
-    /** The keys for which the index still has room from an earlier segment. They count as if they were there. */
+    /** The keys for which the index still has capacity from an earlier segment. They count as if they were there. */
     private int reservedKeys;
 
     /** Null until the next record begins one. */

@@ -27,7 +27,7 @@ import org.tallystick.codecs.keys.VerifyingKey;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.gateway.common.KeyLookup;
 
-/** One admitted connection, on a thread of its own. It answers the one request. */
+/** One admitted connection, on a thread of its own. It serves a single request. */
 final class ReaderSession implements Runnable, Recipient {
 
     static final long SIGN_OF_LIFE_NS = TimeUnit.MILLISECONDS.toNanos(500);
@@ -76,7 +76,7 @@ final class ReaderSession implements Runnable, Recipient {
         void run(HistorySearch.Sink sink) throws IOException;
     }
 
-    /** This feed cannot answer now. The reader hears why, and tries another. */
+    /** This feed process cannot respond now. The reader receives the reason, and tries another. */
     private static final class UnavailableException extends IOException {
         private static final long serialVersionUID = 1;
 
@@ -335,7 +335,7 @@ final class ReaderSession implements Runnable, Recipient {
         }
     }
 
-    /** Returns whether the condition came true in time. The reader hears meanwhile that the feed lives. */
+    /** Returns whether the condition came true in time. Meanwhile the reader receives heartbeats. */
     private boolean await(long timeoutNs, BooleanSupplier condition) throws IOException {
         long beganNs = System.nanoTime();
         long toldNs = beganNs;
@@ -380,7 +380,7 @@ final class ReaderSession implements Runnable, Recipient {
         queued.add(frames);
     }
 
-    /** Notes that a state of this length was made for it. */
+    /** Notes that a snapshot of this length was made for it. */
     void holdState(int length) {
         stateBytes = length;
     }

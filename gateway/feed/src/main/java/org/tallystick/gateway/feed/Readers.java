@@ -24,8 +24,8 @@ import org.tallystick.gateway.common.Metrics;
 import org.tallystick.gateway.common.StreamLag;
 
 /**
- * The admitted connections of a feed process, and their bounds. Each has a thread, so that none delays another or the public
- * feed. For any thread.
+ * The admitted connections of a feed process, and their capacity limits. Each has a thread, so that none delays another
+ * or the public feed. For any thread.
  */
 final class Readers implements AutoCloseable {
     static final int MOST_OF_PARTICIPANT = 32;
@@ -124,7 +124,7 @@ final class Readers implements AutoCloseable {
         }
     }
 
-    /** The participant with the most bytes under way does not count, so that it cannot take the room of the others. */
+    /** The participant with the most bytes in flight does not count, so that it cannot use up the others' capacity. */
     boolean hasRoomForState(int holderId) {
         Map<Integer, Long> held = admitted.stream()
                 .collect(Collectors.groupingBy(

@@ -252,7 +252,7 @@ final class Records {
         if (chain == Chain.ORDER_ID) {
             return report.execType() == ExecType.REJECTED ? NONE : chain.key(report.orderId(), salt);
         }
-        // An order takes its name again when it ends, so an order that was refused for that name meanwhile does not
+        // An order takes its name again when it ends, so an order that was rejected for that name meanwhile does not
         // count.
         if (report.leavesQty() > 0 && report.execType() != ExecType.NEW && report.execType() != ExecType.REPLACED) {
             return NONE;

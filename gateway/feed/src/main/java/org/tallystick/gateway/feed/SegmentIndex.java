@@ -112,7 +112,7 @@ final class SegmentIndex {
         }
     }
 
-    /** Makes the index anew from the segment, and returns what it has. */
+    /** Rebuilds the index from the segment, and returns its entries. */
     Long2LongHashMap rebuild(long salt) throws IOException {
         Long2LongHashMap offsets = new Long2LongHashMap(Records.NONE);
         int end = segment.scan((record, offset) -> {

@@ -73,7 +73,7 @@ final class ServedMarket implements AutoCloseable {
         }
     }
 
-    /** A state for a reader, with its last event and the participant's last report. */
+    /** A snapshot for a reader, with its last event and the participant's last report. */
     record Cut(byte[] state, long seq, long reportSeq) {
         /** The snapshot does not have the participant, so only its history knows the last report. */
         static final long UNCOUNTED = Long.MAX_VALUE;
@@ -206,7 +206,7 @@ final class ServedMarket implements AutoCloseable {
         }
     }
 
-    /** A request for which there is no room waits for its next turn. */
+    /** A request for which there is no capacity waits for its next turn. */
     private void answer(StateRequest request) {
         ReaderSession session = request == null ? null : request.session;
         if (session == null || !readers.hasRoomForState(session.holderId())) {
@@ -228,7 +228,10 @@ final class ServedMarket implements AutoCloseable {
                 History.isAbsent(feed, id) ? Cut.UNCOUNTED : feed.dropCopy().lastReportSeq(id)));
     }
 
-    /** Asks for a state between two transactions. A participant's session gets all transactions after it. For any thread. */
+    /**
+     * Asks for a snapshot between two transactions. A participant's session gets all transactions after it. For any
+     * thread.
+     */
     CompletableFuture<Cut> cut(ReaderSession session, ReaderRequestKind kind) {
         StateRequest request = new StateRequest(session, kind, new CompletableFuture<>());
         List<Integer> holder = List.of(session.holderId());
@@ -243,7 +246,9 @@ final class ServedMarket implements AutoCloseable {
         return request.result;
     }
 
-    /** The last event of the oldest state that readers, or the feed's next start, may go on from. For any thread. */
+    /**
+     * The last event of the oldest snapshot that readers, or the feed's next start, may resume from. For any thread.
+     */
     long oldestStateSeq() {
         return folder.oldestSeq().orElse(firstSeq);
     }

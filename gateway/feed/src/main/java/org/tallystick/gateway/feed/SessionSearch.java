@@ -62,7 +62,10 @@ final class SessionSearch {
         return history.countOf(sessionId) >= to;
     }
 
-    /** Counts back, and returns from which number on the history can tell. The sink hears that the search continues. */
+    /**
+     * Counts back, and returns the first number that the history can supply. The sink is notified that the search
+     * continues.
+     */
     long seek(HistorySearch.Sink sink) throws IOException {
         List<Segment> segments = history.segments();
         for (int i = segments.size() - 1; i >= 0 && !countdown.hasSettled(from); i--) {

@@ -7,7 +7,7 @@ import org.tallystick.client.market.ReplicaBook;
 import org.tallystick.client.market.ReplicaLevel;
 import org.tallystick.client.market.ReplicaOrder;
 
-/** All that the public feed tells of a market, as text. */
+/** All that the public feed shows of a market, as text. */
 final class Displayed {
     private Displayed() {}
 

@@ -46,7 +46,7 @@ class LiquidationViewTest {
     private Venue venue;
     private FeedServer server;
 
-    /** A participant's view, with the events and reports of liquidation that it was told. */
+    /** A participant's view, with the events and reports of liquidation that it received. */
     private final class View implements DropCopyListener {
         private final int firm;
         private final MarketFeed feed = new MarketFeed();

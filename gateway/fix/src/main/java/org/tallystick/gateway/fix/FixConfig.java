@@ -41,7 +41,7 @@ public record FixConfig(
         checked(address, tls != null || allowsPlain, maxSessions);
     }
 
-    /** Answers the address, or tells what is wrong before an exchange is reached. */
+    /** Returns the address, or reports what is wrong before an exchange is reached. */
     public static InetSocketAddress checked(InetSocketAddress address, boolean mayLeaveLoopback, int maxSessions) {
         if (address.isUnresolved()) {
             throw new IllegalArgumentException("the host '" + address.getHostString() + "' is not known");

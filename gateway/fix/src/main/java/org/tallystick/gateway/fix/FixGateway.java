@@ -318,7 +318,7 @@ public final class FixGateway implements AutoCloseable {
                 .thenCompose(Function.identity());
     }
 
-    /** Completes when it has stopped; exceptionally where it could not go on. */
+    /** Completes when it has stopped; exceptionally if it could not continue. */
     public CompletableFuture<Void> ended() {
         return ended;
     }

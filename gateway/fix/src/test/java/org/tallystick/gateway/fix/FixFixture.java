@@ -45,7 +45,7 @@ import org.tallystick.testing.Polling;
 public final class FixFixture implements AutoCloseable {
     public static final String OPERATOR = "OPERATOR";
 
-    /** What the gateways have told their operator. */
+    /** What the gateways have logged for their operator. */
     public final List<String> warnings = new CopyOnWriteArrayList<>();
 
     private final EmbeddedExchange exchange;

@@ -17,7 +17,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A session's day goes by its client's clock, so a test changes the day by setting that clock. Only one gateway is told the schedule. */
+/**
+ * A session's day goes by its client's clock, so a test changes the day by setting that clock. Only one gateway is
+ * given the schedule.
+ */
 @Tag("slow")
 class ScheduledResetTest extends SmallRingCase {
     private Instant midnight;

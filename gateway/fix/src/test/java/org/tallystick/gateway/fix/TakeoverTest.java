@@ -10,7 +10,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** A session goes on at another gateway, which has only the exchange's log. */
+/** A session continues at another gateway, which has only the exchange's log. */
 class TakeoverTest {
     private static FixFixture venue;
     private static FixGateway first;

@@ -33,7 +33,10 @@ import org.tallystick.gateway.market.Clearing;
 import org.tallystick.gateway.market.Currency;
 import org.tallystick.gateway.market.MarketRoutes;
 
-/** Defines an asset, with or without clearing, and replaces a derivative's margin terms. The exchange judges whether terms go together. */
+/**
+ * Defines an instrument (an asset in the HTTP API), with or without clearing, and replaces a derivative's margin
+ * parameters. The exchange checks that the parameters are consistent.
+ */
 record DefinitionRoutes(OrderRequests requests, RequestTurns turns) {
     private static final String DEFAULT_MAX_QTY = "1000000000";
     private static final String TICKER = "ticker";
@@ -98,7 +101,7 @@ record DefinitionRoutes(OrderRequests requests, RequestTurns turns) {
                         : defined.thenComposeAsync(now -> addPriceAge(call, fields, asset, ageMs), call.executor()));
     }
 
-    /** The price age takes a second command. What would reject that must not leave an asset without it. */
+    /** The price age takes a second command. A rejection of that command must not leave an instrument without it. */
     private void checkPriceAge(Call call, Fields clearing, Asset asset) {
         String field = clearing.name(PRICE_AGE);
         if (!asset.isDerivative()) {

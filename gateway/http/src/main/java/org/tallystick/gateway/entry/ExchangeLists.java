@@ -15,7 +15,7 @@ import org.tallystick.gateway.http.ApiException;
 import org.tallystick.gateway.http.ApiJson;
 import org.tallystick.gateway.http.Call;
 
-/** Answers a request with lists that only the exchange has. The caller's session reads them, a page at a time. */
+/** Responds to a request with lists that only the exchange has. The caller's session reads them, a page at a time. */
 final class ExchangeLists {
     private static final int MAX_LISTED = 10_000;
 

@@ -31,7 +31,7 @@ import org.tallystick.gateway.market.Asset;
 import org.tallystick.gateway.market.MarketRoutes;
 import org.tallystick.gateway.market.Sparse;
 
-/** Mass quotes, and mass cancels by conditions. Each is answered from its one report. */
+/** Mass quotes, and mass cancels by conditions. Each response is built from a single report. */
 record MassRoutes(OrderRequests requests) {
     private static final String ASSET = "assetID";
     private static final String REQUEST_ID = "requestID";
@@ -120,7 +120,7 @@ record MassRoutes(OrderRequests requests) {
         return answer;
     }
 
-    /** The report has the figures only of the first side that a limit, a block or the collar refused. */
+    /** The report has the figures only of the first side that a limit, a trading block or the collar rejected. */
     private static ApiException refusal(Quote quote, MassQuoteReportDecoder.SidesDecoder side, Refusal figures) {
         String price = (side.side() == Side.BUY ? quote.bid : quote.ask).name;
         Function<OrderField, String> names =

@@ -18,10 +18,10 @@ import org.tallystick.gateway.http.Call;
 import org.tallystick.gateway.market.MarketState;
 
 /**
- * Sends a definition under a free id, and under another if a different client takes that first. The exchange remembers a rejection
- * under its request key, so each attempt has its own key, and a repeated request retraces them.
+ * Sends a definition under a free id, and under another if a different client takes that first. The exchange remembers
+ * a rejection under its request key, so each attempt has its own key, and a repeated request retraces them.
  *
- * @param isNameTaken tells a duplicate name from a duplicate id, which have the same reject reason
+ * @param isNameTaken distinguishes a duplicate name from a duplicate id, which have the same reject reason
  */
 record NewDefinition(
         OrderRequests requests,

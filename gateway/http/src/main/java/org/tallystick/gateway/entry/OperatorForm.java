@@ -112,7 +112,7 @@ final class OperatorForm {
         understood.put(CommandApi.CURRENCY, currency.symbol());
     }
 
-    /** A derivative has its own pool, and a currency the fees and the common pool. */
+    /** A derivative has its own insurance fund, and a currency the fees and the common fund. */
     private void readPool(CommandParameter parameter) {
         String key = parameter.http();
         if (fields.has(CommandApi.CURRENCY)) {
@@ -163,7 +163,7 @@ final class OperatorForm {
             throw fields.refusal("MISSING_FIELD", "assetID", "is missing, and " + key + " needs its decimals");
         }
         boolean isPrice = parameter.kind() == FieldKind.PRICE;
-        // New terms need to fit only the decimals.
+        // New instrument parameters need to fit only the decimals.
         long units = command.definition().message().templateId() == AmendRequestEncoder.TEMPLATE_ID
                 ? fields.decimal(key, isPrice ? asset.priceDecimals() : asset.qtyDecimals(), "TOO_MANY_DECIMALS", 1)
                 : isPrice ? fields.price(key, asset) : fields.quantity(key, asset);
@@ -251,7 +251,7 @@ final class OperatorForm {
         throw error;
     }
 
-    /** Adds the figures of a refusal, and says what its reason means for a command about money. */
+    /** Adds the figures of a rejection, and says what its reason means for a command about money. */
     private void explainMoney(ApiException error, RejectReason reason, CommandParameter blamed, long units) {
         String name = command.definition().message().name();
         String bound = blamed == null || units == Fields.ABSENT

@@ -35,7 +35,10 @@ import org.tallystick.gateway.http.Scope;
 import org.tallystick.gateway.market.Asset;
 import org.tallystick.gateway.market.OwnTransaction;
 
-/** A route for each operator command of the data dictionary, one that halts an asset, and one that loads a calendar. */
+/**
+ * A route for each operator command of the data dictionary, one that halts an instrument, and one that loads a
+ * calendar.
+ */
 record OperatorRoutes(OrderRequests requests) {
     /** Like cancels, these pass whatever the caller's limit of requests says. */
     private static final Set<String> STOP_TRADING = Set.of("BlockRequest", "KillRequest", "FreezeRequest");
@@ -75,7 +78,10 @@ record OperatorRoutes(OrderRequests requests) {
         return send(call, form, PendingCommand.Kind.OPERATOR).thenApplyAsync(form::answer, call.executor());
     }
 
-    /** Answers once this gateway follows the change, so that the caller's next request finds the new names and terms. */
+    /**
+     * Responds once this gateway follows the change, so that the caller's next request finds the new names and
+     * parameters.
+     */
     private CompletableFuture<?> change(Call call, CommandDefinition definition) {
         OperatorForm form = new OperatorForm(requests.market(), call, definition, Map.of());
         int template = definition.message().templateId();
@@ -104,7 +110,7 @@ record OperatorRoutes(OrderRequests requests) {
                                 : call.executor());
     }
 
-    /** Answers with the price and the volume, which only the event has. */
+    /** Responds with the price and the volume, which only the event has. */
     private CompletableFuture<?> uncross(Call call, OperatorForm form) {
         Asset asset = requests.asset(call);
         return send(call, form, PendingCommand.Kind.UNCROSS)

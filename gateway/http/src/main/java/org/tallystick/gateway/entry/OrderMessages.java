@@ -36,7 +36,10 @@ public final class OrderMessages {
     /** Sends the messages of one batch or socket in their order. */
     @FunctionalInterface
     public interface Sender {
-        /** {@return the order that answers a message} It throws an {@link ApiException} for one that it refuses at the door. */
+        /**
+         * {@return the order in response to a message} It throws an {@link ApiException} for one that the gateway
+         * itself rejects.
+         */
         CompletableFuture<Object> send(String op, Call part);
     }
 
@@ -86,8 +89,8 @@ public final class OrderMessages {
     }
 
     /**
-     * {@return what takes the messages of one socket, and gives the result of each} It gives null for a message that is about
-     * no order, and throws an {@link ApiException} for one that it refuses at the door.
+     * {@return what takes the messages of one socket, and gives the result of each} It gives null for a message that is
+     * about no order, and throws an {@link ApiException} for one that the gateway itself rejects.
      */
     public Function<ObjectNode, CompletableFuture<ObjectNode>> ofSocket(Call upgrade) {
         Call socket = upgrade.detached();

@@ -5,7 +5,7 @@ import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 import org.tallystick.gateway.http.ApiException;
 
-/** Sends the requests of one batch or socket in their order. None waits for the answers before it, unless it needs them. */
+/** Sends the requests of one batch or socket in their order. None waits for earlier responses, unless it needs them. */
 final class OrderSequence {
     private final CommandLink link;
     private final Executor executor;
@@ -34,7 +34,7 @@ final class OrderSequence {
         return answer;
     }
 
-    /** What this gateway has not heard of may come from an earlier request, or from another gateway. */
+    /** What this gateway has not seen may come from an earlier request, or from another gateway. */
     private CompletableFuture<CompletableFuture<?>> send(
             long number, CompletableFuture<?> earlier, Supplier<CompletableFuture<?>> request) {
         try {

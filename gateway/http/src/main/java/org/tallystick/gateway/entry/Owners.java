@@ -33,7 +33,7 @@ final class Owners {
         return market.isOperator(caller.participantId()) && caller.may(RouteRole.RISK);
     }
 
-    /** Refuses a field that reaches beyond the caller's own participant, unless the caller may. */
+    /** Rejects a field that reaches beyond the caller's own participant, unless the caller may. */
     void requireReach(String key) {
         caller.requireOperator(market.isOperator(caller.participantId()), RouteRole.RISK, key);
     }

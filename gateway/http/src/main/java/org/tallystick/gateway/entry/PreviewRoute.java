@@ -18,7 +18,7 @@ import org.tallystick.gateway.http.Scope;
 import org.tallystick.gateway.market.Asset;
 import org.tallystick.gateway.market.MarketState;
 
-/** Tells what an order would cost, and whether the exchange would find the money for it. It sends nothing. */
+/** Reports what an order would cost, and whether it would pass the funds check. It sends nothing. */
 record PreviewRoute(OrderRequests requests) {
     void addTo(Routes routes) {
         routes.post("/assets/{assetID}/orders/preview", RouteRole.VIEW, Scope.ONE, call -> {
@@ -47,7 +47,7 @@ record PreviewRoute(OrderRequests requests) {
             return error == null ? json : json.set("error", error.body());
         }
 
-        /** Adds the figures, and returns what the order would be refused with. */
+        /** Adds the figures, and returns the rejection that the order would get. */
         private ApiException judge(ObjectNode json) {
             boolean isBuy = order.side() == Side.BUY;
             requireOnStep(order.quantity(), asset.lotSize(), OrderField.ORDER_QTY);

@@ -92,7 +92,7 @@ record MoneyHistory(MarketState market, HistoryStore store) {
                 .filter(end -> asked.include(end.participantId(), end.accountId()));
     }
 
-    /** One end of a transfer. The other end is told only where it is the participant's own account. */
+    /** One end of a transfer. The other end is shown only if it is the participant's own account. */
     private ObjectNode entry(EventRow row, TransferEnd end) {
         Currency currency = market.currency(row.get(Id.ASSET_ID));
         TransferKind kind = TransferKind.valueOf(row.get(Text.KIND));

@@ -123,7 +123,7 @@ public final class CommandApi {
             String name = nameOf(command);
             if (!operation.has("operationId")) {
                 String id = name.substring(0, 1).toLowerCase(Locale.ROOT) + name.substring(1);
-                // The halt of one asset has the plain name.
+                // The halt of one instrument has the plain name.
                 boolean isTaken = document.findValuesAsText("operationId").contains(id);
                 operation.put("operationId", isTaken ? id + "Request" : id);
                 operation

@@ -48,7 +48,7 @@ record RouteParameters(Set<String> names, CsvAnswer csv, FilterNames filters) {
 
     /** Checks the parameters, and returns what puts the answer into the format that the request asks for. */
     UnaryOperator<Object> check(Call call) {
-        // A command refuses what it has not read, which also covers the objects within its body.
+        // A command rejects what it has not read, which also covers the objects within its body.
         if ("GET".equals(call.route().method()) || call.route().isPublic()) {
             Set<String> unknown = new LinkedHashSet<>(call.query().keySet());
             call.body().fieldNames().forEachRemaining(unknown::add);

@@ -40,7 +40,7 @@ public enum Scope {
     BATCH,
     /** That of each message. */
     SOCKET,
-    /** None: the gateway answers. */
+    /** None: the gateway responds itself. */
     GATEWAY;
 
     /** {@return whether the rows of all shards are merged} */

@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** Gives a value one type in requests and answers, so that a generated client can send back what it has received. */
+/** Gives a value one type in requests and responses, so that a generated client can send back what it has received. */
 final class SharedTypes {
     private static final String TYPE = "type";
     private static final String ENUM = "enum";
@@ -59,7 +59,7 @@ final class SharedTypes {
         }
     }
 
-    /** Answers have upper case, and requests either. Generators need a name for each spelling. */
+    /** Responses use upper case, and requests either. Generators need a name for each spelling. */
     static ObjectNode inBothCases(Set<String> words) {
         ObjectNode schema = ApiJson.object().put(TYPE, "string").put("description", "Answers have upper case");
         ArrayNode values = schema.putArray(ENUM);

@@ -22,7 +22,7 @@ final class Accounts {
     long positionsSeq;
     int computedRows;
 
-    /** An update cannot tell that a row has gone, so a reader before these events gets a snapshot. */
+    /** An update cannot express that a row has gone, so a reader before these events gets a snapshot. */
     long closedSeq;
 
     long redefinedSeq;

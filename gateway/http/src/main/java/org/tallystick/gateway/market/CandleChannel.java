@@ -9,7 +9,9 @@ import org.tallystick.archive.store.Timescale;
 import org.tallystick.archive.table.EventRow;
 import org.tallystick.archive.table.ExportColumn.Numeric;
 
-/** The newest candles of one asset and one interval. A bust may remove a candle, so its readers get a new snapshot. */
+/**
+ * The newest candles of one instrument and one interval. A bust may remove a candle, so its readers get a new snapshot.
+ */
 final class CandleChannel extends ValueChannel<Candle> {
     private static final int KEPT = 60;
 
@@ -70,7 +72,7 @@ final class CandleChannel extends ValueChannel<Candle> {
         settled = after(settled, trade);
     }
 
-    /** Takes the asset's recent trades that still stand. */
+    /** Takes the instrument's recent trades that were not busted. */
     void onBust(EventRow bust, EventRow busted, List<EventRow> standing) {
         bustSeq = bust.seq();
         long startNs = startOf(busted);

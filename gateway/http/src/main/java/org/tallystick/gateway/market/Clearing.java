@@ -11,9 +11,9 @@ import org.tallystick.archive.table.ExportColumn.Text;
 import org.tallystick.codecs.clearing.ClearingTerms;
 import org.tallystick.codecs.types.ClearingKind;
 
-/** How the trades of an asset move money. Only spot has a base currency. */
+/** How the trades of an instrument move money. Only spot has a base currency. */
 public record Clearing(ClearingTerms terms, Currency quote, Currency base) {
-    /** That of a delisted instrument, which needs no margin terms. */
+    /** That of a delisted instrument, which needs no margin parameters. */
     static Clearing past(EventRow defined, EventRow fees, IntFunction<Currency> currencies) {
         int quote = defined.get(Id.QUOTE_ASSET_ID);
         int base = defined.get(Id.BASE_ASSET_ID);

@@ -31,10 +31,10 @@ record Format<T>(BiConsumer<StateOutput, T> writer, Function<StateInput, T> read
     private static final Format<Asset> DELISTED = shared(
             Asset.class, (out, asset) -> out.all(asset.past(), ROW), in -> Asset.delisted(in.all(ROW), in::currency));
 
-    /** The number 0 is followed by one that a refused order named, and -1 by a delisted instrument. */
+    /** The number 0 is followed by one that a rejected order named, and -1 by a delisted instrument. */
     static final Format<Asset> ASSET = new Format<>(
             (out, asset) -> {
-                // The market continues while it is written, so the asset may have been delisted since.
+                // The market continues while it is written, so the instrument may have been delisted since.
                 if (asset.isDelisted() && asset.delisting().seq() <= out.seq) {
                     out.numbers(-1).one(asset, DELISTED);
                 } else {

@@ -60,7 +60,7 @@ final class Holdings {
     private final NavigableMap<Integer, Traded> traded = new TreeMap<>();
     private final NavigableMap<Integer, Margined> margined = new TreeMap<>();
 
-    /** All that it ever had, so that a reader hears of a balance that became 0. */
+    /** All that it ever had, so that a reader learns of a balance that became 0. */
     private final NavigableMap<String, Currency> currencies = new TreeMap<>();
 
     private Currency lastCurrency;
@@ -135,7 +135,7 @@ final class Holdings {
         fill.addTo(traded.get(fill.asset().id()).settled);
     }
 
-    /** Makes the position what it would be without a fill, from the asset's recent trades that still stand. */
+    /** Makes the position what it would be without a fill, from the instrument's recent trades that were not busted. */
     void onBust(EventRow bust, Asset asset, List<EventRow> standing) {
         AccountPosition settled = traded.get(asset.id()).settled;
         AccountPosition position = settled.copy();
@@ -173,7 +173,7 @@ final class Holdings {
     }
 
     void onTransfer(Currency currency, long seq) {
-        // A run comes here for every position, and the map is rarely in the processor's cache.
+        // A settlement cycle calls this for every position, and the map is rarely in the CPU cache.
         if (!currency.equals(lastCurrency)) {
             lastCurrency = currency;
             all.computedRows += currencies.put(currency.symbol(), currency) == null ? 1 : 0;
@@ -220,7 +220,7 @@ final class Holdings {
         return row == null ? currency.amount(0) : figure.apply(row).toPlainString();
     }
 
-    /** Adds those that changed after an event, by the ids of their assets. */
+    /** Adds those that changed after an event, by instrument id. */
     void putPositions(ArrayNode array, long afterSeq) {
         Map<Integer, ObjectNode> rows = new TreeMap<>();
         traded.values().stream()

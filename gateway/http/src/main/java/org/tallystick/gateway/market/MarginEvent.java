@@ -10,7 +10,10 @@ import org.tallystick.archive.table.ExportColumn.Wide;
 import org.tallystick.archive.table.ExportTable;
 import org.tallystick.archive.table.TableRows;
 
-/** What a run did to an account beyond settling it: a close-out, deleveraging, a margin call, a haircut, or a loss that it left unpaid. */
+/**
+ * What a settlement cycle did to an account beyond settling it: a liquidation, deleveraging, a margin call, a haircut,
+ * or a loss that it left unpaid.
+ */
 public record MarginEvent(Asset asset, EventRow row) {
     public ObjectNode json() {
         Currency currency = asset.currency();
@@ -44,7 +47,7 @@ public record MarginEvent(Asset asset, EventRow row) {
                 .put("remainingQty", asset.quantity(before.subtract(closed)));
     }
 
-    /** Version 3 of the rules states none, and takes all the backing. */
+    /** Version 3 of the rules states none, and takes all the collateral. */
     private String charge() {
         long charge = row.get(Numeric.CHARGE);
         return asset.currency()

@@ -14,9 +14,12 @@ import org.tallystick.codecs.clearing.ClearingTerms;
 import org.tallystick.codecs.types.MarkKind;
 import org.tallystick.gateway.http.ApiText;
 
-/** Mark, index, funding, pool, present terms and safeguards of a derivative. Every message has all of them. */
+/**
+ * Mark price, index price, funding, insurance fund, current parameters and safeguards of a derivative. Every message
+ * has all of them.
+ */
 final class MarkChannel implements Channel {
-    /** The rows are null before the first, and {@code cleared} is null unless the asset is a derivative. */
+    /** The rows are null before the first, and {@code cleared} is null unless the instrument is a derivative. */
     record State(
             Asset asset,
             EventRow mark,
@@ -30,7 +33,7 @@ final class MarkChannel implements Channel {
             return cleared != null && cleared.isUnprotected();
         }
 
-        /** What an operator can have changed in the asset's definition. */
+        /** What an operator can have changed in the instrument's definition. */
         ObjectNode terms() {
             return cleared == null
                     ? Sparse.object()
@@ -126,7 +129,7 @@ final class MarkChannel implements Channel {
         changedSeq = row.seq();
     }
 
-    /** Takes the pool at the end of a transaction. */
+    /** Takes the insurance fund's balance at the end of a transaction. */
     void onPool(long balance, long eventSeq) {
         pool = balance;
         changedSeq = eventSeq;

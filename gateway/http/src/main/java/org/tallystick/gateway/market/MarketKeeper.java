@@ -19,8 +19,9 @@ import org.tallystick.client.market.ReaderState;
 import org.tallystick.gateway.common.Worker;
 
 /**
- * Starts a market from a state, and saves it while it runs. A market that starts from a feed process's state lacks its past. A
- * second market then reads the past events aside, and replaces the first when both are at the same event.
+ * Starts a market from a snapshot, and saves it while it runs. A market that starts from a feed process's snapshot
+ * lacks its past. A second market then reads the past events aside, and replaces the first when both are at the same
+ * event.
  */
 public final class MarketKeeper implements AutoCloseable {
     private static final Duration STEP = Duration.ofMillis(20);
@@ -51,7 +52,7 @@ public final class MarketKeeper implements AutoCloseable {
     private long savedNs = System.nanoTime();
     private long saveDueNs = savedNs;
 
-    /** {@code onFailure} hears why the past cannot be read. */
+    /** {@code onFailure} receives the reason why the past cannot be read. */
     public MarketKeeper(
             MarketState market,
             SavedMarket file,
@@ -201,7 +202,7 @@ public final class MarketKeeper implements AutoCloseable {
         return reader.nextSeq() > seq;
     }
 
-    /** Runs while the served market stands still. */
+    /** Runs while the served market is paused. */
     private boolean replace(EventRecord.Cursor reader, MarketState behind) {
         if (!approach(reader)) {
             return false;

@@ -43,7 +43,7 @@ final class MoneyModel implements LedgerListener {
     /** By currency: what came in, less what went out. */
     private final Map<Integer, Long> totals = new HashMap<>();
 
-    /** By account id, since a run looks up the account of every position. */
+    /** By account id, since a settlement cycle looks up the account of every position. */
     private Holdings[] known = {};
 
     /** No derivative's prices become stale up to this time. No event says when they do. */
@@ -130,7 +130,7 @@ final class MoneyModel implements LedgerListener {
         changedAssets.addInt(instrumentId);
     }
 
-    /** The ledger may tell of a transaction before the model has its definitions, so the changes wait until here. */
+    /** The ledger may report a transaction before the model has its definitions, so the changes wait until here. */
     void onCommit() {
         while (!changedAssets.isEmpty()) {
             refresh(model.assets.get(changedAssets.pollInt()));
@@ -167,13 +167,13 @@ final class MoneyModel implements LedgerListener {
         market.marks.onPool(
                 ledger.instrument(market.asset.id()).pool().unscaledValue().longValueExact(), model.seq);
         follow(market);
-        // A recorded day knows all definitions in advance, and lists an asset only from its event on.
+        // A recorded day knows all definitions in advance, and lists an instrument only from its event on.
         if (model.tickers.get(market.asset.id()) != null) {
             model.touch(market);
         }
     }
 
-    /** Gives a derivative its present terms and safeguards. */
+    /** Gives a derivative its current parameters and safeguards. */
     void follow(AssetMarket market) {
         int id = market.asset.id();
         if (market.asset.isDerivative()
@@ -213,7 +213,7 @@ final class MoneyModel implements LedgerListener {
         bySymbol.values().forEach(currency -> totals.put(currency.id(), in.number()));
     }
 
-    /** The exchange's own money and the positions of the house. */
+    /** The exchange's own money and the positions of the liquidation account. */
     ObjectNode books() {
         ObjectNode json = Sparse.object().put("seq", model.seq);
         Map<Integer, List<Balance>> own = ledger.exchangeBalances().stream()

@@ -9,7 +9,7 @@ import org.tallystick.client.protection.Protection;
 import org.tallystick.codecs.PriceProtection;
 import org.tallystick.gateway.http.ApiText;
 
-/** Collar, bands and next phase of one asset. Every message has all of them. */
+/** Collar, bands and next phase of one instrument. Every message has all of them. */
 final class ProtectionChannel implements Channel {
     private final Asset asset;
     private String calendar = "";
@@ -49,7 +49,7 @@ final class ProtectionChannel implements Channel {
         }
     }
 
-    /** Null where the asset has none of them. */
+    /** Null where the instrument has none of them. */
     Protection state() {
         return state;
     }

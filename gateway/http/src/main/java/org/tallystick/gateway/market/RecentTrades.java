@@ -25,7 +25,7 @@ final class RecentTrades {
     /** Only the store knows all busts of the trades up to this one. */
     private long forgottenId;
 
-    /** But for these trades, which a feed process's state has told with its live orders. */
+    /** Except for these trades, which a feed process's snapshot delivered with its live orders. */
     private final Set<Long> toldIds = new TreeSet<>();
 
     static long idOf(EventRow trade) {
@@ -56,7 +56,7 @@ final class RecentTrades {
         return !busted.isEmpty() && busted.contains(idOf(trade));
     }
 
-    /** Those of an asset that stand, the oldest first. */
+    /** An instrument's trades that were not busted, oldest first. */
     List<EventRow> standing(Asset asset) {
         return trades.stream()
                 .filter(trade -> trade.get(Id.INSTRUMENT_ID) == asset.id() && !isBusted(trade))

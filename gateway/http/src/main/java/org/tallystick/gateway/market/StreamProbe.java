@@ -12,7 +12,7 @@ import org.tallystick.client.internal.WholeRecord;
 /** Asks the exchange's archives, and its backup, whether they have a place of the event stream. */
 public record StreamProbe(ExchangeEndpoint exchange, WholeRecord record, BooleanSupplier isStopped) {
 
-    /** Returns why a reader cannot go on at a place; null where it can. The exchange must have as many events. */
+    /** Returns why a reader cannot resume at a checkpoint, or null if it can. The exchange must have as many events. */
     EventStreamException check(Checkpoint place) {
         return check(record, place);
     }

@@ -6,7 +6,10 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import org.tallystick.archive.table.EventRow;
 
-/** A channel of trades or fills. A busted one leaves the snapshot, and readers who have it are told in {@code busts}. */
+/**
+ * A channel of trades or fills. A busted one leaves the snapshot, and readers who have it are notified in
+ * {@code busts}.
+ */
 final class TradeChannel<T> extends ItemChannel<T> {
     private record Bust<T>(EventRow event, T item) {}
 

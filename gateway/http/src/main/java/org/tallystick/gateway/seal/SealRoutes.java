@@ -39,7 +39,7 @@ public final class SealRoutes implements AutoCloseable {
     private static final int PROOFS_IN_A_BURST = 20;
     private static final int MAX_WAITING = 32;
 
-    /** Enough to pass over two nodes that do not answer. */
+    /** Enough to skip two nodes that do not respond. */
     private static final Duration READ_TIMEOUT = Duration.ofSeconds(10);
 
     private final GatewayConfig config;
@@ -235,7 +235,7 @@ public final class SealRoutes implements AutoCloseable {
         };
     }
 
-    /** The proofs that wait are still answered. */
+    /** Pending requests for proofs are still served. */
     @Override
     public void close() {
         prover.shutdown();

@@ -12,7 +12,7 @@ import org.tallystick.gateway.http.Route;
 import org.tallystick.gateway.http.Routes;
 import org.tallystick.gateway.http.Scope;
 
-/** Adds to the description of the API what a gateway over shards takes and answers besides. */
+/** Adds to the description of the API what a gateway over shards also accepts and returns. */
 final class ShardApi {
     private static final String PROPERTIES = "properties";
     private static final String TYPE = "type";
@@ -28,7 +28,7 @@ final class ShardApi {
             api.withObject("/components/parameters/" + name + "/schema")
                     .set(TYPE, ApiJson.MAPPER.valueToTree(NUMBER_OR_CURSOR));
         }
-        // The resource describes it anew, and it keeps its place among the columns of CSV.
+        // The resource describes it again, and it keeps its place among the columns of CSV.
         api.withObject("/components/schemas/Asset/properties/phase").removeAll();
         OpenApi.merge(api, "shards");
         return api;

@@ -34,7 +34,7 @@ record ShardCommands(ShardDirectory directory, ShardReplies replies) {
         return each.thenApply(all -> merge(call, all));
     }
 
-    /** Too many ids stay together, so that each shard refuses them. */
+    /** Too many ids stay together, so that each shard rejects them. */
     private static List<JsonNode> idsOf(ShardSlot slot, JsonNode ids) {
         return !ids.isArray() || ids.size() > MessageLimits.MAX_GROUP_ENTRIES
                 ? List.of()
@@ -90,7 +90,7 @@ record ShardCommands(ShardDirectory directory, ShardReplies replies) {
         return error;
     }
 
-    /** {@return the shard of all instruments of a mass quote} That shard refuses a malformed one. */
+    /** {@return the shard of all instruments of a mass quote} That shard rejects a malformed one. */
     CompletableFuture<ShardSlot> ofQuotes(Call call) {
         ShardSlot named = directory.named(call);
         List<CompletableFuture<ShardSlot>> each = new ArrayList<>();

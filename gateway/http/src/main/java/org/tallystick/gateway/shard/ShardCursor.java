@@ -6,7 +6,7 @@ import java.util.stream.Collectors;
 import org.tallystick.gateway.http.ApiException;
 import org.tallystick.gateway.http.Call;
 
-/** A number for each shard, as the text {@code 0:812,1:77}: where a list of all shards goes on. */
+/** A number for each shard, as the text {@code 0:812,1:77}: where a list of all shards continues. */
 final class ShardCursor {
     private ShardCursor() {}
 

@@ -21,7 +21,7 @@ import org.tallystick.gateway.http.Call;
 import org.tallystick.gateway.http.Scope;
 import org.tallystick.gateway.market.CustomerRanking;
 
-/** Unites the lists of all shards. Each row names its shard, and an answer that lacks a shard says so. */
+/** Merges the lists of all shards. Each row names its shard, and a response that lacks a shard says so. */
 record ShardLists(ShardDirectory directory, ShardReplies replies) {
     private static final String AFTER = "after";
     private static final String BEFORE = "before";

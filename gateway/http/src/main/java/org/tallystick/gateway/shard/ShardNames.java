@@ -9,7 +9,7 @@ import org.tallystick.admin.ShardRules;
 import org.tallystick.client.trading.NameDirectory;
 import org.tallystick.gateway.http.Call;
 
-/** The names and free ids of all shards, for one request. Those of the shards that are away may be stale. */
+/** The names and free ids of all shards, for one request. Those of unavailable shards may be stale. */
 record ShardNames(Map<Integer, NameDirectory> byShard, List<Integer> away) {
     static CompletableFuture<ShardNames> read(ShardDirectory directory, Call call, Definition.Kind kind) {
         List<CompletableFuture<NameDirectory.NextIds>> ids = directory.all.stream()

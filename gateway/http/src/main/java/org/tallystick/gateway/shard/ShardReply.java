@@ -8,9 +8,9 @@ import org.tallystick.gateway.http.Call;
 import org.tallystick.gateway.market.HistoryLoss;
 
 /**
- * What one shard has said to a request.
+ * One shard's response to a request.
  *
- * @param call   the shard's copy of the request; null where it is away
+ * @param call   the shard's copy of the request; null if the shard is unavailable
  * @param answer a tree, or a text; null after the door alone, and with an error
  */
 record ShardReply(ShardSlot slot, Call call, Object answer, ApiException error) {

@@ -161,7 +161,10 @@ public final class ShardRoutes implements Request.Handler, AutoCloseable {
         };
     }
 
-    /** Each shard's log gets it. The browser must drop its cookie even if one is away, so that is told and no error. */
+    /**
+     * Each shard's log gets it. The browser must drop its cookie even if a shard is unavailable, so that is reported
+     * but is not an error.
+     */
     private CompletableFuture<Object> logOut(Call call) {
         return replies.ask(directory.all, call, ShardReplies.Change.NONE).thenApply(all -> {
             ObjectNode answer = (ObjectNode) unmarked(ShardReplies.firstGood(all), call);
@@ -218,7 +221,7 @@ public final class ShardRoutes implements Request.Handler, AutoCloseable {
         }
     }
 
-    /** Tells the sockets, and closes them. */
+    /** Notifies the sockets, and closes them. */
     @Override
     public void close() {
         sockets.close();

@@ -29,7 +29,7 @@ import org.tallystick.gateway.socket.ShardFeeds;
 
 /** A shard's place in a gateway: what serves it now, or why nothing does, and its instruments as they were last seen. */
 public final class ShardSlot {
-    /** The reason to be away that needs no other words. */
+    /** The default reason for being unavailable. */
     public static final String SILENT = "it does not answer";
 
     /** A shard that runs has an event each second. */
@@ -64,7 +64,7 @@ public final class ShardSlot {
     private volatile long termsSeq;
     private Instruments saved;
 
-    /** The folder is the shard's own. A shard is away when it has been silent for as long as a request waits. */
+    /** The folder is the shard's own. A shard is unavailable when it has been silent for as long as a request waits. */
     public ShardSlot(int number, Path folder, Duration timeout, HistoryLoss loss) {
         this.number = number;
         this.loss = loss;
@@ -79,7 +79,7 @@ public final class ShardSlot {
             JsonNode definitions = ApiJson.MAPPER.readTree(file.toFile());
             return definitions.isArray() ? Instruments.of(definitions.valueStream()) : null;
         } catch (IOException | IllegalArgumentException e) {
-            // The shard tells them again.
+            // The shard reports them again.
             return null;
         }
     }
@@ -136,7 +136,7 @@ public final class ShardSlot {
                 && shard.market().silenceNs() < silenceNs;
     }
 
-    /** {@return what serves it; an {@link ApiException} where it is away} */
+    /** {@return what serves it; an {@link ApiException} if it is unavailable} */
     ServedShard served() {
         ServedShard shard = served;
         if (!isServing(shard)) {
@@ -145,7 +145,7 @@ public final class ShardSlot {
         return shard;
     }
 
-    /** The refusal of a request that needs this shard. The subject may be empty. */
+    /** The rejection of a request that needs this shard. The subject may be empty. */
     ApiException away(String subject) {
         ApiException error = new ApiException(
                 503, "SHARD_AWAY", "shard " + number + subject + " is unavailable: " + reason() + "; nothing was done");

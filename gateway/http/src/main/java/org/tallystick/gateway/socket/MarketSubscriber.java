@@ -27,7 +27,7 @@ final class MarketSubscriber extends Subscriber {
         this.tick = tick;
     }
 
-    /** A reader whose last write is under way is passed over. */
+    /** A reader whose last write is still in flight is skipped. */
     @Override
     void gather(Tick same) {
         if (!link.isWritable()) {

@@ -20,7 +20,7 @@ import org.tallystick.gateway.http.Caller;
 import org.tallystick.gateway.market.Party;
 import org.tallystick.gateway.market.Sparse;
 
-/** A client of an exchange of shards. A channel of an asset comes from its shard, and any other from each. */
+/** A client of an exchange of shards. A channel of an instrument comes from its shard, and any other from each. */
 final class ShardSubscriber extends Subscriber {
     private static final String SHARD = "shard";
     private static final String TYPE = "type";
@@ -44,7 +44,7 @@ final class ShardSubscriber extends Subscriber {
         this.shards = shards;
     }
 
-    /** A reader whose last write is under way is passed over. */
+    /** A reader whose last write is still in flight is skipped. */
     @Override
     void begin() {
         isInRound = link.isWritable();
@@ -229,7 +229,7 @@ final class ShardSubscriber extends Subscriber {
         return new Topic(name, wanted);
     }
 
-    /** Accounts have equal ids on all shards. A shard that was away may lack the newest. */
+    /** Accounts have equal ids on all shards. A shard that was unavailable may lack the newest. */
     private Party party() {
         return shards.feeds().stream()
                 .filter(feed -> feed.market() != null)

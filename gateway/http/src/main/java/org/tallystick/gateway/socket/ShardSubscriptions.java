@@ -13,7 +13,10 @@ import org.tallystick.gateway.http.RouteRole;
 import org.tallystick.gateway.market.Channel;
 import org.tallystick.gateway.market.Sparse;
 
-/** One client's subscriptions on one shard. They wait while it is away, and go on with the gateway's next market of it. */
+/**
+ * One client's subscriptions on one shard. They wait while it is unavailable, and resume with the gateway's next market
+ * of it.
+ */
 final class ShardSubscriptions {
     /** It has no cursor before the shard serves and knows the user. */
     private static final class Subscription {
@@ -67,7 +70,7 @@ final class ShardSubscriptions {
         user = null;
     }
 
-    /** Gathers what is due, while the shard's market stands still. */
+    /** Gathers what is due, while the shard's market is paused. */
     void gather(Subscriber subscriber, ShardFeeds.Feed feed, boolean isBeatDue) {
         all.entrySet().removeIf(entry -> {
             Subscription each = entry.getValue();
@@ -97,7 +100,7 @@ final class ShardSubscriptions {
         }
     }
 
-    /** A definition or a key may reach this shard later than the others, so a refused subscription is tried again. */
+    /** A definition or a key may reach this shard later than the others, so a rejected subscription is retried. */
     private void open(ChannelName name, Subscription subscription, Subscriber subscriber, ShardFeeds.Feed feed) {
         if (user == null && name.kind().isPrivate()) {
             user = feed.callers().apply(subscriber.caller);

@@ -11,7 +11,7 @@ import org.tallystick.archive.table.ExportCheckpoint;
 
 /** The shards in one round over all sockets. Only the hub's thread uses it. */
 final class ShardTicks {
-    /** What a client is told of a shard, and told again when it changes. */
+    /** The status of a shard that a client receives, at first and on each change. */
     record State(int shard, boolean isServing, long clusterId, long historyMs) {
         ObjectNode addTo(ObjectNode json) {
             return json.put("shard", shard)
@@ -39,7 +39,7 @@ final class ShardTicks {
         this.limits = limits;
     }
 
-    /** Looks at the shards anew, and returns the ticks of those that serve. */
+    /** Checks the shards again, and returns the ticks of those that serve. */
     List<Tick> begin(long nowNs) {
         beats = (nowNs - startNs) / Tick.HEARTBEAT_NS;
         List<Tick> serving = new ArrayList<>();

@@ -8,7 +8,9 @@ import org.tallystick.gateway.http.ApiException;
 import org.tallystick.gateway.http.ApiJson;
 import org.tallystick.gateway.market.Sparse;
 
-/** Picks the orders from the messages of a socket, and makes their answers. They do not wait for the hub's next tick. */
+/**
+ * Picks the orders from the messages of a socket, and builds their responses. They do not wait for the hub's next tick.
+ */
 record SocketOrders(Function<ObjectNode, CompletableFuture<ObjectNode>> results) {
     /** @param isAdmitted whether it passed the door, so that it counts against its user's limit and not the socket's */
     record Answer(boolean isAdmitted, CompletableFuture<byte[]> message) {}

@@ -19,7 +19,7 @@ final class TickPace {
     long gapNs(int sockets, long events, long tookNs) {
         // It only doubles, so a single burst holds up nothing.
         batchNs = Math.min(Math.min(TICK_NS, 2 * batchNs + NS_AN_EVENT), Math.max(0, events) * NS_AN_EVENT);
-        // The market stands still during a tick, and gets as much time afterwards.
+        // The market is paused during a tick, and gets as much time afterwards.
         long fairNs = tookNs + Math.min(tookNs, TICK_NS / 2);
         return Math.max(Math.max(batchNs, fairNs), Math.min(MAX_TICK_NS, sockets * NS_A_SOCKET));
     }

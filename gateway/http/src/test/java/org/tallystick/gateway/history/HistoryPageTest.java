@@ -9,7 +9,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.tallystick.archive.store.RowRange;
 
-/** A page searches a bounded number of events, and the next one goes on exactly there. */
+/** A page searches a bounded number of events, and the next one continues exactly there. */
 final class HistoryPageTest {
     @ParameterizedTest
     @CsvSource({

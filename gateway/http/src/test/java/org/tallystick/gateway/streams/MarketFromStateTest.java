@@ -50,7 +50,7 @@ import org.tallystick.gateway.socket.SocketLimits;
 import org.tallystick.testing.Damage;
 import org.tallystick.testing.Seeded;
 
-/** A market and a store that begin with a state, beside ones that have read every event. */
+/** A market and a store that begin with a snapshot, beside ones that have read every event. */
 final class MarketFromStateTest {
     private static final int WINDOW = 300;
     private static final String ELM = "ELM";
@@ -65,7 +65,7 @@ final class MarketFromStateTest {
     @TempDir
     private Path folder;
 
-    /** All order types and alerts, a future with close-outs, a bust, a block, bands and a calendar. */
+    /** All order types and alerts, a future with liquidations, a bust, a trading block, bands and a calendar. */
     private static EngineDay busyDay() {
         EngineDay day = new EngineDay(2_400, 3);
         day.run(1_200);

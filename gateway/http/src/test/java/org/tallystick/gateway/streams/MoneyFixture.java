@@ -10,7 +10,7 @@ import org.tallystick.gateway.GatewayFixture;
 import org.tallystick.gateway.door.ApiTokens;
 import org.tallystick.testing.WebClient;
 
-/** One exchange and gateway for all tests of a class. Each test has its own currency, asset and two traders. */
+/** One exchange and gateway for all tests of a class. Each test has its own currency, instrument and two traders. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class MoneyFixture {
     static final String BUY = "buy";

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.tallystick.codecs.MessageLimits;
 import org.tallystick.codecs.schema.OperatorCommand;
 
-/** What sockets tell of bands, blocks and busts. */
+/** What sockets report about bands, trading blocks and busts. */
 final class ProtectionChannelsTest {
     private static final String FLOW = "FLOW";
     private static final String CANDLES = "candles ELM 1m";

@@ -201,7 +201,7 @@ class RecoveryFaultsTest {
         int more = 64_000;
         restAndLeave();
         buy(100);
-        // The only feed process that answers has never heard of these reports.
+        // The only feed process that responds has never seen these reports.
         try (GatewayVenue other = new GatewayVenue(Files.createDirectories(folder.resolve("other")))) {
             List<String> feeds = List.of(other.feeds.get(0), venue.feeds.get(1));
             venue.servers.get(1).close();

@@ -26,7 +26,7 @@ import org.tallystick.codecs.types.Side;
 /**
  * A copy of a report, from a session or from a drop copy.
  *
- * <p>A report that tells an event has a <em>position</em>: twice the event's number, plus one for the sell side of a trade.
+ * <p>A report of an event has a <em>position</em>: twice the event's number, plus one for the sell side of a trade.
  * Positions rise in every session and drop copy, and are the same in both.
  */
 public final class ExchangeReport implements Outgoing {
@@ -190,7 +190,7 @@ public final class ExchangeReport implements Outgoing {
         return execution() == null ? 0 : execution().orderId();
     }
 
-    /** Whether it answers a request of its session, and does not just follow from one. */
+    /** Whether it responds to a request of its session, and does not just follow from one. */
     public boolean isAnswer() {
         if (header().clientSeq() == ReportHeaderDecoder.clientSeqNullValue()) {
             return false;
@@ -209,7 +209,7 @@ public final class ExchangeReport implements Outgoing {
         return reason == CancelReason.REQUESTED || reason == CancelReason.REPLACED_BELOW_FILLED;
     }
 
-    /** The route of the request that it answers, or else that of its order; null for none. */
+    /** The route of the request that it responds to, or else that of its order; null for none. */
     public FixRoute route() {
         return requestRoute == null ? orderRoute : requestRoute;
     }
@@ -243,7 +243,7 @@ public final class ExchangeReport implements Outgoing {
         return bytes.capacity() + OVERHEAD_BYTES;
     }
 
-    /** Whether it tells an event, as a drop copy would. */
+    /** Whether it reports an event, as a drop copy would. */
     public boolean hasPosition() {
         return switch (templateId) {
             case ExecutionReportDecoder.TEMPLATE_ID -> execution().execType() != ExecType.ORDER_STATUS;

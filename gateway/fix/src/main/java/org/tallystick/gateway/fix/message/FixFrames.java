@@ -22,13 +22,16 @@ public final class FixFrames {
     private int start;
     private int end;
 
-    /** Whether it passes over the rest of something that was told as garbled. */
+    /** Whether it is skipping the rest of something that was reported as garbled. */
     private boolean isSeeking;
 
-    /** Since it last told of garbled bytes. It tells again after a while, so that an endless run is noticed. */
+    /**
+     * Bytes skipped since it last reported garbled bytes. It reports again after a while, so that an endless run is
+     * noticed.
+     */
     private int passedOver;
 
-    /** Bytes that are no message. Reading may go on behind them, unless they are too long. */
+    /** Bytes that are no message. Reading may continue after them, unless they are too long. */
     public static final class GarbledException extends Exception {
         private static final long serialVersionUID = 1;
 
@@ -44,7 +47,7 @@ public final class FixFrames {
         }
     }
 
-    /** Adds bytes, once {@link #next} has answered null. */
+    /** Adds bytes, once {@link #next} has returned null. */
     public void add(byte[] more) {
         int left = end - start;
         byte[] to = left + more.length > bytes.length ? new byte[left + more.length] : bytes;

@@ -62,7 +62,10 @@ enum FixOrderType {
                         : "OrdType(40) must be 1, 2, 3, 4, 5, B, J, K or P");
     }
 
-    /** Other interfaces have dark orders in both directions, for which FIX has only the one type. */
+    /**
+     * Other interfaces have limit-if-touched ({@code DARK}) orders in both directions, for which FIX has only the one
+     * type.
+     */
     static FixOrderType of(OrdType ordType, Side side, PegType peg) {
         for (FixOrderType type : ALL) {
             if (type.ordType(side) == ordType && (ordType != OrdType.PEGGED || type.peg(side) == peg)) {

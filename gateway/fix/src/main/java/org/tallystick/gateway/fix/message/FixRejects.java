@@ -39,7 +39,7 @@ import quickfix.field.SecurityStatusReqID;
 import quickfix.field.Text;
 import quickfix.field.TransactTime;
 
-/** The answers to refused requests, and the codes that FIX 4.4 has for the exchange's reasons. */
+/** The responses to rejected requests, and the codes that FIX 4.4 has for the exchange's reasons. */
 public final class FixRejects {
     /** Side(54) where it is not known. */
     static final char UNDISCLOSED = '7';

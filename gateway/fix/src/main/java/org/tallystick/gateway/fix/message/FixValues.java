@@ -16,7 +16,7 @@ import quickfix.FieldException;
 import quickfix.FieldMap;
 import quickfix.FieldNotFound;
 
-/** Reads the values of a request exactly, or refuses it with a {@link RefusedRequestException}. */
+/** Reads the values of a request exactly, or rejects it with a {@link RefusedRequestException}. */
 public final class FixValues {
     static final long ABSENT = Long.MIN_VALUE;
     static final String SELL_SHORT = "5";
@@ -98,7 +98,7 @@ public final class FixValues {
         };
     }
 
-    // The refusal is an answer to the client, and has no stack trace.
+    // The rejection is a response to the client, and has no stack trace.
     @SuppressWarnings("PMD.PreserveStackTrace")
     static long time(FieldMap request, int tag) {
         try {
@@ -111,7 +111,7 @@ public final class FixValues {
     }
 
     /** The end in UTC of the day that a tag names. */
-    // The refusal is an answer to the client, and has no stack trace.
+    // The rejection is a response to the client, and has no stack trace.
     @SuppressWarnings("PMD.PreserveStackTrace")
     static long endOfDay(FieldMap request, int tag) {
         try {

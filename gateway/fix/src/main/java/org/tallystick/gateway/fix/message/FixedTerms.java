@@ -12,7 +12,10 @@ import org.tallystick.codecs.types.TrailUnit;
 import quickfix.FieldMap;
 import quickfix.field.ExpireDate;
 
-/** The terms that a replace may state again, but cannot change. The exchange never sees them, so the gateway compares them. */
+/**
+ * The order attributes that a replace may restate, but cannot change. The exchange never sees them, so the gateway
+ * compares them.
+ */
 final class FixedTerms {
     private static final List<FixFields.PlainField> PLAIN = FixFields.PLAIN.stream()
             .filter(field -> field.isStated()
@@ -23,7 +26,7 @@ final class FixedTerms {
 
     private FixedTerms() {}
 
-    /** Refuses a replace that states another value than the order has. */
+    /** Rejects a replace that states a value different from the order's. */
     static void check(FieldMap request, ExecutionReportDecoder order, Tradable security) {
         FixOrderType type = ReportWriter.typeOf(order);
         require(FixValues.side(request) == order.side(), FixFields.SIDE);

@@ -48,7 +48,7 @@ import quickfix.field.Text;
 import quickfix.field.TotNoRelatedSym;
 import quickfix.field.TotalNumPosReports;
 
-/** The answers to requests for the list of instruments, and for positions. */
+/** The responses to requests for the list of instruments, and for positions. */
 public final class ListAnswers {
     /** Stands in Account(1) for all accounts of the participant. */
     public static final String ALL_ACCOUNTS = "*";
@@ -58,7 +58,7 @@ public final class ListAnswers {
 
     private ListAnswers() {}
 
-    /** Answers a SecurityListRequest. The id is that of no other answer. */
+    /** Responds to a SecurityListRequest. The id is unique among responses. */
     public static List<FixBody> securities(
             Message request, ListedReference reference, boolean sendsExtraTags, String id) {
         long type = FixFields.number(request, SecurityListRequestType.FIELD);
@@ -114,7 +114,7 @@ public final class ListAnswers {
                 .add(FixFields.MAX_TRADE_VOL, sendsExtraTags ? maxQty : null);
     }
 
-    /** Answers a RequestForPositions with an acknowledgement, and a report for each position. */
+    /** Responds to a RequestForPositions with an acknowledgement, and a report for each position. */
     public static List<FixBody> positions(
             Message request,
             List<AccountPosition> positions,

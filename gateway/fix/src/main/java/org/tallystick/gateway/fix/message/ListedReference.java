@@ -18,7 +18,7 @@ public final class ListedReference {
 
     private final Int2ObjectHashMap<InstrumentFacts> facts = new Int2ObjectHashMap<>();
 
-    /** Ends the refusal of an unknown symbol, which another shard may have. */
+    /** Ends the rejection text for an unknown symbol, which another shard may have. */
     private final String place;
 
     /** The shard is negative for an exchange of one cluster. */

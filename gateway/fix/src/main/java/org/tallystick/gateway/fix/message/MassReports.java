@@ -18,7 +18,7 @@ import quickfix.field.Text;
 import quickfix.field.TotalAffectedOrders;
 import quickfix.field.TransactTime;
 
-/** Writes the answers to mass cancels and mass quotes. */
+/** Writes the responses to mass cancels and mass quotes. */
 final class MassReports {
     private static final int CANCELED_FOR_SYMBOLS = 1;
 

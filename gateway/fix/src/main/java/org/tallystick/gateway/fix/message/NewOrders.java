@@ -14,7 +14,7 @@ import org.tallystick.codecs.types.TrailUnit;
 import quickfix.FieldMap;
 import quickfix.field.ExpireDate;
 
-/** Reads one new order of FIX into the builder of a session. The exchange judges whether its terms go together. */
+/** Reads one new order of FIX into the builder of a session. The exchange checks that its attributes are consistent. */
 final class NewOrders {
     static final String POST_ONLY = "6";
     static final String REDUCE_ONLY = "E";

@@ -47,7 +47,10 @@ import quickfix.field.TotNoOrders;
  * the session does, and throw a {@link RefusedRequestException} before they send anything.
  */
 public final class OrderCommands {
-    /** Stands for the MsgType(35) of a QuoteCancel of all quotes, so that its reports can be told from those of other cancels. */
+    /**
+     * Stands for the MsgType(35) of a QuoteCancel of all quotes, so that its reports can be distinguished from those of
+     * other cancels.
+     */
     static final String CANCEL_OF_ALL_QUOTES = "*";
 
     private static final int PAIR = 2;
@@ -142,7 +145,7 @@ public final class OrderCommands {
                 : FixValues.price(request, FixFields.PRICE, security);
         if (known != null && known.leavesQty() > 0 && known.instrumentId() == security.id()) {
             FixedTerms.check(request, known, security);
-            // FIX states all terms again, and the exchange refuses a stop price for an order that was elected.
+            // FIX restates all order attributes, and the exchange rejects a stop price for an order that was triggered.
             stop = known.terms() != null && known.terms().stopPx() == stop ? FixValues.ABSENT : stop;
         }
         ChangeBuilder change = name(request, OrigClOrdID.FIELD)

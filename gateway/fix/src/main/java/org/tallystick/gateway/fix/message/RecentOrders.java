@@ -37,7 +37,7 @@ public final class RecentOrders {
             // A duplicate must not hide the order that has the id.
             byClOrdId.putIfAbsent(clOrdIdOf(order), report);
         } else if (order != null && (order.execType() != ExecType.ORDER_STATUS || find(order.orderId()) != null)) {
-            // A status alone may be of another session's order, whose end this session would never hear of.
+            // A status alone may be of another session's order, whose end this session would never learn of.
             byClOrdId.put(clOrdIdOf(order), report);
             byOrderId.put(order.orderId(), report);
             if (cancelIdOf(report) != null) {

@@ -2,7 +2,7 @@ package org.tallystick.gateway.fix.message;
 
 import org.tallystick.codecs.types.RejectReason;
 
-/** The gateway itself refuses a request. It names the reason as the exchange would. */
+/** The gateway itself rejects a request. It names the reason as the exchange would. */
 public final class RefusedRequestException extends RuntimeException {
     private static final long serialVersionUID = 1;
 

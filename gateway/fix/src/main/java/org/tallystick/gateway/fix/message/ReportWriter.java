@@ -167,7 +167,7 @@ public final class ReportWriter {
 
     /** The state of an order as one of its reports has it. */
     public FixBody status(ExchangeReport report) {
-        // The exchange ends such an order under its old id, but the client was told that the new one was accepted.
+        // The exchange ends such an order under its old id, but the client was notified that the new one was accepted.
         String replaceId =
                 ExchangeReport.isFilledByReplace(report.execution()) ? RecentOrders.cancelIdOf(report) : null;
         String clOrdId = replaceId == null ? RecentOrders.clOrdIdOf(report.execution()) : replaceId;

@@ -127,7 +127,7 @@ final class BookSubscription implements MarketListener {
                 .dateAndTime(MDEntryDate.FIELD, MDEntryTime.FIELD, timeMs);
     }
 
-    /** Tells what has changed. */
+    /** Publishes what has changed. */
     void flush() {
         if (isRenamed) {
             isRenamed = false;

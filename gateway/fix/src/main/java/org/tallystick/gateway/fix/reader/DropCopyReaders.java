@@ -74,7 +74,7 @@ public final class DropCopyReaders implements AutoCloseable {
             return notice.getAndSet(null);
         }
 
-        /** Why it cannot go on; or null. */
+        /** Why it cannot continue; or null. */
         public String failure() {
             return failure;
         }

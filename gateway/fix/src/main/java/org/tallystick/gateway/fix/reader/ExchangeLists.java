@@ -93,7 +93,7 @@ public final class ExchangeLists {
         return instrumentReading.has(instrumentReading.required()) && referenceReading.has(referenceReading.required());
     }
 
-    /** Tells when it shows those announced until now, so that further changes do not prolong a wait. */
+    /** Becomes true when it shows those announced until now, so that further changes do not prolong a wait. */
     public BooleanSupplier whenCurrent() {
         long instruments = instrumentReading.required();
         long all = referenceReading.required();
@@ -211,7 +211,7 @@ public final class ExchangeLists {
         return ListReader.of(client).repeat(() -> table.requestPage(client.session()), table::onPage);
     }
 
-    /** A new connection may be one to a restored exchange, so the next readings begin anew. */
+    /** A new connection may be one to a restored exchange, so the next readings start from scratch. */
     public void onReconnected() {
         areTokensInDoubt = true;
         hasDirectory = false;

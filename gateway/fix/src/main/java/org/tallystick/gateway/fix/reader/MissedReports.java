@@ -65,7 +65,9 @@ public final class MissedReports {
         this.gaps = gaps;
     }
 
-    /** Fills the gaps, and answers why reports may be missing, or null. The event stream takes long on an old exchange. */
+    /**
+     * Fills the gaps, and returns why reports may be missing, or null. The event stream takes long on an old exchange.
+     */
     public String read(ParticipantViews views, boolean mayReadStream) {
         if (mayReadStream && views.config().feeds().isEmpty()) {
             readFrom(views, WHOLE_STREAM, ParticipantViews.deadlineNs());
@@ -111,7 +113,7 @@ public final class MissedReports {
         try (MarketFeed feed = fromSeq == WHOLE_STREAM
                 ? ReportCollector.connect(new MarketFeed(), views.config(), participantId, taker)
                 : ReportCollector.open(views.config(), participantId, fromSeq, taker)) {
-            // The first side of a trade may be told a poll before the second.
+            // The first side of a trade may be delivered a poll before the second.
             views.await(feed, () -> feed.seq() > lastSeq || feed.isCaughtUp() && feed.seq() == lastSeq, deadlineNs);
         }
     }

@@ -154,7 +154,7 @@ public final class ParticipantViews implements AutoCloseable {
             if (feed.poll() > 0) {
                 askedNs = nowNs;
             } else if (feed.isCaughtUp() && nowNs - askedNs >= ASK_AGAIN_NS) {
-                // A view does not hear of other participants' events, but a new state has the newest number.
+                // A view does not receive other participants' events, but a new snapshot has the newest number.
                 feed.connect(config());
             } else {
                 LockSupport.parkNanos(PAUSE_NS);

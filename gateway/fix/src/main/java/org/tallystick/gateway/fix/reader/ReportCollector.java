@@ -14,9 +14,9 @@ import org.tallystick.gateway.fix.message.ExchangeReport;
 import org.tallystick.gateway.fix.message.FillSums;
 import org.tallystick.gateway.fix.message.ReportLabels;
 
-/** Turns what a participant's view tells into copies of the reports. */
+/** Turns what a participant's view delivers into copies of the reports. */
 record ReportCollector(MarketFeed feed, Consumer<ExchangeReport> taker) implements DropCopyListener {
-    /** Connects a new view that tells the reports from an event on. */
+    /** Connects a new view that delivers the reports from an event on. */
     static MarketFeed open(EventStreamConfig config, int participantId, long fromSeq, Consumer<ExchangeReport> taker) {
         if (config.feeds().isEmpty()) {
             throw new IllegalStateException("the gateway knows no feed process");

@@ -150,8 +150,8 @@ public final class Subscriptions {
     }
 
     /**
-     * What tells whether a request can be answered: its books are there, or it has waited long enough for them. They should
-     * have reached the engine time of the session's last report. The feed passes over private events, so that wait is short.
+     * The condition for serving a request: its books are there, or it has waited long enough for them. They should
+     * have reached the engine time of the session's last report. The feed skips private events, so that wait is short.
      */
     public BooleanSupplier readiness(Message request, long reportTimeNs, long heardNs) {
         List<Tradable> wanted = securities(request);
@@ -165,7 +165,7 @@ public final class Subscriptions {
         return wanted.stream().allMatch(security -> market.book(security) != null);
     }
 
-    /** Answers a MarketDataRequest. */
+    /** Responds to a MarketDataRequest. */
     public void onBookRequest(Message message) {
         String id = FixFields.echo(FixFields.get(message, MDReqID.FIELD));
         String kind = FixFields.get(message, SubscriptionRequestType.FIELD);
@@ -237,7 +237,7 @@ public final class Subscriptions {
         return statuses.size() + books.values().stream().mapToInt(List::size).sum();
     }
 
-    /** Answers a SecurityStatusRequest. */
+    /** Responds to a SecurityStatusRequest. */
     public void onStatusRequest(Message message) {
         String id = FixFields.echo(FixFields.get(message, SecurityStatusReqID.FIELD));
         String kind = FixFields.get(message, SubscriptionRequestType.FIELD);
@@ -328,7 +328,7 @@ public final class Subscriptions {
         }
     }
 
-    /** The messages that wait. They go on waiting until they are {@linkplain #take taken}. */
+    /** The messages that wait. They stay queued until they are {@linkplain #take taken}. */
     public List<FixBody> waiting() {
         return waiting;
     }

@@ -53,7 +53,7 @@ final class DropCopySender {
         return count;
     }
 
-    /** Why it cannot go on; or null. */
+    /** Why it cannot continue; or null. */
     String failure() {
         return copy.failure();
     }

@@ -88,7 +88,10 @@ final class ExchangeAttachment implements SessionListener {
         isOver |= !isReplaced;
     }
 
-    /** The terms of the attachment are those for a lost client. Where a Logout has others, a last attachment states them. */
+    /**
+     * The settings of the attachment are those for a lost client. Where a Logout has others, a last attachment states
+     * them.
+     */
     void end(boolean isLoggedOut) {
         if (!session.isEstablished() || logon.cancels(isLoggedOut) == logon.cancels(false)) {
             session.terminate();

@@ -32,7 +32,7 @@ final class FillSearch {
     private ExchangeReport present;
     private long beganNs;
 
-    /** {@code onFailure} hears what the client should know, once a minute at most. */
+    /** {@code onFailure} receives what the client should know, once a minute at most. */
     FillSearch(FixServices services, int participantId, BiConsumer<String, String> onFailure) {
         this.services = services;
         this.participantId = participantId;

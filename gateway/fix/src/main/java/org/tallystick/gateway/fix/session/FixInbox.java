@@ -38,7 +38,10 @@ final class FixInbox implements FixProtocol.Listener {
     private int garbled;
     private long confirmations;
 
-    /** {@code end} hears why the session is to end. {@code isOrderly} tells whether the client has asked for that. */
+    /**
+     * {@code end} receives the reason for ending the session. {@code isOrderly} states whether the client has asked for
+     * that.
+     */
     FixInbox(
             FixServices services,
             FixSocket socket,
@@ -58,7 +61,7 @@ final class FixInbox implements FixProtocol.Listener {
         this.end = end;
     }
 
-    /** Takes one turn, for as long as the session has room for the answers. */
+    /** Takes one turn, for as long as the session has space for the responses. */
     int read(FixProtocol protocol, BooleanSupplier hasRoom) {
         int count = 0;
         int bytes = 0;
@@ -109,7 +112,7 @@ final class FixInbox implements FixProtocol.Listener {
         return true;
     }
 
-    /** FIX passes over a garbled message. The next one shows the gap. */
+    /** FIX ignores a garbled message. The next one shows the gap. */
     private void onGarbled(String why, boolean isTooLong) {
         services.metrics().count(FixMetrics.Counted.MESSAGES_GARBLED);
         onEvent("skips a garbled message: " + why);

@@ -112,7 +112,7 @@ record FixLogon(
         return FixFields.number(message.getHeader(), MsgSeqNum.FIELD);
     }
 
-    /** NextExpectedMsgSeqNum(789); not positive where it is missing, or the numbers begin anew. */
+    /** NextExpectedMsgSeqNum(789); not positive where it is missing, or the sequence numbers are reset. */
     long nextExpected() {
         return resets() ? 0 : FixFields.number(message, NextExpectedMsgSeqNum.FIELD);
     }

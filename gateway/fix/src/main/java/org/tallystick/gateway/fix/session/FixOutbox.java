@@ -55,7 +55,7 @@ final class FixOutbox {
     private long lastNumber;
     private long writtenNs = System.nanoTime();
 
-    /** {@code onLoss} hears the headline and the text of a News when reports may be missing. */
+    /** {@code onLoss} receives the headline and the text of a News(35=B) message when reports may be missing. */
     FixOutbox(
             FixServices services,
             FixSocket socket,
@@ -88,7 +88,7 @@ final class FixOutbox {
         /** Within the first run; 0 at its beginning. */
         private long next;
 
-        /** The first number of the gap that is being passed over; 0 outside one. */
+        /** The first number of the gap that is being skipped; 0 outside one. */
         private long gapBegin;
 
         private long gapEnd;
@@ -202,7 +202,7 @@ final class FixOutbox {
             }
         }
 
-        /** Writes a message, or passes over numbers without one. */
+        /** Writes a message, or skips numbers without one. */
         void step(long nowMs) {
             MessageRun run = runs.peek();
             long number = nextNumber();
@@ -287,7 +287,7 @@ final class FixOutbox {
         resends.clear();
     }
 
-    /** New messages go on while a resend waits for the history, so that the client hears heartbeats. */
+    /** New messages continue while a resend waits for the history, so that the client receives heartbeats. */
     int write(long nowNs) {
         if (isEmpty()) {
             return 0;

@@ -43,8 +43,8 @@ import quickfix.field.TestReqID;
 import quickfix.field.Text;
 
 /**
- * The session protocol of QuickFIX/J for one connection. QuickFIX/J checks what arrives, and decides what to answer. It does
- * not number or send those answers: their numbers come from the exchange's log.
+ * The session protocol of QuickFIX/J for one connection. QuickFIX/J checks what arrives, and decides how to respond. It
+ * does not number or send those responses: their numbers come from the exchange's log.
  */
 final class FixProtocol {
     /** QuickFIX/J counts in 31 bits. */
@@ -67,7 +67,7 @@ final class FixProtocol {
     private final NavigableMap<Long, String> early = new TreeMap<>();
     private int earlyBytes;
 
-    /** Of the early messages that QuickFIX/J has got. It keeps for ever those that a gap fill passes over. */
+    /** Of the early messages that QuickFIX/J has got. It never releases those that a gap fill skips. */
     private int queuedBytes;
 
     /** The message for which the last ResendRequest was made. */
@@ -84,7 +84,7 @@ final class FixProtocol {
 
     private String lastError;
 
-    /** Hears what the protocol decides. */
+    /** Receives the protocol's decisions. */
     interface Listener {
         /** An application message has passed, in its turn. */
         void onRequest(Message request);
@@ -201,7 +201,7 @@ final class FixProtocol {
         }
         next(logon);
         statedNumber = 0;
-        // QuickFIX/J passes over one with PossDupFlag(43) in silence.
+        // QuickFIX/J silently ignores one with PossDupFlag(43).
         if (!session.isLoggedOn()) {
             end("MsgSeqNum too low, expecting " + nextIn() + " but received " + number);
         }
@@ -306,7 +306,7 @@ final class FixProtocol {
                 message.setInt(NextExpectedMsgSeqNum.FIELD, (int) statedNumber);
             }
             toApp(message, id);
-            // QuickFIX/J would go on taking orders until the client answers, and their reports could not be sent.
+            // QuickFIX/J would keep accepting orders until the client responds, and their reports could not be sent.
             if (MsgType.LOGOUT.equals(type)) {
                 end(shortened(FixFields.get(message, Text.FIELD, "the client has logged out")));
             }
@@ -360,7 +360,7 @@ final class FixProtocol {
 
         @Override
         public void onEvent(String text) {
-            // These tell of numbers and messages that QuickFIX/J only believes to send.
+            // These refer to numbers and messages that QuickFIX/J only believes it sends.
         }
 
         @Override

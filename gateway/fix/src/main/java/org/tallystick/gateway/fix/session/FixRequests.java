@@ -152,7 +152,7 @@ final class FixRequests {
                         () -> Answers.of(ListAnswers.securities(request, reference, logon.sendsExtraTags(), newId())));
             case MsgType.MARKET_DATA_REQUEST -> subscribe(request, subscriptions::onBookRequest);
             case MsgType.SECURITY_STATUS_REQUEST -> subscribe(request, subscriptions::onStatusRequest);
-            // To reject a reject could go on for ever.
+            // Rejecting a reject could loop forever.
             case MsgType.BUSINESS_MESSAGE_REJECT -> Answers.of(List.of());
             default ->
                 throw new RefusedRequestException(
@@ -211,7 +211,10 @@ final class FixRequests {
                 : afterOrder(request, command);
     }
 
-    /** A request may follow its order at once. The order's report tells its account, and the terms that a replace must keep. */
+    /**
+     * A request may follow its order at once. The order's report gives its account, and the attributes that a replace
+     * must keep.
+     */
     private RequestStep afterOrder(Message request, RequestStep command) {
         return new Later(
                 () -> session.unacknowledged() == 0 || recent.find(request, OrigClOrdID.FIELD) != null, () -> command);
@@ -260,7 +263,7 @@ final class FixRequests {
         return recent.find(order, FixFields.CL_ORD_ID);
     }
 
-    /** Finds an order's last report, or null, once the session's earlier commands are answered. */
+    /** Finds an order's last report, or null, once the session's earlier commands have their responses. */
     private RequestStep lookUp(
             FieldMap order, Function<ExchangeReport, RequestStep> next, Function<String, RequestStep> onFailure) {
         return new Later(() -> session.unacknowledged() == 0, () -> {

@@ -41,7 +41,7 @@ final class FixSession {
     private static final long CREDENTIAL_NS = TimeUnit.SECONDS.toNanos(1);
 
     private enum State {
-        /** It reads the ring, up to the report of a first note. That tells the numbers. */
+        /** It reads the ring, up to the report of a first note. That gives the sequence numbers. */
         ATTACHING,
         /** The answer to the Logon waits for its number. */
         LOGGING_ON,
@@ -170,7 +170,7 @@ final class FixSession {
         routes.onReportsLost();
     }
 
-    /** Tells the client and the operator what the gateway could not recover. */
+    /** Notifies the client and the operator of what the gateway could not recover. */
     private void tell(String headline, String text) {
         services.metrics().count(FixMetrics.Counted.RECOVERIES_FAILED);
         services.warnings().accept(logon.compId() + ": " + text);
@@ -493,7 +493,7 @@ final class FixSession {
         return state == State.DETACHING && (attachment.isOver() || nowNs - stateNs >= CLOSING_NS);
     }
 
-    /** Whether something is under way that does not wake the gateway. */
+    /** Whether something is in flight that does not wake the gateway. */
     boolean isBusy() {
         return state != State.ACTIVE || !line.isIdle();
     }

@@ -12,13 +12,13 @@ import org.tallystick.gateway.common.Metrics;
 import org.tallystick.gateway.common.Turns;
 import org.tallystick.gateway.fix.socket.FixSocket;
 
-/** All connections of a gateway, and the bounds that they share. For the gateway's thread. */
+/** All connections of a gateway, and the capacity limits that they share. For the gateway's thread. */
 public final class FixSessions implements AutoCloseable {
     static final long TICK_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
     private static final int MOST_PENDING = 1024;
 
-    /** Half of the sessions are kept for participants that have fewer. It is also the bound of their drop copies. */
+    /** Half of the sessions are kept for participants that have fewer. It is also the limit on their drop copies. */
     private static final int FEW_SESSIONS = 8;
 
     /** Of all messages that wait for clients; and as much for those that are kept for resends. */
@@ -113,7 +113,8 @@ public final class FixSessions implements AutoCloseable {
                 .toList();
         for (FixSession other : own) {
             if (other.logon.key().equals(logon.key())) {
-                // A client that goes on with its numbers has lost the other connection, though TCP may not know yet.
+                // A client that continues its sequence numbers has lost the other connection, though TCP may not know
+                // yet.
                 if (!other.isEnding() && logon.number() >= Math.max(2, other.nextIn())) {
                     other.abort("the client has logged on again from " + connection.socket);
                 } else if (!other.isEnding() && other.isConnected()) {

@@ -135,7 +135,7 @@ final class KeptMessages {
         return outline.isEmpty() ? runs.peek() : outline.peek();
     }
 
-    /** The numbers begin anew. */
+    /** The sequence numbers are reset. */
     void restart() {
         trim(0);
         next = 0;

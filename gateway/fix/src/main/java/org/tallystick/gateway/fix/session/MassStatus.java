@@ -46,7 +46,7 @@ final class MassStatus {
         this.isWanted = isWanted;
     }
 
-    /** Asks for the next page if that is due, and answers whether there is none. */
+    /** Asks for the next page if that is due, and returns whether there is none. */
     boolean isComplete() {
         if (listing.isComplete() || orders.size() > MOST) {
             return true;

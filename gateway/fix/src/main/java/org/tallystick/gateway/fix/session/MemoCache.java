@@ -15,7 +15,7 @@ final class MemoCache {
     private final ExchangeLists lists;
     private final Map<Integer, Memo> known = new HashMap<>();
 
-    /** The clientSeq of each reading under way, by slot. */
+    /** The clientSeq of each read in flight, by slot. */
     private final Map<Integer, Long> asked = new HashMap<>();
 
     /** An unused slot has an empty text. Orders below {@code firstOrderId} are older than the text. */
@@ -31,7 +31,7 @@ final class MemoCache {
         return lists.reference.names.rules().has(Rules.Feature.MEMOS);
     }
 
-    /** Null until the exchange has answered; call it again. */
+    /** Null until the exchange has responded; call it again. */
     Memo read(int slot) {
         Memo memo = known.get(slot);
         if (memo == null && !asked.containsKey(slot)) {
@@ -43,7 +43,7 @@ final class MemoCache {
         return memo;
     }
 
-    /** Returns what {@link ExchangeSession#memo} does. The next reading shows whether the exchange had room. */
+    /** Returns what {@link ExchangeSession#memo} does. The next read shows whether the exchange had capacity. */
     long write(int slot, String text, long carryFrom) {
         known.remove(slot);
         asked.remove(slot);

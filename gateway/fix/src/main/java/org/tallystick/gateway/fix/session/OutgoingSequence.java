@@ -53,7 +53,7 @@ final class OutgoingSequence {
 
         kept.firstPosition(isDropCopy ? 0 : ExchangeReport.positionAfter(note.restartEventSeq()));
         mark = note.mark();
-        // A drop copy's mark moves with each batch of reports, so the history can tell what the batch was.
+        // A drop copy's mark moves with each batch of reports, so the history shows what the batch was.
         boolean isBatch = note.numbers() > 0 && mark != note.previousMark();
         MessageRun run = new MessageRun(
                 report.number(),

@@ -74,7 +74,7 @@ final class PendingLogon {
         this.limits = limits;
     }
 
-    /** Answers the logon once it is proved; else null. */
+    /** Returns the logon once it is authenticated; otherwise null. */
     FixLogon work(long nowNs) {
         if (isRefused) {
             socket.closeWhenQuiet(nowNs);
@@ -282,7 +282,10 @@ final class PendingLogon {
         isRefused = true;
     }
 
-    /** Tells the client why. The Logout is no part of any session, and has the number 1, which only a Logon can have there. */
+    /**
+     * Sends the client the reason. The Logout is no part of any session, and has the number 1, which only a Logon can
+     * have there.
+     */
     static void tell(String compId, String why, FixSocket socket, FixServices services) {
         byte[] logout = new FixBody(MsgType.LOGOUT)
                 .add(Text.FIELD, why)

@@ -19,8 +19,8 @@ import quickfix.field.MsgSeqNum;
 import quickfix.field.MsgType;
 
 /**
- * Gives each report of a session its route, the same at every gateway. For answers, a note in the ring states the route of the commands
- * that follow it. Other reports have the route of their order, from {@link RouteSlots}.
+ * Gives each report of a session its route, the same at every gateway. For responses, a note in the ring states the
+ * route of the commands that follow it. Other reports have the route of their order, from {@link RouteSlots}.
  */
 final class ReportRoutes {
     private static final String NOTE = "route" + FixBody.SOH;
@@ -48,7 +48,7 @@ final class ReportRoutes {
     private boolean isUsed;
     private boolean isToldFull;
 
-    /** {@code onFull} hears once that an order's route cannot be kept. */
+    /** {@code onFull} is notified once that an order's route cannot be kept. */
     ReportRoutes(ExchangeSession session, MemoCache memos, RecentOrders recent, BiConsumer<String, String> onFull) {
         this.session = session;
         this.memos = memos;

@@ -170,7 +170,7 @@ final class RequestLine {
     }
 
     private boolean send(Entry entry) {
-        // The library halves its window once a session has orders with terms.
+        // The library halves its window once a session has orders with optional attributes.
         int window = session.config().maxUnacknowledged() / 2;
         // A cancel cannot overtake, so it takes the entries before it past a full window.
         if (session.unacknowledged() >= (cancels > 0 ? 2 * window : window)) {

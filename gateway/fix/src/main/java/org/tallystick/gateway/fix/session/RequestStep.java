@@ -11,10 +11,10 @@ sealed interface RequestStep {
     /** Sends one command to the exchange, and returns what the session does. Its reports answer. */
     record Command(LongSupplier sender) implements RequestStep {}
 
-    /** Answers with a message that the log keeps, so that any gateway can send it again. */
+    /** Responds with a message that the log keeps, so that any gateway can send it again. */
     record Reply(FixBody message) implements RequestStep {}
 
-    /** Answers with so many messages, made when they have their numbers. A resend has a gap in their place. */
+    /** Responds with this many messages, made when they have their numbers. A resend has a gap in their place. */
     record Answers(int count, Supplier<List<FixBody>> messages, boolean isReset) implements RequestStep {
         static Answers of(List<FixBody> messages) {
             return new Answers(messages.size(), () -> messages, false);

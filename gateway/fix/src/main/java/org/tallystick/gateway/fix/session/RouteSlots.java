@@ -12,11 +12,11 @@ import org.tallystick.gateway.fix.message.FixBody;
 import org.tallystick.gateway.fix.message.FixRoute;
 
 /**
- * Keeps the routes of a session's orders in its memos. An order's numeric client order id names its slot, so every report of the order
- * does, also one from the history.
+ * Keeps the routes of a session's orders in its memos. An order's numeric client order id names its slot, so every
+ * report of the order does, also one from the history.
  *
- * <p>That leaves room for only the low bits of the clientSeq. The others are the <em>epoch</em>, and a route takes a new slot in each. So
- * ids stay unique, because a slot is reused only when it has no live order.
+ * <p>That leaves space for only the low bits of the clientSeq. The others are the <em>epoch</em>, and a route takes a
+ * new slot in each. So ids stay unique, because a slot is reused only when it has no live order.
  */
 final class RouteSlots {
     /** The slot is not known yet; ask again. */
@@ -43,7 +43,7 @@ final class RouteSlots {
     /** Slots that may have live orders. */
     private final BitSet busy = new BitSet();
 
-    /** Slots that have been written for the route at hand. If one does not have it, the exchange had no room. */
+    /** Slots that have been written for the route at hand. If one does not have it, the exchange had no capacity. */
     private final BitSet tried = new BitSet();
 
     private MassStatus listing;
@@ -76,7 +76,7 @@ final class RouteSlots {
         return isReused ? null : FixRoute.of(memo.text().substring(memo.text().indexOf(FixBody.SOH) + 1));
     }
 
-    /** The slot of a route for the next command, {@link #PENDING}, or 0 if there is no room. */
+    /** The slot of a route for the next command, {@link #PENDING}, or 0 if none is free. */
     int claim(FixRoute route) {
         if (listing != null && !listing.isComplete()) {
             return PENDING;

@@ -121,7 +121,7 @@ final class SessionPeriod {
                         + schedule;
     }
 
-    /** Whether the numbers begin anew with the Logon, even without ResetSeqNumFlag(141). */
+    /** Whether the sequence numbers are reset with the Logon, even without ResetSeqNumFlag(141). */
     boolean restarts() {
         return restarts;
     }
@@ -215,7 +215,7 @@ final class SessionPeriod {
         }
     }
 
-    /** Takes any message of the client, and returns whether it answers a question. */
+    /** Takes any message of the client, and returns whether it responds to a TestRequest. */
     boolean onMessage(String text) {
         for (Question question : questions) {
             if (question.number > 0 && text.contains(question.answer)) {

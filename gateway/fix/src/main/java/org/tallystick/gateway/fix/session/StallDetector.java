@@ -2,7 +2,7 @@ package org.tallystick.gateway.fix.session;
 
 import java.util.concurrent.TimeUnit;
 
-/** Tells when a count has not moved for too long while something waited for it. */
+/** Detects that a counter has not advanced for too long while something waited for it. */
 final class StallDetector {
     private final long limitNs;
     private long lastCount;

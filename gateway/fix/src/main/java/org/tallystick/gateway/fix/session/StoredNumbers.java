@@ -10,7 +10,7 @@ record StoredNumbers(ExchangeSession session, NoteReportDecoder note, long nextO
         return (int) Math.min(FixProtocol.MOST_NUMBER, note.requestNumber()) + 1;
     }
 
-    /** Why a Logon cannot go on from them, or null. */
+    /** Why a Logon cannot continue from them, or null. */
     String whyRejected(FixLogon logon, SessionPeriod period) {
         if (mayBeLost(logon) && !logon.resets() && !(period.restarts() && logon.number() == 1)) {
             return restoreText() + ". Log on with ResetSeqNumFlag(141), and do not resend old orders";

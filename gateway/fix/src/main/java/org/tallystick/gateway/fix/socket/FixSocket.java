@@ -195,7 +195,7 @@ public final class FixSocket {
     public void close() {
         isClosed = true;
         io.closeNow();
-        // TLS would wait for ever to write its last record to a client that does not read.
+        // TLS would wait forever to write its last record to a client that does not read.
         if (outputBytes.get() > 0 && io instanceof NioSession session) {
             session.getProcessor().remove(session);
         }

@@ -98,7 +98,7 @@ class FixMarketDataTest extends FixDialogs {
                     Long.valueOf(field(order, 151)),
                     Long::sum);
         }
-        // A stop shows nothing, and an iceberg its slice. The last level tells that all has come.
+        // A stop shows nothing, and an iceberg its slice. The last level shows that everything has arrived.
         other.order("11=stop|54=1|38=9|40=4|99=500|44=50").order("11=ice|54=1|38=90|111=2|40=2|44=1");
         listed.put("0 1.00", 2L);
 

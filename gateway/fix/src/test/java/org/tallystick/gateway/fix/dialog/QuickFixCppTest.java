@@ -27,7 +27,9 @@ import org.tallystick.gateway.fix.RawFixClient;
 import org.tallystick.testing.Polling;
 import quickfix.DataDictionary;
 
-/** QuickFIX C++ has the same dialogs. It checks every message against the stock dictionary, and must object to none. */
+/**
+ * QuickFIX C++ runs the same scripts. It checks every message against the stock dictionary, and must object to none.
+ */
 @Tag("process")
 class QuickFixCppTest extends FirmDialogsTest {
     private static final String SETTINGS = """
@@ -151,7 +153,7 @@ class QuickFixCppTest extends FirmDialogsTest {
             this.process = process;
             output = process.inputReader(StandardCharsets.ISO_8859_1);
             input = process.outputWriter(StandardCharsets.ISO_8859_1);
-            // Its end is what ends a read that waits in vain.
+            // Killing the process ends a read that would otherwise block forever.
             CompletableFuture.delayedExecutor(Polling.TIMEOUT.toSeconds(), TimeUnit.SECONDS)
                     .execute(process::destroy);
         }

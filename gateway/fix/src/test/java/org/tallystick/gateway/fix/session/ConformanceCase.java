@@ -16,17 +16,17 @@ import org.tallystick.gateway.fix.FixGateway;
 import org.tallystick.gateway.fix.RawFixClient;
 
 /**
- * A dialog with the gateway. It begins with {@code == script :: behaviour}, and {@code :: difference} where there is one.
- * Unless its first step is {@code connect}, the client has logged on. Unless its last is {@code closed}, the client logs out,
- * and nothing else may come before the answer.
+ * A dialog with the gateway. It begins with {@code == script :: behaviour}, and {@code :: difference} where there is
+ * one. Unless its first step is {@code connect}, the client has logged on. Unless its last is {@code closed}, the
+ * client logs out, and nothing else may come before the answer.
  *
  * <pre>
  * &gt; TYPE NUMBER FIELDS   sends; so do checksum, length DIFFERENCE and version NAME, with that damage
  * frame FIELDS           sends them between BodyLength and CheckSum; bytes sends only what stands there
- * &lt; FIELDS               the next message has them; &lt;&lt; passes over heartbeats; without TAG checks the same message
+ * &lt; FIELDS               the next message has them; &lt;&lt; skips heartbeats; without TAG checks the same message
  * alive NUMBER           a TestRequest with this number is answered next
  * beating COUNT          so many heartbeats come, while the client sends its own
- * other                  goes on with the other of two connections
+ * other                  continues with the other of two connections
  * </pre>
  */
 record ConformanceCase(String script, String behaviour, String difference, List<String> steps) {

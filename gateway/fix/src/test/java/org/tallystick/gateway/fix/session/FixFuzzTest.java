@@ -179,7 +179,7 @@ final class FixFuzzTest {
                     case "x" -> ListAnswers.securities(request, reference, true, "1");
                     case "V", "e", "AF", "AN" -> TagCheck.require(request, reference);
                     default -> {
-                        // The gateway refuses the others unread.
+                        // The gateway rejects the others unread.
                     }
                 }
             } catch (RefusedRequestException e) {

@@ -16,7 +16,7 @@ class MessageLogTest {
     @Test
     void keepsTheNewestLinesInEightFiles(@TempDir Path folder) throws IOException {
         List<String> warnings = new ArrayList<>();
-        // Each line fills a file, and the second log goes on where the first has ended.
+        // Each line fills a file, and the second log continues where the first has ended.
         for (int first = 0; first < 20; first += 10) {
             try (MessageLog log = new MessageLog(folder.resolve("log"), 8 * 16, warnings::add)) {
                 for (int line = first; line < first + 10; line++) {
