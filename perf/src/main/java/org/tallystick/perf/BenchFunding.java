@@ -19,7 +19,7 @@ record BenchFunding(int accounts, ClearingKind kind, int rulesVersion, long inde
     private static final int MAKER_FEE_PPM = 100;
     private static final int TAKER_FEE_PPM = 250;
     private static final ClearingTerms.Tier MARGINS = new ClearingTerms.Tier(0, 100_000, 50_000);
-    /** A run for every 10,000 commands. */
+    /** One settlement cycle for every 10,000 commands. */
     private static final int MARK_INTERVAL_MS = 10;
 
     /** Cleared spot or no clearing, under the newest rules. */

@@ -16,11 +16,11 @@ public enum Contender {
 
     static final List<Contender> ALL = List.of(MARKET, ENGINE, PEER);
 
-    /** Those that tell what clearing costs. */
+    /** Those that measure what clearing costs. */
     static final List<Contender> CLEARING = List.of(MARKET, CLEARED_MARKET, ENGINE, CLEARED_ENGINE);
-    /** Those that tell what cover costs. */
+    /** Those that measure what cover costs. */
     public static final List<Contender> PERPETUAL = List.of(MARKET_3, PERPETUAL_MARKET, ENGINE_3, PERPETUAL_ENGINE);
-    /** Those that tell what the depth of a book costs. */
+    /** Those that measure what the depth of a book costs. */
     static final List<Contender> BOOKS = List.of(MARKET, PEER);
 
     final String label;

@@ -26,7 +26,7 @@ final class PipelineComparison {
     private final BookOperations operations;
     private final Supplier<BenchedBook> engines;
 
-    /** What an operation took in one round: wall time, and processor time of all threads. */
+    /** What an operation took in one round: wall time, and CPU time of all threads. */
     private record Turn(double wallNs, double cpuNs) {}
 
     PipelineComparison(BookOperations operations, BookTerms terms, IsolatedBooks books) {

@@ -18,7 +18,7 @@ final class PipelineListing extends DummySerializationProcessor {
     static final int BASE = 1;
     static final int QUOTE = 2;
 
-    /** For each unit of quantity. A greater fee would refuse a sell order at the lowest price. */
+    /** For each unit of quantity. With a higher fee, a sell order at the lowest price would be rejected. */
     private static final long FEE = 1;
 
     private final int instruments;

@@ -81,7 +81,7 @@ public record AgeBenchmark(ClusterTerms terms, long young, long old, String main
         }
     }
 
-    /** The processor time of all children of this process that have ended. */
+    /** The CPU time of all children of this process that have ended. */
     private static long childrenMs() throws IOException {
         String stat = Files.readString(Path.of("/proc/self/stat"));
         String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ");

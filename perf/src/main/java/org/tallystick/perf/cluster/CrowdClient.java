@@ -21,7 +21,7 @@ import org.tallystick.perf.rig.PeerLostException;
 final class CrowdClient implements Peer {
     /**
      * More than the messages from the oldest in flight to the newest. Participants overtake each other, so a round has
-     * this many lanes, and each session checks the order of its own answers.
+     * this many lanes, and each session checks the order of its own responses.
      */
     static final int MOST_SPAN = 1 << 15;
 
@@ -103,7 +103,7 @@ final class CrowdClient implements Peer {
         CloseHelper.closeAll(members);
     }
 
-    /** One participant. The first report with a message's number answers it. */
+    /** One participant. The first report with a message's number is its response. */
     private final class Member implements SessionListener, AutoCloseable {
         private final MarketClient client;
         private ExchangeSession session;

@@ -155,7 +155,9 @@ public record FloodBenchmark(ClusterTerms terms, long roundNs, long warmUpNs, lo
             return logBytes;
         }
 
-        /** Null removes the limit. The leader learns of it with the next timer event, so the trader goes on meanwhile. */
+        /**
+         * Null removes the limit. The leader learns of it with the next timer event, so the trader continues meanwhile.
+         */
         private void limit(String value) throws IOException {
             OperatorCommand command = OperatorCommand.of("LimitRequest")
                     .set("participantId", Flooder.ID)
@@ -173,7 +175,7 @@ public record FloodBenchmark(ClusterTerms terms, long roundNs, long warmUpNs, lo
             return load.takeTimes();
         }
 
-        /** Returns how long it took until the flooder's mass cancel was answered. */
+        /** Returns how long it took until the flooder's mass cancel got its response. */
         private long stopFlood() throws IOException {
             long beganNs = System.nanoTime();
             flooder.stop();

@@ -27,7 +27,7 @@ final class Flooder implements Agent, SessionListener, AutoCloseable {
     /** Of its participant, its account and its instrument. */
     static final int ID = 2;
 
-    /** Half of the session's window, which the client library halves once a limit has refused an order. */
+    /** Half of the session's window, which the client library halves once a limit has rejected an order. */
     private static final int UNANSWERED = 4096;
 
     private static final int BURST = 256;
@@ -64,12 +64,12 @@ final class Flooder implements Agent, SessionListener, AutoCloseable {
         wanted = null;
     }
 
-    /** Whether the flood has ended, and all of it is answered. */
+    /** Whether the flood has ended, and every message has its response. */
     boolean isAtRest() {
         return isAtRest;
     }
 
-    /** Its messages that were accepted or refused. */
+    /** Its messages that were accepted or rejected. */
     long answered() {
         return answered;
     }

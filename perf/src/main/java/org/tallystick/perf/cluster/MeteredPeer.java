@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.tallystick.perf.rig.Peer;
 
-/** The client of one round, which counts its messages and reads the processor time of nodes and client. */
+/** The client of one round, which counts its messages and reads the CPU time of nodes and client. */
 public final class MeteredPeer implements Peer {
     private final Peer peer;
     private final List<Long> processes;
@@ -27,7 +27,7 @@ public final class MeteredPeer implements Peer {
         return sent;
     }
 
-    /** Processor time of the measured part for each of its messages; null where the round did not get so far. */
+    /** CPU time of the measured part for each of its messages; null where the round did not get so far. */
     public Double processorNsEach(long messages) {
         return messages == 0 || steadyProcessorNs == 0 ? null : Double.valueOf((double) steadyProcessorNs / messages);
     }

@@ -15,8 +15,9 @@ import org.tallystick.codecs.types.TradingPhase;
 import org.tallystick.flow.run.MarketClient;
 
 /**
- * A market in which each account has one position, half of them long, and the runs that {@link RunsBenchmark} times. Each
- * round has a future of its own. The longs have exactly their initial margin, and end each round without money.
+ * A market in which each account has one position, half of them long, and the settlement cycles that
+ * {@link RunsBenchmark} times. Each round has a future of its own. The longs have exactly their initial margin, and end
+ * each round without money.
  */
 final class OpenPositions {
     private static final int ASSET = 1;
@@ -26,7 +27,7 @@ final class OpenPositions {
     private static final long CLOSING_OUT = 9_400;
     private static final long LONG_DEPOSIT = ENTRY * LOTS / 10;
 
-    /** Costs the longs twice what they have. They enter again where they were closed out. */
+    /** Costs the longs twice what they have. They enter again where they were liquidated. */
     private static final long FINAL = CLOSING_OUT - 2 * LONG_DEPOSIT / LOTS;
 
     private static final ClearingTerms TERMS = new ClearingTerms(
@@ -52,7 +53,7 @@ final class OpenPositions {
 
         void send(LongSupplier command) throws IOException;
 
-        /** Sends the command of a run when all before it is done, and measures it. */
+        /** Sends the command that starts a settlement cycle when all before it is done, and measures it. */
         void time(String run, LongSupplier command, int closeOuts) throws IOException;
     }
 
@@ -74,7 +75,7 @@ final class OpenPositions {
         }
     }
 
-    /** The default bounds, but for the accounts. */
+    /** The default capacity limits, except for the accounts. */
     static GenesisParameters genesis(int positions) {
         GenesisParameters usual = GenesisParameters.of(1, ClockMode.LOG, MarketClient.PARTICIPANT);
         return new GenesisParameters(
@@ -109,7 +110,7 @@ final class OpenPositions {
 
     /**
      * Times the three runs. Nobody bids, so all shorts are deleveraged. The longs cannot pay their loss at the final
-     * price, so each winner of that run also gets a haircut.
+     * price, so each winner of that settlement cycle also gets a haircut.
      */
     void run() throws IOException {
         venue.time("mark", price("MarkRequest", ORDINARY), 0);

@@ -71,7 +71,7 @@ public record RunsBenchmark(ClusterTerms terms, List<Long> positions, int rounds
         notes.doubt(doubts);
     }
 
-    /** What the events of the last run were. */
+    /** What the events of the last settlement cycle were. */
     private static final class RunEvents implements EventHandler {
         private final MessageHeaderDecoder header = new MessageHeaderDecoder();
         private final RunSettledDecoder settled = new RunSettledDecoder();
@@ -170,7 +170,7 @@ public record RunsBenchmark(ClusterTerms terms, List<Long> positions, int rounds
                     run, seen.settledPositions, seen.events, seen.closeOuts, timeNs / MS, lastCell);
         }
 
-        /** Keeps the frames of a run, and reads them when its time is taken. */
+        /** Keeps the frames of a settlement cycle, and reads them when its time is taken. */
         private final class EngineVenue implements OpenPositions.Venue {
             private final ExpandableArrayBuffer frames = new ExpandableArrayBuffer(count * 512);
             private final IntArrayList ends = new IntArrayList();

@@ -35,7 +35,9 @@ import quickfix.field.Symbol;
 import quickfix.field.TimeInForce;
 import quickfix.field.TransactTime;
 
-/** A QuickFIX/J acceptor that answers each order and each cancel with one execution report, and does nothing else. */
+/**
+ * A QuickFIX/J acceptor that responds to each order and each cancel with one execution report, and does nothing else.
+ */
 public final class BareAcceptor extends ApplicationAdapter {
     static final String DESCRIPTION = "a SocketAcceptor that validates with FIX44.xml; it stores and logs no message";
 

@@ -40,8 +40,8 @@ import quickfix.field.TimeInForce;
 import quickfix.field.TransactTime;
 
 /**
- * A FIX client whose sessions send in turn. The first report with its ClOrdID(11) answers a message. It is no full engine,
- * whose cost would hide the difference between two acceptors.
+ * A FIX client whose sessions send in turn. The response to a message is the first report with its ClOrdID(11). It is
+ * no full engine, whose cost would hide the difference between two acceptors.
  */
 final class FixLoadClient implements Peer {
     private static final long LOGON_NS = TimeUnit.MINUTES.toNanos(1);

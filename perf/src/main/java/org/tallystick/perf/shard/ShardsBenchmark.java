@@ -11,8 +11,9 @@ import org.tallystick.perf.rig.BenchRun;
 import org.tallystick.perf.rig.Benchmark;
 
 /**
- * Processor time for an order with one shard and with two. Both exchanges get the same orders at full load, in turns. Nodes and
- * client sleep when they have nothing to do, so waiting costs little; what a shard takes without any order is shown apart.
+ * CPU time for an order with one shard and with two. Both exchanges get the same orders at full load, in turns. Nodes
+ * and client sleep when they have nothing to do, so waiting costs little; what a shard takes without any order is shown
+ * apart.
  */
 public record ShardsBenchmark(ClusterTerms terms, int orders, int inFlight, int warmUpRounds, Duration idle)
         implements Benchmark {
