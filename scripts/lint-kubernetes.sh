@@ -18,7 +18,7 @@ render() {
     helm template ex "$chart" "${key[@]}" "$@" >"$out/$name.yaml"
 }
 
-# Takes a word that the refusal must have, and the arguments of `helm template`.
+# Takes a word that the error message must have, and the arguments of `helm template`.
 refuses() {
     local word=$1 answer
     shift

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Checks the format and the lint of the trading page. With --write, mends what it can.
+# Checks the format and the lint of the trading page. With --write, fixes what it can.
 # Needs npm, which keeps Biome in its own cache, outside the checkout.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/../gateway/http"

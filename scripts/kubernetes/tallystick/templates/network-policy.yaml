@@ -78,7 +78,8 @@ spec:
       - {key: app.kubernetes.io/component, operator: NotIn, values: [node]}
   policyTypes: [Ingress]
   ingress:
-    # A node sends its responses from another port to one that the system assigns, so they do not count as answers.
+    # A node sends its responses from another port to one that the system assigns, so they do not count as reply
+    # traffic.
     - from:
         {{- include "tallystick.peer" (dict "root" $ "component" "node") | nindent 8 }}
         {{- include "tallystick.peer" (dict "root" $ "component" "feed") | nindent 8 }}
