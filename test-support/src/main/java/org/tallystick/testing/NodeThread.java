@@ -56,7 +56,7 @@ public final class NodeThread {
         return isSnapshotAsked;
     }
 
-    /** Tells the node to end, and does not wait for it. */
+    /** Asks the node to stop, and does not wait for it. */
     public void requestStop() {
         isStopping = true;
     }

@@ -90,7 +90,7 @@ public final class StoredNode {
         return recording(new LogEntries(cluster()).logRecordingId());
     }
 
-    /** The terms that recording.log lists, the oldest first. */
+    /** The leadership terms that recording.log lists, the oldest first. */
     public List<LogEntries.Entry> terms() {
         return LogEntries.terms(new LogEntries(cluster()).entries(damage -> {}));
     }

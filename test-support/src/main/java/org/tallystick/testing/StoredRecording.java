@@ -142,7 +142,7 @@ public final class StoredRecording {
         write(recording, frame.position(), array);
     }
 
-    /** Writes frames of events from a position on, as tightly as a node does, with numbers and hashes that go on. */
+    /** Writes frames of events from a position on, as tightly as a node does, with continuous numbers and hashes. */
     public static long rechain(Recording recording, List<Frame> frames, long from, long eventSeq, long hash) {
         long position = from;
         long seq = eventSeq;
@@ -162,7 +162,7 @@ public final class StoredRecording {
         return position;
     }
 
-    /** Writes frames from a position on without changing them; answers where the last ends. */
+    /** Writes frames from a position on without changing them; returns where the last ends. */
     public static long append(Recording recording, List<Frame> frames, long from) {
         long position = from;
         for (Frame frame : frames) {
