@@ -12,7 +12,7 @@ import org.tallystick.simulation.venue.ShardListener;
 import org.tallystick.simulation.venue.SimulatedClock;
 import org.tallystick.simulation.venue.Venue;
 
-/** Tells each step with the events that it caused. */
+/** Prints each step with the events that it caused. */
 final class Story {
     private final Consumer<String> out;
     private final SimulatedClock clock;

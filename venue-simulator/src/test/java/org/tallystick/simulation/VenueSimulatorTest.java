@@ -89,7 +89,7 @@ class VenueSimulatorTest {
         assertOccurred(
                 counts, Counts.OUTCOMES, "rows sent", "bundle sent", "lost transfer booked", "consent to a time");
         assertOccurred(counts, CommandCounts.EVENTS, "ClosedOut", "Deleveraged", "HaircutApplied", "OrderExpired");
-        // The engine gives a DARK order its direction.
+        // The engine gives a limit-if-touched (DARK) order its direction.
         assertOccurred(
                 counts,
                 CommandCounts.ORDER_TYPES,

@@ -45,7 +45,7 @@ public final class FeedParts {
         followers.handOver();
     }
 
-    /** Answers a request for a view. Returns null if the history lacks what it wants. */
+    /** Serves a request for a view. Returns null if the history lacks what it wants. */
     public Link follow(ReaderRequestDecoder request, BiConsumer<ReaderFrame, byte[]> reader) throws IOException {
         int id = request.participantId();
         ServedMarket.Cut cut = new ServedMarket.Cut(

@@ -53,7 +53,7 @@ final class Client implements SessionListener, AutoCloseable {
         return isShutOut || session.isEnded();
     }
 
-    /** False if the session was refused or has ended. */
+    /** False if the session was rejected or has ended. */
     boolean attach() {
         await(session::isEstablished);
         return !isOver();
@@ -98,7 +98,7 @@ final class Client implements SessionListener, AutoCloseable {
         return RequestClient.outcomeOf(outcome);
     }
 
-    /** Waits until nothing is under way, and compares its numbers with the engine's. */
+    /** Waits until nothing is in flight, and compares its numbers with the engine's. */
     void settle() {
         await(() -> session.isEstablished()
                 && session.unacknowledged() == 0

@@ -50,7 +50,7 @@ public final class Clients {
         return lastClOrdId;
     }
 
-    /** The client may have been refused. */
+    /** The client may have been rejected. */
     Client of(Shard shard, String participant, String session) {
         Client client = running.get(new Seat(shard.number(), participant, session));
         return client != null && client.attach() ? client : restart(shard, participant, session, 0);
@@ -123,7 +123,7 @@ public final class Clients {
         return command;
     }
 
-    /** Lets those go on that wait for an answer. */
+    /** Resumes those that wait for a response. */
     void retry() {
         running.values().stream()
                 .filter(each -> each.session.unacknowledged() > 0)

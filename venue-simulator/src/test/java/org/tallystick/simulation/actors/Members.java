@@ -20,7 +20,7 @@ import org.tallystick.simulation.venue.Fix;
 import org.tallystick.simulation.venue.Shard;
 import org.tallystick.simulation.venue.Venue;
 
-/** Plays what the three nodes of each shard tell their own engine. */
+/** Plays what the three nodes of each shard send to their own engine. */
 public final class Members {
     public static final int COUNT = 3;
 

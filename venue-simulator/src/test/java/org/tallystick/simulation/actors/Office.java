@@ -54,7 +54,7 @@ public final class Office {
         return freeId(state -> state.exchange().instruments().ids(), Cast.CHIP + 1);
     }
 
-    /** Defines an instrument and opens it. Without terms it is not cleared. */
+    /** Defines an instrument and opens it. Without clearing parameters it is not cleared. */
     RejectReason list(Shard shard, int id, String symbol, ClearingTerms terms) {
         RejectReason reason = clients.ask(
                 shard,
@@ -77,7 +77,7 @@ public final class Office {
                 : ClearingTerms.derivative(kind, Cast.USD, -100, 500, Cast.TIERS);
     }
 
-    /** Gives a shard the assets and the standing instruments that it lacks. */
+    /** Gives a shard the assets and the permanent instruments that it lacks. */
     void furnish(Shard shard) {
         keepListed(shard, "PLAIN", null);
         if (clears(shard)) {

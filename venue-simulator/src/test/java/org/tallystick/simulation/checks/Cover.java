@@ -22,7 +22,9 @@ import org.tallystick.simulation.venue.Shard;
 import org.tallystick.simulation.venue.Venue;
 import org.tallystick.simulation.venue.Violation;
 
-/** Computes from positions and orders alone that every account can pay a step of each mark price, and checks the books. */
+/**
+ * Computes from positions and orders alone that every account can pay a step of each mark price, and checks the ledger.
+ */
 public final class Cover implements Part {
     private static final String COVERED = "every account is covered";
     private static final Set<Standing> UNCOUNTED = EnumSet.of(Standing.SLEEPING, Standing.ELECTED, Standing.HELD);

@@ -60,7 +60,7 @@ public final class ReportPrivacy implements Part {
             }
         }
 
-        /** A rejection repeats the account that the request named. It must not tell more. */
+        /** A rejection repeats the account that the request named. It must not reveal more. */
         private static boolean isEcho(WireMessage message, DirectBuffer buffer) {
             if (message.templateId() != OrderCancelRejectDecoder.TEMPLATE_ID) {
                 return false;

@@ -46,7 +46,7 @@ final class FixFirm {
     /** The ExecIDs of fills that the exchange has made, and that must still arrive. */
     final Set<String> owed = new TreeSet<>();
 
-    /** The last restore that it was told of. */
+    /** The last restore that it was notified of. */
     long generation;
 
     String logoutText = "no Logout";

@@ -89,8 +89,8 @@ public final class FixTrading implements Part {
                         body.accept(line, dice);
                     }
                 } catch (IllegalStateException e) {
-                    // A gateway exits with these reasons if the operator's limits leave no room for its connection or
-                    // session.
+                    // A gateway exits with these reasons if the operator's limits leave no capacity for its connection
+                    // or session.
                     if (!String.valueOf(e.getMessage()).matches(".*own session.*(BOUND_REACHED|UNKNOWN_CONNECTION)")) {
                         throw e;
                     }
@@ -141,7 +141,7 @@ public final class FixTrading implements Part {
                 sessionId = "fix".equals(created.name()) ? created.sessionId() : sessionId;
             } else if (templateId == SessionRemovedDecoder.TEMPLATE_ID
                     && Shard.decode(new SessionRemovedDecoder(), buffer, offset).sessionId() == sessionId) {
-                // Who removes a session drops its numbers, and must tell the firm.
+                // Whoever removes a session drops its numbers, and must notify the firm.
                 firm.resetAtNextLogon();
             }
         }

@@ -35,7 +35,7 @@ final class OwnView {
         }
     }
 
-    /** Its own process restarts, from a state that it has just saved. */
+    /** Its own process restarts, from a snapshot that it has just saved. */
     void restart() {
         disconnect();
         if (view != null) {
@@ -43,7 +43,7 @@ final class OwnView {
         }
     }
 
-    /** Returns false if the feed has answered that its history lacks the past. It then follows only the future. */
+    /** Returns false if the feed has responded that its history lacks the past. It then follows only the future. */
     boolean connect(FeedParts feed, boolean wantsPast) {
         if (link != null && !link.isClosed()) {
             return true;

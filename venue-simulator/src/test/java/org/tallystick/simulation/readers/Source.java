@@ -43,7 +43,7 @@ final class Source {
         return record.venue.has(Fix.HISTORY_FROM_BACKUP);
     }
 
-    /** A reader that last agreed with the nodes after so many restores has found another history. */
+    /** A reader that last agreed with the nodes after so many restores has found a diverged history. */
     void onContradiction(String reader, int knownRestores, RuntimeException failure) {
         Promise.READER_EQUALS_ENGINE.require(
                 knownRestores < record.restores(), () -> reader + " fails without a restore: " + failure.getMessage());

@@ -7,7 +7,7 @@ import org.tallystick.engine.ExchangeEngine;
 /**
  * An entry of a shard's log.
  *
- * @param position as the engine is told it
+ * @param position as the engine receives it
  * @param bytes a message or a principal; else empty
  */
 public record Entry(LogEntry.Kind kind, long position, long timeNs, long connectionId, byte[] bytes) {

@@ -6,7 +6,7 @@ public enum Fix {
     CLOCK_GUARD,
     /** The operator takes engine time back after it ran ahead. */
     CLOCK_RESET,
-    /** A restore is in the log, so ids go on beyond the lost ones. */
+    /** A restore is in the log, so ids continue beyond the lost ones. */
     RESTORE_EVENT,
     /** A backup holds the settings, so a restored venue still requires keys. */
     BACKUP_SETTINGS,
@@ -18,6 +18,9 @@ public enum Fix {
     HISTORY_FROM_BACKUP,
     /** The leader keeps the reports that a ring evicts before they are sent. */
     REPORT_BACKLOG,
-    /** Ended futures free their place, as they do from version 4 of the rules. Older rules cannot undo a restore or a wrong time, so those stay away. */
+    /**
+     * Ended futures free their place, as they do from version 4 of the rules. Older rules cannot undo a restore or a
+     * wrong time, so those are left out.
+     */
     FREED_PLACES
 }

@@ -140,7 +140,7 @@ public final class Shard {
     public void fireTimer() {
         append(LogEntry.Kind.TIMER, 0, NOTHING);
         backlogs.onTimer();
-        // As the leader does: the news that a connection was cut may have been lost.
+        // As the leader does: the notice that a connection was cut may have been lost.
         connections().stream().filter(id -> !engine.connections().isKnown(id)).forEach(this::disconnect);
     }
 

@@ -3,7 +3,9 @@ package org.tallystick.simulation.venue;
 import org.agrona.DirectBuffer;
 import org.tallystick.codecs.events.FrameHeaderDecoder;
 
-/** Hears what happens on one shard. It must not send anything from here. Nothing is told again during a replay. */
+/**
+ * Observes what happens on one shard. It must not send anything from here. Nothing is reported again during a replay.
+ */
 public interface ShardListener {
     /** Before the engine applies it. */
     default void onEntry(Entry entry) {}

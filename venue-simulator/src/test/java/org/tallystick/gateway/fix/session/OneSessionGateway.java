@@ -94,7 +94,7 @@ public final class OneSessionGateway implements AutoCloseable {
                 || session != null && (session.isBusy() || session.backlogBytes() > 0);
     }
 
-    /** As when its process is killed: the exchange hears only that the connection is closed. */
+    /** As when its process is killed: the exchange sees only that the connection is closed. */
     public void kill() {
         services.connection().close();
         close();
