@@ -127,7 +127,7 @@ void Dialog::work() {
         if (state_ == State::DETACHED) {
             onTerminate(hasBeenEstablished_ ? TerminationReason::CONNECTION_CLOSED : TerminationReason::FINISHED);
         } else if (isEstablished() && !isConfirmingEnd_) {
-            // The answer to Sequence shows whether reports of the last command are still to come.
+            // The response to Sequence shows whether reports of the last command are still to come.
             isConfirmingEnd_ = isDue_ = true;
         }
     }
@@ -380,7 +380,7 @@ void Dialog::deliver(const Message& report) {
         knownClientSeq_ = checkedSeq(header.clientSeq());
         outbox_.acknowledgeBelow(knownClientSeq_ + 1);
     }
-    // A stream of fills must not put off the question about a lost command or answer.
+    // A stream of fills must not put off the question about a lost command or response.
     if (outbox_.size() < waiting || (waiting == 0 && isEstablished() && !isClosing_)) {
         progressAt_ = wire_.now();
     }
@@ -400,7 +400,7 @@ bool Dialog::recover() {
     } else if (step.kind == Kind::ATTACH && isEstablished() && countedSeq_ < step.seq) {
         attach();
     } else if (step.kind == Kind::END) {
-        // The answer to Sequence shows what was not held.
+        // The response to Sequence shows what was not held.
         isDue_ = true;
     }
     return step.kind != Kind::WAIT;

@@ -32,7 +32,7 @@ struct SessionConfig {
     /// Unanswered commands, 1 to 65,536; each linked order and quote side counts. Their reports should fit the
     /// session's ring. Each takes about 1.3 KB from the start.
     std::size_t maxUnacknowledged = 512;
-    /// Silence after which the session asks what was lost: while it waits for an answer, and otherwise.
+    /// Silence after which the session asks what was lost: while it waits for a response, and otherwise.
     Nanos retryAfter = std::chrono::milliseconds(500);
     Nanos idleInterval = std::chrono::seconds(1);
     /// Reports that the exchange no longer holds come from a feed process. One that is behind or has failed gets this

@@ -50,7 +50,7 @@ class Client(Reader):
         self._new_id = new_id
 
     def post(self, path: str, *, request_id: str | None = None, **fields: Any) -> Any:
-        """Sends any command under /api/v1, and returns the JSON of its answer."""
+        """Sends any command under /api/v1, and returns the JSON of its response."""
         body = to_json(fields)
         request_id = body.get("clientOrderID") or request_id or self._new_id()
         return self._gateways.send("POST", path, body=body, request_id=request_id).json()

@@ -12,7 +12,7 @@ class TallystickError(Exception):
 
 
 class Refused(TallystickError):
-    """The gateway or the exchange rejected the request. `details` has the full answer, such as a limit's `refusal`."""
+    """The gateway or the exchange rejected the request. `details` has the response, such as a limit's `refusal`."""
 
     def __init__(self, details: dict[str, Any], status: int | None = None) -> None:
         super().__init__(details, status)

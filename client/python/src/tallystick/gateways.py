@@ -74,7 +74,7 @@ class Gateways:
         body: Any = None,
         request_id: str | None = None,
     ) -> httpx.Response:
-        """Returns the first answer with status 200. A command needs `request_id`, and takes effect once for it."""
+        """Returns the first response with status 200. A command needs `request_id`, and takes effect once for it."""
         backoff = Backoff(self.patience)
         may_be_done = False
         attempts = 0

@@ -18,13 +18,13 @@ M = TypeVar("M", bound="Model")
 
 @dataclass(frozen=True, kw_only=True)
 class Model:
-    """An answer of the API. `raw` is its JSON, with the rarer fields."""
+    """A response of the API. `raw` is its JSON, with the rarer fields."""
 
     raw: Mapping[str, Any] = dataclasses.field(default_factory=dict, repr=False, compare=False)
 
     @property
     def shard(self) -> int | None:
-        """The shard that the answer names. None on an exchange of one cluster, and in the parts of an answer."""
+        """The shard that the response names. None on an exchange of one cluster, and in the parts of a response."""
         return self.raw.get("shard")
 
     @classmethod

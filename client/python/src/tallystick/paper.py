@@ -74,7 +74,7 @@ class PaperProcess:
                 self.command("", "HELLO")
 
     def command(self, kind: str, request: str) -> str:
-        """Returns the answer to a request that changes the market."""
+        """Returns the response to a request that changes the market."""
         with self._lock:
             earlier, last = self._habits.get(kind) or ([], [])
             expected = last if earlier == last else [read for read in last if read in earlier]

@@ -37,7 +37,7 @@ public record Rules(int version) {
         TOKENS(3),
         /** Every account stays covered, liquidation is partial and ends in deleveraging, and reduce-only orders may rest. */
         SOLVENCY(4),
-        /** The reference of a payment is kept after its answer is forgotten. */
+        /** The reference of a payment is kept after its response is forgotten. */
         LASTING_REFERENCES(4),
         /** An auction uncrosses at its scheduled end whatever follows, and a day may begin as the one before it closes. */
         SCHEDULED_ENDS(4),

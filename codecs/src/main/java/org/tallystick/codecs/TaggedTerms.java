@@ -25,7 +25,7 @@ public final class TaggedTerms {
     /** The version of the schemas that brought the group. */
     public static final int VERSION = 2;
 
-    /** The value of a term that an order does not have. */
+    /** The value of an attribute that an order does not have. */
     public static final long ABSENT = Long.MIN_VALUE;
 
     static final int ENTRY_LENGTH = TaggedTermDecoder.ENCODED_LENGTH;
@@ -49,7 +49,7 @@ public final class TaggedTerms {
         return this;
     }
 
-    /** Whether there is no term. */
+    /** Whether there is no attribute. */
     public boolean isEmpty() {
         return count == 0;
     }
@@ -59,14 +59,14 @@ public final class TaggedTerms {
         return count;
     }
 
-    /** The value of a term, or {@link #ABSENT}. That of an enumeration is its {@code value()}. */
+    /** The value of an attribute, or {@link #ABSENT}. That of an enumeration is its {@code value()}. */
     public long get(OrderField tag) {
         int index = indexOf(tag.value());
         return index < count && tags[index] == tag.value() ? values[index] : ABSENT;
     }
 
     /**
-     * States a term; {@link #ABSENT} removes it.
+     * States an attribute; {@link #ABSENT} removes it.
      *
      * @throws IllegalArgumentException where it has {@link MessageLimits#MAX_TAGGED_TERMS} others
      */

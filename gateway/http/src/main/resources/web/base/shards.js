@@ -22,7 +22,10 @@ export const exactName = ({ assetID }) => `instrument:${assetID % IDS_A_SHARD}`;
 /** The rows that a snapshot of one shard does not replace. */
 export const ofOtherShards = (rows, shard) => [...rows].filter((row) => row.shard !== shard);
 
-/** Gives each row of an answer or message its shard. Two shards may have the same `assetID`, so it becomes the page's own. */
+/**
+ * Gives each row of a response or message its shard. Two shards may have the same `assetID`, so it becomes the page's
+ * own.
+ */
 export function markRows(value, outer, isRow = false) {
   if (typeof value !== "object" || value === null) return value;
   const shard = value.shard ?? outer;

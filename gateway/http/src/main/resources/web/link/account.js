@@ -58,7 +58,7 @@ async function findLegs(orders, shard) {
   const unclear = [...orders.values()].filter((order) => order.shard === shard && isUnclear(order));
   for (const { orderID } of unclear.slice(-MOST_LEG_LOOKUPS)) {
     const isWanted = () => state.orders === orders && orders.has(orderID);
-    // Without an answer, the order only keeps the name of its type.
+    // Without a response, the order only keeps the name of its type.
     const page = await read(`/orders/${orderID}/why?after=0&limit=20`, isWanted).catch(() => undefined);
     if (!page?.steps.some(({ event }) => event === "ENTRY_FILLED") || !isWanted()) continue;
     orders.get(orderID).wasLeg = true;

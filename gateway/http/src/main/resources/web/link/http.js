@@ -7,7 +7,7 @@ const TIMEOUT_MS = 15_000;
 const underWay = new Set();
 
 class RequestError extends Error {
-  /** Status 0 means that no answer came. */
+  /** Status 0 means that no response came. */
   constructor(status, { code, message, refusal }) {
     super(message ?? `The gateway answered with status ${status}.`);
     this.status = status;
@@ -74,7 +74,7 @@ export async function read(path, isWanted) {
   return undefined;
 }
 
-// A gateway that hangs must not hold up requests that its peer can answer.
+// A gateway that hangs must not hold up requests that its peer can serve.
 follow(["link"], () => {
   for (const call of underWay) {
     if (call.gateway !== state.link.gateway) call.control.abort();

@@ -6,7 +6,7 @@ import { read, request } from "./http.js";
 const PAGE_ROWS = 50;
 const CSV_ROWS = 1000;
 const EVERY_MS = 1000;
-// The gateway may answer with an empty page that has older ones behind it.
+// The gateway may respond with an empty page that has older ones behind it.
 const MOST_EMPTY_PAGES = 10;
 
 export class PagedList {

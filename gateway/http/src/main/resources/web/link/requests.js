@@ -96,7 +96,7 @@ export async function place(asset, order) {
 }
 
 /**
- * Resolves with the answer, or with undefined after a message that says what went wrong.
+ * Resolves with the response, or with undefined after a message that says what went wrong.
  * `onRefused` gets that text only if the command has certainly not taken effect.
  */
 export async function command(path, body, subject, { order, onRefused } = {}) {
@@ -112,7 +112,7 @@ export async function command(path, body, subject, { order, onRefused } = {}) {
       }
     } catch (error) {
       if (error.code === "SHARD_MISSED") return tell(call, `Only partly ${error.message}`, "sell", order);
-      // A limit of the exchange has used up the request's id, so a repetition would get the same answer.
+      // A limit of the exchange has used up the request's id, so a repetition would get the same response.
       if (!error.temporary || error.refusal) {
         if (!isUnknown) onRefused?.(`Rejected: ${error.message}`);
         return tell(call, `Rejected: ${error.message}`, "sell", order);

@@ -25,7 +25,7 @@ public final class BackupSources implements AutoCloseable {
         archives.forEach(archive -> sources.add(new Source(null, archive)));
     }
 
-    /** One node, which stays connected between runs. */
+    /** One node, which stays connected between incremental backups. */
     static final class Source {
         private final Path folder;
         private final ArchiveAddress address;

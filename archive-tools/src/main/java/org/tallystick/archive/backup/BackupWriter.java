@@ -28,7 +28,7 @@ import org.tallystick.node.storage.StorageException;
  * before that leaves only drafts and data files that no manifest names, which the next increment removes.
  */
 public final class BackupWriter implements AutoCloseable {
-    /** A long record takes many runs, so that files stay small and a failure loses little work. */
+    /** A long record takes many increments, so that files stay small and a failure loses little work. */
     private static final long RUN_LENGTH = 128L << 20;
     /** A file is mapped whole, and that of the log may have twice this length. */
     private static final long MAX_RUN_LENGTH = 512L << 20;

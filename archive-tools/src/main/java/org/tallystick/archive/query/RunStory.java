@@ -155,7 +155,7 @@ final class RunStory implements EventHandler {
         }
     }
 
-    /** A transaction may have two runs of an instrument: a timed one, and that of its command. */
+    /** A transaction may have two settlement cycles of an instrument: a timed one, and that of its command. */
     private void onMark(FoundEvent mark) {
         isOver = mark.at().seq() > asked.at().seq();
         if (!isOver) {

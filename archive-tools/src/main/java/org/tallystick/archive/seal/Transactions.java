@@ -13,7 +13,7 @@ import org.tallystick.codecs.events.MessageHeaderDecoder;
  * joined frame count as one.
  */
 final class Transactions implements EventHandler {
-    /** No more is read while so many bytes wait. It fits a processor's cache. */
+    /** No more is read while so many bytes wait. It fits the CPU cache. */
     private static final int ENOUGH = 128 << 10;
 
     // A transaction begins with its length. Each of its frames has its length before it.

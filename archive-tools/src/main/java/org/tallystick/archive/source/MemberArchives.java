@@ -16,7 +16,7 @@ import org.tallystick.node.storage.LogsComparison;
 import org.tallystick.node.storage.Recording;
 import org.tallystick.node.storage.RecordsComparison;
 
-/** The archives of those members of a cluster that answer. */
+/** The archives of those members of a cluster that respond. */
 public final class MemberArchives implements AutoCloseable {
     private static final int NOBODY = -1;
 
@@ -64,7 +64,7 @@ public final class MemberArchives implements AutoCloseable {
         return List.copyOf(archives.values());
     }
 
-    /** Compares the event streams of those that answer, as far as they were recorded when this began. */
+    /** Compares the event streams of those that respond, as far as they were recorded when this began. */
     public RecordsComparison.Result compareEvents() {
         List<RecordsComparison.Source> sources = new ArrayList<>();
         archives.forEach((id, archive) -> {
@@ -93,7 +93,7 @@ public final class MemberArchives implements AutoCloseable {
         }
     }
 
-    /** Ids of the members that do not answer. */
+    /** Ids of the members that do not respond. */
     public List<Integer> silent() {
         return List.copyOf(silent);
     }

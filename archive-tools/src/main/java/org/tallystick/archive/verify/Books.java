@@ -48,8 +48,9 @@ import org.tallystick.engine.ledger.ClearedInstrument;
 import org.tallystick.engine.ledger.Ledger;
 
 /**
- * Keeps the books anew from the events, and throws an {@link Imbalance} where an event states something else, or breaks an
- * invariant of {@code docs/reference/clearing.md}. It takes no balance and no position from an event. Its memory follows the live state.
+ * Rebuilds the ledger from the events, and throws an {@link Imbalance} where an event states something else, or breaks
+ * an invariant of {@code docs/reference/clearing.md}. It takes no balance and no position from an event. Its memory
+ * follows the live state.
  */
 final class Books {
     private final Names names = new Names();
@@ -101,7 +102,7 @@ final class Books {
         return books;
     }
 
-    /** Takes the event at which a frame stands. */
+    /** Takes a frame's current event. */
     void onEvent(WireMessage message, EventFrame event) {
         checkTerms(event);
         book(message, event.buffer(), event.offset());
@@ -345,7 +346,7 @@ final class Books {
         }
     }
 
-    /** Notes how a spot order stands now. */
+    /** Records a spot order's working state. */
     private void put(long orderId, HoldingOrder order, Standing standing) {
         boolean counts = order.leavesQty > 0 && Exposure.counts(standing);
         HoldingOrder before = counts ? orders.put(orderId, order) : orders.remove(orderId);

@@ -53,7 +53,7 @@ final class BooksCheck {
         node.snapshots().forEach(snapshots::addFirst);
     }
 
-    /** Takes a frame that stands before its first event. The place is asked for only if something is found. */
+    /** Takes a frame that is positioned before its first event. The place is asked for only if something is found. */
     void onFrame(EventFrame frame, Supplier<Finding.Place> place) {
         FrameHeaderDecoder header = frame.header();
         if (header.firstSeq() != nextSeq) {

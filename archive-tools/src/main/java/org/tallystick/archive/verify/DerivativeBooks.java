@@ -34,7 +34,7 @@ final class DerivativeBooks {
     /** Of all positions together. */
     private Position sum = Position.NONE;
 
-    /** Null between runs. */
+    /** Null between settlement cycles. */
     private Run run;
 
     private record Position(BigInteger quantity, BigInteger settledValue) {

@@ -61,12 +61,12 @@ final class Exposure {
         this.valuation = valuation;
     }
 
-    /** Whether an order that stands so needs money. */
+    /** Whether an order in this working state needs funds. */
     static boolean counts(Standing standing) {
         return standing != Standing.SLEEPING && standing != Standing.ELECTED && standing != Standing.HELD;
     }
 
-    /** Notes how an order stands now. One without lots has ended. */
+    /** Records an order's working state. One without lots has ended. */
     void put(long orderId, LiveOrder order) {
         boolean isLive = order.lots.signum() != 0;
         LiveOrder before = isLive ? orders.put(orderId, order) : orders.remove(orderId);

@@ -104,7 +104,7 @@ public final class ClusterRestore {
     }
 
     /**
-     * Decides everything, and throws if anything stands against it. Writes nothing.
+     * Decides everything, and throws if anything prevents it. Writes nothing.
      *
      * @param wanted   values of {@code cluster.properties} that take the place of the backup's
      * @param keptKeys may be null

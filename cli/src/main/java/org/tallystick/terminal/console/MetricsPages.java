@@ -9,7 +9,9 @@ import org.tallystick.node.metrics.MetricsServer;
 import org.tallystick.node.metrics.PageServer;
 import picocli.CommandLine.Option;
 
-/** The option {@code --metrics HOST:PORT} of a long-running command, and its pages. Any thread may say what they answer. */
+/**
+ * The option {@code --metrics HOST:PORT} of a long-running command, and its pages. Any thread may set what they return.
+ */
 public final class MetricsPages extends SharedOptions implements AutoCloseable {
     @Option(
             names = "--metrics",
@@ -31,7 +33,7 @@ public final class MetricsPages extends SharedOptions implements AutoCloseable {
         return address != null;
     }
 
-    /** Begins to answer, as live and not ready. Without the option it does nothing. */
+    /** Starts serving, as live and not ready. Without the option it does nothing. */
     public MetricsPages open() {
         if (address == null) {
             return this;

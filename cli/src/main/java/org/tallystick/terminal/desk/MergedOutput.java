@@ -88,7 +88,7 @@ final class MergedOutput {
         return !objects.isEmpty();
     }
 
-    /** The keys of one cluster's answer: lists joined, counts added, and the rest as the first shard has it. */
+    /** The keys of one cluster's result: lists joined, counts added, and the rest as the first shard has it. */
     JsonFields json() {
         JsonFields all = new JsonFields();
         objects.values().stream()

@@ -23,7 +23,7 @@ public record ShardAnswers<T>(SortedMap<Integer, T> values, SortedMap<Integer, C
         this(new TreeMap<>(), new TreeMap<>());
     }
 
-    /** The shards with such an answer. */
+    /** The shards with such an result. */
     public List<Integer> where(Predicate<T> isMeant) {
         return values.entrySet().stream()
                 .filter(each -> isMeant.test(each.getValue()))
@@ -73,7 +73,7 @@ public record ShardAnswers<T>(SortedMap<Integer, T> values, SortedMap<Integer, C
         return gravest.saying(lead.isEmpty() ? lines : lead + "\n" + lines);
     }
 
-    /** Why a shard gave no answer. */
+    /** Why a shard gave no response. */
     public static String line(int shard, CommandFailure failure) {
         return "shard " + shard + (failure.isUnavailable() ? " is unavailable: " : ": ") + failure.getMessage();
     }

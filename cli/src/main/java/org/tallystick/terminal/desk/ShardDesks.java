@@ -50,7 +50,7 @@ final class ShardDesks implements AutoCloseable {
         return workers.get(shard).isBusy() || workers.get(shard).wasAway;
     }
 
-    /** Lets the shard's thread ask, unless the answer is no longer wanted when its turn comes. */
+    /** Lets the shard's thread ask, unless the response is no longer wanted when its turn comes. */
     <T> CompletableFuture<T> ask(
             int shard,
             ConnectionOptions options,

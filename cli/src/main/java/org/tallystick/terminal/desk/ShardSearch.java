@@ -48,7 +48,7 @@ public final class ShardSearch {
     /** The desks whose shard responded to the last request. */
     private final Map<Integer, TerminalSession> ready = new HashMap<>();
 
-    /** An answer with the desk that gave it. */
+    /** A response with the desk that gave it. */
     private record Answer<T>(TerminalSession desk, T value) {}
 
     ShardSearch(Desks desks, ShardDesks shards, ConnectionOptions options, boolean givesGenesis) {

@@ -25,7 +25,7 @@ final class BacktestRoutes implements AutoCloseable {
     private LocalGateway.View published;
     private LocalGateway.View reported;
 
-    /** An answer as texts of JSON. {@code rejection} also has the request, and is null for a success. */
+    /** A response as texts of JSON. {@code rejection} also has the request, and is null for a success. */
     record Reply(int status, String headers, String body, String rejection) {
         static Reply of(String body) {
             return new Reply(200, "{}", body, null);

@@ -36,7 +36,7 @@ final class BacktestSession implements AutoCloseable {
 
     private BacktestRoutes routes;
 
-    /** Null on a cluster, where the routes answer everything. */
+    /** Null on a cluster, where the routes serve everything. */
     private PlainEntry entry;
 
     private PlainOrders reported;
@@ -182,7 +182,7 @@ final class BacktestSession implements AutoCloseable {
                 .end(']');
     }
 
-    /** An unknown ticker gets an empty answer, and Python then asks the route. */
+    /** An unknown ticker gets an empty response, and Python then asks the route. */
     private void writeBook(ReplicaBook book, int depth) {
         JsonLine reply = pipe.reply().begin(BacktestPipe.PART);
         if (book != null) {

@@ -25,8 +25,8 @@ import org.tallystick.flow.paper.SimulatedMarket;
 import org.tallystick.gateway.LocalGateway;
 
 /**
- * The fast path of a backtest: it sends plain commands straight to the engine. It has no rule of its own. Whatever is unusual or
- * rejected, the gateway's routes answer.
+ * The fast path of a backtest: it sends plain commands straight to the engine. It has no rule of its own. The gateway's
+ * routes handle whatever is unusual or rejected.
  */
 final class PlainEntry implements SessionListener {
     private static final long ABSENT = ExchangeCommands.ABSENT;

@@ -44,7 +44,7 @@ record ClearingView(ClearedInstrument instrument) {
         return Wording.word(instrument.terms().kind()) + (instrument.isExpired() ? ", expired" : "");
     }
 
-    /** Adds a row with a name and a value for each term. */
+    /** Adds a row with a name and a value for each parameter. */
     TextTable addTo(TextTable table) {
         ClearingTerms terms = instrument.terms();
         table.row("quote asset", instrument.quote().symbol());

@@ -42,7 +42,7 @@ record SafeguardRequests(TerminalSession desk, Tradable instrument) {
         return sign == 0 ? 0 : Amounts.money(quote, typed);
     }
 
-    /** As it stands now. Ends the command unless it can have safeguards. */
+    /** Its current state. Ends the command unless it can have safeguards. */
     ClearedInstrument derivative() {
         desk.requireRules(TerminalSession.SOLVENCY_RULES);
         ClearedInstrument cleared = desk.directory().cleared().get(instrument.id());

@@ -22,7 +22,9 @@ import org.tallystick.terminal.desk.JsonFields;
 import org.tallystick.terminal.desk.OwnPast;
 import org.tallystick.terminal.desk.Wording;
 
-/** A command that may uncross an auction. The answer to an uncross has no result, so this reads it from the events. */
+/**
+ * A command that may uncross an auction. The response to an uncross has no result, so this reads it from the events.
+ */
 abstract class UncrossingCommand extends DeskCommand {
     private static final Duration VIEW_TIMEOUT = Duration.ofSeconds(3);
 

@@ -70,7 +70,7 @@ final class OperatorDesk implements AutoCloseable {
         return execute(commands, desks, words);
     }
 
-    /** Runs a command on all shards, and returns its answer or throws its failure. */
+    /** Runs a command on all shards, and returns its result or throws its failure. */
     JsonNode ask(String command, String... arguments) throws IOException {
         return JSON.readTree(send(command, arguments).orThrow());
     }

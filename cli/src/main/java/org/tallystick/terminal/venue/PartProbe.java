@@ -30,7 +30,7 @@ record PartProbe(int port) {
         }
     }
 
-    /** By name and labels, without the common prefix. Empty if it does not answer. */
+    /** By name and labels, without the common prefix. Empty if it does not respond. */
     Map<String, Double> metrics() {
         try {
             return Pattern.compile("(?m)^tallystick_(.+) (-?\\d[\\d.Ee+-]*)$")

@@ -142,7 +142,7 @@ final class Watch {
         try {
             tellReports(feed);
         } catch (EventsPurgedException e) {
-            // No state is old enough, or it has fallen behind. The history of a feed process may have the rest.
+            // No snapshot is old enough, or it has fallen behind. The history of a feed process may have the rest.
             firstSeq = Math.max(firstSeq, feed.seq() + 1);
             tellReports(desk.past().feed(ownId, firstSeq));
         }

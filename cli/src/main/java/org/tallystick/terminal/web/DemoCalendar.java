@@ -29,7 +29,7 @@ final class DemoCalendar {
         this.phases = new TreeMap<>(phasesBySecond);
     }
 
-    /** A call of 20 seconds in each minute, the first of them at once. */
+    /** An auction of 20 seconds in each minute, the first of them at once. */
     static DemoCalendar ofMinutes(long nowMs) {
         return new DemoCalendar(
                 "minutes",

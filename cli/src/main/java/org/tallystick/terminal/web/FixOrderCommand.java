@@ -142,7 +142,7 @@ final class FixOrderCommand extends TallyCommand {
         return socket;
     }
 
-    /** Logs out after the first answer. The reports of that transaction all come before the gateway's Logout. */
+    /** Logs out after the first response. The reports of that transaction all come before the gateway's Logout. */
     private int report(Socket socket, Scanner in, String id) throws IOException, InvalidMessage, FieldNotFound {
         int exitCode = CommandFailure.OUTCOME_UNKNOWN;
         for (Message next = receive(in); next != null && !is(next, MsgType.LOGOUT); next = receive(in)) {

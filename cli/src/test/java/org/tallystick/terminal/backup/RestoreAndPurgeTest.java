@@ -199,7 +199,7 @@ final class RestoreAndPurgeTest implements SessionListener {
             client.send(client.session()::hash);
             client.awaitAnswers();
         }
-        // The nodes record the events a moment after the answer.
+        // The nodes record the events a moment after the response.
         int leader = cluster.awaitLeader(LocalCluster.TIMEOUT);
         long committed = cluster.glance().nodes().get(leader).commitPosition();
         Polling.await(

@@ -46,7 +46,10 @@ import org.tallystick.gateway.door.ApiTokens;
 import org.tallystick.terminal.console.ExitCodes;
 import org.tallystick.testing.WebClient;
 
-/** Every field of the dictionary is in each interface that names it, and a tagged term goes all the way to the export. */
+/**
+ * Every field of the dictionary is in each interface that names it, and a tagged attribute goes all the way to the
+ * export.
+ */
 @Timeout(180)
 @Tag("process")
 final class OrderFieldsTest {

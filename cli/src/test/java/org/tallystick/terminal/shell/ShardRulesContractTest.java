@@ -191,7 +191,7 @@ final class ShardRulesContractTest {
         }
     }
 
-    /** The gateway's saved state then lacks XYZ. */
+    /** The gateway's snapshot then lacks XYZ. */
     private void addXyzAndStopItsShard() {
         if (!wasStopped) {
             wasStopped = true;

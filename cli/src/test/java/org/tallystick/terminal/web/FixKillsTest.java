@@ -44,7 +44,7 @@ import quickfix.field.Side;
 /** Two FIX clients trade with each other, and a third reads a drop copy, while gateways and leaders are killed. */
 @Tag("process")
 class FixKillsTest {
-    /** Orders without an answer. Their reports fit into a session's ring. */
+    /** Orders without a response. Their reports fit into a session's ring. */
     private static final int WINDOW = 200;
 
     private static final Duration PATIENCE = Duration.ofMinutes(3);

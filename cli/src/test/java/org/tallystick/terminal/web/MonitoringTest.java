@@ -289,7 +289,7 @@ final class MonitoringTest {
                 () -> LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(50)));
     }
 
-    /** Empty while the server does not answer. */
+    /** Empty while the server does not respond. */
     private static String page(String server) {
         URI address = URI.create("http://127.0.0.1:" + PORTS.get(server) + "/metrics");
         try (InputStream in = address.toURL().openStream()) {

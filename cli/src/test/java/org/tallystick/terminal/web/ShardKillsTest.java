@@ -149,7 +149,7 @@ class ShardKillsTest {
         }
     }
 
-    /** A busy machine may make an answer late. The client's id makes it safe to ask again. */
+    /** A busy machine may make a response late. The client's id makes it safe to ask again. */
     private void trade(WebClient user, String ticker) {
         String id = ticker + confirmed.size();
         Polling.until(() -> order(user, ticker, id), answer -> answer.status() < 500)

@@ -35,7 +35,7 @@ import org.tallystick.codecs.types.TradingPhase;
 
 /**
  * Administers the shards of an exchange by the same {@link ShardRules} as the terminal and the HTTP gateway. Each call
- * asks all shards at once, and blocks until they answer or time out. A definition gives an empty shard the default
+ * asks all shards at once, and blocks until they respond or time out. A definition gives an empty shard the default
  * genesis. For one thread, and for version 2 of the rules or newer.
  *
  * <pre>{@code

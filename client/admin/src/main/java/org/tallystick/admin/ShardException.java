@@ -4,7 +4,7 @@ import org.tallystick.codecs.types.RejectReason;
 
 /** Why a command was not applied on a shard, or was not sent to any. */
 public final class ShardException extends RuntimeException {
-    /** A shard that the command needs does not answer. Nothing was sent to it. */
+    /** A shard that the command needs does not respond. Nothing was sent to it. */
     public static final String UNAVAILABLE = "UNAVAILABLE";
 
     /** The command was sent but got no response, so it may have been applied. */

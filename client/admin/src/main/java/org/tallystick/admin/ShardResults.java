@@ -16,7 +16,7 @@ import org.tallystick.codecs.types.RejectReason;
  *
  * @param done     the responses of the shards that applied it, by shard number
  * @param failures why the others did not
- * @param <T>      an answer
+ * @param <T>      a response
  */
 public record ShardResults<T>(SortedMap<Integer, T> done, SortedMap<Integer, ShardException> failures) {
     /** The JSON keys of responses whose values are added up over the shards. */

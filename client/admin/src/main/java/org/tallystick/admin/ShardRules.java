@@ -37,7 +37,7 @@ public final class ShardRules {
     /** The shard and id of a new instrument. The reason is a clause to follow the shard's name, or empty. */
     public record Placement(int shard, int id, String reason) {}
 
-    /** The id of a definition, and the shard's answer to it, which is null if the shard already had it. */
+    /** The id of a definition, and the shard's response to it, which is null if the shard already had it. */
     public record Defined(int id, RequestOutcome outcome) {
         /** {@return whether it was sent} */
         public boolean isNew() {

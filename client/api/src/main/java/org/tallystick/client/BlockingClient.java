@@ -56,10 +56,10 @@ public class BlockingClient<E extends Exception> implements AutoCloseable {
     }
 
     /**
-     * {@return the answer to a genesis: {@code NONE} if it was taken}
+     * {@return the response to a genesis: {@code NONE} if it was taken}
      *
      * @param genesis see {@link ExchangeConnection#sendGenesis}
-     * @throws E where no answer comes
+     * @throws E if no response arrives
      */
     public RejectReason sendGenesis(GenesisParameters genesis) throws E {
         send(() -> connection.sendGenesis(genesis));

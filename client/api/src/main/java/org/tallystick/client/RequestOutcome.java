@@ -189,7 +189,7 @@ public final class RequestOutcome {
         original.getBytes(0, report.byteArray());
         if (!isAnswered && isAnswer(report, templateId)) {
             isAnswered = true;
-            // Only an operator's command has effects before its answer.
+            // Only an operator's command has effects before its response.
             if (templateId != AdminReportDecoder.TEMPLATE_ID) {
                 reports.clear();
             }

@@ -202,7 +202,7 @@ final class RandomClearing {
         };
     }
 
-    /** A limit order, whose answer must be what its cost says. */
+    /** A limit order, whose response must be what its cost says. */
     private void sendAsForetold() {
         Side side = random.nextBoolean() ? Side.BUY : Side.SELL;
         long quantity = quantity();

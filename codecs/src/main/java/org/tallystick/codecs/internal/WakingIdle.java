@@ -73,7 +73,7 @@ public final class WakingIdle implements IdleStrategy {
         }
     }
 
-    /** Wakes the driver first, because Aeron waits so for the answer to a request. */
+    /** Wakes the driver first, because Aeron waits so for the response to a request. */
     @Override
     public void idle() {
         driver.ring();

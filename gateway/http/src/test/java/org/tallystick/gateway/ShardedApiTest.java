@@ -205,7 +205,7 @@ class ShardedApiTest {
                 "5", operator.post("/assets/TWICE/admin/halt", "{'shard':5}").text(SHARD));
     }
 
-    /** On a busy machine, a shard's database may take longer than a query waits. The answer then says so. */
+    /** On a busy machine, a shard's database may take longer than a query waits. The response then says so. */
     private static WebClient.Answer history(WebClient user, String path) {
         return user.await(
                 path, answer -> answer.status() == 200 && !answer.json().has("missingShards"));

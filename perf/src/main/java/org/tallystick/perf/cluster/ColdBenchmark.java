@@ -73,7 +73,7 @@ public record ColdBenchmark(ClusterTerms terms, Duration window, Duration settle
         }
     }
 
-    /** Returns at the new leader's first answer. The orders that waited for it count among its first. */
+    /** Returns at the new leader's first response. The orders that waited for it count among its first. */
     private static void killLeader(LocalCluster cluster, SteadyLoad load) throws IOException {
         cluster.kill(cluster.awaitLeader(LocalCluster.TIMEOUT));
         load.mark(System.nanoTime());

@@ -109,8 +109,8 @@ final class OpenPositions {
     }
 
     /**
-     * Times the three runs. Nobody bids, so all shorts are deleveraged. The longs cannot pay their loss at the final
-     * price, so each winner of that settlement cycle also gets a haircut.
+     * Times the three settlement cycles. Nobody bids, so all shorts are deleveraged. The longs cannot pay their loss at
+     * the final price, so each winner of that settlement cycle also gets a haircut.
      */
     void run() throws IOException {
         venue.time("mark", price("MarkRequest", ORDINARY), 0);

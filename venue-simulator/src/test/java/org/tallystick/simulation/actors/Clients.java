@@ -94,7 +94,7 @@ public final class Clients {
                 .orElse(participant);
     }
 
-    /** Sends a command as the operator, and waits for the answer. */
+    /** Sends a command as the operator, and waits for the response. */
     public RejectReason ask(Shard shard, ToLongFunction<ExchangeSession> writer) {
         Client client = of(shard, Venue.OPERATOR, MAIN);
         RequestOutcome outcome = client.ask(writer);

@@ -127,7 +127,7 @@ final class FixFirm {
         send(new FixBody(MsgType.RESEND_REQUEST).add(BeginSeqNo.FIELD, number).add(EndSeqNo.FIELD, 0));
     }
 
-    /** The answer comes after all earlier reports. */
+    /** The response comes after all earlier reports. */
     void ping() {
         send(new FixBody(MsgType.TEST_REQUEST).add(TestReqID.FIELD, nextOut));
     }

@@ -61,7 +61,10 @@ final class Secrecy {
         return accounts.get(accountId);
     }
 
-    /** An event or a report. The answer to a rejected request or a mass cancel may repeat the ids that the viewer sent. */
+    /**
+     * An event or a report. The response to a rejected request or a mass cancel may repeat the ids that the viewer
+     * sent.
+     */
     void checkMessage(int viewer, WireMessage message, DirectBuffer buffer, int offset) {
         WireField execType = message.field("execType");
         boolean isEcho = message.name().contains("Reject")
@@ -137,7 +140,7 @@ final class Secrecy {
                 () -> "account " + accountId + " of participant " + owner));
     }
 
-    /** An answer of the HTTP gateway. */
+    /** A response of the HTTP gateway. */
     void checkJson(int viewer, JsonNode answer) {
         for (JsonNode id : answer.findValues("orderID")) {
             long owner = orders.get(id.asLong());

@@ -13,7 +13,7 @@ public record HistoryStart(long afterSeq, long afterNs) {
         return afterSeq == 0;
     }
 
-    /** Where an answer begins that needs both histories. */
+    /** Where an result begins that needs both histories. */
     public HistoryStart orLater(HistoryStart other) {
         return other.afterSeq > afterSeq ? other : this;
     }

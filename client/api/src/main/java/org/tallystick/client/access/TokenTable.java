@@ -152,7 +152,7 @@ public final class TokenTable implements EventHandler {
     }
 
     /**
-     * Takes the answer to {@link #requestPage}.
+     * Takes the response to {@link #requestPage}.
      *
      * @param page one that is not whole is left out
      * @return whether the table has all changes now
@@ -212,14 +212,14 @@ public final class TokenTable implements EventHandler {
     }
 
     /**
-     * {@return the exchange's answer to a token, which may end the doubt about it} Any thread may call it.
+     * {@return the exchange's response to a token, which may end the doubt about it} Any thread may call it.
      *
      * @param token  of a file
-     * @param sender gives the answer to {@link Entry#send}
+     * @param sender returns the response to {@link Entry#send}
      */
     public CompletableFuture<RejectReason> submit(
             Entry token, Function<Entry, CompletableFuture<RejectReason>> sender) {
-        // A closure removes the entry, so an answer from before it clears nothing.
+        // A closure removes the entry, so a response from before it clears nothing.
         cleared.putIfAbsent(token, false);
         return sender.apply(token).whenComplete((answer, failure) -> {
             if (answer != null && CLEARING_ANSWERS.contains(answer) && !token.isRevoked()) {

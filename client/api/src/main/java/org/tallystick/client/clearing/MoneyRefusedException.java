@@ -12,11 +12,11 @@ public final class MoneyRefusedException extends RuntimeException {
     /** Why. */
     private final RejectReason reason;
 
-    /** Null where the answer states none. */
+    /** Null where the response states none. */
     private final BigDecimal most;
 
     /**
-     * Puts an answer into words.
+     * Puts a response into words.
      *
      * @param what    was asked, such as "the withdrawal of 50 USD"
      * @param outcome that is {@code REFUSED}

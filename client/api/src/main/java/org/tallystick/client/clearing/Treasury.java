@@ -15,7 +15,7 @@ import org.tallystick.codecs.types.PayoutSource;
 import org.tallystick.codecs.types.RejectReason;
 
 /**
- * The operator's commands about money, by symbol and with decimal numbers. Each waits for its answer. They need a key
+ * The operator's commands about money, by symbol and with decimal numbers. Each waits for its response. They need a key
  * with the role {@code money}; defining an asset needs {@code market}.
  *
  * <pre>{@code

@@ -38,7 +38,7 @@ final class OwnStream implements FeedSource {
 
     private int goneInARow;
 
-    /** Why each feed process was lost, since the last state. */
+    /** Why each feed process was lost, since the last snapshot. */
     private final Map<String, String> losses = new LinkedHashMap<>();
 
     private long oldestSeq = Long.MAX_VALUE;

@@ -86,7 +86,7 @@ public final class ReaderState {
     }
 
     /**
-     * The part of a saved state that is a saved feed.
+     * The part of a snapshot that is a saved feed.
      *
      * @param saved what {@link #save} returned
      * @return bytes for {@link MarketFeed#restore}
@@ -113,7 +113,7 @@ public final class ReaderState {
     }
 
     /**
-     * Reads only the head of a saved state, and checks nothing.
+     * Reads only the head of a snapshot, and checks nothing.
      *
      * @param saved begins with what {@link #save} returned
      * @return the number of its last event

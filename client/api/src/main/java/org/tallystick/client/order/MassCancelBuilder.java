@@ -7,8 +7,8 @@ import org.tallystick.codecs.types.OrderIdKind;
 import org.tallystick.codecs.types.Side;
 
 /**
- * Cancels the live orders that meet all stated conditions; without any, all orders of the sender's participant. It needs
- * version 3 of the rules. The answer is a {@code MassCancelReport} behind the reports of the orders, or a
+ * Cancels the live orders that meet all stated conditions; without any, all orders of the sender's participant. It
+ * needs version 3 of the rules. The response is a {@code MassCancelReport} after the reports of the orders, or a
  * {@code BusinessMessageReject}.
  *
  * <pre>{@code

@@ -5,9 +5,9 @@ import org.tallystick.codecs.entry.CommandHeaderDecoder;
 import org.tallystick.codecs.entry.MassQuoteEncoder;
 
 /**
- * A mass quote: the bid and the ask of one account in up to 25 instruments. Each takes the place of the account's earlier
- * quote in its instrument, and a side that is left out is cancelled. It needs version 3 of the rules. The answer is one
- * {@code MassQuoteReport}, or a {@code BusinessMessageReject}.
+ * A mass quote: the bid and the ask of one account in up to 25 instruments. Each takes the place of the account's
+ * earlier quote in its instrument, and a side that is left out is cancelled. It needs version 3 of the rules. The
+ * response is one {@code MassQuoteReport}, or a {@code BusinessMessageReject}.
  *
  * <pre>{@code
  * session.quote(ABC).bid(100, 9_98).ask(100, 10_02).and(XYZ).bid(5, 71_00).send();

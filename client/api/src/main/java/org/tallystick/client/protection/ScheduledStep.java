@@ -12,7 +12,7 @@ import org.tallystick.codecs.types.TradingPhase;
  *
  * @param timeNs           engine time, in nanoseconds since the epoch
  * @param phase            that begins
- * @param randomEndSeconds greatest random delay, where the step ends a call; 0 for none
+ * @param randomEndSeconds greatest random delay, if the step ends an auction; 0 for none
  */
 public record ScheduledStep(long timeNs, TradingPhase phase, int randomEndSeconds) {
     /**

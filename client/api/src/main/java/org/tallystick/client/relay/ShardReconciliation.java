@@ -155,7 +155,7 @@ public final class ShardReconciliation implements AutoCloseable {
      * @param shard that lists it
      * @param id on that shard
      * @return what was written off, or null if it is not listed
-     * @throws IllegalStateException if the shard does not answer, or rejects it
+     * @throws IllegalStateException if the shard does not respond, or rejects it
      */
     public TransferDifference writeOff(int shard, long id) {
         sessions.connect(timeout, clock);

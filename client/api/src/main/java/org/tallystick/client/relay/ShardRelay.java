@@ -55,8 +55,8 @@ public final class ShardRelay implements AutoCloseable {
      * @param underWay    how many of them had not ended then
      * @param oldestAgeNs of those; 0 without any
      * @param relayed     how many this relay has ended
-     * @param isOpen      whether both shards answer, and the relay can move money between them
-     * @param problem     why it cannot, although both answer; else null
+     * @param isOpen      whether both shards respond, and the relay can move money between them
+     * @param problem     why it cannot, although both respond; else null
      */
     public record Route(
             int fromShard,

@@ -155,7 +155,7 @@ final class ShardSession implements AutoCloseable {
         openAtNs = clock.nanoTime() + RETRY_NS;
     }
 
-    /** Sends a command. The future fails where the shard does not answer. */
+    /** Sends a command. The future fails where the shard does not respond. */
     CompletableFuture<RequestOutcome> command(OperatorCommand command) {
         return ask(() -> requests.session().command(command));
     }

@@ -44,7 +44,7 @@ final class TransferRoute {
         return isForbidden;
     }
 
-    /** Why nothing moves although both shards answer; or null. */
+    /** Why nothing moves although both shards respond; or null. */
     String problem() {
         return problem;
     }

@@ -11,7 +11,7 @@ import org.tallystick.codecs.InternalApi;
  * @param fromShard that sends
  * @param toShard   that receives
  * @param sent      says the sender
- * @param received  says the receiver; null where it did not answer
+ * @param received  says the receiver; null where it did not respond
  * @param returned  because the receiver could not book it
  * @param underWay  neither received nor returned yet
  */

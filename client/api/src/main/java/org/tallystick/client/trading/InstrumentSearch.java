@@ -123,7 +123,7 @@ final class InstrumentSearch {
         }
     }
 
-    /** A comparison begins, after which the answer to the last page may never come. */
+    /** A comparison begins, after which the response to the last page may never come. */
     void onLoss() {
         isListDue |= list != null;
         list = null;

@@ -91,7 +91,7 @@ public final class FeedQuestion implements AutoCloseable {
         return oldestSeq;
     }
 
-    /** Why each feed gave no answer. */
+    /** Why each feed gave no response. */
     public String failures() {
         return failures.toString();
     }

@@ -17,7 +17,10 @@ import org.tallystick.codecs.feed.ReaderRequestEncoder;
 import org.tallystick.codecs.feed.ReaderRequestKind;
 import org.tallystick.codecs.internal.Sleeper;
 
-/** One request to a feed process, directly or through a gateway: it proves the key, and hands over the answer's frames. It never waits. */
+/**
+ * One request to a feed process, directly or through a gateway: it proves the key, and hands over the response's
+ * frames. It never waits.
+ */
 @InternalApi
 public final class ReaderLink implements AutoCloseable {
     private static final int PREFIX = ReaderPrefixDecoder.BLOCK_LENGTH;
@@ -53,7 +56,7 @@ public final class ReaderLink implements AutoCloseable {
         timeoutNs = config.timeout().toNanos();
     }
 
-    /** A request for the newest state, without any past. */
+    /** A request for the newest snapshot, without any past. */
     public static ReaderRequestEncoder request(ReaderRequestKind kind) {
         // Released feeds take no longer request, so the version travels in a field that they ignore for a view.
         boolean isOfView = kind == ReaderRequestKind.FOLLOW || kind == ReaderRequestKind.ORDER;

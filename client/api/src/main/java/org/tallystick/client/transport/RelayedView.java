@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.function.IntConsumer;
 
-/** The bytes of a feed process's answer, out of the frames in which a gateway passes them on. */
+/** The bytes of a feed process's response, out of the frames in which a gateway passes them on. */
 final class RelayedView implements AutoCloseable {
     final GatewayConnection connection;
 

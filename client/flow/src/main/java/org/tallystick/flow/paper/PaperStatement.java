@@ -6,7 +6,7 @@ import org.tallystick.client.clearing.Balance;
 import org.tallystick.client.clearing.Position;
 
 /**
- * How a paper account stands.
+ * The state of a paper account.
  *
  * @param funds by the asset's symbol
  * @param positions in derivatives, with their margins and liquidation prices

@@ -207,7 +207,7 @@ final class EarlierFlows implements EventHandler {
             ids[i] = there == null ? next : idBySymbol.get(symbol);
         }
         if (taken.isEmpty() && lastParticipant == FlowNumbers.FIRST.participantId()) {
-            // Nothing but the genesis: this flow's own, of which the answer was lost, or that of one that went no
+            // Nothing but the genesis: this flow's own, of which the response was lost, or that of one that went no
             // further.
             return new FlowNumbers(lastParticipant, lastAccount, null, taken, daysAfter(startNs), 0, Map.of());
         }

@@ -167,7 +167,7 @@ final class ProtectedFeedTest {
         }
     }
 
-    /** Sums up the trades that stand, and notes what it has met. */
+    /** Sums up the trades that were not busted, and notes what it has met. */
     private static final class Tape implements MarketListener, DropCopyListener {
         private final Set<Object> met = new HashSet<>();
         private long quantity;

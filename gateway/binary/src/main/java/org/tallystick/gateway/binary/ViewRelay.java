@@ -24,7 +24,9 @@ import org.tallystick.codecs.feed.ReaderRequestEncoder;
 import org.tallystick.codecs.feed.ReaderRequestKind;
 import org.tallystick.codecs.gateway.GoodbyeReason;
 
-/** One request to a feed process. After the logon, the answer's bytes pass unread, as fast as the client takes them. */
+/**
+ * One request to a feed process. After the logon, the response's bytes pass unread, as fast as the client takes them.
+ */
 final class ViewRelay implements Service {
     private static final int PREFIX = ReaderPrefixDecoder.BLOCK_LENGTH;
     private static final int MAX_LOGON_FRAME = 400;

@@ -47,7 +47,7 @@ public final class TokenSync implements AutoCloseable {
      *
      * @param logged      follows the log
      * @param canRegister whether the rules have tokens and the exchange has this participant, as far as that is known
-     * @param sender      gives the exchange's answer to {@link TokenTable.Entry#send}, or fails without one
+     * @param sender      gives the exchange's response to {@link TokenTable.Entry#send}, or fails without one
      */
     public TokenSync(
             Path gatewayFolder,

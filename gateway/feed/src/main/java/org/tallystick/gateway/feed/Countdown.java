@@ -3,9 +3,9 @@ package org.tallystick.gateway.feed;
 import java.util.Map;
 
 /**
- * Gives a session's reports their numbers, going back through its history from the events that state one. That is exact while
- * no report lies between that the history lacks. From version 5 of the rules, such an event precedes every report of that
- * kind. Before, a number is certain only if each later command has its answer in the history.
+ * Gives a session's reports their numbers, going back through its history from the events that state one. That is exact
+ * while no report lies between that the history lacks. From version 5 of the rules, such an event precedes every report
+ * of that kind. Before, a number is certain only if each later command has its response in the history.
  */
 final class Countdown {
     static final long NO_COMMAND = Long.MIN_VALUE;

@@ -19,14 +19,14 @@ import org.tallystick.codecs.keys.VerifyingKey;
  * How a feed process is run.
  *
  * @param exchange      the exchange, with a key that has the role {@code view}
- * @param folder        of its states and its history; one process at a time
+ * @param folder        of its snapshots and its history; one process at a time
  * @param address       {@code host:port} at which readers reach it, over TCP and for the public feed
  * @param channel       Aeron channel of the public feed
  * @param isOpen        whether anybody may have the whole market, as at nodes that require no keys
  * @param bootstrapKeys public keys that see everything until they are registered or revoked
  * @param keep          how long it keeps past reports; null means forever
- * @param isFromPeer    whether a new folder starts from another feed process's state, and so lacks the history before
- *                      that
+ * @param isFromPeer    whether a new folder starts from another feed process's snapshot, and so lacks the history
+ *                      before that
  * @param log           takes what an operator should know
  * @param backup has the events that the nodes have purged; null for none
  */

@@ -72,7 +72,7 @@ final class FeedFolder implements AutoCloseable {
         }
     }
 
-    /** The newest state that is whole; null where there is none. */
+    /** The newest intact snapshot, or null if there is none. */
     ReaderState load() {
         hasBegun = true;
         for (Path file : List.of(newer, older)) {
@@ -107,7 +107,7 @@ final class FeedFolder implements AutoCloseable {
         return null;
     }
 
-    /** The last event of the older saved state; empty where none is saved. For any thread. */
+    /** The last event of the older saved snapshot; empty where none is saved. For any thread. */
     OptionalLong oldestSeq() {
         for (Path file : List.of(older, newer)) {
             try (InputStream in = Files.newInputStream(file)) {

@@ -223,7 +223,7 @@ public final class FeedServer implements AutoCloseable {
         return ended.copy();
     }
 
-    /** Saves its state, and stops. */
+    /** Saves its snapshot, and stops. */
     @Override
     public void close() {
         stopServing();

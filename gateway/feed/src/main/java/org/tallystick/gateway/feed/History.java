@@ -39,7 +39,9 @@ final class History {
     /** Keys of all indexes in memory, at about 32 bytes each. Beyond that, segments are ended early. */
     private static final int MOST_KEYS = 1 << 21;
 
-    /** Has the event of the last state, and then each participant with the end that its history had at that event. */
+    /**
+     * Has the event of the last snapshot, and then each participant with the end that its history had at that event.
+     */
     private static final String ENDS = "ends";
 
     final FeedFolder.HistoryStart start;

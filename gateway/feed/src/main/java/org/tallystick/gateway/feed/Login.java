@@ -187,8 +187,9 @@ final class Login {
     }
 
     /**
-     * Whether the request waits for a feed that is starting. Only a feed has a participant's view. A purge and a gateway ask
-     * just once, so they wait for a saved state. A program that wants the market reads the events instead, or asks again.
+     * Whether the request waits for a feed that is starting. Only a feed has a participant's view. A purge and a
+     * gateway ask just once, so they wait for a snapshot. A program that wants the market reads the events instead, or
+     * asks again.
      */
     private boolean isWorthWaiting() {
         return !wantsAll() || readers.isRestarted && request.kind() != ReaderRequestKind.MARKET_STATE;

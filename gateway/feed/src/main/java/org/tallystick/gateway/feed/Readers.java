@@ -44,7 +44,7 @@ final class Readers implements AutoCloseable {
 
     final FeedConfig config;
 
-    /** Whether the process found a saved state in its folder. */
+    /** Whether the process found a snapshot in its folder. */
     final boolean isRestarted;
 
     final LoginLimits limits = new LoginLimits(Clock.systemUTC(), Logins.MOST + 1);

@@ -58,7 +58,7 @@ final class ServedMarket implements AutoCloseable {
     private long toldNs = savedNs;
     private boolean hasCaughtUp;
 
-    /** The last event, once the exchange has shown the running hash of the first state; until then 0. */
+    /** The last event, once the exchange has shown the running hash of the first snapshot; until then 0. */
     private volatile long checkedSeq;
 
     private volatile boolean isCaughtUp;
@@ -112,7 +112,7 @@ final class ServedMarket implements AutoCloseable {
         readers.serve(this);
     }
 
-    /** Takes the events that the backup has after its state, and saves the result. */
+    /** Takes the events that the backup has after its snapshot, and saves the result. */
     void readBackup(BooleanSupplier isStopped) {
         config.read(feed, 0, () -> {
             if (feed.seq() - savedSeq >= EVENTS_A_SAVE) {

@@ -238,7 +238,9 @@ public final class FixGateway implements AutoCloseable {
         WakingIdle.awaitDriver(idle, sessions.isEmpty() ? EMPTY_PAUSE_NS : MOST_PAUSE_NS, pauseNs);
     }
 
-    /** A leader without a majority keeps its connections, so only an answer from the log shows that orders would pass. */
+    /**
+     * A leader without a majority keeps its connections, so only a response from the log shows that orders would pass.
+     */
     private void watchExchange(long nowNs) {
         roundNs = nowNs;
         isConnected = connection.isConnected();
@@ -312,7 +314,7 @@ public final class FixGateway implements AutoCloseable {
         return lists.tokens;
     }
 
-    /** The answer to the registration or revocation of a token. It fails without one. */
+    /** The response to the registration or revocation of a token. It fails without one. */
     public CompletableFuture<RejectReason> send(TokenTable.Entry token) {
         return CompletableFuture.supplyAsync(() -> lists.send(token), this::post)
                 .thenCompose(Function.identity());

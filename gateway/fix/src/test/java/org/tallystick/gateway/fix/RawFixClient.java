@@ -81,7 +81,7 @@ public final class RawFixClient implements AutoCloseable {
         return this;
     }
 
-    /** Connects, sends a Logon with these further fields, and reads the answer. */
+    /** Connects, sends a Logon with these further fields, and reads the response. */
     public RawFixClient logOn(FixGateway gateway, String... more) throws IOException {
         connect(gateway).sendLogon(more);
         expect("35=A");

@@ -13,7 +13,7 @@ import org.tallystick.client.access.ExchangeEndpoint;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.gateway.market.MarketState;
 
-/** One participant's connection, which waits for each answer in the caller's thread. */
+/** One participant's connection, which waits for each response in the caller's thread. */
 public final class DirectLink extends CommandLink implements AutoCloseable {
     /** The name of its session. */
     public static final String SESSION = ExchangeLink.SESSION_PREFIX;

@@ -31,7 +31,7 @@ import org.tallystick.gateway.market.Currency;
 import org.tallystick.gateway.market.MarketRoutes;
 import org.tallystick.gateway.market.MarketState;
 
-/** Reads an operator command from a request. The answer repeats its parameters as they were understood. */
+/** Reads an operator command from a request. The response repeats its parameters as they were understood. */
 final class OperatorForm {
     private static final String ROLES = "roles";
     private static final String CLOCK_RESET = "ClockResetRequest";

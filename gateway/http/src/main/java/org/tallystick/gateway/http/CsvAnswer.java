@@ -16,7 +16,7 @@ import org.tallystick.codecs.schema.CsvText;
 /**
  * The rows of a list as CSV. The columns come from the description, so they are the same on every page.
  *
- * @param rows   where the rows are in the answer
+ * @param rows   where the rows are in the response
  * @param isBook whether a row has bids and asks, and becomes one line for each level
  */
 record CsvAnswer(JsonPointer rows, boolean isBook, List<Column> columns) {

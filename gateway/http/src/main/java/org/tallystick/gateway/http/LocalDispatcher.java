@@ -9,7 +9,7 @@ import java.util.function.Consumer;
 
 /** Takes one caller's requests to their routes in the caller's thread, without HTTP. */
 public final class LocalDispatcher {
-    /** The status of a request that only a web server can answer. */
+    /** The status of a request that only a web server can serve. */
     public static final int NEEDS_SERVER = 421;
 
     private static final int KEPT_TARGETS = 4096;

@@ -12,9 +12,10 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /**
- * The parameters that the description gives a route. Any other is rejected, unless the route is lenient and it is no filter.
+ * The parameters that the description gives a route. Any other is rejected, unless the route is lenient and it is no
+ * filter.
  *
- * @param csv null where the answer is no list
+ * @param csv null where the response is no list
  */
 record RouteParameters(Set<String> names, CsvAnswer csv, FilterNames filters) {
     private static final int MAX_WARNED_NAMES = 8;
@@ -46,7 +47,7 @@ record RouteParameters(Set<String> names, CsvAnswer csv, FilterNames filters) {
         return names;
     }
 
-    /** Checks the parameters, and returns what puts the answer into the format that the request asks for. */
+    /** Checks the parameters, and returns what puts the response into the format that the request asks for. */
     UnaryOperator<Object> check(Call call) {
         // A command rejects what it has not read, which also covers the objects within its body.
         if ("GET".equals(call.route().method()) || call.route().isPublic()) {

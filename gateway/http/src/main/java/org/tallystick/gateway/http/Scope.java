@@ -1,6 +1,9 @@
 package org.tallystick.gateway.http;
 
-/** Which shards answer a route. Except for the last five, a request that names a shard, an instrument or an id goes to that one. */
+/**
+ * Which shards serve a route. Except for the last five, a request that names a shard, an instrument or an id goes to
+ * that one.
+ */
 public enum Scope {
     /** One, which the request must name. */
     ONE,
@@ -8,13 +11,13 @@ public enum Scope {
     CLIENT_ID,
     /** The one that has all instruments of a mass quote. */
     QUOTES,
-    /** The first that can answer. */
+    /** The first that can respond. */
     FIRST,
     /** A command for all. */
     ALL,
     /** A command for all, unless one would reject it. */
     CLOSURE,
-    /** The rows of all, in one answer. */
+    /** The rows of all, in one response. */
     ROWS,
     /** Rows that every shard has, so the list is complete even if one is unavailable. */
     DEFINITIONS,

@@ -94,7 +94,10 @@ public final class CustomerRanking {
         return (int) call.number("limit", 1, MAX_ROWS, DEFAULT_ROWS);
     }
 
-    /** Sorts the rows of an answer, and ends it at the request's limit. Rows of several shards with one rank stay together. */
+    /**
+     * Sorts the rows of a response, and ends it at the request's limit. Rows of several shards with one rank stay
+     * together.
+     */
     public static ObjectNode cut(Call call, ObjectNode answer, boolean hasMore) {
         List<JsonNode> rows = answer.get(ROWS)
                 .valueStream()

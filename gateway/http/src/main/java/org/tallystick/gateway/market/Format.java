@@ -7,7 +7,7 @@ import java.util.function.Function;
 import org.tallystick.archive.store.Candle;
 import org.tallystick.archive.table.EventRow;
 
-/** How a value stands in a saved market. After a change of any format, {@link SavedMarket} needs a new mark. */
+/** How a value is encoded in a saved market. After a change of any format, {@link SavedMarket} needs a new mark. */
 record Format<T>(BiConsumer<StateOutput, T> writer, Function<StateInput, T> reader) {
     static final Format<Long> NUMBER = new Format<>(StateOutput::number, StateInput::number);
     static final Format<String> TEXT = new Format<>(StateOutput::text, StateInput::text);

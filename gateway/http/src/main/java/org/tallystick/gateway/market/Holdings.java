@@ -154,7 +154,7 @@ final class Holdings {
                 .bust(bust.trade().get(Numeric.PRICE), bust.isBuy() ? quantity : -quantity);
     }
 
-    /** Begins with a position of a feed's state. */
+    /** Begins with a position of a feed's snapshot. */
     void beginWith(Asset asset, AccountPosition position, long seq) {
         if (!asset.isDerivative()) {
             put(new Traded(asset, position.copy(), position.copy(), seq));

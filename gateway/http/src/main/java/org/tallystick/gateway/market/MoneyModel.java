@@ -183,7 +183,7 @@ final class MoneyModel implements LedgerListener {
         freshUntilNs = Math.min(freshUntilNs, market.marks.freshUntilNs());
     }
 
-    /** Begins with the money and the positions of a feed's state. */
+    /** Begins with the money and the positions of a feed's snapshot. */
     void beginWith(Positions positions) {
         for (AccountPosition position : positions.all()) {
             if (position.accountId() != Contract.HOUSE) {

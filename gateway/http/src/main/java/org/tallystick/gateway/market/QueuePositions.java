@@ -7,9 +7,9 @@ import org.tallystick.client.market.ReplicaOrder;
 import org.tallystick.codecs.types.Standing;
 import org.tallystick.gateway.http.Call;
 
-/** Gives the orders of one answer the displayed quantity that is ahead of them now, if the request asks for it. */
+/** Gives the orders of one response the displayed quantity that is ahead of them now, if the request asks for it. */
 public final class QueuePositions {
-    /** The market waits while a level is walked, so an answer visits no more orders than this. */
+    /** The market waits while a level is walked, so a response visits no more orders than this. */
     private static final int MAX_VISITS = 100_000;
 
     private final MarketState market;

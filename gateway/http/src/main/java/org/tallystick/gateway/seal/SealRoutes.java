@@ -219,7 +219,7 @@ public final class SealRoutes implements AutoCloseable {
         }
     }
 
-    /** Another's fill gets the same answer as an event that is no trade. */
+    /** Another's fill gets the same response as an event that is no trade. */
     private static ApiException unknownFill() {
         return new ApiException(404, "UNKNOWN_TRADE", "you have no fill on this side of this event", "seq");
     }

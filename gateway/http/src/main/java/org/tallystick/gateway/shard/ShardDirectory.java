@@ -138,7 +138,7 @@ final class ShardDirectory implements ShardFeeds {
                         .noneMatch(slot -> slot.test(market -> market.listings().wasTicker(asset)));
     }
 
-    /** Waits until the gateway knows what each shard has defined, and returns the shards that did not answer. */
+    /** Waits until the gateway knows what each shard has defined, and returns the shards that did not respond. */
     CompletableFuture<List<Integer>> catchUp(Executor executor) {
         List<CompletableFuture<Integer>> answers = all.stream()
                 .map(slot -> CompletableFuture.completedFuture(slot)

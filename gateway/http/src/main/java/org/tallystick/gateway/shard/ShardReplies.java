@@ -64,7 +64,7 @@ record ShardReplies(ShardDirectory directory, Consumer<String> log) {
                                 "shard " + slot.number() + ": " + call.route().path() + " failed: " + trace));
     }
 
-    /** Lets the route answer a request that its shard has admitted. */
+    /** Lets the route serve a request that its shard has admitted. */
     CompletableFuture<ShardReply> answer(ShardReply admitted) {
         if (!admitted.isGood()) {
             return CompletableFuture.completedFuture(admitted);

@@ -45,7 +45,7 @@ record ShardReply(ShardSlot slot, Call call, Object answer, ApiException error) 
         return copy;
     }
 
-    /** Gives its headers to the answer of the whole request. */
+    /** Gives its headers to the response of the whole request. */
     void passHeaders(Call whole) {
         if (call != null) {
             call.response().getHeaders().stream()
@@ -54,7 +54,7 @@ record ShardReply(ShardSlot slot, Call call, Object answer, ApiException error) 
         }
     }
 
-    /** Its entry in the {@code shards} of an answer. */
+    /** Its entry in the {@code shards} of a response. */
     ObjectNode entry() {
         ObjectNode entry = ApiJson.object().put(ShardDirectory.SHARD, shard());
         return isGood()

@@ -16,7 +16,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.LongStream;
 
-/** Reads a saved state by interpreting the manual's description of it. */
+/** Reads a snapshot by interpreting the manual's description of it. */
 final class PageLayout {
     private static final Pattern FIELDS = Pattern.compile(" +([\\w ]+): (.+?)(?: if (\\w+) ([=>]) (\\d))?");
 

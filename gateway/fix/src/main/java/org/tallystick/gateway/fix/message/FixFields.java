@@ -130,7 +130,7 @@ public final class FixFields {
         return get(message.getHeader(), MsgType.FIELD, "");
     }
 
-    /** A client's value as an answer may repeat it: 64 characters at most. Null stays null. */
+    /** A client's value as a response may repeat it: 64 characters at most. Null stays null. */
     public static String echo(String value) {
         return value == null || value.length() <= 64 ? value : value.substring(0, 64);
     }

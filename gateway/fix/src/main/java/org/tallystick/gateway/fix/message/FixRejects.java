@@ -125,7 +125,7 @@ public final class FixRejects {
     }
 
     /**
-     * The gateway's own answer. It fits into a note.
+     * The gateway's own response. It fits into a note.
      *
      * @param execId for a rejected order; no other report has it
      */
@@ -182,7 +182,7 @@ public final class FixRejects {
         };
     }
 
-    /** The answer where only a request's type, number and id are known. */
+    /** The response where only a request's type, number and id are known. */
     static FixBody of(String type, long number, String id, RejectReason reason, String text) {
         return switch (type) {
             case MsgType.ORDER_MASS_CANCEL_REQUEST -> massCancel(id, "7", reason, text);
@@ -242,7 +242,7 @@ public final class FixRejects {
                 .add(Text.FIELD, text);
     }
 
-    /** The answer to a cancel of all quotes that finds none. */
+    /** The response to a cancel of all quotes that finds none. */
     public static FixBody noQuotes(Message request) {
         return new FixBody(MsgType.MASS_QUOTE_ACKNOWLEDGEMENT)
                 .add(QuoteID.FIELD, echo(request, QuoteID.FIELD))

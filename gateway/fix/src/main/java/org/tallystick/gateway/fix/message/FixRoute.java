@@ -14,12 +14,12 @@ import quickfix.field.TargetLocationID;
 import quickfix.field.TargetSubID;
 
 /**
- * The routing tags that take an answer back to where its request came from.
+ * The routing tags that take a response back to where its request came from.
  *
- * @param fields as the answer has them in its header, each with its delimiter
+ * @param fields as the response has them in its header, each with its delimiter
  */
 public record FixRoute(String fields) {
-    /** In pairs. An answer has each value under the other tag of its pair. */
+    /** In pairs. A response has each value under the other tag of its pair. */
     private static final int[] TAGS = {
         SenderSubID.FIELD,
         TargetSubID.FIELD,
@@ -46,7 +46,7 @@ public record FixRoute(String fields) {
         return of(header, SESSION_TAGS, 1);
     }
 
-    /** The routing tags of an answer as they are. */
+    /** The routing tags of a response as they are. */
     public static FixRoute ofAnswer(FieldMap header) {
         return of(header, TAGS.length, 0);
     }

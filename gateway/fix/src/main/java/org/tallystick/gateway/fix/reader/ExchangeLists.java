@@ -220,7 +220,7 @@ public final class ExchangeLists {
         ownerRevision = 0;
     }
 
-    /** The answer to the registration or revocation of a token. It fails without one. */
+    /** The response to the registration or revocation of a token. It fails without one. */
     public CompletableFuture<RejectReason> send(TokenTable.Entry token) {
         return client.submit(() -> token.send(client.session())).thenApply(outcome -> {
             if (outcome.status() != RequestOutcome.Status.APPLIED

@@ -29,7 +29,7 @@ import org.tallystick.gateway.fix.message.ReportLabels;
  * own. A participant's jobs run one after the other, and so leave threads to the others.
  */
 public final class ParticipantViews implements AutoCloseable {
-    /** The failure of a job whose feed process did answer. */
+    /** The failure of a job whose feed process did respond. */
     public static final String TOO_SLOW = "the feed process is too slow";
 
     /** An election and the return of a feed process take less. */

@@ -295,7 +295,7 @@ final class FixProtocol {
                 return;
             }
             if (MsgType.RESEND_REQUEST.equals(type)) {
-                // The answer to the Logon has asked already. If the client does not follow it, its next message shows
+                // The response to the Logon has asked already. If the client does not follow it, its next message shows
                 // the gap.
                 if (statedNumber > 0) {
                     return;

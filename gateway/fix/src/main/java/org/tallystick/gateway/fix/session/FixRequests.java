@@ -166,7 +166,7 @@ final class FixRequests {
                 request, refusal, recent, "R" + newId(), services.clock().time()));
     }
 
-    /** For an answer that the session's next command carries. */
+    /** For a response that the session's next command carries. */
     private String newId() {
         return ReportWriter.uniqueId(session.sessionId() + "-" + session.nextClientSeq(), session.generation());
     }

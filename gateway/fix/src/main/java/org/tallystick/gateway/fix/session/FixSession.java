@@ -43,7 +43,7 @@ final class FixSession {
     private enum State {
         /** It reads the ring, up to the report of a first note. That gives the sequence numbers. */
         ATTACHING,
-        /** The answer to the Logon waits for its number. */
+        /** The response to the Logon waits for its number. */
         LOGGING_ON,
         ACTIVE,
         /** Nothing is read any more. The last messages wait for their numbers. */
@@ -205,7 +205,7 @@ final class FixSession {
         return work;
     }
 
-    /** Whether the answer to the last TestRequest is stored, or will not come. */
+    /** Whether the response to the last TestRequest is stored, or will not come. */
     private boolean isConfirmed(long nowNs) {
         if (period.awaitsAnswer() && nowNs - stateNs < CONFIRMATION_NS) {
             boolean isClosed = socket.isClosed();

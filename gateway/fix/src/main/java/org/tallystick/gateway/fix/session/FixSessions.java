@@ -146,7 +146,7 @@ public final class FixSessions implements AutoCloseable {
         sessions.forEach(session -> session.keepAtMost(MOST_BYTES / sessions.size()));
     }
 
-    /** Whether the exchange is about to answer somebody. */
+    /** Whether the exchange is about to respond to somebody. */
     public boolean isBusy() {
         return isBusy;
     }

@@ -24,7 +24,7 @@ import quickfix.field.TotNumReports;
 
 /** Lists the live orders of a participant for an OrderMassStatusRequest or a cancel of all quotes, through the session itself. */
 final class MassStatus {
-    /** Most orders of an answer. */
+    /** Most orders of a response. */
     static final int MOST = 20_000;
 
     private final ExchangeSession session;

@@ -188,7 +188,7 @@ final class RequestLine {
             byte[] kept = text.length <= MessageLimits.MAX_NOTE_LENGTH ? text : NO_TEXT;
             return note(entry.number, () -> session.note(1, false, entry.mark, kept), () -> List.of(message));
         }
-        // One at a time, because a short request can have a long answer.
+        // One at a time, because a short request can have a long response.
         return entry.step instanceof Answers answers
                 && notes.isEmpty()
                 && note(
@@ -197,7 +197,9 @@ final class RequestLine {
                         () -> routed(entry, answers));
     }
 
-    /** The answer to a subscription comes with the updates of others, so each of those messages brings its own route. */
+    /**
+     * The response to a subscription comes with the updates of others, so each of those messages brings its own route.
+     */
     private static List<FixBody> routed(Entry entry, Answers answers) {
         FixRoute route = entry.route;
         List<FixBody> messages = answers.messages().get();

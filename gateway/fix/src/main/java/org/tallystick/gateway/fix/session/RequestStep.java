@@ -8,7 +8,7 @@ import org.tallystick.gateway.fix.message.FixBody;
 
 /** What the gateway does next for a message of a client. */
 sealed interface RequestStep {
-    /** Sends one command to the exchange, and returns what the session does. Its reports answer. */
+    /** Sends one command to the exchange, and returns what the session does. Its reports are the response. */
     record Command(LongSupplier sender) implements RequestStep {}
 
     /** Responds with a message that the log keeps, so that any gateway can send it again. */

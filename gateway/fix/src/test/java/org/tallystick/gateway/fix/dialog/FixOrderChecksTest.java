@@ -17,7 +17,7 @@ import org.tallystick.gateway.fix.RawFixClient;
 class FixOrderChecksTest extends FixDialogs {
     private static final String BUY = "54=1|38=1|40=2|44=1";
 
-    /** Each line has the fields of a request, and those of its answer. */
+    /** Each line has the fields of a request, and those of its response. */
     private void answers(String type, String before, String lines) throws IOException {
         int count = 0;
         for (String line : lines.lines().toList()) {

@@ -101,7 +101,7 @@ final class FixPeer implements Closeable {
         return message;
     }
 
-    /** All that comes before the answer to a new request. */
+    /** All that comes before the response to a new request. */
     List<String> rest() throws IOException {
         send("BE", "923=rest|924=4|553=rest");
         List<String> messages = new ArrayList<>();

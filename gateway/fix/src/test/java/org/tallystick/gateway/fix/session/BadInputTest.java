@@ -257,7 +257,7 @@ class BadInputTest {
         }
     }
 
-    /** The client checks each answer against the stock dictionary. A failure of the gateway would be a warning. */
+    /** The client checks each response against the stock dictionary. A failure of the gateway would be a warning. */
     @Test
     void messagesWithRandomFieldsGetValidAnswers() throws IOException {
         long seed = Seeded.seed(1);
@@ -320,7 +320,7 @@ class BadInputTest {
                     flooder.send("1", "112=" + i);
                     flooder.send("0", "112=" + "x".repeat(8000));
                 }
-                // These get no answer, so only the empty write can resume reading.
+                // These get no response, so only the empty write can resume reading.
                 for (int i = 0; i < requests; i++) {
                     flooder.send("0", "112=" + "x".repeat(8000));
                 }

@@ -137,7 +137,7 @@ final class FixFuzzTest {
         }
     }
 
-    /** An answer may repeat a value, which may say anything. */
+    /** A response may repeat a value, which may say anything. */
     private static String withoutInput(String answer, String message) {
         String own = answer;
         for (String field : message.split("\u0001")) {
