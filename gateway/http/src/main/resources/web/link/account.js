@@ -7,7 +7,7 @@ import { changed, follow, set, state } from "../base/state.js";
 import { grouped, words } from "../base/words.js";
 import { read } from "./http.js";
 import { KEPT_MESSAGES, post, problem } from "./messages.js";
-import { tellEnd, tellReports } from "./order-news.js";
+import { tellEnd, tellReports } from "./order-notices.js";
 import { orderHistory } from "./paging.js";
 import { subscribe } from "./socket.js";
 
