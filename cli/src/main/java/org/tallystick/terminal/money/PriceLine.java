@@ -4,7 +4,7 @@ import java.math.BigDecimal;
 
 /**
  * A line of a price feed. A row has a price or a problem. It has both if the price is right only with a decimal point,
- * and no separator tells.
+ * and no separator settles it.
  *
  * @param symbol null where it names none
  * @param problem of a title or a header: a remark, or null

@@ -3,7 +3,10 @@ package org.tallystick.terminal.money;
 import java.math.BigDecimal;
 import org.tallystick.flow.NumberForm;
 
-/** Reads the prices of one feed like the numbers of an instruments file: those with one reading tell how the others are written. */
+/**
+ * Reads the prices of one feed like the numbers of an instruments file: those with one reading show how the others are
+ * written.
+ */
 final class PriceNumbers {
     private final NumberForm stated;
     private boolean hasPoints;

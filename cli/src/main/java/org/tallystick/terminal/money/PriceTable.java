@@ -120,7 +120,7 @@ final class PriceTable {
         }
     }
 
-    /** In a file, later prices too tell how a number is written. A pipe cannot wait for them. */
+    /** In a file, later prices also show how a number is written. A pipe cannot wait for them. */
     private void parseHeld() throws InterruptedException {
         while (!held.isEmpty()) {
             number++;

@@ -19,7 +19,7 @@ import org.tallystick.terminal.Tally;
 import org.tallystick.testing.Polling;
 import org.tallystick.testing.TestJvm;
 
-/** Kills the relay's process while money is under way in both directions. */
+/** Kills the relay's process while money is in flight in both directions. */
 @Tag("process")
 @Timeout(900)
 final class RelayProcessTest {

@@ -369,7 +369,7 @@ final class AmendmentsUnderLoadTest {
         return stream.names().one(FieldKind.ACCOUNT, participant + "/main");
     }
 
-    /** The other work goes on while the client waits. */
+    /** The other work continues while the client waits. */
     private BlockingClient<IOException> client(String participant, IntSupplier otherWork) throws IOException {
         IdleStrategy idle = exchange.idleStrategy();
         BlockingClient<IOException> client = new BlockingClient<>(

@@ -62,7 +62,7 @@ import org.tallystick.testing.TestJvm;
 @Tag("process")
 class BinaryKillsTest {
 
-    /** Neither client runs further ahead, so that the other's fills fit its ring while it is away. */
+    /** Neither client runs further ahead, so that the other's fills fit its ring while it is disconnected. */
     private static final int STEP = 250;
 
     private static final int BURST = 100;

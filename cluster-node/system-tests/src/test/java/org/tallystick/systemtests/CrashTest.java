@@ -187,8 +187,8 @@ class CrashTest {
     }
 
     /**
-     * Before each fault the flow waits until all is answered and all nodes take part. Then it sends the rows around a mark,
-     * and the fault comes while they are under way.
+     * Before each fault the flow waits until all responses have arrived and all nodes take part. Then it sends the rows
+     * around a mark price, and the fault comes while they are in flight.
      */
     private final class Faults implements SessionRunner.Disruption {
         private final Deque<Fault> plan = new ArrayDeque<>();

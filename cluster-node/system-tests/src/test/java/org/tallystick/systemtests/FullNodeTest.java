@@ -117,7 +117,7 @@ class FullNodeTest {
 
         cluster.client("BOB").attach("main");
         try (ClientDriver driver = ClientDriver.launch(Threading.QUIET)) {
-            // These have the long terms of older releases.
+            // These have the long term buffers of older releases.
             String told = assertThrows(
                             ClusterException.class,
                             () -> new PlainConnection(

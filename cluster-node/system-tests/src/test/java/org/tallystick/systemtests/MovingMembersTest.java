@@ -99,7 +99,7 @@ class MovingMembersTest {
                 (seq, topic, templateId, buffer, offset, length) -> {});
     }
 
-    /** The member misses orders while it is away, so it has to catch up at its new address. */
+    /** The member misses orders while it is down, so it has to catch up at its new address. */
     private void move(TestCluster cluster, int id, TestClient client, TestSession session) throws IOException {
         int next = addresses[id] + 10;
         cluster.stopNode(id);

@@ -3,10 +3,11 @@ package org.tallystick.codecs.schema;
 import java.util.List;
 
 /**
- * A message that clients send, as the {@link DataDictionary} has it. A name is null where an interface lacks the command.
+ * A message that clients send, as the {@link DataDictionary} has it. A name is null where an interface lacks the
+ * command.
  *
  * @param message     its template and fields
- * @param kind        how the exchange answers it
+ * @param kind        how the exchange responds to it
  * @param roles       bits of the key roles of which any one allows it
  * @param rules       the version of the rules that brought it
  * @param flow        its action in flow files
@@ -25,13 +26,13 @@ public record CommandDefinition(
         String http,
         String description,
         List<CommandParameter> parameters) {
-    /** How the exchange answers a command. */
+    /** How the exchange responds to a command. */
     public enum Kind {
         /** It takes no sequence number, and gets a message of the session layer. */
         SESSION,
         /** It gets reports of its own. */
         ORDER,
-        /** An {@code AdminReport} tells whether it was applied. */
+        /** An {@code AdminReport} states whether it was applied. */
         ADMIN
     }
 

@@ -44,7 +44,7 @@ public final class DataDictionary {
         return FIELDS;
     }
 
-    /** The fields that travel as tagged terms. */
+    /** The fields that travel as tagged order attributes. */
     public static List<FieldDefinition> taggedFields() {
         return TAGGED;
     }
@@ -57,7 +57,7 @@ public final class DataDictionary {
                 .orElse(null);
     }
 
-    /** The field that a refusal names, or null. */
+    /** The field that a rejection names, or null. */
     public static FieldDefinition field(OrderField named) {
         return FIELDS.stream()
                 .filter(field -> WireSchema.snake(field.name()).equalsIgnoreCase(named.name()))

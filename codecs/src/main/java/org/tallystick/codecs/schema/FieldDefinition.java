@@ -57,7 +57,7 @@ public record FieldDefinition(
         return wire.name();
     }
 
-    /** Whether it travels among the tagged terms. */
+    /** Whether it travels among the tagged order attributes. */
     public boolean isTagged() {
         return tag != null;
     }
@@ -87,7 +87,7 @@ public record FieldDefinition(
         return wire.names().indexOf(valueName);
     }
 
-    /** Its number among the terms of an order; {@link TaggedTerms#ABSENT} where they lack it. */
+    /** Its number among the attributes of an order; {@link TaggedTerms#ABSENT} where they lack it. */
     public long valueIn(OrderTermsDecoder terms, TaggedTerms tagged) {
         if (isTagged()) {
             return tagged.get(tag);

@@ -71,7 +71,7 @@ class BeyondTheRingTest {
                 usual.maxConnections());
     }
 
-    /** Enters orders of one unit, each after the answer to the last, and returns the answers. */
+    /** Enters orders of one unit, each after the response to the last, and returns the responses. */
     private static List<String> enter(RawFixClient client, int side, String price) throws IOException {
         List<String> answers = new ArrayList<>();
         for (int i = 0; i < MANY; i++) {

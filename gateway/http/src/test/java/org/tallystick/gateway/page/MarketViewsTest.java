@@ -9,7 +9,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.openqa.selenium.Keys;
 
-/** The ladder, the depth chart, the averages, and the room that they get. */
+/** The ladder, the depth chart, the averages, and the space that they get. */
 class MarketViewsTest extends InBrowser {
     private static final String FAR_ROW = "#bids [value='9.55']";
 

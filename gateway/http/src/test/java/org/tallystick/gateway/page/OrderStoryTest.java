@@ -7,7 +7,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.openqa.selenium.Keys;
 
-/** What the page tells of an order: in the ticket, in messages, in the history and under "Why". */
+/** What the page shows of an order: in the ticket, in messages, in the history and under "Why". */
 class OrderStoryTest extends InBrowser {
     private static final String MESSAGES = "#messages tbody tr";
 

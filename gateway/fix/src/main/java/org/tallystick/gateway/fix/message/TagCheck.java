@@ -18,7 +18,10 @@ import quickfix.Group;
 import quickfix.Message;
 import quickfix.field.MsgType;
 
-/** Refuses a request with a tag that asks for something else than the gateway would do, by the table of {@link TagRule}. */
+/**
+ * Rejects a request with a tag that asks for something other than what the gateway would do, by the table of
+ * {@link TagRule}.
+ */
 public final class TagCheck {
     /** Only the tags that need a look. A cancel or status request names its order, so nothing else can change it. */
     private static final Map<String, Int2ObjectHashMap<TagRule>> RULES = Stream.of("D E G q i Z AF AN x V e".split(" "))
@@ -27,7 +30,7 @@ public final class TagCheck {
     private final ListedReference reference;
     private final String type;
     private final Int2ObjectHashMap<TagRule> rules;
-    /** The instrument that a filter is tried on; null where a contradiction is refused. */
+    /** The instrument that a filter is tried on; null where a contradiction is rejected. */
     private final Tradable candidate;
 
     private TagCheck(Message request, ListedReference reference, Tradable candidate) {
@@ -52,7 +55,7 @@ public final class TagCheck {
         selects(request, reference, null);
     }
 
-    /** For a request for a list: whether its tags describe this instrument. It still refuses unsupported tags. */
+    /** For a request for a list: whether its tags describe this instrument. It still rejects unsupported tags. */
     public static boolean selects(Message request, ListedReference reference, Tradable security) {
         TagCheck check = new TagCheck(request, reference, security);
         return check.passes(request.getHeader(), request) && check.passes(request, request);
@@ -112,7 +115,7 @@ public final class TagCheck {
             return reference.factsOf(candidate).agrees(rule, fields, tag, isNamed);
         }
         if (!isNamed) {
-            // Other requests are refused for the lack of a symbol.
+            // Other requests are rejected for the lack of a symbol.
             boolean isForAll = MsgType.ORDER_MASS_CANCEL_REQUEST.equals(type)
                     || MsgType.ORDER_MASS_STATUS_REQUEST.equals(type)
                     || MsgType.QUOTE_CANCEL.equals(type);
