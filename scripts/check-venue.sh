@@ -23,7 +23,7 @@ block() {
 
 mapfile -t commands < <(block docs/operating/venue.md sh)
 ((${#commands[@]} <= 6)) || die "the manual needs ${#commands[@]} commands"
-[[ $(block README.md sh | sed 's|scripts/tally|tally|') == "$(block docs/operating/venue.md sh)" ]] || die "README.md has other commands"
+[[ $(block docs/start.md sh | sed 's|scripts/tally|tally|') == "$(block docs/operating/venue.md sh)" ]] || die "docs/start.md has other commands"
 
 ports=
 for command in "${commands[@]}"; do

@@ -41,13 +41,12 @@ final class MoneyCommandsTest {
     @TempDir
     private Path files;
 
-    /** The manual's walk begins the empty exchange, and must print what the page shows. */
+    /** The margin guide runs first, on the empty exchange, and must print what the page shows. */
     @BeforeAll
     static void walkThroughTheManual(@TempDir Path dir) throws IOException {
         seat = new Seat(dir, LocalClusterConfig.builder(dir).setting("requireKeys", "true"));
-        String page = Files.readString(Path.of(System.getProperty("tallystick.root"), "docs/trading/terminal.md"));
-        String[] parts =
-                page.split("\n### From an empty exchange to a liquidation\n")[1].split("\n##")[0].split("(?m)^```\n");
+        String page = Files.readString(Path.of(System.getProperty("tallystick.root"), "docs/trading/margin.md"));
+        String[] parts = page.replaceAll("(?s)```sh\n.*?```\n", "").split("(?m)^```\n");
         String printed = "";
         for (int i = 1; i < parts.length; i += 2) {
             if (parts[i].startsWith(LAUNCHER)) {
@@ -58,7 +57,7 @@ final class MoneyCommandsTest {
                 assertEquals(timeless(parts[i]), timeless(printed));
             }
         }
-        assertTrue(printed.contains("liquidation position"), printed);
+        assertTrue(printed.contains("COIN"), printed);
         seat.type(
                         "money asset EUR 2",
                         "money asset ETH 6",

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.node.local.LocalCluster;
 import org.tallystick.terminal.console.VenueFolder;
 
-/** The README's tour and the runbook: every command works in order, and prints what the page shows. */
+/** The tour and the runbook: every command works in order, and prints what the page shows. */
 @Tag("process")
 final class TourTest {
     private static final Pattern COMMAND = Pattern.compile("(seq=\\$\\()?scripts/tally (.*?)( \\| cut -d' ' -f3\\))?");
@@ -48,7 +48,7 @@ final class TourTest {
     @Test
     @Timeout(280)
     void shouldWorkAsWritten() throws IOException {
-        follow(page("README.md").split("\n## The tour\n")[1].split("\n## ")[0]);
+        follow(page("docs/start.md").split("\n## The tour\n")[1].split("\n## ")[0]);
     }
 
     @Test
