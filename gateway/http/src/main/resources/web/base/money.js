@@ -104,7 +104,7 @@ const MARGIN_EVENTS = {
 };
 
 /** The `subject` and the `text` of a liquidation, deleveraging, a margin call, a haircut or an unpaid loss. */
-export function marginNews(event) {
+export function marginText(event) {
   const [title, text] = MARGIN_EVENTS[event.event](event, (field) => money(event[field], event.currency));
   const account = ownAccounts().length > 1 ? `, account ${accountName(event.accountID)}` : "";
   return { subject: `${title}: ${event.ticker}${account}`, text };

@@ -1,6 +1,6 @@
 // Private data: the user's orders, fills, positions, balances and blocks, and a message for what happens to them.
 
-import { balanceKey, marginNews } from "../base/money.js";
+import { balanceKey, marginText } from "../base/money.js";
 import { alertAsOrder, entryOf, isLeg, isOpen } from "../base/order.js";
 import { ofOtherShards, onShard } from "../base/shards.js";
 import { changed, follow, set, state } from "../base/state.js";
@@ -154,7 +154,7 @@ function onMargin({ events, shard }, isSnapshot) {
   for (const event of events.slice(-KEPT_MESSAGES)) {
     const { seq, time, assetID } = event;
     // The notice announces it, so it needs no toast.
-    post({ key: `margin ${shard} ${seq}`, shard, seq, time, assetID, ...marginNews(event), tone: "sell", past: true });
+    post({ key: `margin ${shard} ${seq}`, shard, seq, time, assetID, ...marginText(event), tone: "sell", past: true });
   }
   const kept = isSnapshot ? ofOtherShards(state.marginEvents, shard) : state.marginEvents;
   set({ marginEvents: [...kept, ...events].sort(byTime).slice(-KEPT_MARGIN_EVENTS) });

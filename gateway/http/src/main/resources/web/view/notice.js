@@ -1,7 +1,7 @@
 // The notice of a liquidation, deleveraging, a margin call or a haircut. It stays until the trader dismisses it, also after a reload.
 
 import { byId, setText } from "../base/dom.js";
-import { marginNews } from "../base/money.js";
+import { marginText } from "../base/money.js";
 import { draw, follow, isRecorded, state } from "../base/state.js";
 import { preferences } from "../base/storage.js";
 import { dateAndClock } from "../base/words.js";
@@ -21,7 +21,7 @@ const redraw = draw(["marginEvents"], () => {
   const shown = unread.findLast(({ event }) => ["CLOSE_OUT", "DELEVERAGING"].includes(event)) ?? unread.at(-1);
   byId("notice").hidden = !shown;
   if (!shown) return;
-  const { subject, text } = marginNews(shown);
+  const { subject, text } = marginText(shown);
   setText(byId("notice-title"), subject);
   setText(byId("notice-text"), `${dateAndClock(shown.time)} UTC. ${text}.`);
   byId("notice-more").hidden = unread.length < 2;
