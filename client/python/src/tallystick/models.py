@@ -1,4 +1,4 @@
-"""The objects of the API, as docs/reference/http-objects.md describes them. Words such as BUY and FILLED are in upper case."""
+"""The objects of the API: see docs/reference/http-objects.md. Words such as BUY and FILLED are in upper case."""
 
 from __future__ import annotations
 
