@@ -1,8 +1,9 @@
 #!/usr/bin/env python3
 """Prints the commands or events in a node's folder as JSON lines.
 
-It needs the standard library, the SBE schemas and docs/reference/protocol.md, and no generated code. It checks the numbers
-and the running hash of the events. Prices and quantities are whole numbers of the instrument's smallest unit.
+It needs the standard library, the SBE schemas and docs/reference/protocol.md, and no generated code.
+It checks the numbers and the running hash of the events.
+Prices and quantities are whole numbers of the instrument's smallest unit.
 Amounts are whole numbers of the asset's smallest unit, some of up to 256 bits.
 Limits and percentages are whole numbers of 0.0001.
 Exit codes: 0 done, 1 damaged or missing record, 2 wrong usage.

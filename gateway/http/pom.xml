@@ -97,7 +97,7 @@
                 <resource>
                   <directory>${tallystick.root}/docs</directory>
                   <includes>
-                    <include>*.md</include>
+                    <include>**/*.md</include>
                   </includes>
                 </resource>
               </resources>

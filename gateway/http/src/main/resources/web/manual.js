@@ -20,10 +20,10 @@ function heading(token) {
   return node;
 }
 
-/** The gateway has only the manual. A link to a source file or to another site becomes its text. */
+/** The gateway serves only the manual, by page name. A link to a source file or to another site becomes its text. */
 function link(token) {
-  if (!/^([a-z-]+\.md)?(#.*)?$/.test(token.href)) return inside(token);
-  return element("a", { href: token.href.replace(".md", ".html") }, ...inside(token));
+  const target = token.href.match(/^(?:[a-z./]*\/)?([a-z-]+\.md(?:#.*)?|#.*)$/)?.[1];
+  return target ? element("a", { href: target.replace(".md", ".html") }, ...inside(token)) : inside(token);
 }
 
 function table({ header, rows }) {

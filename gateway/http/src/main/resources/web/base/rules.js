@@ -9,7 +9,7 @@ export const anchorOf = (heading) =>
 
 /** Reads a citation such as "docs/reference/matching-rules.md, 16. Brackets". */
 export function ruleLink(citation) {
-  const [, page, section] = citation.match(/^docs\/([a-z-]+)\.md, (.+)$/);
+  const [, page, section] = citation.match(/^docs\/(?:[a-z]+\/)?([a-z-]+)\.md, (.+)$/);
   const title = page.charAt(0).toUpperCase() + page.slice(1).replaceAll("-", " ");
   return { href: `manual/${page}.html#${anchorOf(section)}`, text: `${title}, ${section}` };
 }

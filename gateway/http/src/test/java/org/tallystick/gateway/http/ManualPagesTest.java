@@ -4,8 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.tallystick.codecs.schema.Reasons;
 
@@ -19,9 +23,25 @@ class ManualPagesTest {
     @Test
     void shouldServeEveryRuleThatAnExplanationCites() {
         for (Reasons.Rule rule : Reasons.rules()) {
-            String path = rule.page().replace("docs/", "/manual/").replace(".md", ".html");
-            assertTrue(text(path).contains("# " + rule.section() + "\n"), rule.toString());
+            assertTrue(text(address(rule.page())).contains("# " + rule.section() + "\n"), rule.toString());
         }
+    }
+
+    @Test
+    void shouldServeEveryPageByItsName() throws IOException {
+        List<Path> pages;
+        try (Stream<Path> all = Files.walk(Path.of(System.getProperty("tallystick.root"), "docs"))) {
+            pages = all.filter(file -> file.toString().endsWith(".md") && !file.endsWith("README.md")).toList();
+        }
+        assertFalse(pages.isEmpty());
+        for (Path page : pages) {
+            String title = Files.readAllLines(page).get(0);
+            assertTrue(text(address(page.toString())).contains(">" + title + "\n"), page.toString());
+        }
+    }
+
+    private static String address(String page) {
+        return "/manual/" + Path.of(page).getFileName().toString().replace(".md", ".html");
     }
 
     @Test

@@ -88,6 +88,9 @@ class OrderStoryTest extends InBrowser {
         // Earlier releases cite this section by its former heading.
         alice.run("location.hash = '19-dark-orders'");
         alice.shows(".cited", "19. Limit-if-touched orders");
+
+        // This link leads into another folder of the manual.
+        alice.click("#manual a[href='upgrading.html']").shows("#manual h1", "Upgrading");
     }
 
     @Test
