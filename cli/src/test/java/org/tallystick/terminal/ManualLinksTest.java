@@ -1,39 +1,41 @@
 package org.tallystick.terminal;
 
 import static org.junit.jupiter.api.Assertions.assertAll;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.nio.file.PathMatcher;
-import java.util.Collections;
-import java.util.HashMap;
-import java.util.Map;
-import java.util.Set;
-import java.util.stream.Collectors;
-import org.junit.jupiter.api.function.Executable;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.PathMatcher;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
 
 /** Every link in the manual, and every reference to it in the sources, leads somewhere. The manual keeps its layout. */
 final class ManualLinksTest {
-    private static final Path ROOT = Path.of(System.getProperty("tallystick.root")).normalize();
+    private static final Path ROOT =
+            Path.of(System.getProperty("tallystick.root")).normalize();
     private static final Path DOCS = ROOT.resolve("docs");
     private static final Path INDEX = DOCS.resolve("README.md");
     private static final Path README = ROOT.resolve("README.md");
     private static final Path CHANGELOG = ROOT.resolve("CHANGELOG.md");
     private static final Pattern RELATIVE_LINK = Pattern.compile("]\\((?!https?:)([^)#]*)(?:#([^)]*))?\\)");
     private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.*)$");
-    private static final Pattern CITED_FILE = Pattern.compile("(?:'([A-Z][^'\n]*)' in )?(docs/[\\w/-]+\\.(?:md|calendar))(?:#([\\w-]+))?");
+    private static final Pattern CITED_FILE =
+            Pattern.compile("(?:'([A-Z][^'\n]*)' in )?(docs/[\\w/-]+\\.(?:md|calendar))(?:#([\\w-]+))?");
     private static final Pattern SERVED_PAGE = Pattern.compile("[\"'`]manual/([\\w/-]+)\\.html(?:#([\\w-]+))?");
     private static final Pattern CITED_RULE = Pattern.compile("(?m)^rule \\w+ (\\S+) (.*)$");
     private static final Pattern SOURCE = Pattern.compile(".*(?<!\\.log|\\.pyc)");
@@ -54,8 +56,11 @@ final class ManualLinksTest {
         List<PathMatcher> packed = packedInPlace();
         List<Link> missing = new ArrayList<>();
         for (Link link : links()) {
-            List<Path> targets = Files.isDirectory(link.target()) ? files(link.target(), SOURCE) : List.of(link.target());
-            if (targets.stream().map(ROOT::relativize).noneMatch(file -> packed.stream().anyMatch(glob -> glob.matches(file)))) {
+            List<Path> targets =
+                    Files.isDirectory(link.target()) ? files(link.target(), SOURCE) : List.of(link.target());
+            if (targets.stream()
+                    .map(ROOT::relativize)
+                    .noneMatch(file -> packed.stream().anyMatch(glob -> glob.matches(file)))) {
                 missing.add(link);
             }
         }
@@ -72,7 +77,9 @@ final class ManualLinksTest {
 
     @Test
     void shouldSortPagesIntoFolders() throws IOException {
-        List<String> folders = pages().stream().map(page -> DOCS.relativize(page.getParent()).toString()).toList();
+        List<String> folders = pages().stream()
+                .map(page -> DOCS.relativize(page.getParent()).toString())
+                .toList();
         assertEquals(Set.of("", "trading", "clients", "operating", "reference", "internals"), Set.copyOf(folders));
         assertTrue(Collections.frequency(folders, "") <= 5, "at most five pages lie directly in docs");
     }
@@ -101,12 +108,14 @@ final class ManualLinksTest {
                 continue;
             }
             // A heading in a message or a help text may span two string literals.
-            for (MatchResult cited : find(CITED_FILE, text.replaceAll("\"\\s+\\+ \"", "").replaceAll("\",\n +\"", " "))) {
+            for (MatchResult cited :
+                    find(CITED_FILE, text.replaceAll("\"\\s+\\+ \"", "").replaceAll("\",\n +\"", " "))) {
                 String anchor = cited.group(1) == null ? cited.group(3) : anchor(cited.group(1));
                 links.add(new Link(source, ROOT.resolve(cited.group(2)), anchor));
             }
             for (MatchResult page : find(SERVED_PAGE, text)) {
-                links.add(new Link(source, served.getOrDefault(page.group(1) + ".md", ROOT.resolve(page.group())), page.group(2)));
+                links.add(new Link(
+                        source, served.getOrDefault(page.group(1) + ".md", ROOT.resolve(page.group())), page.group(2)));
             }
         }
         assertResolved(links);
@@ -128,7 +137,10 @@ final class ManualLinksTest {
         for (String link : Files.readAllLines(ROOT.resolve("cli/src/test/resources/released-anchors.txt"))) {
             String[] parts = link.split("#");
             Path page = served.get(parts[0]);
-            if (page == null || parts.length > 1 && isMissing(parts[1], page) && !prose(page).contains("\n\n<a id=\"" + parts[1] + "\"></a>\n\n#")) {
+            if (page == null
+                    || parts.length > 1
+                            && isMissing(parts[1], page)
+                            && !prose(page).contains("\n\n<a id=\"" + parts[1] + "\"></a>\n\n#")) {
                 broken.add(link);
             }
         }
@@ -149,14 +161,17 @@ final class ManualLinksTest {
     /** Counts as {@code wc -w} does. */
     private static Executable atMost(int maxWords, String text) {
         int words = text.strip().split("\\s+").length;
-        return () -> assertTrue(words <= maxWords, () -> text.split("\n", 2)[0] + " has " + words + " words, over " + maxWords);
+        return () -> assertTrue(
+                words <= maxWords, () -> text.split("\n", 2)[0] + " has " + words + " words, over " + maxWords);
     }
 
     /** What the archive holds at the same path as a checkout. */
     private static List<PathMatcher> packedInPlace() throws IOException {
-        Pattern fileSet = Pattern.compile("(?s)\\{tallystick.root}/?([^<]*)</directory>\\s*<outputDirectory>\\1<(.*?)</fileSet>");
+        Pattern fileSet =
+                Pattern.compile("(?s)\\{tallystick.root}/?([^<]*)</directory>\\s*<outputDirectory>\\1<(.*?)</fileSet>");
         return find(fileSet, Files.readString(ROOT.resolve("cli/src/assembly/archive.xml"))).stream()
-                .flatMap(set -> find(Pattern.compile("<include>(.*)</include>"), set.group(2)).stream().map(include -> Path.of(set.group(1), include.group(1))))
+                .flatMap(set -> find(Pattern.compile("<include>(.*)</include>"), set.group(2)).stream()
+                        .map(include -> Path.of(set.group(1), include.group(1))))
                 .map(glob -> ROOT.getFileSystem().getPathMatcher("glob:" + glob))
                 .toList();
     }
@@ -167,7 +182,8 @@ final class ManualLinksTest {
 
     /** Fails if two pages have the same name, because the gateway serves them without their folders. */
     private static Map<String, Path> pagesByName() throws IOException {
-        return pages().stream().collect(Collectors.toMap(page -> page.getFileName().toString(), page -> page));
+        return pages().stream()
+                .collect(Collectors.toMap(page -> page.getFileName().toString(), page -> page));
     }
 
     private static List<Link> links() throws IOException {
@@ -182,7 +198,12 @@ final class ManualLinksTest {
 
     private static List<Link> links(Path page) throws IOException {
         return find(RELATIVE_LINK, prose(page)).stream()
-                .map(link -> new Link(page, link.group(1).isEmpty() ? page : page.resolveSibling(link.group(1)).normalize(), link.group(2)))
+                .map(link -> new Link(
+                        page,
+                        link.group(1).isEmpty()
+                                ? page
+                                : page.resolveSibling(link.group(1)).normalize(),
+                        link.group(2)))
                 .toList();
     }
 
@@ -194,7 +215,9 @@ final class ManualLinksTest {
                 String name = child.getFileName().toString();
                 if (Files.isDirectory(child) && !name.matches("target|node_modules|\\.(?!ci$).*")) {
                     found.addAll(files(child, names));
-                } else if (Files.isRegularFile(child) && names.matcher(name).matches() && Files.size(child) < MAX_SOURCE_BYTES) {
+                } else if (Files.isRegularFile(child)
+                        && names.matcher(name).matches()
+                        && Files.size(child) < MAX_SOURCE_BYTES) {
                     found.add(child);
                 }
             }
@@ -212,7 +235,11 @@ final class ManualLinksTest {
 
     private List<String> anchors(Path page) throws IOException {
         if (!anchors.containsKey(page)) {
-            anchors.put(page, find(HEADING, prose(page)).stream().map(heading -> anchor(heading.group(1))).toList());
+            anchors.put(
+                    page,
+                    find(HEADING, prose(page)).stream()
+                            .map(heading -> anchor(heading.group(1)))
+                            .toList());
         }
         return anchors.get(page);
     }

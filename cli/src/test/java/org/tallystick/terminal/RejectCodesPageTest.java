@@ -82,7 +82,8 @@ final class RejectCodesPageTest {
     private static String rule(String event, Enum<?> code) {
         Reasons.Rule rule = Reasons.of(event, code.name()).rules().get(0);
         return "[" + rule.section().replaceAll("^\\d+\\. |, (and in|sequenced|not sequenced).*", "") + "]("
-                + PAGE.getParent().relativize(ROOT.resolve(rule.page())) + "#" + ManualLinksTest.anchor(rule.section()) + ")";
+                + PAGE.getParent().relativize(ROOT.resolve(rule.page())) + "#" + ManualLinksTest.anchor(rule.section())
+                + ")";
     }
 
     private static String fix(RejectReason reason) {

@@ -76,7 +76,8 @@ public record ClockNotes(Path folder) {
 
     public void noteGuarded() throws IOException {
         if (!isGuarded()) {
-            WholeFile.write(folder.resolve(GUARDED), "A start after a long gap needs consent; see docs/operating/clocks.md.\n");
+            WholeFile.write(
+                    folder.resolve(GUARDED), "A start after a long gap needs consent; see docs/operating/clocks.md.\n");
         }
     }
 }

@@ -44,7 +44,8 @@ final class AlertRulesTest {
     @Test
     void shouldHaveARuleOrAReasonForEachMetricOfTheManual() throws IOException {
         Set<String> listed = new TreeSet<>(metricsOfTable("operating/monitoring.md", "| metric | worry when |"));
-        metricsOfTable("operating/backup.md", "| `tallystick_backup_…` |").forEach(name -> listed.add("backup_" + name));
+        metricsOfTable("operating/backup.md", "| `tallystick_backup_…` |")
+                .forEach(name -> listed.add("backup_" + name));
         assertTrue(listed.size() > 70, () -> "found only " + listed);
 
         String rules = MonitoringFiles.alerts();

@@ -19,7 +19,8 @@ final class ManualPages {
     static final String FOLDER = "/manual/";
 
     private static final Pattern PAGE = Pattern.compile(FOLDER + "([a-z-]+)\\.html");
-    private static final List<String> SUBFOLDERS = List.of("trading/", "clients/", "operating/", "reference/", "internals/", "");
+    private static final List<String> SUBFOLDERS =
+            List.of("trading/", "clients/", "operating/", "reference/", "internals/", "");
 
     private ManualPages() {}
 

@@ -31,7 +31,8 @@ class ManualPagesTest {
     void shouldServeEveryPageByItsName() throws IOException {
         List<Path> pages;
         try (Stream<Path> all = Files.walk(Path.of(System.getProperty("tallystick.root"), "docs"))) {
-            pages = all.filter(file -> file.toString().endsWith(".md") && !file.endsWith("README.md")).toList();
+            pages = all.filter(file -> file.toString().endsWith(".md") && !file.endsWith("README.md"))
+                    .toList();
         }
         assertFalse(pages.isEmpty());
         for (Path page : pages) {
