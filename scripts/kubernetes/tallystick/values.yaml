@@ -22,7 +22,7 @@ keys:
 # A Job for each shard. It sends the genesis, and registers the processes' keys.
 setup:
   enabled: true
-  # Capacity limits for `tally cluster genesis`, such as `maxInstruments: 5000`. The first installation fixes them.
+  # Capacity limits for `tally cluster genesis`, such as `maxInstruments: 5000`. Change them later with `tally capacity set`.
   limits: {}
   # A new gateway.key gets view, trade and risk, for this participant, which represents all traders. A registered key stays as it is.
   gatewayParticipant: GATEWAY
