@@ -10,9 +10,9 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 import org.agrona.ErrorHandler;
 import org.agrona.concurrent.AgentTerminationException;
+import org.tallystick.node.internal.IngressInternals;
 import org.tallystick.node.room.DriverGuard;
 
 /**
@@ -69,7 +69,10 @@ public final class FailStop {
      * replay are Aeron's to repeat, and a message that cannot be read is its sender's mistake; all else is a failure.
      */
     public ErrorHandler consensus(String part) {
-        return handler(part, error -> !(error instanceof AeronException || isOfClient(error)) || isFatal(error));
+        return handler(
+                part,
+                error -> !(error instanceof AeronException || IngressInternals.isCausedByClient(error))
+                        || isFatal(error));
     }
 
     /** What the service reports: everything but Aeron's own warnings is a failure. */
@@ -100,12 +103,6 @@ public final class FailStop {
                 warnings.accept(part, error);
             }
         };
-    }
-
-    /** Whether a client's message caused it, which Aeron drops then. */
-    private static boolean isOfClient(Throwable error) {
-        return Stream.of(error.getStackTrace())
-                .anyMatch(call -> call.getClassName().equals("io.aeron.cluster.IngressAdapter"));
     }
 
     private static boolean isFatal(Throwable error) {

@@ -27,11 +27,11 @@ import org.tallystick.node.consensus.LogGuard;
 import org.tallystick.node.consensus.OwnConnection;
 import org.tallystick.node.consensus.RulesStatement;
 import org.tallystick.node.consensus.TermGuard;
-import org.tallystick.node.driver.AeronFields;
 import org.tallystick.node.driver.CrowdedSockets;
 import org.tallystick.node.driver.DatagramWait;
 import org.tallystick.node.driver.DriverRounds;
 import org.tallystick.node.driver.LastDatagrams;
+import org.tallystick.node.internal.AgentThreads;
 import org.tallystick.node.log.NodeLog;
 import org.tallystick.node.memory.MemoryReporter;
 import org.tallystick.node.service.ExchangeService;
@@ -189,7 +189,7 @@ final class NodeParts {
             }
         };
         Archive.Context context = contexts.archive(archiveAeron, failStop.tolerant(ARCHIVE));
-        context.threadFactory(AeronFields.beforeStart(context.threadFactory(), unforce));
+        context.threadFactory(AgentThreads.beforeStart(context.threadFactory(), unforce));
         archive = ArchiveGuard.launch(context, node.gate(), NodeContexts.ownStreams()::contains);
         AgentInvoker archiveInvoker = archive.invoker();
         if (archiveInvoker != null) {

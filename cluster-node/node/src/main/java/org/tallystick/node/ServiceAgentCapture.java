@@ -5,8 +5,8 @@ import io.aeron.cluster.service.ClusterCounters;
 import io.aeron.cluster.service.RecoveryState;
 import java.util.concurrent.ThreadFactory;
 import org.agrona.concurrent.Agent;
-import org.agrona.concurrent.AgentRunner;
 import org.agrona.concurrent.status.CountersReader;
+import org.tallystick.node.internal.AgentThreads;
 
 /** Takes the agent out of a service container, so that the node's thread can run it; the container's ends at once. */
 final class ServiceAgentCapture implements ThreadFactory, DutyCycle.Step {
@@ -22,7 +22,7 @@ final class ServiceAgentCapture implements ThreadFactory, DutyCycle.Step {
 
     @Override
     public Thread newThread(Runnable runner) {
-        agent = ((AgentRunner) runner).agent();
+        agent = AgentThreads.agentOf(runner);
         return new Thread(() -> {});
     }
 

@@ -4,7 +4,6 @@ import static java.nio.ByteOrder.LITTLE_ENDIAN;
 
 import io.aeron.Aeron;
 import io.aeron.CommonContext;
-import io.aeron.FragmentAssembler;
 import io.aeron.Image;
 import io.aeron.archive.Archive;
 import io.aeron.archive.codecs.AuthConnectRequestDecoder;
@@ -16,16 +15,15 @@ import io.aeron.archive.codecs.ReplayRequestDecoder;
 import io.aeron.archive.codecs.StopReplayRequestDecoder;
 import io.aeron.logbuffer.FragmentHandler;
 import io.aeron.logbuffer.Header;
-import java.lang.reflect.Field;
 import java.nio.file.Path;
 import java.util.function.IntPredicate;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
-import org.agrona.collections.Long2ObjectHashMap;
 import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.UnsafeBuffer;
-import org.tallystick.node.driver.AeronFields;
+import org.tallystick.node.internal.AgentThreads;
+import org.tallystick.node.internal.ArchiveInternals;
 import org.tallystick.node.storage.LogPurge;
 
 /**
@@ -48,38 +46,28 @@ public final class ArchiveGuard implements FragmentHandler {
 
     private static final int REPLAY = BODY + StopReplayRequestDecoder.replaySessionIdEncodingOffset();
 
-    private final Field imageOfSession = AeronFields.of("archive.ControlSessionAdapter$SessionInfo", "image");
-    private final Field ownerOfReplay = AeronFields.of("archive.ReplaySession", "controlSession");
-    private final Field idOfSession = AeronFields.of("archive.ControlSession", "controlSessionId");
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final ExpandableArrayBuffer copy = new ExpandableArrayBuffer();
     private final UnsafeBuffer request = new UnsafeBuffer(0, 0);
     private final Gate gate;
     private final IntPredicate isOwnStream;
     private final Path folder;
-    private final FragmentHandler next;
-    private final Long2ObjectHashMap<?> sessions;
-    private final Long2ObjectHashMap<?> replays;
+    private final ArchiveInternals aeron;
     private final ArchiveRoom room;
 
     private ArchiveGuard(Agent conductor, Path folder, Gate gate, IntPredicate isOwnStream) {
         this.folder = folder;
         this.gate = gate;
         this.isOwnStream = isOwnStream;
-        next = AeronFields.get(AeronFields.of("archive.ArchiveConductor", "controlSessionAdapter"), conductor);
-        replays = AeronFields.get(AeronFields.of("archive.ArchiveConductor", "replaySessionByIdMap"), conductor);
-        sessions = AeronFields.get(AeronFields.of("archive.ControlSessionAdapter", "controlSessionByIdMap"), next);
-        room = new ArchiveRoom(conductor, gate, sessions, replays);
-        AeronFields.set(
-                AeronFields.of("archive.ControlSessionAdapter", "fragmentAssembler"),
-                next,
-                new FragmentAssembler(this));
+        aeron = new ArchiveInternals(conductor);
+        room = new ArchiveRoom(aeron, gate);
+        aeron.intercept(this);
     }
 
     /** Launches an archive with one thread or none that is guarded from its first round on. */
     public static Archive launch(Archive.Context context, Gate gate, IntPredicate isOwnStream) {
         Path folder = context.archiveDir().toPath().toAbsolutePath().getParent();
-        context.threadFactory(AeronFields.beforeStart(
+        context.threadFactory(AgentThreads.beforeStart(
                 context.threadFactory(), agent -> new ArchiveGuard(agent, folder, gate, isOwnStream)));
         Archive archive = Archive.launch(context);
         try {
@@ -100,7 +88,7 @@ public final class ArchiveGuard implements FragmentHandler {
         copy.putBytes(0, buffer, offset, length);
         request.wrap(copy, 0, length);
         if (header.wrap(request, 0).schemaId() != MessageHeaderDecoder.SCHEMA_ID || mayPass((Image) frame.context())) {
-            next.onFragment(request, 0, request.capacity(), frame);
+            aeron.handler.onFragment(request, 0, request.capacity(), frame);
         }
     }
 
@@ -139,8 +127,8 @@ public final class ArchiveGuard implements FragmentHandler {
     }
 
     private boolean isOfAnother(Image image) {
-        Object session = sessions.get(sessionId());
-        return session != null && AeronFields.<Image>get(imageOfSession, session) != image;
+        Image opener = aeron.imageOf(sessionId());
+        return opener != null && opener != image;
     }
 
     /** A replay over a response channel is requested on an image of its own, with a random token that Aeron checks. */
@@ -165,7 +153,7 @@ public final class ArchiveGuard implements FragmentHandler {
         long recordingId =
                 request.getLong(BODY + PurgeSegmentsRequestDecoder.recordingIdEncodingOffset(), LITTLE_ENDIAN);
         int position = BODY + PurgeSegmentsRequestDecoder.newStartPositionEncodingOffset();
-        if (!sessions.containsKey(sessionId())
+        if (!aeron.hasSession(sessionId())
                 || !LogPurge.isAllowed(folder, recordingId, request.getLong(position, LITTLE_ENDIAN))) {
             request.putLong(position, Aeron.NULL_VALUE, LITTLE_ENDIAN);
         }
@@ -174,13 +162,9 @@ public final class ArchiveGuard implements FragmentHandler {
 
     private boolean mayStop(Image image) {
         long replayId = request.getLong(REPLAY, LITTLE_ENDIAN);
-        Object replay = replays.get(replayId);
-        if (replay != null) {
-            long ownerId = AeronFields.getLong(idOfSession, AeronFields.get(ownerOfReplay, replay));
-            if (ownerId != sessionId() && sessions.containsKey(ownerId)) {
-                gate.onForeignMessage(image, "it did not start the replay", replayId);
-                return false;
-            }
+        if (aeron.isReplayOfAnother(replayId, sessionId())) {
+            gate.onForeignMessage(image, "it did not start the replay", replayId);
+            return false;
         }
         return true;
     }

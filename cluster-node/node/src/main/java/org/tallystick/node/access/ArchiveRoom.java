@@ -1,23 +1,18 @@
 package org.tallystick.node.access;
 
-import io.aeron.Aeron;
 import io.aeron.Image;
-import io.aeron.Subscription;
 import io.aeron.archive.client.ArchiveException;
 import io.aeron.cluster.ConsensusModule;
 import io.aeron.logbuffer.LogBufferDescriptor;
-import java.lang.reflect.Field;
-import java.lang.reflect.Method;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.LongConsumer;
 import org.agrona.collections.Long2ObjectHashMap;
-import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.tallystick.codecs.EventStreamFormat;
-import org.tallystick.node.driver.AeronFields;
 import org.tallystick.node.driver.DriverNotices;
+import org.tallystick.node.internal.ArchiveInternals;
 import org.tallystick.node.room.EverySecond;
 import org.tallystick.node.room.IdleImages;
 import org.tallystick.node.room.Room;
@@ -35,15 +30,7 @@ public final class ArchiveRoom {
     public static final int MAX_REPLAYS = COMMON_REPLAYS + 3 * RESERVED_REPLAYS;
 
     private static final int GUARANTEED_REPLAYS = 4;
-    private static final String INFO = "archive.ControlSessionAdapter$SessionInfo";
 
-    private final Field imageOfInfo = AeronFields.of(INFO, "image");
-    private final Field sessionOfInfo = AeronFields.of(INFO, "controlSession");
-    private final Field principalOfSession = AeronFields.of("archive.ControlSession", "encodedPrincipal");
-    private final Field ownerOfReplay = AeronFields.of("archive.ReplaySession", "controlSession");
-    private final Field ownerOfNewReplay = AeronFields.of("archive.CreateReplayPublicationSession", "controlSession");
-    private final Method sendError =
-            AeronFields.method("archive.ControlSession", "sendErrorResponse", long.class, long.class, String.class);
     private final IdleImages idleImages = new IdleImages(Room.HANDSHAKE_S);
 
     /** By the image of each control session. */
@@ -51,24 +38,16 @@ public final class ArchiveRoom {
 
     private final Gate gate;
     private final Room room;
-    private final Long2ObjectHashMap<?> sessions;
-    private final Long2ObjectHashMap<?> replays;
-    private final List<?> tasks;
+    private final ArchiveInternals aeron;
+    private final LongConsumer renewClaim = this::renewClaim;
 
-    /** Null where the archive has no port. */
-    private final Subscription requests;
-
-    ArchiveRoom(Agent conductor, Gate gate, Long2ObjectHashMap<?> sessions, Long2ObjectHashMap<?> replays) {
+    ArchiveRoom(ArchiveInternals aeron, Gate gate) {
         this.gate = gate;
         this.room = gate.room();
-        this.sessions = sessions;
-        this.replays = replays;
-        tasks = AeronFields.get(AeronFields.of("archive.SessionWorker", "sessions"), conductor);
-        requests = AeronFields.get(AeronFields.of("archive.ArchiveConductor", "controlSubscription"), conductor);
-        if (requests != null) {
-            Aeron aeron = AeronFields.get(AeronFields.of("archive.ArchiveConductor", "aeron"), conductor);
-            EverySecond.install("archive.ArchiveConductor", conductor, () -> {
-                DriverNotices.readAll(aeron);
+        this.aeron = aeron;
+        if (aeron.requests != null) {
+            EverySecond.install(aeron.tracker, () -> {
+                DriverNotices.readAll(aeron.client);
                 onSecond();
             });
         }
@@ -76,7 +55,7 @@ public final class ArchiveRoom {
 
     /** Whether a request to connect may pass. Its channel, at an offset, is rewritten. */
     boolean mayConnect(Image image, UnsafeBuffer request, int channelOffset) {
-        if (!image.subscription().equals(requests)) {
+        if (!image.subscription().equals(aeron.requests)) {
             return true;
         }
         if (claims.containsKey(image.correlationId())) {
@@ -96,12 +75,10 @@ public final class ArchiveRoom {
     /** The same for a replay. A client that is rejected gets the reason. */
     boolean mayReplay(
             Image image, UnsafeBuffer request, int channelOffset, long sessionId, long correlationId, int streamId) {
-        if (!image.subscription().equals(requests)) {
+        if (!image.subscription().equals(aeron.requests)) {
             return true;
         }
-        Object info = sessions.get(sessionId);
-        Object session = info == null ? null : AeronFields.get(sessionOfInfo, info);
-        byte[] principal = session == null ? null : AeronFields.get(principalOfSession, session);
+        byte[] principal = aeron.principalOf(sessionId);
         String reason = refusal(image, principal, streamId);
         if (reason == null) {
             new ResponseChannel(request, channelOffset).write();
@@ -109,20 +86,15 @@ public final class ArchiveRoom {
         }
         room.onRejected("a replay to " + image.sourceIdentity(), reason);
         if (principal != null) {
-            AeronFields.call(sendError, session, correlationId, (long) ArchiveException.MAX_REPLAYS, reason);
+            aeron.sendError(sessionId, correlationId, ArchiveException.MAX_REPLAYS, reason);
         }
         return false;
     }
 
     private String refusal(Image image, byte[] principal, int streamId) {
-        List<Object> owners = new ArrayList<>();
-        replays.values().forEach(replay -> owners.add(AeronFields.get(ownerOfReplay, replay)));
-        tasks.stream()
-                .filter(ownerOfNewReplay.getDeclaringClass()::isInstance)
-                .forEach(task -> owners.add(AeronFields.get(ownerOfNewReplay, task)));
-        long own = owners.stream()
-                .filter(owner -> Arrays.equals(principal, AeronFields.<byte[]>get(principalOfSession, owner)))
-                .count();
+        List<byte[]> owners = aeron.replayPrincipals();
+        long own =
+                owners.stream().filter(owner -> Arrays.equals(principal, owner)).count();
         String key = principal == null ? "" : new String(principal, StandardCharsets.US_ASCII);
         // Without keys, a member is known only by the stream on which it wants the log or the events.
         boolean isMember = gate.areKeysRequired()
@@ -140,16 +112,17 @@ public final class ArchiveRoom {
                 : "the node has no room for another replay now; try later, or give it more shared memory";
     }
 
-    private void onSecond() {
-        for (Object info : sessions.values()) {
-            long imageId = AeronFields.<Image>get(imageOfInfo, info).correlationId();
-            SourceQuota.Claim claim = claims.get(imageId);
-            if (claim != null && AeronFields.get(principalOfSession, AeronFields.get(sessionOfInfo, info)) != null) {
-                claim.renew();
-                idleImages.onInUse(imageId);
-            }
+    private void renewClaim(long imageId) {
+        SourceQuota.Claim claim = claims.get(imageId);
+        if (claim != null) {
+            claim.renew();
+            idleImages.onInUse(imageId);
         }
+    }
+
+    private void onSecond() {
+        aeron.forEachAuthenticatedImage(renewClaim);
         claims.values().removeIf(SourceQuota.Claim::isExpired);
-        idleImages.onSecond(requests);
+        idleImages.onSecond(aeron.requests);
     }
 }

@@ -4,7 +4,6 @@ import static java.nio.ByteOrder.LITTLE_ENDIAN;
 
 import io.aeron.Aeron;
 import io.aeron.CommonContext;
-import io.aeron.ControlledFragmentAssembler;
 import io.aeron.Image;
 import io.aeron.cluster.ClusterClientSession;
 import io.aeron.cluster.ConsensusModule;
@@ -19,15 +18,15 @@ import io.aeron.cluster.codecs.SessionKeepAliveDecoder;
 import io.aeron.cluster.codecs.SessionMessageHeaderDecoder;
 import io.aeron.logbuffer.ControlledFragmentHandler;
 import io.aeron.logbuffer.Header;
-import java.lang.reflect.Field;
 import java.util.List;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
 import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.UnsafeBuffer;
-import org.tallystick.node.driver.AeronFields;
 import org.tallystick.node.driver.DriverNotices;
+import org.tallystick.node.internal.AgentThreads;
+import org.tallystick.node.internal.IngressInternals;
 import org.tallystick.node.room.EverySecond;
 
 /**
@@ -48,13 +47,12 @@ public final class IngressGuard implements ControlledFragmentHandler {
     /** The same in all messages that name a connection. */
     private static final int CONNECTION = BODY + SessionMessageHeaderDecoder.clusterSessionIdEncodingOffset();
 
-    private final Field imageOfConnection = AeronFields.of("cluster.ClusterSession", "ingressImageCorrelationId");
-    private final Field principalOfConnection = AeronFields.of("cluster.ClusterSession", "encodedPrincipal");
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final ExpandableArrayBuffer copy = new ExpandableArrayBuffer();
     private final UnsafeBuffer message = new UnsafeBuffer(0, 0);
     private final Gate gate;
     private final ConsensusModuleControl consensusModule;
+    private final IngressInternals aeron;
     private final ControlledFragmentHandler next;
     private final List<ClusterClientSession> connecting;
     private final LeaderTickets tickets;
@@ -66,33 +64,27 @@ public final class IngressGuard implements ControlledFragmentHandler {
     private IngressGuard(Agent agent, ConsensusModule.Context context, Gate gate) {
         this.gate = gate;
         consensusModule = (ConsensusModuleControl) agent;
-        Object sessions = AeronFields.get(AeronFields.of("cluster.ConsensusModuleAgent", "sessionManager"), agent);
-        connecting = AeronFields.get(AeronFields.of("cluster.SessionManager", "pendingUserSessions"), sessions);
-        tickets = LeaderTickets.install(
-                agent, context, AeronFields.get(AeronFields.of("cluster.SessionManager", "sessions"), sessions));
-
-        Object adapter = AeronFields.get(AeronFields.of("cluster.ConsensusModuleAgent", "ingressAdapter"), agent);
-        Field first = AeronFields.of("cluster.IngressAdapter", "udpFragmentAssembler");
-        Field second = AeronFields.of("cluster.IngressAdapter", "ipcFragmentAssembler");
-        next = AeronFields.<ControlledFragmentAssembler>get(first, adapter).delegate();
-        throttled = ThrottledIngress.install(agent, context, gate, tickets, next);
+        aeron = new IngressInternals(agent);
+        connecting = aeron.pending;
+        tickets = LeaderTickets.install(aeron, context);
+        next = aeron.handler;
+        throttled = ThrottledIngress.install(agent, context, gate, tickets, aeron);
         boolean hasPort = !context.ingressChannel().startsWith(CommonContext.IPC_CHANNEL);
-        room = hasPort ? new IngressRoom(gate.room(), sessions, adapter, context.sessionTimeoutNs()) : null;
+        room = hasPort ? new IngressRoom(gate.room(), aeron, context.sessionTimeoutNs()) : null;
         if (hasPort) {
             ((IngressAuthenticator) context.authenticatorSupplier().get()).admitBy(room::admit);
-            EverySecond.install("cluster.ConsensusModuleAgent", agent, () -> {
+            EverySecond.install(aeron.tracker, () -> {
                 DriverNotices.readAll(context.aeron());
                 room.onSecond();
             });
         }
-        AeronFields.set(first, adapter, new ControlledFragmentAssembler(this));
-        AeronFields.set(second, adapter, new ControlledFragmentAssembler(this));
+        aeron.intercept(this);
     }
 
     /** Launches a consensus module that is guarded from its first round on, whoever drives it. */
     public static ConsensusModule launch(ConsensusModule.Context context, Gate gate) {
         context.threadFactory(
-                AeronFields.beforeStart(context.threadFactory(), agent -> new IngressGuard(agent, context, gate)));
+                AgentThreads.beforeStart(context.threadFactory(), agent -> new IngressGuard(agent, context, gate)));
         ConsensusModule module = ConsensusModule.launch(context);
         try {
             if (module.conductorAgentInvoker() != null) {
@@ -168,9 +160,8 @@ public final class IngressGuard implements ControlledFragmentHandler {
             // Honest clients send such messages around a close or an election, so they are not counted.
             return false;
         }
-        if (AeronFields.getLong(imageOfConnection, connection) == Aeron.NULL_VALUE
-                && tickets.redeem(connection.id(), stated)) {
-            AeronFields.set(imageOfConnection, connection, image.correlationId());
+        if (aeron.imageId(connection) == Aeron.NULL_VALUE && tickets.redeem(connection.id(), stated)) {
+            aeron.setImageId(connection, image.correlationId());
         }
         message.putLong(TERM, tickets.term(), LITTLE_ENDIAN);
         return isSender(connection, image);
@@ -185,7 +176,7 @@ public final class IngressGuard implements ControlledFragmentHandler {
         byte[] principal = gate.nodePrincipal(id);
         ClusterClientSession connection = consensusModule.getClientSession(id);
         if (principal != null && connection.encodedPrincipal().length == 0) {
-            AeronFields.set(principalOfConnection, connection, principal);
+            aeron.setPrincipal(connection, principal);
         }
         return true;
     }
@@ -202,7 +193,7 @@ public final class IngressGuard implements ControlledFragmentHandler {
     }
 
     private boolean isSender(ClusterClientSession connection, Image image) {
-        if (AeronFields.getLong(imageOfConnection, connection) == image.correlationId()) {
+        if (aeron.imageId(connection) == image.correlationId()) {
             return true;
         }
         gate.onForeignMessage(image, "it is not the sender of connection", connection.id());

@@ -9,15 +9,12 @@ import io.aeron.cluster.codecs.MessageHeaderEncoder;
 import io.aeron.cluster.codecs.NewLeaderEventEncoder;
 import io.aeron.cluster.service.Cluster;
 import io.aeron.driver.DutyCycleTracker;
-import java.lang.reflect.Field;
 import java.security.SecureRandom;
 import java.util.ArrayList;
-import java.util.List;
 import org.agrona.ExpandableArrayBuffer;
 import org.agrona.collections.ArrayListUtil;
 import org.agrona.collections.Long2ObjectHashMap;
-import org.agrona.concurrent.Agent;
-import org.tallystick.node.driver.AeronFields;
+import org.tallystick.node.internal.IngressInternals;
 
 /**
  * Lets a new leader recognise the clients of the connections that it has taken over, by a secret that is recorded nowhere.
@@ -38,16 +35,12 @@ final class LeaderTickets extends DutyCycleTracker {
 
     private static final long NOT_LEADING = Aeron.NULL_VALUE;
 
-    private final Field isOpenEventPending = AeronFields.of("cluster.ClusterSession", "hasOpenEventPending");
-    private final Field isLeaderEventPending = AeronFields.of("cluster.ClusterSession", "hasNewLeaderEventPending");
-    private final Field ingressEndpoints = AeronFields.of("cluster.ConsensusModuleAgent", "ingressEndpoints");
     private final SecureRandom random = new SecureRandom();
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();
     private final NewLeaderEventEncoder event = new NewLeaderEventEncoder();
     private final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer();
-    private final Agent agent;
+    private final IngressInternals aeron;
     private final ConsensusModule.Context context;
-    private final List<ClusterClientSession> connections;
     private final DutyCycleTracker next;
 
     /** The tickets of connections that are open and have not shown them yet; the same by the connection's id. */
@@ -68,25 +61,19 @@ final class LeaderTickets extends DutyCycleTracker {
         }
     }
 
-    private LeaderTickets(
-            Agent agent,
-            ConsensusModule.Context context,
-            List<ClusterClientSession> connections,
-            DutyCycleTracker next) {
-        this.agent = agent;
+    private LeaderTickets(IngressInternals aeron, ConsensusModule.Context context) {
+        this.aeron = aeron;
         this.context = context;
-        this.connections = connections;
-        this.next = next;
+        this.next = aeron.tracker.get();
         // The first number takes long, and must not delay a failover.
         random.nextLong();
     }
 
     /** Runs before each round of a consensus module, as its tracker of duty cycles. */
-    static LeaderTickets install(Agent agent, ConsensusModule.Context context, List<ClusterClientSession> connections) {
-        Field tracker = AeronFields.of("cluster.ConsensusModuleAgent", "dutyCycleTracker");
-        LeaderTickets tickets = new LeaderTickets(agent, context, connections, AeronFields.get(tracker, agent));
+    static LeaderTickets install(IngressInternals aeron, ConsensusModule.Context context) {
+        LeaderTickets tickets = new LeaderTickets(aeron, context);
         tickets.update(context.clusterClock().timeNanos());
-        AeronFields.set(tracker, agent, tickets);
+        aeron.tracker.set(tickets);
         return tickets;
     }
 
@@ -141,9 +128,8 @@ final class LeaderTickets extends DutyCycleTracker {
     }
 
     private void issue() {
-        for (ClusterClientSession connection : connections) {
-            if (AeronFields.getBoolean(isLeaderEventPending, connection)) {
-                AeronFields.set(isLeaderEventPending, connection, false);
+        for (ClusterClientSession connection : aeron.open) {
+            if (aeron.takeLeaderEvent(connection)) {
                 long secret = random.nextLong() >>> (Long.SIZE - SECRET_BITS);
                 Ticket ticket = new Ticket(connection, prefix() << SECRET_BITS | secret);
                 tickets.add(ticket);
@@ -155,14 +141,14 @@ final class LeaderTickets extends DutyCycleTracker {
     private boolean send(Ticket ticket) {
         Publication egress = ticket.connection.responsePublication();
         // A client that is still connecting skips every event until it has read that its connection is open.
-        if (AeronFields.getBoolean(isOpenEventPending, ticket.connection) || egress == null || !egress.isConnected()) {
+        if (aeron.isOpenEventPending(ticket.connection) || egress == null || !egress.isConnected()) {
             return false;
         }
         event.wrapAndApplyHeader(buffer, 0, header)
                 .clusterSessionId(ticket.connection.id())
                 .leadershipTermId(ticket.value)
                 .leaderMemberId(context.clusterMemberId())
-                .ingressEndpoints(AeronFields.<String>get(ingressEndpoints, agent));
+                .ingressEndpoints(aeron.endpoints());
         return egress.offer(buffer, 0, MessageHeaderEncoder.ENCODED_LENGTH + event.encodedLength()) > 0;
     }
 }

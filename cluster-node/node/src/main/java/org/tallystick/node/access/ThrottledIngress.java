@@ -1,56 +1,42 @@
 package org.tallystick.node.access;
 
 import io.aeron.Aeron;
-import io.aeron.Publication;
 import io.aeron.cluster.ClusterClientSession;
 import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.ConsensusModuleControl;
 import io.aeron.cluster.client.ClusterException;
 import io.aeron.driver.DutyCycleTracker;
-import io.aeron.logbuffer.ControlledFragmentHandler;
 import io.aeron.logbuffer.ControlledFragmentHandler.Action;
-import java.lang.reflect.Field;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.Agent;
-import org.tallystick.node.driver.AeronFields;
+import org.tallystick.node.internal.IngressInternals;
 import org.tallystick.node.throttle.Throttle;
 
 /** Puts the {@link Throttle} between checked messages and Aeron's consensus module, and runs it before each round. */
 final class ThrottledIngress extends DutyCycleTracker {
-    private final Field publicationOfLog = AeronFields.of("cluster.LogPublisher", "publication");
     private final ConsensusModuleControl consensusModule;
     private final ConsensusModule.Context context;
-    private final ControlledFragmentHandler aeron;
+    private final IngressInternals aeron;
     private final LeaderTickets tickets;
-    private final Object logPublisher;
     private final Throttle throttle;
     private long term = Aeron.NULL_VALUE;
     private boolean isAppendingHeld;
 
     private ThrottledIngress(
-            Agent agent,
-            ConsensusModule.Context context,
-            Gate gate,
-            LeaderTickets tickets,
-            ControlledFragmentHandler aeron) {
+            Agent agent, ConsensusModule.Context context, Gate gate, LeaderTickets tickets, IngressInternals aeron) {
         this.consensusModule = (ConsensusModuleControl) agent;
         this.context = context;
         this.aeron = aeron;
         this.tickets = tickets;
-        this.logPublisher = AeronFields.get(AeronFields.of("cluster.ConsensusModuleAgent", "logPublisher"), agent);
         this.throttle = gate.newThrottle(this::append);
     }
 
     /** Takes the place of the tickets as the consensus module's tracker of duty cycles, and runs them first. */
     static ThrottledIngress install(
-            Agent agent,
-            ConsensusModule.Context context,
-            Gate gate,
-            LeaderTickets tickets,
-            ControlledFragmentHandler aeron) {
+            Agent agent, ConsensusModule.Context context, Gate gate, LeaderTickets tickets, IngressInternals aeron) {
         ThrottledIngress ingress = new ThrottledIngress(agent, context, gate, tickets, aeron);
         ingress.update(context.clusterClock().timeNanos());
-        AeronFields.set(AeronFields.of("cluster.ConsensusModuleAgent", "dutyCycleTracker"), agent, ingress);
+        aeron.tracker.set(ingress);
         return ingress;
     }
 
@@ -100,13 +86,11 @@ final class ThrottledIngress extends DutyCycleTracker {
         ClusterClientSession sender = isAppendingHeld ? consensusModule.getClientSession(connectionId) : null;
         long heardNs = sender == null ? 0 : sender.timeOfLastActivityNs();
         // Aeron does not read the frame's header for a client's message.
-        Action action = aeron.onFragment(buffer, offset, length, null);
+        Action action = aeron.handler.onFragment(buffer, offset, length, null);
         if (sender != null) {
             // A message that has waited is no sign of life, and must not put off cancel-on-disconnect.
             sender.timeOfLastActivityNs(heardNs);
         }
-        return action == Action.ABORT
-                ? Aeron.NULL_VALUE
-                : AeronFields.<Publication>get(publicationOfLog, logPublisher).position();
+        return action == Action.ABORT ? Aeron.NULL_VALUE : aeron.logPosition();
     }
 }

@@ -11,6 +11,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.agrona.DirectBuffer;
 import org.tallystick.node.consensus.EmptyMember.Log;
+import org.tallystick.node.internal.ElectionInternals;
 
 /**
  * Keeps a member whose clock is implausible from stamping the log. It votes and follows as usual.
@@ -35,7 +36,7 @@ final class ClockGuard {
             EnumSet.of(ElectionState.CANVASS, ElectionState.CANDIDATE_BALLOT, ElectionState.LEADER_LOG_REPLICATION);
 
     private final ConsensusModule.Context context;
-    private final AeronInternals aeron;
+    private final ElectionInternals aeron;
     private final TermAdoption adoption;
     private final MemberClocks clocks;
     private final ClockMessages messages;
@@ -53,7 +54,7 @@ final class ClockGuard {
     private ElectionState lastState = ElectionState.INIT;
     private ClockRule.Verdict verdict;
 
-    ClockGuard(ConsensusModule.Context context, AeronInternals aeron, TermAdoption adoption, MemberClocks clocks) {
+    ClockGuard(ConsensusModule.Context context, ElectionInternals aeron, TermAdoption adoption, MemberClocks clocks) {
         this.context = context;
         this.aeron = aeron;
         this.adoption = adoption;

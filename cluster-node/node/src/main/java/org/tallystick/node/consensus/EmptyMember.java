@@ -12,6 +12,7 @@ import java.util.TreeMap;
 import java.util.function.BinaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.tallystick.node.internal.ElectionInternals;
 
 /**
  * Guards a member that has started without a log. It may have had one, so it may have forgotten votes and acknowledgements. It
@@ -148,7 +149,7 @@ public final class EmptyMember {
     }
 
     /** Runs before each round and after each message. Answers whether the guard is still needed. */
-    boolean update(ElectionState state, AeronInternals aeron, TermAdoption adoption, long timeNs) {
+    boolean update(ElectionState state, ElectionInternals aeron, TermAdoption adoption, long timeNs) {
         nowNs = timeNs;
         if (needed == null && stated.size() == members - 1 && (!knowsOfLog || isBeyondBacklog(newcomerNs))) {
             need(Collections.max(stated.values(), Log.ORDER));

@@ -21,6 +21,7 @@ import io.aeron.cluster.codecs.MessageHeaderEncoder;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.tallystick.node.internal.ElectionInternals;
 
 /**
  * Keeps a member's list of terms true during an election, and lets the member say only what that list bears out. A new leader
@@ -40,7 +41,7 @@ final class TermAdoption {
     private static final long NO_TERM = Aeron.NULL_VALUE;
 
     private final ConsensusModule.Context context;
-    private final AeronInternals aeron;
+    private final ElectionInternals aeron;
     private final BooleanSupplier correctTerms;
     private final Set<GuardRule> rules;
     private final UnsafeBuffer message =
@@ -60,7 +61,10 @@ final class TermAdoption {
     private long nextAcknowledgementNs;
 
     TermAdoption(
-            ConsensusModule.Context context, AeronInternals aeron, BooleanSupplier correctTerms, Set<GuardRule> rules) {
+            ConsensusModule.Context context,
+            ElectionInternals aeron,
+            BooleanSupplier correctTerms,
+            Set<GuardRule> rules) {
         this.context = context;
         this.aeron = aeron;
         this.correctTerms = correctTerms;
@@ -187,10 +191,10 @@ final class TermAdoption {
     /** Aeron awaits the commit of what it has copied before it goes on. That commit needs the adoption, so the wait comes later. */
     private void awaitCommit(ElectionPhase phase, long nowNs) {
         if (phase == ElectionPhase.COPYING) {
-            aeron.toldCommit.set(Long.MAX_VALUE);
+            aeron.notifiedCommit.set(Long.MAX_VALUE);
         } else if (phase == ElectionPhase.SEEKING) {
-            aeron.toldCommit.set(0);
-        } else if (phase == ElectionPhase.REPLAYING && aeron.toldCommit.get() == 0 && aeron.logEnd.get() > 0) {
+            aeron.notifiedCommit.set(0);
+        } else if (phase == ElectionPhase.REPLAYING && aeron.notifiedCommit.get() == 0 && aeron.logEnd.get() > 0) {
             if (nowNs - progressNs > context.leaderHeartbeatTimeoutNs()) {
                 aeron.restartElection("no majority has adopted term " + leaderTerm);
             } else if (nowNs - nextAcknowledgementNs >= 0 && acknowledgeAdoption()) {

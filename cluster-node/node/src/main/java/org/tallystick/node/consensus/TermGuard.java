@@ -37,7 +37,8 @@ import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
 import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.UnsafeBuffer;
-import org.tallystick.node.driver.AeronFields;
+import org.tallystick.node.internal.AgentThreads;
+import org.tallystick.node.internal.ElectionInternals;
 
 /**
  * Holds the members of a cluster to the {@linkplain GuardRule rules} of Raft that Aeron Cluster 1.51.0 breaks. It stands between
@@ -58,7 +59,7 @@ public final class TermGuard extends DutyCycleTracker implements FragmentHandler
     private final Archive.Context archive;
     private final BooleanSupplier correctTerms;
     private final Set<GuardRule> rules;
-    private AeronInternals aeron;
+    private ElectionInternals aeron;
     private TermAdoption adoption;
     private long[] toldNs;
 
@@ -125,7 +126,7 @@ public final class TermGuard extends DutyCycleTracker implements FragmentHandler
 
     /** Guards a consensus module that its caller drives, before its first round. Throws for another Aeron. */
     public void install(Agent agent) {
-        aeron = new AeronInternals(agent, context, this);
+        aeron = new ElectionInternals(agent, context, this);
         adoption = new TermAdoption(context, aeron, correctTerms, rules);
         toldNs = new long[aeron.members.length];
         clockGuard = clocks == null ? null : new ClockGuard(context, aeron, adoption, clocks);
@@ -133,7 +134,7 @@ public final class TermGuard extends DutyCycleTracker implements FragmentHandler
 
     /** Puts the guard before a consensus module that has a thread of its own. */
     public ThreadFactory installing(ThreadFactory threads) {
-        return AeronFields.beforeStart(threads, this::install);
+        return AgentThreads.beforeStart(threads, this::install);
     }
 
     /** During an election: the leader whose orderly stop began it, or -1. */

@@ -3,12 +3,11 @@ package org.tallystick.node.driver;
 import io.aeron.driver.DutyCycleTracker;
 import io.aeron.driver.FeedbackDelayGenerator;
 import io.aeron.driver.MediaDriver;
-import io.aeron.driver.media.UdpTransportPoller;
 import io.aeron.driver.status.SystemCounterDescriptor;
-import java.lang.reflect.Field;
 import java.util.function.IntConsumer;
 import java.util.function.IntSupplier;
 import org.agrona.concurrent.status.AtomicCounter;
+import org.tallystick.node.internal.PollerInternals;
 
 /**
  * Lets a media driver with many streams read more datagrams in a round. Aeron takes one from each socket, and then visits
@@ -22,9 +21,7 @@ public final class CrowdedSockets extends DutyCycleTracker {
     private static final int COUNT_EVERY = 256;
     private static final long NAK_RETRY_NS_A_STREAM = 200_000;
 
-    private final Object agent;
-    private final Field streams;
-    private final UdpTransportPoller poller;
+    private final PollerInternals agent;
     private final DutyCycleTracker next;
 
     /** Changes when Aeron's own read finds something. */
@@ -35,26 +32,20 @@ public final class CrowdedSockets extends DutyCycleTracker {
     private long rounds;
     private int reads;
 
-    private CrowdedSockets(
-            Object agent, String streamsField, String pollerField, AtomicCounter received, IntConsumer onBytes) {
+    private CrowdedSockets(PollerInternals agent, AtomicCounter received, IntConsumer onBytes) {
         this.agent = agent;
         this.received = received;
         this.onBytes = onBytes;
-        streams = AeronFields.of(agent.getClass(), streamsField);
-        poller = fieldOf(agent, pollerField);
-        next = fieldOf(agent, "dutyCycleTracker");
+        next = agent.tracker.get();
     }
 
     /** For data, and for the status messages that answer it. */
     public static void install(MediaDriver driver) {
         AtomicCounter bytes = driver.context().systemCounters().get(SystemCounterDescriptor.BYTES_RECEIVED);
-        Object receiver = fieldOf(fieldOf(driver.context(), "receiverProxy"), "receiver");
-        new CrowdedSockets(receiver, "publicationImages", "dataTransportPoller", bytes, bytes::getAndAddRelease)
-                .install();
+        new CrowdedSockets(PollerInternals.ofReceiver(driver.context()), bytes, bytes::getAndAddRelease).install();
         AtomicCounter messages =
                 driver.context().systemCounters().get(SystemCounterDescriptor.STATUS_MESSAGES_RECEIVED);
-        Object sender = fieldOf(fieldOf(driver.context(), "senderProxy"), "sender");
-        new CrowdedSockets(sender, "networkPublications", "controlTransportPoller", messages, read -> {}).install();
+        new CrowdedSockets(PollerInternals.ofSender(driver.context()), messages, read -> {}).install();
     }
 
     /** Aeron asks for lost data again after 0.1 ms. After a crowded socket has overflowed, that would swamp all senders. */
@@ -75,12 +66,8 @@ public final class CrowdedSockets extends DutyCycleTracker {
         };
     }
 
-    private static <T> T fieldOf(Object owner, String name) {
-        return AeronFields.get(AeronFields.of(owner.getClass(), name), owner);
-    }
-
     private void install() {
-        AeronFields.set(AeronFields.of(agent.getClass(), "dutyCycleTracker"), agent, this);
+        agent.tracker.set(this);
     }
 
     @Override
@@ -89,13 +76,13 @@ public final class CrowdedSockets extends DutyCycleTracker {
         next.reportMeasurement(rounds == 0 ? 0 : durationNs);
         rounds++;
         if (rounds % COUNT_EVERY == 0) {
-            int count = AeronFields.<Object[]>get(streams, agent).length;
+            int count = agent.streamCount();
             reads = count < CROWD ? 0 : count * READS_A_STREAM;
         }
         if (reads > 0 && received.getPlain() != lastReceived) {
             int bytes = 1;
             for (int i = 0; i < reads && bytes > 0; i++) {
-                bytes = poller.pollTransports();
+                bytes = agent.poller.pollTransports();
                 onBytes.accept(bytes);
             }
             lastReceived = received.getPlain();

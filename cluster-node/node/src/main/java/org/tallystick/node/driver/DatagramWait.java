@@ -1,12 +1,11 @@
 package org.tallystick.node.driver;
 
 import io.aeron.driver.MediaDriver;
-import java.lang.reflect.Field;
 import java.nio.channels.Selector;
 import java.util.concurrent.TimeUnit;
 import org.agrona.concurrent.IdleStrategy;
-import org.agrona.nio.TransportPoller;
 import org.tallystick.codecs.internal.Sleeper;
+import org.tallystick.node.internal.DriverSelectors;
 
 /**
  * Waits for a datagram on the sockets from which a media driver receives streams, and leaves it there. It uses the driver's
@@ -20,12 +19,7 @@ public final class DatagramWait implements IdleStrategy {
     private long sleepMs = 1;
 
     public DatagramWait(MediaDriver.Context driver) {
-        selector = selectorOf(driver, "dataTransportPoller");
-    }
-
-    static Selector selectorOf(MediaDriver.Context driver, String pollerName) {
-        Field poller = AeronFields.of("driver.MediaDriver$Context", pollerName);
-        return AeronFields.get(AeronFields.of(TransportPoller.class, "selector"), AeronFields.get(poller, driver));
+        selector = DriverSelectors.ofReceiver(driver);
     }
 
     /** Returns at once where one has come already, or the thread was woken; false where the time is over. */

@@ -1,24 +1,19 @@
 package org.tallystick.node.driver;
 
-import static java.lang.invoke.MethodType.methodType;
-
 import io.aeron.driver.Configuration;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.media.ReceiveChannelEndpoint;
 import io.aeron.driver.media.UdpChannel;
 import io.aeron.protocol.SetupFlyweight;
-import java.lang.invoke.MethodHandle;
-import java.lang.invoke.MethodHandles;
 import java.net.InetSocketAddress;
 import java.net.StandardProtocolFamily;
 import java.nio.ByteBuffer;
 import java.nio.channels.DatagramChannel;
-import java.util.List;
 import java.util.function.BiPredicate;
 import org.agrona.LangUtil;
-import org.agrona.UnsafeApi;
 import org.agrona.collections.Long2ObjectHashMap;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.tallystick.node.internal.JdkDatagrams;
 
 /**
  * Receives the datagrams of one IPv4 socket without allocating. The JDK remembers only the last sender's address, and a
@@ -27,13 +22,10 @@ import org.agrona.concurrent.UnsafeBuffer;
  */
 public final class KnownSenders {
     /** Without it, or on a Java whose steps were not looked at, sockets are read as Aeron reads them. */
-    public static final String FLAG = "--add-opens=java.base/sun.nio.ch=ALL-UNNAMED";
+    public static final String FLAG = JdkDatagrams.FLAG;
 
     /** With one more, all are forgotten. */
     private static final int MOST = 1024;
-
-    static final List<Integer> CHECKED_JAVAS = List.of(17, 25);
-    private static final JdkSteps STEPS = JdkSteps.find();
 
     /** By the first eight bytes of a {@code sockaddr_in}: family, port and host. */
     private final Long2ObjectHashMap<InetSocketAddress> senders = new Long2ObjectHashMap<>();
@@ -81,7 +73,7 @@ public final class KnownSenders {
     }
 
     static boolean isPossible() {
-        return STEPS != null;
+        return JdkDatagrams.isAvailable();
     }
 
     private static boolean isIpv4(UdpChannel channel) {
@@ -92,7 +84,7 @@ public final class KnownSenders {
     InetSocketAddress receive(DatagramChannel socket, ByteBuffer buffer) {
         buffer.clear();
         try {
-            if (socket.isOpen() && (int) STEPS.receive.invokeExact(socket, buffer, false) >= 0) {
+            if (socket.isOpen() && JdkDatagrams.receive(socket, buffer)) {
                 return senderOf(socket);
             }
         } catch (Throwable e) {
@@ -102,40 +94,15 @@ public final class KnownSenders {
     }
 
     private InetSocketAddress senderOf(DatagramChannel socket) throws Throwable {
-        long key = UnsafeApi.getLong((long) STEPS.placeOfSender.invokeExact(socket));
+        long key = JdkDatagrams.senderKey(socket);
         InetSocketAddress sender = senders.get(key);
         if (sender == null) {
             if (senders.size() == most) {
                 senders.clear();
             }
-            sender = (InetSocketAddress) STEPS.decodeSender.invokeExact(socket);
+            sender = JdkDatagrams.decodeSender(socket);
             senders.put(key, sender);
         }
         return sender;
-    }
-
-    private record JdkSteps(MethodHandle receive, MethodHandle placeOfSender, MethodHandle decodeSender) {
-        /** Null where they cannot be had. */
-        static JdkSteps find() {
-            if (!CHECKED_JAVAS.contains(Runtime.version().feature())) {
-                return null;
-            }
-            try {
-                Class<?> socket = Class.forName("sun.nio.ch.DatagramChannelImpl");
-                Class<?> address = Class.forName("sun.nio.ch.NativeSocketAddress");
-                MethodHandles.Lookup inside = MethodHandles.privateLookupIn(socket, MethodHandles.lookup());
-                MethodHandle sender = inside.findGetter(socket, "sourceSockAddr", address)
-                        .asType(methodType(address, DatagramChannel.class));
-                return new JdkSteps(
-                        inside.findVirtual(socket, "receive", methodType(int.class, ByteBuffer.class, boolean.class))
-                                .asType(methodType(int.class, DatagramChannel.class, ByteBuffer.class, boolean.class)),
-                        MethodHandles.filterReturnValue(
-                                sender, inside.findVirtual(address, "address", methodType(long.class))),
-                        MethodHandles.filterReturnValue(
-                                sender, inside.findVirtual(address, "decode", methodType(InetSocketAddress.class))));
-            } catch (ReflectiveOperationException e) {
-                return null;
-            }
-        }
     }
 }

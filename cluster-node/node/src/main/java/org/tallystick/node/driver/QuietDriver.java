@@ -11,6 +11,7 @@ import org.agrona.concurrent.status.AtomicCounter;
 import org.tallystick.codecs.internal.Doorbell;
 import org.tallystick.codecs.internal.DrivenDriver;
 import org.tallystick.codecs.internal.WakingIdle;
+import org.tallystick.node.internal.DriverSelectors;
 
 /**
  * What the thread that runs a client's media driver does between its rounds. It sleeps until a datagram comes or a client
@@ -113,9 +114,7 @@ public final class QuietDriver implements IdleStrategy {
 
         @Override
         public List<Selector> selectors() {
-            return List.of(
-                    DatagramWait.selectorOf(context, "dataTransportPoller"),
-                    DatagramWait.selectorOf(context, "controlTransportPoller"));
+            return List.of(DriverSelectors.ofReceiver(context), DriverSelectors.ofSender(context));
         }
 
         private int drain() {

@@ -13,19 +13,17 @@ import io.aeron.driver.buffer.RawLog;
 import io.aeron.driver.status.SystemCounterDescriptor;
 import io.aeron.logbuffer.LogBufferDescriptor;
 import io.aeron.protocol.SetupFlyweight;
-import java.lang.reflect.Field;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.stream.Stream;
 import org.agrona.BitUtil;
 import org.agrona.IoUtil;
 import org.agrona.collections.Long2ObjectHashMap;
 import org.agrona.collections.LongHashSet;
 import org.tallystick.codecs.internal.ClientTerms;
-import org.tallystick.node.driver.AeronFields;
 import org.tallystick.node.driver.CrowdedSockets;
 import org.tallystick.node.driver.KnownSenders;
+import org.tallystick.node.internal.BufferInternals;
 
 /**
  * Holds a node's media driver to its {@link Room}: creates its buffers, and limits the streams that clients begin.
@@ -40,13 +38,9 @@ public final class DriverGuard implements LogFactory {
     /** Of a client's stream, in either direction. */
     public static final int MAX_TERM_LENGTH = 64 << 20;
 
-    private static final String CONDUCTOR = "driver.DriverConductor";
     private static final int IMAGE_CLAIM_S = 2;
 
-    private final Field state = AeronFields.of("driver.NetworkPublication", "state");
-    private final Field isExclusive = AeronFields.of("driver.NetworkPublication", "isExclusive");
-    private final Object draining = stateNamed("DRAINING");
-    private final Object lingering = stateNamed("LINGER");
+    private final BufferInternals aeron;
     private final int ingressStreamId = AeronCluster.Configuration.ingressStreamId();
     private final int archiveStreamId = AeronArchive.Configuration.controlStreamId();
     private final Room room;
@@ -70,6 +64,7 @@ public final class DriverGuard implements LogFactory {
     private DriverGuard(Room room, MediaDriver.Context driver, Path overflowFolder) {
         this.room = room;
         this.driver = driver;
+        this.aeron = new BufferInternals(driver);
         this.overflowFolder = overflowFolder;
         this.mayBeSparse = driver.termBufferSparseFile();
         this.streams = new SourceQuota(room.plan.commonClaims());
@@ -79,7 +74,7 @@ public final class DriverGuard implements LogFactory {
     public static void install(Room room, MediaDriver.Context driver, Path overflowFolder) {
         IoUtil.delete(overflowFolder.toFile(), true);
         DriverGuard guard = new DriverGuard(room, driver, overflowFolder);
-        AeronFields.set(AeronFields.of("driver.MediaDriver$Context", "logFactory"), driver, guard);
+        guard.aeron.setLogFactory(guard);
         driver.termBufferSparseFile(false).counterValuesBufferLength(room.plan.countersLength());
 
         driver.unicastFeedbackDelayGenerator(CrowdedSockets.nakDelays(driver, guard::imageCount));
@@ -135,12 +130,9 @@ public final class DriverGuard implements LogFactory {
 
     /** The first buffer is the first chance to act on the conductor's thread. */
     private void watchConductor() {
-        Object proxy = AeronFields.get(AeronFields.of("driver.MediaDriver$Context", "driverConductorProxy"), driver);
-        Object conductor = AeronFields.get(AeronFields.of("driver.DriverConductorProxy", "driverConductor"), proxy);
-        images = AeronFields.get(AeronFields.of(CONDUCTOR, "publicationImages"), conductor);
-        List<NetworkPublication> publications =
-                AeronFields.get(AeronFields.of(CONDUCTOR, "networkPublications"), conductor);
-        EverySecond.install(CONDUCTOR, conductor, () -> {
+        images = aeron.images();
+        List<NetworkPublication> publications = aeron.publications();
+        EverySecond.install(aeron.tracker(), () -> {
             renewClaims();
             room.answers.onSecond();
             seconds++;
@@ -195,31 +187,23 @@ public final class DriverGuard implements LogFactory {
         int replays = 0;
         for (int i = publications.size() - 1; i >= 0; i--) {
             NetworkPublication publication = publications.get(i);
-            if (!draining.equals(AeronFields.get(state, publication))
-                    || !publication.channel().contains(OF_CLIENT)) {
+            if (!aeron.isDraining(publication) || !publication.channel().contains(OF_CLIENT)) {
                 continue;
             }
             areDraining.add(publication.subscribableRegistrationId());
             if (!wereDraining.contains(publication.subscribableRegistrationId())) {
                 continue;
             }
-            if (AeronFields.getBoolean(isExclusive, publication)) {
+            if (aeron.isExclusive(publication)) {
                 replays++;
             } else {
-                AeronFields.set(state, publication, lingering);
+                aeron.stopDraining(publication);
             }
         }
         room.drainingReplays = replays;
         wereDraining.clear();
         wereDraining.addAll(areDraining);
         areDraining.clear();
-    }
-
-    private Object stateNamed(String name) {
-        return Stream.of(state.getType().getEnumConstants())
-                .filter(value -> name.equals(value.toString()))
-                .findAny()
-                .orElseThrow();
     }
 
     private static long keyOf(int streamId, int sessionId) {

@@ -1,9 +1,8 @@
 package org.tallystick.node.room;
 
 import io.aeron.driver.DutyCycleTracker;
-import java.lang.reflect.Field;
 import java.util.concurrent.TimeUnit;
-import org.tallystick.node.driver.AeronFields;
+import org.tallystick.node.internal.TrackerSlot;
 
 /** Runs a task between the duty cycles of one of Aeron's agents. A stall of the agent counts as one second. */
 public final class EverySecond extends DutyCycleTracker {
@@ -19,10 +18,9 @@ public final class EverySecond extends DutyCycleTracker {
         this.task = task;
     }
 
-    /** On the agent's thread, or before that starts. The class is named below {@code io.aeron}. */
-    public static void install(String className, Object agent, Runnable task) {
-        Field tracker = AeronFields.of(className, "dutyCycleTracker");
-        AeronFields.set(tracker, agent, new EverySecond(AeronFields.get(tracker, agent), task));
+    /** On the agent's thread, or before that starts. */
+    public static void install(TrackerSlot tracker, Runnable task) {
+        tracker.set(new EverySecond(tracker.get(), task));
     }
 
     @Override

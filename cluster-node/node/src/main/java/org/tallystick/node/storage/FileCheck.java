@@ -13,14 +13,13 @@ import java.nio.ByteOrder;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
-import java.nio.file.OpenOption;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.IntConsumer;
 import java.util.stream.Stream;
 import org.agrona.DirectBuffer;
+import org.tallystick.node.internal.DirectIo;
 
 /**
  * Checks every frame in the files of a node, which may run. It maps nothing, so an unreadable sector is a finding and not a
@@ -108,19 +107,12 @@ public final class FileCheck {
     private static FileChannel open(SettledFile file) throws IOException {
         try {
             if (!file.isGrowing() && BLOCK % Files.getFileStore(file.path()).getBlockSize() == 0) {
-                return FileChannel.open(file.path(), StandardOpenOption.READ, direct());
+                return DirectIo.openForReading(file.path());
             }
-        } catch (ReflectiveOperationException | UnsupportedOperationException | IOException e) {
+        } catch (UnsupportedOperationException | IOException e) {
             // Not every file system has direct I/O.
         }
         return FileChannel.open(file.path());
-    }
-
-    /** By name, because newer compilers give a warning for this class that cannot be suppressed. */
-    private static OpenOption direct() throws ReflectiveOperationException {
-        return (OpenOption) Class.forName("com.sun.nio.file.ExtendedOpenOption")
-                .getField("DIRECT")
-                .get(null);
     }
 
     private void fill(FileChannel channel, long offset, int length) throws IOException {

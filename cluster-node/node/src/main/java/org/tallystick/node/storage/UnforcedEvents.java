@@ -1,12 +1,9 @@
 package org.tallystick.node.storage;
 
-import io.aeron.Image;
 import io.aeron.driver.DutyCycleTracker;
-import java.lang.reflect.Field;
-import org.agrona.collections.Long2ObjectHashMap;
 import org.agrona.concurrent.Agent;
 import org.tallystick.codecs.EventStreamFormat;
-import org.tallystick.node.driver.AeronFields;
+import org.tallystick.node.internal.RecordingInternals;
 
 /**
  * Stops the archive from forcing each write of the event stream, which the log's next write would wait for. Aeron has one
@@ -14,20 +11,14 @@ import org.tallystick.node.driver.AeronFields;
  * EventForcer} takes over from there.
  */
 public final class UnforcedEvents extends DutyCycleTracker {
-    private static final String CONDUCTOR = "archive.ArchiveConductor";
-    private static final String SESSION = "archive.RecordingSession";
-
-    private final Field imageOfSession = AeronFields.of(SESSION, "image");
-    private final Field writerOfSession = AeronFields.of(SESSION, "recordingWriter");
-    private final Field forcesWrites = AeronFields.of("archive.RecordingWriter", "forceWrites");
-    private final Long2ObjectHashMap<?> sessions;
+    private final RecordingInternals recordings;
     private final DutyCycleTracker next;
     private final long fromPosition;
     private boolean isDone;
 
-    private UnforcedEvents(Agent conductor, DutyCycleTracker next, long fromPosition) {
-        this.sessions = AeronFields.get(AeronFields.of(CONDUCTOR, "recordingSessionByIdMap"), conductor);
-        this.next = next;
+    private UnforcedEvents(RecordingInternals recordings, long fromPosition) {
+        this.recordings = recordings;
+        this.next = recordings.tracker.get();
         this.fromPosition = fromPosition;
         update(System.nanoTime());
     }
@@ -37,26 +28,15 @@ public final class UnforcedEvents extends DutyCycleTracker {
      * that a snapshot or a high-water mark already relies on.
      */
     public static void install(Agent conductor, long fromPosition) {
-        Field tracker = AeronFields.of(CONDUCTOR, "dutyCycleTracker");
-        AeronFields.set(
-                tracker, conductor, new UnforcedEvents(conductor, AeronFields.get(tracker, conductor), fromPosition));
+        RecordingInternals recordings = new RecordingInternals(conductor);
+        recordings.tracker.set(new UnforcedEvents(recordings, fromPosition));
     }
 
     @Override
     public void reportMeasurement(long durationNs) {
         next.reportMeasurement(durationNs);
         if (!isDone) {
-            findWriter();
-        }
-    }
-
-    private void findWriter() {
-        for (Object session : sessions.values()) {
-            Image image = AeronFields.get(imageOfSession, session);
-            if (image.subscription().streamId() == EventStreamFormat.STREAM_ID && image.position() >= fromPosition) {
-                AeronFields.set(forcesWrites, AeronFields.get(writerOfSession, session), false);
-                isDone = true;
-            }
+            isDone = recordings.stopForcing(EventStreamFormat.STREAM_ID, fromPosition);
         }
     }
 }

@@ -20,6 +20,7 @@ import org.agrona.CloseHelper;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.tallystick.node.internal.JdkDatagrams;
 import org.tallystick.node.local.TestPorts;
 
 final class KnownSendersTest {
@@ -32,7 +33,7 @@ final class KnownSendersTest {
     @BeforeEach
     void listen() throws IOException {
         assumeTrue(Object.class.getModule().isOpen("sun.nio.ch", getClass().getModule()), KnownSenders.FLAG);
-        assumeTrue(KnownSenders.CHECKED_JAVAS.contains(Runtime.version().feature()));
+        assumeTrue(JdkDatagrams.CHECKED_JAVAS.contains(Runtime.version().feature()));
         assertTrue(KnownSenders.isPossible());
         receiver = open();
         receiver.configureBlocking(false);
