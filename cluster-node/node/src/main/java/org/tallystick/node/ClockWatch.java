@@ -27,12 +27,12 @@ import org.tallystick.node.service.TimeListener;
 import org.tallystick.node.storage.ClockNotes;
 import org.tallystick.node.storage.LogTime;
 
-/** Tells the operator what is wrong with a node's clock and what to do, and takes the consent to a long gap. */
+/** Reports what is wrong with a node's clock and how to fix it, and accepts the operator's consent to a long gap. */
 final class ClockWatch implements TimeListener {
     private static final long INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(200);
     private static final long REMINDER_NS = TimeUnit.MINUTES.toNanos(10);
 
-    /** For so long after the launch, a peer that has not answered yet may still change the finding. */
+    /** For this long after the launch, a peer that has not replied yet may still change the finding. */
     private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(3);
 
     private static final String WAY_BACK = "'tally clock reset' sets engine time back";
@@ -66,7 +66,7 @@ final class ClockWatch implements TimeListener {
     private volatile long offsetMs;
     private volatile boolean isPlausible = true;
 
-    /** {@code isSet} if the system's clock has moved away from the node's. */
+    /** {@code isSet} if the system clock has diverged from the node's. */
     private record Trouble(Finding finding, boolean isSet, boolean isEngineAhead, boolean isWaiting) {
         static final Trouble NONE = new Trouble(Finding.PLAUSIBLE, false, false, false);
     }
@@ -129,7 +129,7 @@ final class ClockWatch implements TimeListener {
     }
 
     /**
-     * Looks at the clocks of a launched node, on its thread.
+     * Checks the clocks of a launched node, on its thread.
      *
      * @param termId in which it takes part; -1 during an election
      * @return whether the node's clock is implausible, and it should restart to take over the system's

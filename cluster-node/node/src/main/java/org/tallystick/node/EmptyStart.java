@@ -11,8 +11,8 @@ import org.tallystick.node.storage.StorageException;
 /**
  * Does what {@link WhenEmpty} says.
  *
- * @param isCopied whether the node's process copies a record into the folder before it starts the node anew
- * @param waiting  hears what the node waits for, and null once that has come
+ * @param isCopied whether the node's process copies a record into the folder before it restarts the node
+ * @param waiting  receives what the node is waiting for, and null when the wait ends
  */
 record EmptyStart(NodeConfig config, boolean isCopied, FailStop failStop, NodeLog log, Consumer<String> waiting)
         implements EmptyMember.Listener {

@@ -23,8 +23,8 @@ import org.tallystick.node.storage.StorageException;
  *
  * <ul>
  *   <li><b>Growing.</b> An old member waits until all members report the new size, and the new ones are guarded as empty. Those
- *       vote only once they have heard of every log, and only for the best.
- *   <li><b>Shrinking.</b> Members retire for good, and their last logs count as votes. A member stays only if it would win that
+ *       vote only once they know every member's log, and only for the best.
+ *   <li><b>Shrinking.</b> Members retire permanently, and their last logs count as votes. A member stays only if it would win that
  *       election.
  * </ul>
  */
@@ -65,7 +65,7 @@ public final class Membership {
         this.listed = Math.max(1, node.members().size());
     }
 
-    /** Refuses a start with another size than the folder's. */
+    /** Fails the start if the cluster's size differs from the one recorded in the folder. */
     void admit() {
         if (needsAgreement()) {
             throw new StorageException(mismatch() + ". Only 'tally node run' can add members; see " + MANUAL);

@@ -73,7 +73,7 @@ final class NodeParts {
     private NodeContexts launched;
     private MediaDriver driver;
 
-    /** Null where the driver has threads, or only shared memory, which takes all that has come in one round. */
+    /** Null if the driver has its own threads, or uses only shared memory, which it drains in one round. */
     private DriverRounds driverRounds;
 
     private Archive archive;
@@ -104,7 +104,7 @@ final class NodeParts {
         this.isStartedAnew = isStartedAnew;
     }
 
-    /** One round of all parts; answers how much was done. */
+    /** Runs one duty cycle of all parts, and returns the work count. */
     int run() {
         int work = dutyCycle.run();
         if (driverRounds != null) {
@@ -283,8 +283,8 @@ final class NodeParts {
     }
 
     /**
-     * Whether the consensus module must not run now. An election waits for the service, which cannot answer while it drives the
-     * module from the middle of a transaction.
+     * Whether the consensus module must not run now. An election waits for the service, which cannot respond while it
+     * drives the module from the middle of a transaction.
      */
     private boolean mayWaitInVain() {
         return exchangeService != null && exchangeService.isInFrame() && isInElection();

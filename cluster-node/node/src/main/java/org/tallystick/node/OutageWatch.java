@@ -11,7 +11,7 @@ import org.tallystick.node.status.RemoteCluster;
 
 /** Notices that the other members wait for this node to elect a leader. A slow market is then better than a closed one. */
 final class OutageWatch implements AutoCloseable {
-    /** An election that needs no further member is usually over by the next look. */
+    /** An election that needs no further member is usually over by the next poll. */
     private static final Duration INTERVAL = Duration.ofSeconds(1);
 
     private final ScheduledExecutorService looks =
@@ -20,7 +20,7 @@ final class OutageWatch implements AutoCloseable {
     private boolean wasLeaderless;
     private volatile boolean isOutage;
 
-    /** Asks the members from another thread, until it is closed or their answers contradict each other. */
+    /** Polls the members from another thread, until it is closed or their replies contradict each other. */
     void start(NodeConfig config) {
         RemoteCluster cluster =
                 new RemoteCluster(config.members(), config.access().nodeKey());

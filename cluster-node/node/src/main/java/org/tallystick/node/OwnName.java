@@ -19,7 +19,7 @@ final class OwnName implements StartWait.Condition {
         this.config = config;
     }
 
-    /** False where the node is told to stop before. */
+    /** Returns false if the node is asked to stop first. */
     boolean await(StartWait wait) {
         // No wait changes an address that is written as a number.
         return config.isSharedMemoryAlone()
@@ -27,7 +27,7 @@ final class OwnName implements StartWait.Condition {
                 || wait.await(waits("the name server has not answered"), this);
     }
 
-    /** What the wait found; null where there was none. Asking again could give the old address once more. */
+    /** The address that the wait found; null if there was no wait. Another lookup could return the old address again. */
     InetAddress address() {
         return address;
     }
@@ -41,7 +41,7 @@ final class OwnName implements StartWait.Condition {
             return waits("it does not resolve");
         }
         for (InetAddress each : all) {
-            // The node's own check refuses an address beyond loopback.
+            // The node's own check rejects a non-loopback address.
             if (isOfThisMachine(each) || !config.isOpenNetwork() && !each.isLoopbackAddress()) {
                 address = each;
                 return null;

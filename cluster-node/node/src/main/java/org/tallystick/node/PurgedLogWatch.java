@@ -14,8 +14,8 @@ import org.tallystick.node.storage.Recording;
 import org.tallystick.node.storage.StorageException;
 
 /**
- * Stops a node that cannot catch up, because the other members have purged the log that it lacks. Aeron would ask them for it
- * for ever. The watch has a thread of its own, and ends once the node has taken part.
+ * Stops a node that cannot catch up, because the other members have purged the log that it lacks. Aeron would request
+ * that log forever. The watch has its own thread, and ends once the node has joined the cluster.
  */
 final class PurgedLogWatch implements AutoCloseable {
     private static final long INTERVAL_NS = TimeUnit.SECONDS.toNanos(5);
@@ -50,7 +50,7 @@ final class PurgedLogWatch implements AutoCloseable {
                     .sorted()
                     .toArray();
             long reached = Math.max(logEnd, node.commitPosition());
-            // The peers that answer are a majority, so one of them leads or will.
+            // The peers that reply are a majority, so one of them leads or will.
             if (starts.length > node.config().members().size() / 2 && starts[0] > reached) {
                 failStop.fail(
                         "its catch-up",

@@ -6,9 +6,9 @@ import java.util.function.Consumer;
 @FunctionalInterface
 public interface RecordCopier {
     /**
-     * Replaces what the folder of a stopped node holds, except for its vote. It may be cut off, and repeated.
+     * Replaces what the folder of a stopped node holds, except for its vote. It may be interrupted and repeated.
      *
-     * @param say hears what is being done
+     * @param say receives progress messages
      * @return what keeps it from copying now; null once the node can start
      */
     String copy(NodeConfig node, Consumer<String> say);

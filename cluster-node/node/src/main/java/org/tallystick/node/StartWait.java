@@ -12,8 +12,8 @@ import org.tallystick.node.log.NodeLog;
 import org.tallystick.node.metrics.MetricsServer;
 
 /**
- * Holds a node's process before the node starts, until a condition is met. Meanwhile the process is alive and not
- * ready, says why, and stops at once when it is told to.
+ * Delays the start of a node until a condition is met. Meanwhile the process is alive but not ready, reports why, and
+ * stops at once on request.
  */
 final class StartWait implements AutoCloseable {
     private static final long RETRY_MS = 250;
@@ -32,10 +32,10 @@ final class StartWait implements AutoCloseable {
     private long saidNs;
     private MetricsServer metrics;
 
-    /** Asked on a thread of its own, so it may block. That thread is interrupted when the node is told to stop. */
+    /** Polled on its own thread, so it may block. That thread is interrupted when the node is asked to stop. */
     @FunctionalInterface
     interface Condition {
-        /** What the node still waits for, null for nothing. Throws an {@link IllegalStateException} to refuse the start. */
+        /** What the node is still waiting for, or null. Throws an {@link IllegalStateException} to fail the start. */
         String obstacle() throws InterruptedException;
     }
 
@@ -46,8 +46,8 @@ final class StartWait implements AutoCloseable {
     }
 
     /**
-     * Asks until the condition is met; false where the node is told to stop before. Throws what the condition throws.
-     * {@code first} is the reason while the first answer takes long.
+     * Polls until the condition is met; returns false if the node is asked to stop first. Throws what the condition
+     * throws. {@code first} is the reason reported during a slow first poll.
      */
     boolean await(String first, Condition condition) {
         reason.set(null);
@@ -72,12 +72,12 @@ final class StartWait implements AutoCloseable {
         }
     }
 
-    /** Replaces the reason, for a condition that works for long before it answers. From any thread. */
+    /** Replaces the reported reason, for a condition that takes long to return. Thread-safe. */
     void say(String text) {
         reason.set(text);
     }
 
-    /** The page that has answered so far, which the caller closes; null where the node did not wait, or has no page. */
+    /** The metrics server used during the wait, which the caller closes; null if the node did not wait, or has none. */
     MetricsServer takeMetrics() {
         MetricsServer taken = metrics;
         metrics = null;

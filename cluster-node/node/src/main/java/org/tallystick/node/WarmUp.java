@@ -20,7 +20,7 @@ import org.tallystick.node.warmup.SampleTraders;
  * an election, a replay, a catch-up and a snapshot.
  */
 final class WarmUp {
-    /** Enough for the optimizing compiler. It bounds the recordings, which are in shared memory. */
+    /** Enough for the optimizing compiler. It limits the size of the recordings, which are in shared memory. */
     static final long COMMANDS = 80_000;
 
     private static final long COMMAND_INTERVAL_NS = 50_000;

@@ -18,12 +18,12 @@ import org.tallystick.node.room.IdleImages;
 import org.tallystick.node.room.Room;
 import org.tallystick.node.room.SourceQuota;
 
-/** Holds the archive's clients on the network to the node's {@link Room}, on the archive's thread. */
+/** Admits the archive's network clients within the node's {@link Room}, on the archive's thread. */
 public final class ArchiveRoom {
-    /** Up to so many replays at once, any reader gets another. */
+    /** Below this number of concurrent replays, any reader may start another. */
     private static final int COMMON_REPLAYS = 64;
 
-    /** So many more for keys that have few, again for members and administrators, and again for the node itself. */
+    /** The size of each of three reserves: for keys with few replays, for members and administrators, and for the node. */
     private static final int RESERVED_REPLAYS = 16;
 
     /** The limit that Aeron applies. */

@@ -22,8 +22,9 @@ import org.tallystick.node.room.Room;
 import org.tallystick.node.room.RoomPlan;
 
 /**
- * Holds the connections from the network to the node's {@link Room}, on the consensus module's thread. A handshake counts for
- * its source and ends soon. A connection counts for its participant, once that is proved, and is rejected if it does not fit.
+ * Admits network connections within the node's {@link Room}, on the consensus module's thread. A handshake counts
+ * against its source's quota and soon times out. An authenticated connection counts against its participant's, and is
+ * rejected if it does not fit.
  */
 final class IngressRoom {
     private final Long2LongHashMap imageBytes = new Long2LongHashMap(0);
@@ -73,7 +74,7 @@ final class IngressRoom {
                 if (uri != null
                         && endpoint.equals(uri.get(CommonContext.ENDPOINT_PARAM_NAME))
                         && aeron.responseStreamId(other) == streamId) {
-                    // Connections with one address share a publication, so they must agree on its terms.
+                    // Connections with one address share a publication, so they must agree on its term length.
                     return ResponseChannel.termLength(uri, usual);
                 }
             }

@@ -50,7 +50,7 @@ final class ResponseChannel {
 
     ResponseChannel withTermLength(int length) {
         if (length != termLength(0)) {
-            // Aeron refuses a window beyond half a term.
+            // Aeron rejects a window longer than half a term.
             uri.remove(CommonContext.PUBLICATION_WINDOW_LENGTH_PARAM_NAME);
         }
         uri.put(CommonContext.TERM_LENGTH_PARAM_NAME, Integer.toString(length));

@@ -70,7 +70,7 @@ final class ThrottledIngress extends DutyCycleTracker {
         }
     }
 
-    /** An error is handled as when Aeron reads a message: the round must go on, to start an election if need be. */
+    /** An error is handled as when Aeron reads a message: the round must continue, since it may have to start an election. */
     private void appendHeld() {
         isAppendingHeld = true;
         try {

@@ -145,7 +145,7 @@ final class ClockGuard {
         boolean isNeeded = false;
         for (int id = 0; id < logs.length; id++) {
             MemberClocks.Peer peer = clocks.peer(id);
-            // An older release does not answer, and leads with any clock.
+            // An older release does not reply, and leads with any clock.
             if (logs[id] != null
                     && nowNs - statedNs[id] < SILENCE * context.leaderHeartbeatTimeoutNs()
                     && (peer == null || peer.mayLead())) {

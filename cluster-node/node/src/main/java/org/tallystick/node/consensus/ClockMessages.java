@@ -8,8 +8,9 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.tallystick.node.storage.LogTime;
 
 /**
- * Asks the other members for their clocks, and answers them. The messages travel with those of elections, under template ids that
- * Aeron, and so an older release, ignores. An answer counts only with the random number that this process gave to that member.
+ * Exchanges clock readings with the other members. The messages travel with those of elections, under template ids that
+ * Aeron, and so an older release, ignores. A reply counts only if it has the nonce that this process sent to that
+ * member.
  */
 final class ClockMessages {
     static final int QUESTION = 7100;

@@ -68,10 +68,10 @@ public record ClockRule(long maxOffsetNs, long maxGapNs) {
     }
 
     /**
-     * Judges one member's clock. Among members that hear each other, at least one may lead or asks for consent.
+     * Judges one member's clock. Among members that reach each other, at least one may lead or asks for consent.
      *
      * @param members the size of the cluster
-     * @param peers   the clocks of the other members that answer, at the same moment
+     * @param peers   the clocks of the other members that reply, at the same moment
      */
     public Verdict judge(int members, Reading own, List<Reading> peers, long logTimeNs) {
         // Even a majority cannot outvote a clock that fits the log with a time that nobody has accepted.

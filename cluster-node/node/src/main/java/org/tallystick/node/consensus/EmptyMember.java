@@ -45,10 +45,10 @@ public final class EmptyMember {
 
     private long nowNs;
 
-    /** When a member was last heard for the first time. */
+    /** The latest time at which a member's first message arrived. */
     private long newcomerNs;
 
-    /** The greatest commit position of the latest term, and when the first of that term was heard. */
+    /** The greatest commit position of the latest term, and when the first of that term arrived. */
     private Log commit;
 
     private long firstCommitNs;
@@ -60,7 +60,7 @@ public final class EmptyMember {
 
     /** Called on the thread of the consensus module. */
     public interface Listener {
-        /** The cluster has a log that this member lacks. Answers whether the member goes on. */
+        /** The cluster has a log that this member lacks. Returns whether the member continues. */
         boolean onClusterHasLog();
 
         /** What the member waits for; null for nothing. */
@@ -80,8 +80,8 @@ public final class EmptyMember {
     }
 
     /**
-     * @param needsAll   false lets the member elect as usual while nobody has told of a log
-     * @param knowsOfLog whether an earlier run has heard that the cluster has a log
+     * @param needsAll   false lets the member elect as usual while nobody has reported a log
+     * @param knowsOfLog whether an earlier process learned that the cluster has a log
      */
     public EmptyMember(
             ConsensusModule.Context context, int members, boolean needsAll, boolean knowsOfLog, Listener listener) {
@@ -97,7 +97,8 @@ public final class EmptyMember {
     void onCanvass(int memberId, long logTerm, long position) {
         Log log = new Log(memberId, logTerm, position);
         if (needed != null && needed.memberId == memberId && !log.covers(needed)) {
-            // That member has lost its log too. No candidate might ever have it, so the question is asked anew.
+            // That member has lost its log too. No candidate might ever have it, so the required log is determined
+            // again.
             needed = null;
             commit = null;
             stated.clear();
@@ -105,14 +106,14 @@ public final class EmptyMember {
         onStated(log);
     }
 
-    /** Answers whether the member may consider the request. */
+    /** Returns whether the member may consider the request. */
     boolean onCandidate(int memberId, long logTerm, long position) {
         Log log = new Log(memberId, logTerm, position);
         onStated(log);
         return orSlowDown(mayFollow() && (isFree() || log.covers(needed)));
     }
 
-    /** Answers whether the member may follow. */
+    /** Returns whether the member may follow. */
     boolean onAnnouncement(int leaderId, long term, long position) {
         onStated(new Log(leaderId, term, position));
         return orSlowDown(mayFollow() && (needed == null || term >= needed.term));
@@ -131,7 +132,7 @@ public final class EmptyMember {
         return isSupported;
     }
 
-    /** Answers whether the member may follow. */
+    /** Returns whether the member may follow. */
     boolean onCommit(int leaderId, long term, long position) {
         Log log = new Log(leaderId, term, position);
         notice(log);
@@ -148,7 +149,7 @@ public final class EmptyMember {
         return mayFollow();
     }
 
-    /** Runs before each round and after each message. Answers whether the guard is still needed. */
+    /** Runs before each round and after each message. Returns whether the guard is still needed. */
     boolean update(ElectionState state, ElectionInternals aeron, TermAdoption adoption, long timeNs) {
         nowNs = timeNs;
         if (needed == null && stated.size() == members - 1 && (!knowsOfLog || isBeyondBacklog(newcomerNs))) {

@@ -18,14 +18,14 @@ public final class MemberClocks {
     private volatile LogTime logTime;
     private volatile long acceptedNs;
 
-    /** A peer's answer. {@code offsetNs} is how far it is ahead, and {@code askedNs} is in ticks. */
+    /** A peer's reply. {@code offsetNs} is how far its clock is ahead, and {@code askedNs} is in ticks. */
     record Peer(long askedNs, long offsetNs, boolean needsConsent, boolean mayLead, LogTime logTime) {}
 
     /**
      * A verdict, and what it rests on.
      *
      * @param logTime of the newest log that any member has
-     * @param peers   how many have answered
+     * @param peers   how many have replied
      */
     public record View(ClockRule.Reading own, LogTime logTime, int peers, ClockRule.Verdict verdict) {}
 
@@ -62,7 +62,7 @@ public final class MemberClocks {
         return viewIfSetBy(0);
     }
 
-    /** The view that the member would have if its clock were later by so much. */
+    /** The view that the member would have if its clock were stepped forward by {@code stepNs}. */
     public View viewIfSetBy(long stepNs) {
         long nowNs = clock.exactNs();
         LogTime newest = logTime;
@@ -80,19 +80,19 @@ public final class MemberClocks {
         return new View(own, newest, readings.size(), rule.judge(peers.length(), own, readings, newest.timeNs()));
     }
 
-    /** Null unless it has answered lately. */
+    /** Null unless the peer has replied recently. */
     Peer peer(int id) {
         Peer peer = peers.get(id);
         return peer != null && clock.ticksNs() - peer.askedNs < MEMORY_NS ? peer : null;
     }
 
-    /** A peer has read its clock at some time since it was asked. An overtaken answer is ignored. */
+    /** A peer has read its clock at some time since the request. A reply that arrives out of order is ignored. */
     void onAnswer(int id, long askedNs, ClockRule.Reading reading, boolean mayLead, LogTime ofPeer) {
         Peer last = peers.get(id);
         long leastNs = reading.timeNs() - clock.exactNs();
         long roundTripNs = clock.ticksNs() - askedNs;
         if (roundTripNs >= 0 && (last == null || askedNs - last.askedNs >= 0)) {
-            // A slow answer must not look like a wrong clock, so the offset changes only as far as the answer proves.
+            // A slow reply must not look like a wrong clock, so the offset changes only as far as the reply proves.
             long offsetNs = Math.max(leastNs, Math.min(leastNs + roundTripNs, last == null ? 0 : last.offsetNs));
             peers.set(id, new Peer(askedNs, offsetNs, reading.needsConsent(), mayLead, ofPeer));
         }

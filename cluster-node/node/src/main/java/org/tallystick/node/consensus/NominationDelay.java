@@ -6,9 +6,10 @@ import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 
 /**
- * Aeron's source of the delay before a member stands for election, as a share of the longest. Chance keeps members from
- * standing at once. After a leader has stopped in order, the others all begin together and have the same log. So their
- * ids can do that, and the highest need not wait. A rolling update replaces the highest first, and does not stop it again.
+ * Aeron's source of the delay before a member nominates itself, as a fraction of the maximum. Randomness keeps members
+ * from doing so simultaneously. After a leader's graceful stop, the others all begin together and have the same log.
+ * Their ids can then order them, and the highest need not wait. A rolling update replaces the highest first, and does
+ * not stop it again.
  */
 public final class NominationDelay extends Random {
     private static final long serialVersionUID = 1L;

@@ -15,7 +15,7 @@ import org.tallystick.engine.market.Exchange;
 import org.tallystick.engine.market.Instrument;
 import org.tallystick.engine.request.Step;
 
-/** Reads from an engine what protects its market, and how much of the common bounds is used. It allocates nothing. */
+/** Reads the state of an engine's market protections, and the usage of its capacity limits. It allocates nothing. */
 final class ProtectionCounters {
     /** A ratio of 1, with the four decimals of its counter. */
     private static final long WHOLE = 10_000;

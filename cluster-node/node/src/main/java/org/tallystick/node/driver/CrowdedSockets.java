@@ -39,7 +39,7 @@ public final class CrowdedSockets extends DutyCycleTracker {
         next = agent.tracker.get();
     }
 
-    /** For data, and for the status messages that answer it. */
+    /** For data, and for the status messages that acknowledge it. */
     public static void install(MediaDriver driver) {
         AtomicCounter bytes = driver.context().systemCounters().get(SystemCounterDescriptor.BYTES_RECEIVED);
         new CrowdedSockets(PollerInternals.ofReceiver(driver.context()), bytes, bytes::getAndAddRelease).install();

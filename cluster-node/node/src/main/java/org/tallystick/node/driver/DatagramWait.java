@@ -22,7 +22,7 @@ public final class DatagramWait implements IdleStrategy {
         selector = DriverSelectors.ofReceiver(driver);
     }
 
-    /** Returns at once where one has come already, or the thread was woken; false where the time is over. */
+    /** Returns at once if a datagram is waiting or the thread was woken. Returns false on timeout. */
     public boolean await(long timeoutMs) {
         return Sleeper.current().sleepIn(selector, TimeUnit.MILLISECONDS.toNanos(timeoutMs));
     }

@@ -19,8 +19,8 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.concurrent.status.AtomicCounter;
 
 /**
- * A sending socket that follows the names of its receivers to new addresses. Aeron looks a name up again only after 5 s
- * of silence, and each new publication on the socket begins that time anew. So a client that tries every 3 s would
+ * A sending socket that follows the names of its receivers to new addresses. Aeron resolves a name again only after 5 s
+ * of silence, and each new publication on the socket restarts that timer. So a client that retries every 3 s would
  * never find a member that has moved.
  */
 public final class FollowingEndpoint extends SendChannelEndpoint {
@@ -29,7 +29,7 @@ public final class FollowingEndpoint extends SendChannelEndpoint {
     private final Function<String, InetAddress> names;
     private final NanoClock clock;
 
-    /** Null where the socket is read as Aeron reads it. */
+    /** Null if Aeron's own code reads the socket. */
     private final KnownSenders senders;
 
     private NamedTarget[] targets = new NamedTarget[0];

@@ -6,31 +6,31 @@ import java.util.concurrent.locks.LockSupport;
 import org.agrona.concurrent.AgentInvoker;
 
 /**
- * Keeps the media driver of a node that stops running for a moment, so that others learn of the stop. Followers elect at
- * once when the log's stream ends, and readers go to another node when their replay does. Aeron tells the end of a stream
- * with its next heartbeat, 100 ms after the last data.
+ * Runs the media driver of a stopping node a moment longer, so that others learn of the stop. Followers elect at once
+ * when the log's stream ends, and readers switch to another node when their replay does. Aeron signals the end of a
+ * stream with its next heartbeat, 100 ms after the last data.
  */
 public final class LastDatagrams {
     private static final long SENT_NS = TimeUnit.MILLISECONDS.toNanos(2);
     private static final long ONE_HEARTBEAT_NS = TimeUnit.MILLISECONDS.toNanos(120);
     private static final long PAUSE_NS = TimeUnit.MICROSECONDS.toNanos(500);
 
-    /** Others may go on sending, so a driver need never run out of work. */
+    /** Others may keep sending, so a driver might never run out of work. */
     private static final int MOST_ROUNDS = 1_000;
 
-    /** Null where the driver has threads. */
+    /** Null if the driver has its own threads. */
     private final AgentInvoker invoker;
 
     public LastDatagrams(MediaDriver driver) {
         invoker = driver.sharedAgentInvoker();
     }
 
-    /** Sends what is written. The end of a stream that is closed with data unsent is told up to a second later. */
+    /** Flushes written data. If a stream is closed with data unsent, its end is signalled up to a second later. */
     public void sendData() {
         run(SENT_NS);
     }
 
-    /** Tells the ends of the streams that are closed. */
+    /** Signals the end of each closed stream. */
     public void sendEnds() {
         run(ONE_HEARTBEAT_NS);
     }
@@ -39,7 +39,7 @@ public final class LastDatagrams {
         long beganNs = System.nanoTime();
         boolean isOver = false;
         while (!isOver) {
-            // The rounds come after the look at the clock, so that a thread that was held up still makes them.
+            // The clock is read before the rounds, so that a thread that stalled still runs them.
             isOver = System.nanoTime() - beganNs >= durationNs;
             int rounds = 0;
             while (invoker != null && rounds < MOST_ROUNDS && invoker.invoke() > 0) {

@@ -11,12 +11,13 @@ final class NamedTarget {
     static final long SILENCE_NS = TimeUnit.MILLISECONDS.toNanos(500);
 
     /**
-     * How long a name must have had another address before a receiver that answers is left. That may be another process,
-     * which has inherited the address. But for some seconds after a move, a name server may also give the old one.
+     * How long a name must have had another address before a responsive receiver is abandoned. That may be another
+     * process, which has inherited the address. But for some seconds after a move, a name server may also return the
+     * old one.
      */
     static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(10);
 
-    /** Between two lookups while the receiver answers. */
+    /** The interval between lookups while the receiver responds. */
     private static final long CHECK_NS = TimeUnit.SECONDS.toNanos(1);
 
     final String endpoint;
@@ -35,7 +36,7 @@ final class NamedTarget {
         agreedNs = nowNs;
     }
 
-    /** Of an endpoint {@code host:port}; null where its address cannot change. */
+    /** The target of an endpoint {@code host:port}; null if its address cannot change. */
     static NamedTarget of(String endpoint, InetSocketAddress address, long nowNs) {
         String host = endpoint.substring(0, Math.max(0, endpoint.lastIndexOf(':')));
         return host.isEmpty() || "localhost".equals(host) || HostNames.isAddress(host)

@@ -20,7 +20,7 @@ import org.tallystick.node.internal.DriverSelectors;
 public final class QuietDriver implements IdleStrategy {
     /** Once its clients ring, only its own timers need a timeout. */
     private static final long LONGEST_REST_MS = 10;
-    /** A round moves one datagram of each stream. So many carry all that a client makes in one poll. */
+    /** A round moves one datagram of each stream. This many rounds carry all that a client writes in one poll. */
     private static final int MOST_ROUNDS = 1024;
 
     private final MediaDriver.Context context;
@@ -59,8 +59,8 @@ public final class QuietDriver implements IdleStrategy {
         }
         long sent = bytesSent.get() - sentBefore;
         sentBefore += sent;
-        // Sending counts its bytes, and one for the publication's new limit. That is no news for a client.
-        // The work count leaves out what CrowdedSockets reads.
+        // Sending counts its bytes, and one for the publication's new limit. Neither concerns a client. The work count
+        // leaves out what CrowdedSockets reads.
         if (workCount > sent + Long.signum(sent) || bytesReceived.get() != receivedBefore) {
             receivedBefore = bytesReceived.get();
             arrivals.ring();

@@ -6,9 +6,9 @@ import java.util.function.LongConsumer;
 import org.agrona.concurrent.IdleStrategy;
 
 /**
- * What the one thread of a quiet node does between its rounds. Each waking costs processor time, so a node with next to
- * nothing to do rests: it sleeps until a datagram comes, or until its own heartbeats and timers need a round. A node in use
- * has short timeouts instead, because some things that it then waits for wake nobody, such as room to send.
+ * How the one thread of a quiet node idles between its rounds. Each wake-up costs CPU time, so a nearly idle node
+ * sleeps until a datagram arrives, or until its own heartbeats and timers need a round. A node in use has short
+ * timeouts instead, because some things that it then waits for cause no wake-up, such as free space in a send window.
  */
 public final class QuietRest {
     private static final long LONGEST_REST_MS = 30;

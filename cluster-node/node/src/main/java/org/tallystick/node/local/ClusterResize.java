@@ -94,7 +94,7 @@ public final class ClusterResize {
     }
 
     /**
-     * {@return what to tell the operator, if a resize has begun and not finished}
+     * {@return a message for the operator, if a resize has begun and not finished}
      *
      * @param folder of a cluster
      */

@@ -18,8 +18,8 @@ import org.tallystick.node.PropertyKeys;
 import org.tallystick.node.driver.SharedMemory;
 
 /**
- * The feed process of a cluster on this machine. The cluster wants one while its folder has {@code feed.properties}. Like a node,
- * the process outlives whoever starts it.
+ * The market data feed process of a local cluster. It is enabled while the cluster's folder has
+ * {@code feed.properties}. Like a node, the process outlives whoever starts it.
  */
 public final class LocalFeed {
     /** Greatest heap of the process, unless another is set. */
@@ -58,7 +58,7 @@ public final class LocalFeed {
         return member.feed();
     }
 
-    /** Where it keeps its states and its history. */
+    /** The folder of its snapshots and its history. */
     public Path folder() {
         return cluster.resolve("feed");
     }
@@ -78,14 +78,14 @@ public final class LocalFeed {
         return process.find().map(ProcessHandle::pid);
     }
 
-    /** Whether it was started, and has ended without being told to. */
+    /** Whether it was started, and has exited without a request to stop. */
     public boolean hasFailed() {
         return process.wasStarted() && !process.isRunning();
     }
 
     /**
-     * Notes that the cluster is to have one. Its heap, and how long it keeps its history, hold from its next start on. Null keeps
-     * what was set.
+     * Enables the process for this cluster. Its heap size and history retention apply from its next start. Null keeps
+     * the current value.
      */
     public void want(String heap, String keep) {
         LocalCluster.locking(cluster, LocalCluster.TIMEOUT, () -> {
@@ -169,7 +169,7 @@ public final class LocalFeed {
         return String.join("", ClusterWatch.lastLines(log(), 1));
     }
 
-    /** Tells it to stop, and waits until it has. Returns whether it ran. */
+    /** Asks it to stop, and waits until it has. Returns whether it was running. */
     public boolean stop() {
         return process.wasStarted()
                 && LocalCluster.locking(cluster, LocalCluster.TIMEOUT, () -> {
@@ -196,7 +196,7 @@ public final class LocalFeed {
         return isWanted() && pid().equals(Optional.of(ProcessHandle.current().pid()));
     }
 
-    /** Tells the feed process when to end by itself. */
+    /** Decides when the feed process exits by itself. */
     public static final class Lifetime {
         private final BooleanSupplier isNamed;
         private final BooleanSupplier hasNodes;

@@ -15,21 +15,21 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.tallystick.codecs.internal.Daemons;
 
-/** Answers a few pages of text over HTTP, on a thread of its own. */
+/** Serves a few pages of text over HTTP, on its own thread. */
 public final class PageServer implements AutoCloseable {
     static final int OK = 200;
 
-    /** Requests that wait to be answered; more are dropped. */
+    /** The limit on queued requests; more are dropped. */
     private static final int MAX_WAITING = 64;
 
     private final HttpServer server;
     private final ThreadPoolExecutor executor;
     private final List<String> paths = new ArrayList<>();
 
-    /** Binds the address; it answers once it is started. */
+    /** Binds the address. Requests are served only after the start. */
     public PageServer(InetSocketAddress address, String threadName) throws IOException {
-        // Seconds that a request and an answer may take: without, a client that stops would hold the one thread for
-        // ever.
+        // Timeouts of a request and a response, in seconds. A stalled client would otherwise hold the one thread
+        // forever.
         System.getProperties().putIfAbsent("sun.net.httpserver.maxReqTime", "5");
         System.getProperties().putIfAbsent("sun.net.httpserver.maxRspTime", "10");
         server = HttpServer.create(address, 8);
@@ -38,7 +38,7 @@ public final class PageServer implements AutoCloseable {
         server.setExecutor(executor);
     }
 
-    /** Answers {@code /metrics} with a text in Prometheus' format. */
+    /** Serves {@code /metrics} in Prometheus' text format. */
     public PageServer metrics(Supplier<String> text) {
         return page("/metrics", exchange -> {
             exchange.getResponseHeaders().set("Content-Type", PrometheusText.CONTENT_TYPE);
@@ -46,7 +46,7 @@ public final class PageServer implements AutoCloseable {
         });
     }
 
-    /** Answers a path with 200 while the supplier gives null, and else with 503 and that reason. */
+    /** Serves a path with 200 while the supplier returns null, and otherwise with 503 and that reason. */
     public PageServer probe(String path, Supplier<String> obstacle) {
         return page(path, exchange -> {
             String why = obstacle.get();

@@ -19,7 +19,7 @@ final class BufferFiles {
     /** With less free space, pages are allocated at once, so that no other process can take them. */
     private static final long PLENTY = 1L << 30;
 
-    /** So many nodes may count on the same free space for their sparse files. */
+    /** The number of nodes that may count on the same free space for their sparse files. */
     private static final int NEIGHBOURS = 9;
 
     /** Left free on the disk beyond its reserve, for the recordings. */

@@ -34,7 +34,7 @@ record Census(long takenNs, Map<Long, String> names, Map<String, Boolean> isOper
         return proof == null ? new String(principal, StandardCharsets.US_ASCII) : proof.name();
     }
 
-    /** Names of no participant share one quota, for there is no end of them. So do those of nodes. */
+    /** Unknown names share one quota, because anybody can invent more. The names of nodes share another. */
     boolean shareQuota(String one, String other) {
         return isOperator.containsKey(one) || isOperator.containsKey(other)
                 ? one.equals(other)

@@ -11,16 +11,17 @@ import org.tallystick.engine.risk.Shares;
 import org.tallystick.engine.session.Connections;
 
 /**
- * Shares a node's two limits on connections among participants, as {@link Shares} does those of the genesis: their number,
- * and their shared memory. The service tells it who is who, and the consensus module asks.
+ * Divides a node's two limits on connections, their number and their shared memory, into quotas for participants, as
+ * the engine does its capacity limits. The service reports who owns each connection, and the consensus module checks
+ * the quotas.
  */
 public final class ConnectionQuota {
-    /** Connections that each operator has room for, whatever the others hold. */
+    /** Connections that each operator is guaranteed, whatever the others hold. */
     private static final int OF_OPERATOR = 8;
 
     private static final int OF_NODES = 2 * Connections.BOUND_OF_NODES;
 
-    /** A participant's first connection may take so much of the reserve: enough for a client of an older release. */
+    /** The bytes of the reserve that a participant's first connection may take: enough for a client of an older release. */
     private static final long FIRST_CONNECTION = 25 << 20;
 
     private static final long CENSUS_LIFE_NS = TimeUnit.SECONDS.toNanos(1);
@@ -66,19 +67,19 @@ public final class ConnectionQuota {
         isCensusWanted = false;
     }
 
-    /** Whether anybody may make it so many connections with so many bytes. */
+    /** Whether these totals of connections and bytes fit into the part that is open to everybody. */
     public boolean isCommon(int count, long bytes) {
         return count <= shares.common(seatsOfTraders()) && bytes <= shares.common(plan.forConnections());
     }
 
-    /** Whether {@link #refusal} knows who is who. If not, it will after the service's next timer. */
+    /** Whether {@link #refusal} knows the connections' owners. If not, it will after the service's next timer. */
     public boolean prepare() {
         boolean isStale = hasService && System.nanoTime() - census.takenNs() >= CENSUS_LIFE_NS;
         isCensusWanted = isStale;
         return !isStale;
     }
 
-    /** Whether the service has yet to answer {@link #prepare}. */
+    /** Whether the service has yet to respond to {@link #prepare}. */
     public boolean isPreparing() {
         return isCensusWanted;
     }

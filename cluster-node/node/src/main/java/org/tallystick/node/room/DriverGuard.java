@@ -26,9 +26,9 @@ import org.tallystick.node.driver.KnownSenders;
 import org.tallystick.node.internal.BufferInternals;
 
 /**
- * Holds a node's media driver to its {@link Room}: creates its buffers, and limits the streams that clients begin.
+ * Keeps a node's media driver within its {@link Room}: creates its buffers, and limits the streams that clients begin.
  *
- * <p>Aeron tells a factory nothing of a buffer's channel but whether it is sparse. So the node marks the channels of clients
+ * <p>All that a factory learns of a buffer's channel is whether it is sparse. So the node marks the channels of clients
  * with {@link #OF_CLIENT}, and this class decides which files are really sparse.
  */
 public final class DriverGuard implements LogFactory {
@@ -52,7 +52,7 @@ public final class DriverGuard implements LogFactory {
     /** By stream id and session id. The receiver adds, and the conductor renews. */
     private final Long2ObjectHashMap<SourceQuota.Claim> claims = new Long2ObjectHashMap<>();
 
-    /** The clients' publications that were draining at the last look. */
+    /** The clients' publications that were draining at the last check. */
     private final LongHashSet wereDraining = new LongHashSet();
 
     private final LongHashSet areDraining = new LongHashSet();

@@ -9,7 +9,7 @@ import org.tallystick.node.counters.CounterValues;
 import org.tallystick.node.counters.NodeCounter;
 import org.tallystick.node.counters.NodeCounters;
 
-/** The room that a node has for clients. Its media driver, archive, consensus module and service share this, on any thread. */
+/** A node's capacity for clients. Its media driver, archive, consensus module and service use it from any thread. */
 public final class Room {
     /** After which a handshake is given up. */
     public static final int HANDSHAKE_S = 10;
@@ -17,7 +17,7 @@ public final class Room {
     /** For which Aeron keeps the buffer of a publication that was closed, rounded up. */
     public static final int LINGER_S = 8;
 
-    /** Connections get the terms that they ask for until they have taken this part of their room. */
+    /** Connections get the term length that they request until they have taken this fraction of their budget. */
     private static final int GENEROUS_PART = 8;
 
     /** No reader gets a replay that would overflow beyond it. */
@@ -53,7 +53,7 @@ public final class Room {
         return connections;
     }
 
-    /** Claims a publication that answers a handshake; null where the request must be dropped. */
+    /** Claims a publication for the response to a handshake; null if the request must be dropped. */
     public SourceQuota.Claim claimAnswer(String source) {
         SourceQuota.Claim claim =
                 files.fits(RoomPlan.SHORT_TERM_LENGTH) ? answers.claim(source, 1, HANDSHAKE_S + LINGER_S) : null;
@@ -63,7 +63,7 @@ public final class Room {
         return claim;
     }
 
-    /** Claims a reader's replay, and returns whether there is room for it. */
+    /** Claims capacity for a reader's replay, and returns whether there was enough. */
     public boolean claimReplay(String source) {
         int termLength = Math.max(plan.logTermLength(), EventStreamFormat.TERM_LENGTH);
         return files.overflow() < MOST_OVERFLOW && files.fits(termLength) && answers.claim(source, 1, LINGER_S) != null;

@@ -53,7 +53,7 @@ public final class SourceQuota {
         this.common = common;
     }
 
-    /** Returns null where the source, a {@code host:port}, may not have so much more. */
+    /** Returns null if the weight would exceed the quota of the source, a {@code host:port}. */
     synchronized Claim claim(String source, int weight, int seconds) {
         int beyond = used + weight - common;
         if (beyond > 2 * RESERVE

@@ -74,7 +74,7 @@ final class OlderMessages {
         return copy;
     }
 
-    /** It names no cause: released clients would take an unknown report for the answer to that request. */
+    /** It names no cause: released clients would mistake an unknown report for the response to that request. */
     private DirectBuffer skip(DirectBuffer report) {
         copyOf(report, MessageHeaderEncoder.ENCODED_LENGTH + SkippedReportEncoder.BLOCK_LENGTH);
         skipped.wrapAndApplyHeader(copy, 0, copyHeader).header().clientSeq(ReportHeaderEncoder.clientSeqNullValue());

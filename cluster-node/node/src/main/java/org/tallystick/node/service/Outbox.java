@@ -26,7 +26,7 @@ final class Outbox {
     /** Whether {@link Egress} has it in a queue. */
     boolean isQueued;
 
-    /** Whether the connection has refused the last message. */
+    /** Whether the last offer to the connection failed. */
     boolean isBlocked;
 
     /** Whether the connection has taken a message since the last firing of the timer. */
@@ -101,7 +101,7 @@ final class Outbox {
         }
     }
 
-    /** A cursor has reports again, because the connection has refused their bundle. */
+    /** A cursor has reports again, because the offer of their bundle failed. */
     void onTakenBack(ReportCursor cursor) {
         add(cursor);
         if (cursor.hasEnded()) {

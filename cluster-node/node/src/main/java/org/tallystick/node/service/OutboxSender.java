@@ -31,12 +31,12 @@ final class OutboxSender {
     private final BundleWriter bundle = new BundleWriter();
     private final OlderMessages olderMessages = new OlderMessages();
 
-    /** Whose each report of the bundle is, to take it back if the connection refuses the bundle. */
+    /** The cursor of each report in the bundle, to rewind it if the offer fails. */
     private final ReportCursor[] bundled = new ReportCursor[MessageLimits.MAX_BUNDLE_COUNT];
 
     private boolean isRefused;
 
-    /** Sends at most so many messages, and returns how many. {@link Outbox#isBlocked} tells whether one was refused. */
+    /** Sends up to {@code most} messages, and returns how many. {@link Outbox#isBlocked} shows whether an offer failed. */
     int drain(Outbox outbox, int most) {
         isRefused = false;
         int sent = 0;
@@ -50,7 +50,7 @@ final class OutboxSender {
         return sent;
     }
 
-    /** Sends a reply now; false if the connection refuses it. */
+    /** Sends a reply now; returns false if the offer fails. */
     boolean sendReply(Outbox outbox, DirectBuffer reply) {
         DirectBuffer message = prepare(outbox, reply);
         return message != null && sendAlone(outbox, message);
@@ -101,7 +101,7 @@ final class OutboxSender {
             throw new IllegalStateException("session " + cursor.sessionId + " has no report " + cursor.nextSeq);
         }
         DirectBuffer message = prepare(outbox, report);
-        // Packing for a connection that is still full would be in vain.
+        // Packing for a connection that is still full would be wasted work.
         boolean packs = outbox.readsBundles && !outbox.isBlocked;
         if (message == null || !(packs ? pack(outbox, cursor, message) : sendAlone(outbox, message))) {
             return false;
@@ -110,7 +110,7 @@ final class OutboxSender {
         return true;
     }
 
-    /** The message as the client can read it. Sends what must precede it, and returns null if that is refused. */
+    /** The message as the client can read it. Sends what must precede it, and returns null if that offer fails. */
     private DirectBuffer prepare(Outbox outbox, DirectBuffer message) {
         OlderClient client = outbox.olderClient;
         if (client == null) {

@@ -36,7 +36,7 @@ final class OutboxTurns {
         }
     }
 
-    /** Sends about so many messages at most, and returns how many. */
+    /** Sends up to about {@code budget} messages, and returns how many. */
     int drain(int budget) {
         int sent = 0;
         while (sent < budget && !fresh.isEmpty()) {

@@ -8,8 +8,8 @@ import org.tallystick.engine.ExchangeEngine;
 import org.tallystick.engine.session.Connections;
 
 /**
- * Closes connections that the engine has kept out. Aeron counts them against the node's own bound, so one participant
- * could take all its places with them. The newest stay open, so that their clients can learn of the refusal.
+ * Closes connections that the engine has rejected. Aeron counts them against the node's connection limit, so one
+ * participant could exhaust it with them. The newest stay open, so that their clients can read the rejection.
  */
 final class RefusedConnections {
     static final int MOST_OPEN = 8;

@@ -9,7 +9,7 @@ import java.util.stream.Collectors;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.node.local.NodeStatus;
 
-/** What a member answers: lines of a name and a value, and an empty line. A reader ignores names that it does not know. */
+/** A member's status response: lines of a name and a value, then an empty line. A reader ignores unknown names. */
 final class MemberAnswer {
     static final String MEMBER = "member";
     static final String MEMBERS = "members";
@@ -33,12 +33,12 @@ final class MemberAnswer {
 
     private final Map<String, String> values = new LinkedHashMap<>();
 
-    /** All that anybody is told. */
+    /** The fields that anybody may read. */
     static MemberAnswer of(int id, int members, NodeStatus.State state) {
         return new MemberAnswer().put(MEMBER, id).put(MEMBERS, members).put(STATE, state);
     }
 
-    /** Throws an {@link IllegalArgumentException} for a text that is no whole answer. */
+    /** Throws an {@link IllegalArgumentException} unless the text is a complete response. */
     static MemberAnswer parse(String text) {
         if (!text.endsWith(END)) {
             throw new IllegalArgumentException("its answer was cut off");
@@ -132,12 +132,12 @@ final class MemberAnswer {
         return put("warning", warning);
     }
 
-    /** {@link NodeStatus#NONE} where it is not told. */
+    /** {@link NodeStatus#NONE} if the field is absent. */
     long number(String name) {
         return values.containsKey(name) ? Long.parseLong(values.get(name)) : NodeStatus.NONE;
     }
 
-    /** Null where it is not told. */
+    /** Null if the field is absent. */
     String text(String name) {
         return values.get(name);
     }

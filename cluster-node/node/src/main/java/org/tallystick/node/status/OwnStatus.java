@@ -17,7 +17,7 @@ import org.tallystick.node.memory.MemoryLimits;
 import org.tallystick.node.storage.ClockNotes;
 import org.tallystick.node.storage.ScrubNote;
 
-/** Answers requests about this node as another process would, from its counters and files. So the node never waits for it. */
+/** Serves this node's status from its counters and files, as another process would. So the node never waits for it. */
 public final class OwnStatus {
     private static final long DISK_INTERVAL_NS = TimeUnit.SECONDS.toNanos(2);
 

@@ -15,7 +15,7 @@ import org.tallystick.node.local.NodeStatus;
 /**
  * Another member as it describes itself.
  *
- * @param members the length of its member list; 0 if nothing answers with this id at its address
+ * @param members the length of its member list; 0 if no member with this id responds at its address
  */
 public record PeerView(int id, Member address, int members, NodeStatus.State state) {
     private static final Duration TIMEOUT = Duration.ofSeconds(2);

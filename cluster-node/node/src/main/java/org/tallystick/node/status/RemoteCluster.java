@@ -30,10 +30,10 @@ public final class RemoteCluster {
     /** Of the last status, by the ids that the members gave. */
     private final Map<Integer, Reply> answers = new TreeMap<>();
 
-    /** Either an answer or a failure. */
+    /** Either a response or a failure. */
     private record Reply(Member member, MemberAnswer answer, String failure) {}
 
-    /** What the members tell of their genesis. */
+    /** What the members report about their genesis. */
     public record Identity(int shard, String operator) {}
 
     /** The key may be null. */
@@ -43,9 +43,9 @@ public final class RemoteCluster {
     }
 
     /**
-     * Asks all members.
+     * Queries all members.
      *
-     * @throws IllegalStateException where they refuse the key, or are not of one cluster
+     * @throws IllegalStateException if they reject the key, or belong to different clusters
      */
     public ClusterStatus status() {
         ClusterStatus status = look();
@@ -61,7 +61,7 @@ public final class RemoteCluster {
         return status;
     }
 
-    /** The same without failing for the key: a member that refuses it tells only its state. */
+    /** Like {@link #status}, but tolerates a rejected key: a member that rejects it reports only its state. */
     public ClusterStatus look() {
         List<CompletableFuture<Reply>> asked = members.stream()
                 .map(member -> CompletableFuture.supplyAsync(() -> ask(member, StatusRequest.STATUS), this::begin))
@@ -89,7 +89,7 @@ public final class RemoteCluster {
         }
     }
 
-    /** As of the last status; empty before the genesis, and where no member has told it. */
+    /** As of the last status; empty before the genesis, or if no member has reported it. */
     public Optional<Identity> identity() {
         return answers.values().stream()
                 .map(Reply::answer)
@@ -119,7 +119,7 @@ public final class RemoteCluster {
                         answer.number(MemberAnswer.MACHINE)));
     }
 
-    /** Asks the leader for a snapshot, and waits until every member that answers has taken it. */
+    /** Asks the leader for a snapshot, and waits until every reachable member has taken it. */
     public SnapshotTaken snapshot(Duration timeout) {
         return new SnapshotRequest(
                         this::status,

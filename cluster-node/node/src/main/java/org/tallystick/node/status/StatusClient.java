@@ -17,7 +17,7 @@ import org.tallystick.node.NodeConfig;
 
 /** Asks one member. The key may be null. */
 record StatusClient(Member member, SigningKey key, Duration timeout) {
-    /** Throws where no member answers within the timeout. */
+    /** Throws if no member responds within the timeout. */
     MemberAnswer ask(String verb) throws IOException {
         long endNs = System.nanoTime() + timeout.toNanos();
         InetSocketAddress address = new InetSocketAddress(member.host(), member.basePort());

@@ -170,7 +170,7 @@ public record StatusReader(int id, CounterValues counters) {
         return snapshots.isEmpty() ? NodeStatus.NONE : snapshots.get(0).logPosition();
     }
 
-    /** Sets the control toggle of a leader; false where it works on an earlier request, or has stopped. */
+    /** Sets the control toggle of a leader; returns false if it is busy with an earlier request, or has stopped. */
     public static boolean requestSnapshot(Path aeronFolder) {
         return CountersFile.change(aeronFolder, counters -> {
                     AtomicCounter toggle = ClusterControl.findControlToggle(counters, CLUSTER_ID);

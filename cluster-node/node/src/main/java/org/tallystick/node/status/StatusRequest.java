@@ -8,7 +8,7 @@ import org.tallystick.codecs.keys.SigningKey;
 import org.tallystick.codecs.keys.VerifyingKey;
 
 /**
- * The line with which an operator asks a member. {@code docs/reference/protocol.md} describes the dialog.
+ * An operator's request line to a member. {@code docs/reference/protocol.md} describes the protocol.
  *
  * @param publicKey null for a request without a key, as the signature
  */

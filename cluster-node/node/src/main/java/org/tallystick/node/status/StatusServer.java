@@ -25,11 +25,11 @@ import org.tallystick.codecs.keys.Handshake;
 import org.tallystick.node.Member;
 
 /**
- * Answers operators by TCP on a member's first port, one request for each connection. Its one thread never waits for a client,
- * and pauses after each step, so a flood takes only a part of a core.
+ * Serves operators over TCP on a member's first port, one request for each connection. Its one thread never waits for a
+ * client, and pauses after each step, so a flood takes only a part of a core.
  */
 public final class StatusServer implements AutoCloseable {
-    /** Beyond this bound the oldest is closed, so idle connections cannot keep an operator out. */
+    /** Beyond this limit the oldest is closed, so idle connections cannot keep an operator out. */
     static final int MAX_CONNECTIONS = 64;
 
     private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(5);
@@ -54,8 +54,8 @@ public final class StatusServer implements AutoCloseable {
     }
 
     /**
-     * Starts it at the member's address, which is looked up where it is null. Answers null, with a warning, where the port is
-     * taken: the node can trade without it.
+     * Starts it at the member's address, which is resolved if it is null. Warns and returns null if the port is taken:
+     * the node can trade without it.
      */
     public static StatusServer launch(OwnStatus status, InetAddress address, Consumer<String> warnings) {
         Member self = status.config().self();
@@ -156,7 +156,7 @@ public final class StatusServer implements AutoCloseable {
         }
     }
 
-    /** Answers whether the connection is done with. */
+    /** Returns whether the connection is finished. */
     private boolean read(Connection connection) throws IOException {
         ByteBuffer bytes = connection.request;
         boolean hasEnded = connection.channel.read(bytes) < 0;

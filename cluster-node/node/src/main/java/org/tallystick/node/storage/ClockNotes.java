@@ -35,7 +35,7 @@ public record ClockNotes(Path folder) {
         }
     }
 
-    /** That of a running process, unless the operator has just answered it. */
+    /** The warning of a running process, unless the operator has just responded to it. */
     public Optional<Warning> warningOf(long pid) {
         return warning().filter(found -> found.pid == pid && !(found.needsConsent && acceptedNs() != 0));
     }

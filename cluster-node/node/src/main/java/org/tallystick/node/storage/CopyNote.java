@@ -20,7 +20,7 @@ public final class CopyNote {
         return Files.exists(folder.resolve(FILE_NAME));
     }
 
-    /** Takes the note away, once all of the copy is on the disk. */
+    /** Deletes the note, once the whole copy is on the disk. */
     public static void remove(Path folder) throws IOException {
         Files.deleteIfExists(folder.resolve(FILE_NAME));
         DataFolder.force(folder);

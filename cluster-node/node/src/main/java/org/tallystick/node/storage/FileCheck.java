@@ -26,7 +26,7 @@ import org.tallystick.node.internal.DirectIo;
  * crash. Direct I/O shows what the disk has, and leaves the page cache to the node. For one thread.
  */
 public final class FileCheck {
-    /** A multiple of any block size, and more than any frame. */
+    /** A multiple of any file system's block size, and longer than any frame. */
     private static final int BLOCK = 64 << 10;
 
     /** Short enough not to delay a forced write of the log. */

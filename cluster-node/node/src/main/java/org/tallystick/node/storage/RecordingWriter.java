@@ -13,8 +13,8 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Writes frames as an archive records them, with header, checksum and padding. A replay over the network hands over neither
- * checksums nor padding, so all of that is made anew. The bytes are then the same from every source.
+ * Writes frames as an archive records them, with header, checksum and padding. A replay over the network delivers
+ * neither checksums nor padding, so all of that is regenerated. The bytes are then the same from every source.
  */
 public final class RecordingWriter {
     private static final int BUFFER_LENGTH = 1 << 20;
@@ -41,7 +41,7 @@ public final class RecordingWriter {
         write(frame.flags(), frame.buffer(), frame.dataOffset(), frame.dataLength());
     }
 
-    /** Writes a message of one frame, in the next term if this one has no room. */
+    /** Writes a message of one frame, in the next term if it does not fit into this one. */
     public void append(DirectBuffer message) throws IOException {
         padTo(endOf(recording, position, message.capacity())
                 - RecordingBytes.aligned(HEADER_LENGTH + message.capacity()));
@@ -104,7 +104,7 @@ public final class RecordingWriter {
         return at;
     }
 
-    /** Takes so many zero bytes of the buffer, and answers where they begin. */
+    /** Reserves {@code length} zeroed bytes of the buffer, and returns their offset. */
     private int reserve(int length) throws IOException {
         if (filled + length > BUFFER_LENGTH) {
             flush();

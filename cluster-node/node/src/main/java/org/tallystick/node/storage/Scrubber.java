@@ -25,7 +25,7 @@ public final class Scrubber implements AutoCloseable {
     private static final long INTERVAL_NS = TimeUnit.SECONDS.toNanos(10);
     private static final long LONGEST_REST_NS = TimeUnit.DAYS.toNanos(1);
 
-    /** A rest is so many times as long as the reading before it, so that an idle node stays idle. */
+    /** The ratio of a pause to the read before it, so that an idle node stays idle. */
     private static final int REST_FACTOR = 10;
 
     private static final int MAX_DAMAGES = 100;
@@ -148,7 +148,7 @@ public final class Scrubber implements AutoCloseable {
 
     private void check(SettledFile file) throws IOException {
         long changed = file.path().toFile().lastModified();
-        // Until the mark moves, the node may still be regenerating events that it lost.
+        // Until the high-water mark moves, the node may still be regenerating events that it lost.
         if (file.kind() != SettledFile.Kind.EVENTS || file.limit() > startEventPosition) {
             record(file.place(), check.damageIn(file));
             if (note.damages.containsKey(file.place())) {

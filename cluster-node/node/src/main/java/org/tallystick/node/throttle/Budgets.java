@@ -7,7 +7,7 @@ final class Budgets {
     /** A client's usual window of unanswered messages passes at once. */
     private static final int LEAST_SHARED_BURST = 1_024;
 
-    /** For the time in which others trade; null where the node has no such rate. */
+    /** Applies while others trade; null if the node has no such rate. */
     private final TokenBucket shared;
 
     private final boolean isSharedForAll;

@@ -145,7 +145,7 @@ final class ClientMessage {
         return length;
     }
 
-    /** The engine refuses such a message, whatever it holds. */
+    /** The engine rejects such a message, whatever it contains. */
     boolean isTooLong() {
         return length - HEADER > MessageLimits.MAX_CLIENT_MESSAGE_LENGTH;
     }

@@ -22,7 +22,10 @@ final class CommitWindow {
     /** However erratic trips are, the narrow limit admits a cost of 1 for each such time in the base: 50,000 a second. */
     private static final long LEAST_PACE_NS = TimeUnit.MICROSECONDS.toNanos(20);
 
-    /** After so many loaded trips, the limit is the least for two: one drains the log, and the next measures the base. */
+    /**
+     * After this many loaded trips, the limit drops to its minimum for two: one drains the log, and the next measures
+     * the base.
+     */
     private static final int TRIPS_BETWEEN_BASES = 64;
 
     private static final int ENTRIES = 1_024;

@@ -13,7 +13,7 @@ final class HeldMessages {
     /** Rows are smaller than orders, and the budget of a kill must pay for all that waits ahead of it. */
     static final int MOST_COMMANDS = 24_000;
 
-    /** One part in so many of a queue is kept for urgent messages, and half of that for mass cancels and kills. */
+    /** The inverse of the fraction of a queue that is reserved for urgent messages. Half of it is for mass cancels and kills. */
     private static final int URGENT_PART = 16;
 
     final long connectionId;
@@ -64,11 +64,11 @@ final class HeldMessages {
         return stops > 0 || isClosing;
     }
 
-    /** False where there is no room. {@code spareBytes} is the memory by which it may grow beyond the least. */
+    /** Returns false if the queue is full. It may grow by {@code spareBytes} beyond its minimum size. */
     boolean add(ClientMessage message, long spareBytes) {
         int capacity = Math.max(ring.capacity(), LEAST_BYTES);
         boolean mayGrow = capacity < MOST_BYTES && capacity <= spareBytes;
-        // A message is never split at the ring's end, so it may need its room twice.
+        // A message is never split at the ring's end, so it may need twice its length.
         int needed = 2 * (message.length() + 2 * ExpandableRingBuffer.HEADER_LENGTH);
         int newCancels = message.cancels();
         int keptHalves = message.isStop() ? 0 : newCancels > 0 ? 1 : 2;

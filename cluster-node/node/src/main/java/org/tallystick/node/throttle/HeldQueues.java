@@ -46,7 +46,7 @@ final class HeldQueues {
         }
     }
 
-    /** False where the queue has no room. */
+    /** Returns false if the queue is full. */
     boolean add(HeldMessages queue, ClientMessage message, long nowNs) {
         Allowance owner = queue.allowance;
         int before = queue.capacity();

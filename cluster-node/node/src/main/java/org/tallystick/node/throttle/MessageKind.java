@@ -10,15 +10,15 @@ enum MessageKind {
     OTHER(0, 1_000),
     /** Cancels or reduces one order. Its budget also pays for the messages that wait ahead of it. */
     CANCEL(200, 10_000),
-    /** A mass cancel, block or kill, or the end of an attachment. Its burst pays for all that can wait ahead of it. */
+    /** A mass cancel, trading block or kill, or the end of an attachment. Its burst pays for all that can wait ahead of it. */
     STOP(200, 25_000);
 
     static final List<MessageKind> ALL = List.of(values());
 
-    /** Above a limit, so that the engine refuses a small excess and its sender learns why. */
+    /** The margin above a limit, so that the engine rejects a small excess and its sender learns why. */
     private static final int TOLERANCE_PERCENT = 10;
 
-    /** Keeps answers coming under the smallest limit: a client that hears nothing gives up its connection. */
+    /** Keeps responses coming under the smallest limit: a client that receives nothing drops its connection. */
     private static final int LEAST_RATE = 20;
 
     private final int extraRate;

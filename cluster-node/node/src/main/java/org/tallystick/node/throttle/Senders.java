@@ -10,8 +10,8 @@ import org.tallystick.codecs.Rules;
 import org.tallystick.codecs.types.ClockMode;
 
 /**
- * Who sends: the participant of each connection and session, as far as the service has told, and which of them trade. On
- * the consensus module's thread.
+ * The participant of each connection and session, as far as the service has reported them, and which of them trade.
+ * Used on the consensus module's thread.
  */
 final class Senders {
     /** All connections whose name is no participant's share one allowance, so more names gain nothing. */
@@ -23,7 +23,7 @@ final class Senders {
     /** How long a participant counts as trading after an order or a cancel. */
     static final long TRADING_NS = TimeUnit.SECONDS.toNanos(2);
 
-    /** Clients ask after half a second without an answer. */
+    /** Clients probe after half a second without a response. */
     private static final long HEARTBEAT_NS = TimeUnit.MILLISECONDS.toNanos(400);
 
     private final MessageRates rates;
@@ -179,7 +179,7 @@ final class Senders {
         }
     }
 
-    /** A connection can send before the service has heard of it. It is a stranger until then. */
+    /** A connection can send before the service has learned of it. Until then it counts as a stranger. */
     Connection connection(long connectionId) {
         Connection connection = connections.get(connectionId);
         if (connection == null) {

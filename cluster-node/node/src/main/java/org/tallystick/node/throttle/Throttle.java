@@ -34,7 +34,7 @@ public final class Throttle {
     /** The cost that a participant gains with each turn. */
     static final int QUANTUM = 32;
 
-    /** The work that a participant can owe. It bounds the turns of a round, too. */
+    /** The work that a participant can owe. It also limits the turns of a round. */
     static final int MOST_WORK_DEBT = 200_000;
 
     /** Back pressure hides a kill, a close, and the death of the client. After this time the rest is read and shed. */
@@ -45,13 +45,13 @@ public final class Throttle {
     /** How long the close of a connection waits for the messages before it. */
     static final long CLOSING_NS = TimeUnit.SECONDS.toNanos(1);
 
-    /** Between two looks at queues that have no budget. */
+    /** The interval between polls of queues that have no budget. */
     private static final long PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(1);
 
     private static final long WARN_AFTER_NS = TimeUnit.SECONDS.toNanos(5);
     private static final long WARN_EVERY_NS = TimeUnit.SECONDS.toNanos(60);
 
-    /** After releasing this cost, a round goes on to read what has arrived. */
+    /** After releasing this cost, a round continues by reading what has arrived. */
     private static final int COST_OF_A_ROUND = 2_048;
     /** Beside another trader, the rest of a burst is packed, and appended in the next round at the latest. */
     private static final int SINGLES_OF_A_BURST = 2;

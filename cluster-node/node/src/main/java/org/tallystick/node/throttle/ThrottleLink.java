@@ -20,8 +20,8 @@ import org.tallystick.engine.risk.Limits;
 import org.tallystick.engine.session.Participant;
 
 /**
- * Joins the service and the {@link Throttle}, which may run on different threads. The service tells who sends, their
- * limits, and how far it has applied the log. The throttle leaves its counts here.
+ * Joins the service and the {@link Throttle}, which may run on different threads. The service reports the senders,
+ * their limits, and how far it has applied the log. The throttle publishes its counts here.
  */
 public final class ThrottleLink {
     private static final int CHARGES_LENGTH = 64 << 10;
@@ -38,8 +38,8 @@ public final class ThrottleLink {
     private final AtomicLong appliedPosition = new AtomicLong();
 
     /**
-     * Participant id and units of the work that the engine has charged. What finds no room is not charged. Null until the first
-     * charge: a node is constructed before it has checked the flags that Agrona needs.
+     * Participant id and units of the work that the engine has charged. A charge is dropped if the ring is full. Null
+     * until the first charge: a node is constructed before it has checked the flags that Agrona needs.
      */
     private volatile RingBuffer charges;
 

@@ -1,6 +1,6 @@
 package org.tallystick.node.throttle;
 
-/** Tokens that grow at a rate, up to a burst. It starts full. */
+/** A rate limiter whose tokens refill at a fixed rate, up to a burst size. It starts full. */
 final class TokenBucket {
     private static final double SECOND_NS = 1e9;
 
@@ -25,7 +25,7 @@ final class TokenBucket {
         return Math.max(0, (long) tokens);
     }
 
-    /** May leave a debt, so that a costly message does not wait for ever behind cheap ones. */
+    /** May leave a debt, so that a costly message does not wait forever behind cheap ones. */
     void take(int count) {
         tokens -= count;
     }

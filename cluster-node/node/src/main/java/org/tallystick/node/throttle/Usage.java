@@ -4,12 +4,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** Tells light participants from busy ones, by a moving average of the cost that each gets into the log. */
+/** Classifies participants as light or busy, by a moving average of the cost that each gets into the log. */
 final class Usage {
     /** A participant is light up to this cost a second. */
     private static final int LIGHT_RATE = 2_000;
 
-    /** It is also light while the busiest one sends so many times as much. */
+    /** A participant is also light while the busiest one sends this many times as much. */
     private static final int LIGHT_RATIO = 8;
 
     private static final double AVERAGE_SECONDS = 0.25;

@@ -53,7 +53,7 @@ final class SampleMarket {
         return "warm-up-" + participant;
     }
 
-    /** The bounds keep an engine to a few megabytes. */
+    /** These capacity limits keep an engine to a few megabytes. */
     static GenesisEncoder genesis(GenesisEncoder genesis) {
         return genesis.clusterId(1)
                 .transactTime(ABSENT)

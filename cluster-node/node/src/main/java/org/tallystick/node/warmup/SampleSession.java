@@ -114,7 +114,7 @@ final class SampleSession implements EgressListener {
         }
     }
 
-    /** Sends up to so many commands that carry a time, in one bundle. */
+    /** Sends up to {@code count} commands that carry a time, in one bundle. */
     void sendBundle(int count) {
         bundle.clear();
         while (bundle.count() < count) {

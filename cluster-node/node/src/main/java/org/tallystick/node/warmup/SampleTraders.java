@@ -76,7 +76,7 @@ public final class SampleTraders implements AutoCloseable {
         return sessions.size() == SampleMarket.PARTICIPANTS && sessions.stream().allMatch(each -> each.answered() > 0);
     }
 
-    /** Commands that the exchange has answered. */
+    /** The number of commands that the exchange has responded to. */
     public long answered() {
         long sum = 0;
         for (SampleSession session : sessions) {
