@@ -12,8 +12,8 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import org.agrona.ErrorHandler;
 import org.agrona.concurrent.AgentTerminationException;
+import org.tallystick.node.capacity.DriverGuard;
 import org.tallystick.node.internal.IngressInternals;
-import org.tallystick.node.room.DriverGuard;
 
 /**
  * Stops the node at the first thing that must not happen: Aeron logs what a callback throws and goes on, and a replica

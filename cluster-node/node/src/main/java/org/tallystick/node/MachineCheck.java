@@ -13,9 +13,9 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
+import org.tallystick.node.capacity.ClientCapacity;
+import org.tallystick.node.capacity.SharedMemoryBudget;
 import org.tallystick.node.driver.Sockets;
-import org.tallystick.node.room.Room;
-import org.tallystick.node.room.RoomPlan;
 
 /** Looks at the machine before any part of a node starts: what would fail later, and half done, is refused at once. */
 final class MachineCheck {
@@ -59,12 +59,12 @@ final class MachineCheck {
     }
 
     /** Throws an {@link IllegalStateException} where shared memory cannot hold the node's own buffers and a few clients. */
-    static Room measureRoom(NodeConfig config, Path aeronFolder, Consumer<String> warnings) {
+    static ClientCapacity measureRoom(NodeConfig config, Path aeronFolder, Consumer<String> warnings) {
         File memory = nearestExisting(aeronFolder.toAbsolutePath().getParent()).toFile();
         File disk = config.folder().toFile();
         NodeConfig.Buffers buffers = config.buffers();
         boolean isSet = buffers.sharedMemory() > 0 && buffers.sharedMemory() < memory.getTotalSpace();
-        RoomPlan plan = new RoomPlan(
+        SharedMemoryBudget plan = new SharedMemoryBudget(
                 isSet ? buffers.sharedMemory() : memory.getTotalSpace(),
                 config.members().size(),
                 buffers.logTermLength(),
@@ -77,7 +77,8 @@ final class MachineCheck {
                             + ((plan.least() >> 20) + 1)
                             + ": enlarge it, or lower logTermLength, termLength or maxConnections");
         }
-        return new Room(plan, memory::getUsableSpace, () -> disk.getUsableSpace() - config.diskReserve(), warnings);
+        return new ClientCapacity(
+                plan, memory::getUsableSpace, () -> disk.getUsableSpace() - config.diskReserve(), warnings);
     }
 
     private static Path nearestExisting(Path folder) {

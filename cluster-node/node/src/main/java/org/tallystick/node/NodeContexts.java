@@ -36,11 +36,14 @@ import org.agrona.concurrent.NoOpLock;
 import org.tallystick.codecs.EventStreamFormat;
 import org.tallystick.codecs.internal.ClientTerms;
 import org.tallystick.codecs.internal.Doorbell;
+import org.tallystick.node.access.ArchiveAdmission;
 import org.tallystick.node.access.ArchiveAuthenticator;
-import org.tallystick.node.access.ArchiveRoom;
 import org.tallystick.node.access.Gate;
 import org.tallystick.node.access.IngressAuthenticator;
 import org.tallystick.node.access.NodeCredentials;
+import org.tallystick.node.capacity.ClientCapacity;
+import org.tallystick.node.capacity.DriverGuard;
+import org.tallystick.node.capacity.SharedMemoryBudget;
 import org.tallystick.node.consensus.NominationDelay;
 import org.tallystick.node.consensus.SteadyClock;
 import org.tallystick.node.consensus.TermGuard;
@@ -49,9 +52,6 @@ import org.tallystick.node.driver.HostNames;
 import org.tallystick.node.driver.OwnThreadIdle;
 import org.tallystick.node.driver.PinnedThreads;
 import org.tallystick.node.driver.Sockets;
-import org.tallystick.node.room.DriverGuard;
-import org.tallystick.node.room.Room;
-import org.tallystick.node.room.RoomPlan;
 import org.tallystick.node.storage.DataFolder;
 
 /** Aeron's settings for a node. What is not set here is Aeron's own, and set with its {@code aeron.*} properties. */
@@ -98,7 +98,7 @@ public final class NodeContexts {
     private final IngressAuthenticator ingress;
     private final ArchiveAuthenticator readers;
     private final PinnedThreads threads;
-    private final Room room;
+    private final ClientCapacity room;
     private final EpochClock clock;
     private Archive.Context archive;
 
@@ -247,7 +247,7 @@ public final class NodeContexts {
         } else {
             context.controlChannel(udp(self.archive()))
                     .controlTermBufferSparse(true)
-                    .maxConcurrentReplays(ArchiveRoom.MAX_REPLAYS)
+                    .maxConcurrentReplays(ArchiveAdmission.MAX_REPLAYS)
                     .authenticatorSupplier(() -> readers)
                     .authorisationServiceSupplier(() -> readers);
         }
@@ -365,7 +365,8 @@ public final class NodeContexts {
                                 : UDP_CHANNEL + "?term-length=" + ClientTerms.INGRESS_LENGTH)
                 .ingressEndpoints(self == null ? null : Member.ingressEndpoints(config.members()))
                 .egressStreamId(OWN_EGRESS_STREAM_ID)
-                .egressChannel(anyPortChannel() + (self == null ? "" : "|term-length=" + RoomPlan.SHORT_TERM_LENGTH))
+                .egressChannel(
+                        anyPortChannel() + (self == null ? "" : "|term-length=" + SharedMemoryBudget.SHORT_TERM_LENGTH))
                 .idleStrategy(idle.get())
                 .clientName("node")
                 .credentialsSupplier(

@@ -273,7 +273,7 @@ final class NodeParts {
                     1,
                     step(
                             consensusInvoker,
-                            () -> mayWaitInVain()
+                            () -> mayDeadlock()
                                     ? 0
                                     : consensusInvoker.invoke()
                                             + node.gate().throttle().takeWork()));
@@ -286,7 +286,7 @@ final class NodeParts {
      * Whether the consensus module must not run now. An election waits for the service, which cannot respond while it
      * drives the module from the middle of a transaction.
      */
-    private boolean mayWaitInVain() {
+    private boolean mayDeadlock() {
         return exchangeService != null && exchangeService.isInFrame() && isInElection();
     }
 

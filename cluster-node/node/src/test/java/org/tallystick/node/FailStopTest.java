@@ -20,7 +20,7 @@ import org.agrona.concurrent.AgentTerminationException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.tallystick.node.room.DriverGuard;
+import org.tallystick.node.capacity.DriverGuard;
 
 /** What endangers the node's own data stops it; what the network does, does not. */
 class FailStopTest {

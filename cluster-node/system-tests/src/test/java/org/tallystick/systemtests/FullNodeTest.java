@@ -42,8 +42,8 @@ import org.tallystick.node.NodeConfig;
 import org.tallystick.node.RunningFile;
 import org.tallystick.node.Threading;
 import org.tallystick.node.access.NodeCredentials;
+import org.tallystick.node.capacity.ClientCapacity;
 import org.tallystick.node.counters.NodeCounter;
-import org.tallystick.node.room.Room;
 import org.tallystick.node.status.StatusReader;
 import org.tallystick.testing.Polling;
 
@@ -128,8 +128,8 @@ class FullNodeTest {
                     driver.folder(), cluster.members(), NodeCredentials.of(TestClient.OPERATOR, null))) {
                 old.roundTrip();
                 operator.await("it has overflowed", () -> counter(NodeCounter.SHARED_MEMORY_OVERFLOW) > 0);
-                assertTrue(
-                        Room.shortage(StatusReader.of(0, memory()).counters()).contains("80 MiB is short"));
+                assertTrue(ClientCapacity.shortage(StatusReader.of(0, memory()).counters())
+                        .contains("80 MiB is short"));
             }
         }
         operator.bids(main, 1, 100);

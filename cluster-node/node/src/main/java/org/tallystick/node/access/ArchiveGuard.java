@@ -53,14 +53,14 @@ public final class ArchiveGuard implements FragmentHandler {
     private final IntPredicate isOwnStream;
     private final Path folder;
     private final ArchiveInternals aeron;
-    private final ArchiveRoom room;
+    private final ArchiveAdmission room;
 
     private ArchiveGuard(Agent conductor, Path folder, Gate gate, IntPredicate isOwnStream) {
         this.folder = folder;
         this.gate = gate;
         this.isOwnStream = isOwnStream;
         aeron = new ArchiveInternals(conductor);
-        room = new ArchiveRoom(aeron, gate);
+        room = new ArchiveAdmission(aeron, gate);
         aeron.intercept(this);
     }
 

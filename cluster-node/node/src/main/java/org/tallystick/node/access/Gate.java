@@ -26,7 +26,7 @@ import org.tallystick.engine.Genesis;
 import org.tallystick.engine.session.Participant;
 import org.tallystick.engine.session.RegisteredKey;
 import org.tallystick.node.Member;
-import org.tallystick.node.room.Room;
+import org.tallystick.node.capacity.ClientCapacity;
 import org.tallystick.node.throttle.MessageRates;
 import org.tallystick.node.throttle.Throttle;
 import org.tallystick.node.throttle.ThrottleLink;
@@ -52,7 +52,7 @@ public final class Gate {
     private volatile long quietUntilMs;
     private volatile long foreignQuietUntilNs = System.nanoTime();
     private volatile boolean hasJoined;
-    private volatile Room room;
+    private volatile ClientCapacity room;
     private boolean isSweepDue;
 
     public Gate(AccessConfig config, Member self, Consumer<String> warnings) {
@@ -83,11 +83,11 @@ public final class Gate {
     }
 
     /** Null until the node has looked at its machine. */
-    public Room room() {
+    public ClientCapacity room() {
         return room;
     }
 
-    public void onRoom(Room measured) {
+    public void onRoom(ClientCapacity measured) {
         room = measured;
     }
 

@@ -24,10 +24,10 @@ import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
 import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.tallystick.node.capacity.EverySecond;
 import org.tallystick.node.driver.DriverNotices;
 import org.tallystick.node.internal.AgentThreads;
 import org.tallystick.node.internal.IngressInternals;
-import org.tallystick.node.room.EverySecond;
 
 /**
  * Lets a message for a connection reach the consensus module only from the transport, an Aeron image, that the connection
@@ -59,7 +59,7 @@ public final class IngressGuard implements ControlledFragmentHandler {
     private final ThrottledIngress throttled;
 
     /** Null where the node has no port. */
-    private final IngressRoom room;
+    private final IngressAdmission room;
 
     private IngressGuard(Agent agent, ConsensusModule.Context context, Gate gate) {
         this.gate = gate;
@@ -70,7 +70,7 @@ public final class IngressGuard implements ControlledFragmentHandler {
         next = aeron.handler;
         throttled = ThrottledIngress.install(agent, context, gate, tickets, aeron);
         boolean hasPort = !context.ingressChannel().startsWith(CommonContext.IPC_CHANNEL);
-        room = hasPort ? new IngressRoom(gate.room(), aeron, context.sessionTimeoutNs()) : null;
+        room = hasPort ? new IngressAdmission(gate.room(), aeron, context.sessionTimeoutNs()) : null;
         if (hasPort) {
             ((IngressAuthenticator) context.authenticatorSupplier().get()).admitBy(room::admit);
             EverySecond.install(aeron.tracker, () -> {

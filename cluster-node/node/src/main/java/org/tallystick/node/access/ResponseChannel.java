@@ -7,7 +7,7 @@ import io.aeron.CommonContext;
 import io.aeron.logbuffer.LogBufferDescriptor;
 import org.agrona.SystemUtil;
 import org.agrona.concurrent.UnsafeBuffer;
-import org.tallystick.node.room.DriverGuard;
+import org.tallystick.node.capacity.DriverGuard;
 
 /** The channel in a client's request, for which the node is to create a publication. The node decides what that may cost. */
 final class ResponseChannel {

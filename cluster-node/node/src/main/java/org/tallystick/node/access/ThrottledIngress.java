@@ -42,10 +42,10 @@ final class ThrottledIngress extends DutyCycleTracker {
 
     Action onMessage(long connectionId, DirectBuffer message) {
         ClusterClientSession connection = consensusModule.getClientSession(connectionId);
-        long heardNs = connection.timeOfLastActivityNs();
+        long lastActivityNs = connection.timeOfLastActivityNs();
         boolean isTaken = throttle.offer(connectionId, message, message.capacity());
         // Aeron notes only messages that it appends, and the client's keep-alives may wait behind this one.
-        if (connection.timeOfLastActivityNs() == heardNs) {
+        if (connection.timeOfLastActivityNs() == lastActivityNs) {
             connection.timeOfLastActivityNs(context.clusterClock().timeNanos());
         }
         return isTaken ? Action.CONTINUE : Action.ABORT;
@@ -84,12 +84,12 @@ final class ThrottledIngress extends DutyCycleTracker {
 
     private long append(long connectionId, DirectBuffer buffer, int offset, int length) {
         ClusterClientSession sender = isAppendingHeld ? consensusModule.getClientSession(connectionId) : null;
-        long heardNs = sender == null ? 0 : sender.timeOfLastActivityNs();
+        long lastActivityNs = sender == null ? 0 : sender.timeOfLastActivityNs();
         // Aeron does not read the frame's header for a client's message.
         Action action = aeron.handler.onFragment(buffer, offset, length, null);
         if (sender != null) {
             // A message that has waited is no sign of life, and must not put off cancel-on-disconnect.
-            sender.timeOfLastActivityNs(heardNs);
+            sender.timeOfLastActivityNs(lastActivityNs);
         }
         return action == Action.ABORT ? Aeron.NULL_VALUE : aeron.logPosition();
     }

@@ -132,7 +132,7 @@ public final class ExchangeService implements ClusteredService {
             engine.onConnectionOpen(session.id(), timestamp, cluster.logPosition(), principal, 0, name.length);
             gate.throttle().onConnection(engine, session.id());
             gate.sweepSoon();
-            RefusedConnections.closeOldest(cluster, engine);
+            RejectedConnections.closeOldest(cluster, engine);
             egress.drain();
             watch.onConnection();
         });
@@ -203,8 +203,8 @@ public final class ExchangeService implements ClusteredService {
             gate.throttle().followLimits(engine);
             egress.drainAll();
             gate.sweep(cluster);
-            hasRestoredConnections = hasRestoredConnections && RefusedConnections.closeAll(cluster, engine);
-            RefusedConnections.closeOldest(cluster, engine);
+            hasRestoredConnections = hasRestoredConnections && RejectedConnections.closeAll(cluster, engine);
+            RejectedConnections.closeOldest(cluster, engine);
 
             long recordingLag = events.position() - events.recordedPosition();
             events.limitUnforced();

@@ -8,11 +8,11 @@ import org.agrona.concurrent.status.CountersReader;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.engine.ExchangeEngine;
 import org.tallystick.node.NodeContexts;
+import org.tallystick.node.capacity.ClientCapacity;
 import org.tallystick.node.counters.ApplyTimes;
 import org.tallystick.node.counters.NodeCounter;
 import org.tallystick.node.counters.NodeCounters;
 import org.tallystick.node.memory.MemoryWatch;
-import org.tallystick.node.room.Room;
 import org.tallystick.node.throttle.ThrottleLink;
 
 /** What the service notes about itself: plain numbers with every message, written to counters when the timer fires. */
@@ -89,7 +89,7 @@ final class ServiceWatch {
         counters.set(NodeCounter.FOREIGN_MESSAGES, total);
     }
 
-    void onRoom(Room room) {
+    void onRoom(ClientCapacity room) {
         room.publish(counters);
     }
 

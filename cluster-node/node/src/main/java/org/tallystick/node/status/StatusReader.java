@@ -19,12 +19,12 @@ import java.util.stream.Stream;
 import org.agrona.concurrent.status.AtomicCounter;
 import org.tallystick.codecs.EventStreamFormat;
 import org.tallystick.codecs.Rules;
+import org.tallystick.node.capacity.ClientCapacity;
 import org.tallystick.node.counters.CounterValues;
 import org.tallystick.node.counters.CountersFile;
 import org.tallystick.node.counters.NodeCounter;
 import org.tallystick.node.local.NodeStatus;
 import org.tallystick.node.memory.MemoryAdvice;
-import org.tallystick.node.room.Room;
 import org.tallystick.node.storage.LogEntries;
 
 /** Reads a node's status from its counters and its folder. Any thread and process of its machine may, also the node's own. */
@@ -83,7 +83,7 @@ public record StatusReader(int id, CounterValues counters) {
                         Stream.of(warnings),
                         Stream.of(
                                 MemoryAdvice.shortage(counters),
-                                Room.shortage(counters),
+                                ClientCapacity.shortage(counters),
                                 unreconciled(),
                                 withoutBudget()))
                 .filter(Objects::nonNull)

@@ -51,8 +51,8 @@ public final class RecordingWriter {
     /** Where a message of one frame ends if it is appended at a position. */
     public static long endOf(Recording recording, long position, int length) {
         int aligned = RecordingBytes.aligned(HEADER_LENGTH + length);
-        int room = recording.termLength() - recording.termOffset(position);
-        return position + aligned + (room < aligned ? room : 0);
+        int remaining = recording.termLength() - recording.termOffset(position);
+        return position + aligned + (remaining < aligned ? remaining : 0);
     }
 
     private void write(byte flags, DirectBuffer data, int offset, int dataLength) throws IOException {

@@ -1,4 +1,4 @@
-package org.tallystick.node.room;
+package org.tallystick.node.capacity;
 
 import io.aeron.CommonContext;
 import io.aeron.archive.client.AeronArchive;
@@ -26,7 +26,7 @@ import org.tallystick.node.driver.KnownSenders;
 import org.tallystick.node.internal.BufferInternals;
 
 /**
- * Keeps a node's media driver within its {@link Room}: creates its buffers, and limits the streams that clients begin.
+ * Keeps a node's media driver within its {@link ClientCapacity}: creates its buffers, and limits the streams that clients begin.
  *
  * <p>All that a factory learns of a buffer's channel is whether it is sparse. So the node marks the channels of clients
  * with {@link #OF_CLIENT}, and this class decides which files are really sparse.
@@ -43,7 +43,7 @@ public final class DriverGuard implements LogFactory {
     private final BufferInternals aeron;
     private final int ingressStreamId = AeronCluster.Configuration.ingressStreamId();
     private final int archiveStreamId = AeronArchive.Configuration.controlStreamId();
-    private final Room room;
+    private final ClientCapacity capacity;
     private final MediaDriver.Context driver;
     private final Path overflowFolder;
     private final boolean mayBeSparse;
@@ -61,21 +61,21 @@ public final class DriverGuard implements LogFactory {
     private List<PublicationImage> images = List.of();
     private long seconds;
 
-    private DriverGuard(Room room, MediaDriver.Context driver, Path overflowFolder) {
-        this.room = room;
+    private DriverGuard(ClientCapacity capacity, MediaDriver.Context driver, Path overflowFolder) {
+        this.capacity = capacity;
         this.driver = driver;
         this.aeron = new BufferInternals(driver);
         this.overflowFolder = overflowFolder;
         this.mayBeSparse = driver.termBufferSparseFile();
-        this.streams = new SourceQuota(room.plan.commonClaims());
+        this.streams = new SourceQuota(capacity.budget.commonClaims());
     }
 
     /** Guards a driver that has not started. The folder is created when a buffer first overflows, and goes with the driver. */
-    public static void install(Room room, MediaDriver.Context driver, Path overflowFolder) {
+    public static void install(ClientCapacity capacity, MediaDriver.Context driver, Path overflowFolder) {
         IoUtil.delete(overflowFolder.toFile(), true);
-        DriverGuard guard = new DriverGuard(room, driver, overflowFolder);
+        DriverGuard guard = new DriverGuard(capacity, driver, overflowFolder);
         guard.aeron.setLogFactory(guard);
-        driver.termBufferSparseFile(false).counterValuesBufferLength(room.plan.countersLength());
+        driver.termBufferSparseFile(false).counterValuesBufferLength(capacity.budget.countersLength());
 
         driver.unicastFeedbackDelayGenerator(CrowdedSockets.nakDelays(driver, guard::imageCount));
         KnownSenders.install(driver, guard::mayBegin);
@@ -84,7 +84,7 @@ public final class DriverGuard implements LogFactory {
     @Override
     public RawLog newPublication(long id, int termLength, boolean isOfClient) {
         BufferFiles.Place place = placeFor(termLength, isOfClient);
-        return room.files.count(
+        return capacity.files.count(
                 factoryOf(place).newPublication(id, termLength, place != BufferFiles.Place.ALLOCATED),
                 place,
                 isOfClient);
@@ -93,7 +93,7 @@ public final class DriverGuard implements LogFactory {
     @Override
     public RawLog newImage(long id, int termLength, boolean isOfClient) {
         BufferFiles.Place place = placeFor(termLength, isOfClient);
-        return room.files.count(
+        return capacity.files.count(
                 factoryOf(place).newImage(id, termLength, place != BufferFiles.Place.ALLOCATED), place, isOfClient);
     }
 
@@ -103,7 +103,7 @@ public final class DriverGuard implements LogFactory {
     }
 
     private BufferFiles.Place placeFor(int termLength, boolean isOfClient) {
-        BufferFiles.Place place = room.files.placeFor(termLength, isOfClient);
+        BufferFiles.Place place = capacity.files.placeFor(termLength, isOfClient);
         return place == BufferFiles.Place.SPARSE && !mayBeSparse ? BufferFiles.Place.ALLOCATED : place;
     }
 
@@ -134,9 +134,9 @@ public final class DriverGuard implements LogFactory {
         List<NetworkPublication> publications = aeron.publications();
         EverySecond.install(aeron.tracker(), () -> {
             renewClaims();
-            room.answers.onSecond();
+            capacity.responses.onSecond();
             seconds++;
-            if (seconds % (Room.LINGER_S / 2) == 0) {
+            if (seconds % (ClientCapacity.LINGER_S / 2) == 0) {
                 endUndelivered(publications);
             }
         });
@@ -151,7 +151,7 @@ public final class DriverGuard implements LogFactory {
         if (termLength < LogBufferDescriptor.TERM_MIN_LENGTH
                 || termLength > MAX_TERM_LENGTH
                 || !BitUtil.isPowerOfTwo(termLength)) {
-            room.onDropped(source, "its term length " + termLength + " is not a power of two from 64k to 64m");
+            capacity.onDropped(source, "its term length " + termLength + " is not a power of two from 64k to 64m");
             return false;
         }
         long key = keyOf(setup.streamId(), setup.sessionId());
@@ -159,11 +159,11 @@ public final class DriverGuard implements LogFactory {
             return true;
         }
         // Shared memory has a limit of its own; the disk is limited by these weights.
-        boolean overflows = room.files.placeFor(termLength, true) == BufferFiles.Place.DISK;
+        boolean overflows = capacity.files.placeFor(termLength, true) == BufferFiles.Place.DISK;
         int weight = overflows ? Math.max(1, termLength / ClientTerms.INGRESS_LENGTH) : 1;
-        SourceQuota.Claim claim = room.files.fits(termLength) ? streams.claim(source, weight, IMAGE_CLAIM_S) : null;
+        SourceQuota.Claim claim = capacity.files.fits(termLength) ? streams.claim(source, weight, IMAGE_CLAIM_S) : null;
         if (claim == null) {
-            room.onDropped(source, "there is no room for another stream of it");
+            capacity.onDropped(source, "there is no room for another stream of it");
             return false;
         }
         claims.put(key, claim);
@@ -200,7 +200,7 @@ public final class DriverGuard implements LogFactory {
                 aeron.stopDraining(publication);
             }
         }
-        room.drainingReplays = replays;
+        capacity.drainingReplays = replays;
         wereDraining.clear();
         wereDraining.addAll(areDraining);
         areDraining.clear();

@@ -11,15 +11,15 @@ import java.util.function.LongConsumer;
 import org.agrona.collections.Long2ObjectHashMap;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.tallystick.codecs.EventStreamFormat;
+import org.tallystick.node.capacity.ClientCapacity;
+import org.tallystick.node.capacity.EverySecond;
+import org.tallystick.node.capacity.IdleImages;
+import org.tallystick.node.capacity.SourceQuota;
 import org.tallystick.node.driver.DriverNotices;
 import org.tallystick.node.internal.ArchiveInternals;
-import org.tallystick.node.room.EverySecond;
-import org.tallystick.node.room.IdleImages;
-import org.tallystick.node.room.Room;
-import org.tallystick.node.room.SourceQuota;
 
-/** Admits the archive's network clients within the node's {@link Room}, on the archive's thread. */
-public final class ArchiveRoom {
+/** Admits the archive's network clients within the node's {@link ClientCapacity}, on the archive's thread. */
+public final class ArchiveAdmission {
     /** Below this number of concurrent replays, any reader may start another. */
     private static final int COMMON_REPLAYS = 64;
 
@@ -31,19 +31,19 @@ public final class ArchiveRoom {
 
     private static final int GUARANTEED_REPLAYS = 4;
 
-    private final IdleImages idleImages = new IdleImages(Room.HANDSHAKE_S);
+    private final IdleImages idleImages = new IdleImages(ClientCapacity.HANDSHAKE_S);
 
     /** By the image of each control session. */
     private final Long2ObjectHashMap<SourceQuota.Claim> claims = new Long2ObjectHashMap<>();
 
     private final Gate gate;
-    private final Room room;
+    private final ClientCapacity capacity;
     private final ArchiveInternals aeron;
     private final LongConsumer renewClaim = this::renewClaim;
 
-    ArchiveRoom(ArchiveInternals aeron, Gate gate) {
+    ArchiveAdmission(ArchiveInternals aeron, Gate gate) {
         this.gate = gate;
-        this.room = gate.room();
+        this.capacity = gate.room();
         this.aeron = aeron;
         if (aeron.requests != null) {
             EverySecond.install(aeron.tracker, () -> {
@@ -59,13 +59,13 @@ public final class ArchiveRoom {
             return true;
         }
         if (claims.containsKey(image.correlationId())) {
-            room.onDropped(image.sourceIdentity(), "its stream has a session with the archive already");
+            capacity.onDropped(image.sourceIdentity(), "its stream has a session with the archive already");
             return false;
         }
         new ResponseChannel(request, channelOffset)
                 .withTermLength(LogBufferDescriptor.TERM_MIN_LENGTH)
                 .write();
-        SourceQuota.Claim claim = room.claimAnswer(image.sourceIdentity());
+        SourceQuota.Claim claim = capacity.claimResponse(image.sourceIdentity());
         if (claim != null) {
             claims.put(image.correlationId(), claim);
         }
@@ -79,19 +79,19 @@ public final class ArchiveRoom {
             return true;
         }
         byte[] principal = aeron.principalOf(sessionId);
-        String reason = refusal(image, principal, streamId);
+        String reason = rejection(image, principal, streamId);
         if (reason == null) {
             new ResponseChannel(request, channelOffset).write();
             return true;
         }
-        room.onRejected("a replay to " + image.sourceIdentity(), reason);
+        capacity.onRejected("a replay to " + image.sourceIdentity(), reason);
         if (principal != null) {
             aeron.sendError(sessionId, correlationId, ArchiveException.MAX_REPLAYS, reason);
         }
         return false;
     }
 
-    private String refusal(Image image, byte[] principal, int streamId) {
+    private String rejection(Image image, byte[] principal, int streamId) {
         List<byte[]> owners = aeron.replayPrincipals();
         long own =
                 owners.stream().filter(owner -> Arrays.equals(principal, owner)).count();
@@ -103,11 +103,11 @@ public final class ArchiveRoom {
         boolean hasFew = own < GUARANTEED_REPLAYS;
         boolean isPreferred = isMember || hasFew && gate.isAdministrator(key);
         int ofReaders = COMMON_REPLAYS + (hasFew ? RESERVED_REPLAYS : 0);
-        int count = owners.size() + room.drainingReplays();
+        int count = owners.size() + capacity.drainingReplays();
         if (count >= (isPreferred ? MAX_REPLAYS - RESERVED_REPLAYS : ofReaders)) {
             return "max concurrent replays reached " + count + ", and this key has " + own + " of them";
         }
-        return isMember || room.claimReplay(image.sourceIdentity())
+        return isMember || capacity.claimReplay(image.sourceIdentity())
                 ? null
                 : "the node has no room for another replay now; try later, or give it more shared memory";
     }

@@ -11,10 +11,10 @@ import org.tallystick.engine.session.Connections;
  * Closes connections that the engine has rejected. Aeron counts them against the node's connection limit, so one
  * participant could exhaust it with them. The newest stay open, so that their clients can read the rejection.
  */
-final class RefusedConnections {
+final class RejectedConnections {
     static final int MOST_OPEN = 8;
 
-    private RefusedConnections() {}
+    private RejectedConnections() {}
 
     /** Closes all that the engine does not know, as after a restore. Returns whether any is still open. */
     static boolean closeAll(Cluster cluster, ExchangeEngine engine) {

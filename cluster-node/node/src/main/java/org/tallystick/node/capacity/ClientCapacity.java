@@ -1,4 +1,4 @@
-package org.tallystick.node.room;
+package org.tallystick.node.capacity;
 
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -10,7 +10,7 @@ import org.tallystick.node.counters.NodeCounter;
 import org.tallystick.node.counters.NodeCounters;
 
 /** A node's capacity for clients. Its media driver, archive, consensus module and service use it from any thread. */
-public final class Room {
+public final class ClientCapacity {
     /** After which a handshake is given up. */
     public static final int HANDSHAKE_S = 10;
 
@@ -26,9 +26,9 @@ public final class Room {
     private static final long RATIO_ONE = 10_000;
     private static final long WARNING_RATIO = 8_000;
 
-    final RoomPlan plan;
+    final SharedMemoryBudget budget;
     final BufferFiles files;
-    final SourceQuota answers;
+    final SourceQuota responses;
 
     /** Replays that have ended, and wait for their readers to take the rest. */
     volatile int drainingReplays;
@@ -41,11 +41,12 @@ public final class Room {
     private volatile long quietUntilNs = System.nanoTime();
 
     /** Both suppliers give free bytes; the disk's are those beyond its reserve. */
-    public Room(RoomPlan plan, LongSupplier freeMemory, LongSupplier freeDisk, Consumer<String> warnings) {
-        this.plan = plan;
-        this.files = new BufferFiles(plan, freeMemory, freeDisk);
-        this.answers = new SourceQuota(plan.commonClaims());
-        this.connections = new ConnectionQuota(plan);
+    public ClientCapacity(
+            SharedMemoryBudget budget, LongSupplier freeMemory, LongSupplier freeDisk, Consumer<String> warnings) {
+        this.budget = budget;
+        this.files = new BufferFiles(budget, freeMemory, freeDisk);
+        this.responses = new SourceQuota(budget.commonClaims());
+        this.connections = new ConnectionQuota(budget);
         this.warnings = warnings;
     }
 
@@ -54,9 +55,10 @@ public final class Room {
     }
 
     /** Claims a publication for the response to a handshake; null if the request must be dropped. */
-    public SourceQuota.Claim claimAnswer(String source) {
-        SourceQuota.Claim claim =
-                files.fits(RoomPlan.SHORT_TERM_LENGTH) ? answers.claim(source, 1, HANDSHAKE_S + LINGER_S) : null;
+    public SourceQuota.Claim claimResponse(String source) {
+        SourceQuota.Claim claim = files.fits(SharedMemoryBudget.SHORT_TERM_LENGTH)
+                ? responses.claim(source, 1, HANDSHAKE_S + LINGER_S)
+                : null;
         if (claim == null) {
             onDropped(source, "there are too many handshakes");
         }
@@ -65,8 +67,10 @@ public final class Room {
 
     /** Claims capacity for a reader's replay, and returns whether there was enough. */
     public boolean claimReplay(String source) {
-        int termLength = Math.max(plan.logTermLength(), EventStreamFormat.TERM_LENGTH);
-        return files.overflow() < MOST_OVERFLOW && files.fits(termLength) && answers.claim(source, 1, LINGER_S) != null;
+        int termLength = Math.max(budget.logTermLength(), EventStreamFormat.TERM_LENGTH);
+        return files.overflow() < MOST_OVERFLOW
+                && files.fits(termLength)
+                && responses.claim(source, 1, LINGER_S) != null;
     }
 
     public int drainingReplays() {
@@ -75,15 +79,15 @@ public final class Room {
 
     /** The term length of a new connection's reports, where open connections and handshakes have {@code taken} bytes. */
     public int egressTermLength(int wanted, long taken) {
-        boolean isAmple = taken + RoomPlan.bufferLength(wanted) <= plan.forConnections() / GENEROUS_PART
-                && files.ofClients() <= plan.forConnections() / 2
+        boolean isAmple = taken + SharedMemoryBudget.bufferLength(wanted) <= budget.forConnections() / GENEROUS_PART
+                && files.ofClients() <= budget.forConnections() / 2
                 && files.placeFor(wanted, true) != BufferFiles.Place.DISK;
-        return isAmple ? wanted : Math.min(wanted, RoomPlan.SHORT_TERM_LENGTH);
+        return isAmple ? wanted : Math.min(wanted, SharedMemoryBudget.SHORT_TERM_LENGTH);
     }
 
     /** Of a channel that states none. */
     public int usualTermLength() {
-        return plan.termLength();
+        return budget.termLength();
     }
 
     public void onConnections(long bytes) {
@@ -109,10 +113,10 @@ public final class Room {
     }
 
     public void publish(NodeCounters counters) {
-        counters.set(NodeCounter.SHARED_MEMORY_MAX, plan.capacity());
+        counters.set(NodeCounter.SHARED_MEMORY_MAX, budget.capacity());
         counters.set(NodeCounter.SHARED_MEMORY_USED, files.used());
         counters.set(NodeCounter.SHARED_MEMORY_OVERFLOW, files.overflow());
-        counters.set(NodeCounter.SHARED_MEMORY_CONNECTIONS, connectionBytes * RATIO_ONE / plan.forConnections());
+        counters.set(NodeCounter.SHARED_MEMORY_CONNECTIONS, connectionBytes * RATIO_ONE / budget.forConnections());
         counters.set(NodeCounter.NO_ROOM, rejected.get());
         counters.set(NodeCounter.HANDSHAKES_DROPPED, dropped.get());
     }

@@ -15,57 +15,57 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.agrona.collections.Long2LongHashMap;
 import org.tallystick.codecs.internal.ClientTerms;
+import org.tallystick.node.capacity.ClientCapacity;
+import org.tallystick.node.capacity.ConnectionQuota;
+import org.tallystick.node.capacity.IdleImages;
+import org.tallystick.node.capacity.SharedMemoryBudget;
 import org.tallystick.node.internal.IngressInternals;
-import org.tallystick.node.room.ConnectionQuota;
-import org.tallystick.node.room.IdleImages;
-import org.tallystick.node.room.Room;
-import org.tallystick.node.room.RoomPlan;
 
 /**
- * Admits network connections within the node's {@link Room}, on the consensus module's thread. A handshake counts
+ * Admits network connections within the node's {@link ClientCapacity}, on the consensus module's thread. A handshake counts
  * against its source's quota and soon times out. An authenticated connection counts against its participant's, and is
  * rejected if it does not fit.
  */
-final class IngressRoom {
+final class IngressAdmission {
     private final Long2LongHashMap imageBytes = new Long2LongHashMap(0);
 
     /** In the order in which they began. */
     private final Deque<Handshake> handshakes = new ArrayDeque<>();
 
-    private final Room room;
+    private final ClientCapacity capacity;
     private final IngressInternals aeron;
     private final IdleImages idleImages;
     private long second;
 
     private record Handshake(ClusterClientSession session, long lastSecond) {}
 
-    IngressRoom(Room room, IngressInternals aeron, long connectionTimeoutNs) {
-        this.room = room;
+    IngressAdmission(ClientCapacity capacity, IngressInternals aeron, long connectionTimeoutNs) {
+        this.capacity = capacity;
         this.aeron = aeron;
         // After an election, a connection's new stream may be silent for the whole timeout.
-        idleImages =
-                new IdleImages(Math.max(Room.HANDSHAKE_S, TimeUnit.NANOSECONDS.toSeconds(connectionTimeoutNs)) + 2);
+        idleImages = new IdleImages(
+                Math.max(ClientCapacity.HANDSHAKE_S, TimeUnit.NANOSECONDS.toSeconds(connectionTimeoutNs)) + 2);
     }
 
     /** Rewrites the channel of a request to connect, and runs {@code forward} to pass it to Aeron, unless there are too many. */
     void onConnect(Image image, ResponseChannel channel, int streamId, boolean isLeader, Runnable forward) {
-        if (room.claimAnswer(image.sourceIdentity()) == null) {
+        if (capacity.claimResponse(image.sourceIdentity()) == null) {
             return;
         }
-        channel.withTermLength(isLeader ? termLengthFor(channel, streamId) : RoomPlan.SHORT_TERM_LENGTH)
+        channel.withTermLength(isLeader ? termLengthFor(channel, streamId) : SharedMemoryBudget.SHORT_TERM_LENGTH)
                 .write();
         List<List<ClusterClientSession>> lists = List.of(aeron.pending, aeron.rejected, aeron.redirected);
         int[] sizes = lists.stream().mapToInt(List::size).toArray();
         forward.run();
         for (int i = 0; i < sizes.length; i++) {
             if (lists.get(i).size() > sizes[i]) {
-                handshakes.add(new Handshake(lists.get(i).get(sizes[i]), second + Room.HANDSHAKE_S));
+                handshakes.add(new Handshake(lists.get(i).get(sizes[i]), second + ClientCapacity.HANDSHAKE_S));
             }
         }
     }
 
     private int termLengthFor(ResponseChannel channel, int streamId) {
-        int usual = room.usualTermLength();
+        int usual = capacity.usualTermLength();
         String endpoint = String.valueOf(channel.endpoint());
         for (List<ClusterClientSession> sessions : List.of(aeron.open, aeron.pending, aeron.rejected)) {
             for (ClusterClientSession other : sessions) {
@@ -80,12 +80,13 @@ final class IngressRoom {
             }
         }
         int wanted = channel.termLength(usual);
-        return room.egressTermLength(wanted, measure() + aeron.pending.size() * RoomPlan.bufferLength(wanted));
+        return capacity.egressTermLength(
+                wanted, measure() + aeron.pending.size() * SharedMemoryBudget.bufferLength(wanted));
     }
 
     /** Whether a connection may open now. If not, it has been rejected, or Aeron is to ask again. */
     boolean admit(SessionProxy proxy, byte[] principal) {
-        ConnectionQuota quota = room.connections();
+        ConnectionQuota quota = capacity.connections();
         ClusterClientSession session = aeron.sessionOf(proxy);
         if (session.id() == Aeron.NULL_VALUE) {
             // A query on the members' port, which opens no connection.
@@ -110,9 +111,9 @@ final class IngressRoom {
         if (!quota.prepare()) {
             return false;
         }
-        String reason = quota.refusal(new ConnectionQuota.Seat(session.id(), principal, bytes), taken);
+        String reason = quota.rejection(new ConnectionQuota.Seat(session.id(), principal, bytes), taken);
         if (reason != null) {
-            room.onRejected("a connection", reason);
+            capacity.onRejected("a connection", reason);
             aeron.reject(session, ClientTerms.NO_ROOM + reason);
         }
         return reason == null;
@@ -126,7 +127,7 @@ final class IngressRoom {
                 session.timeOfLastActivityNs(0);
             }
         }
-        room.onConnections(measure());
+        capacity.onConnections(measure());
         Subscription subscription = aeron.subscription();
         if (subscription != null) {
             for (int i = aeron.open.size() - 1; i >= 0; i--) {
@@ -142,7 +143,7 @@ final class IngressRoom {
         Subscription subscription = aeron.subscription();
         for (int i = 0; subscription != null && i < subscription.imageCount(); i++) {
             Image image = subscription.imageAtIndex(i);
-            imageBytes.put(image.correlationId(), RoomPlan.bufferLength(image.termBufferLength()));
+            imageBytes.put(image.correlationId(), SharedMemoryBudget.bufferLength(image.termBufferLength()));
         }
         long bytes = 0;
         for (int i = aeron.open.size() - 1; i >= 0; i--) {
@@ -156,8 +157,8 @@ final class IngressRoom {
         Publication egress = session.responsePublication();
         return egress == null
                 ? 0
-                : RoomPlan.bufferLength(egress.termBufferLength())
+                : SharedMemoryBudget.bufferLength(egress.termBufferLength())
                         + imageBytes.getOrDefault(
-                                aeron.imageId(session), RoomPlan.bufferLength(ClientTerms.INGRESS_LENGTH));
+                                aeron.imageId(session), SharedMemoryBudget.bufferLength(ClientTerms.INGRESS_LENGTH));
     }
 }

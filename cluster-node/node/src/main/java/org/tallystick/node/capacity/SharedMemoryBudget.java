@@ -1,4 +1,4 @@
-package org.tallystick.node.room;
+package org.tallystick.node.capacity;
 
 import io.aeron.driver.Configuration;
 import io.aeron.logbuffer.LogBufferDescriptor;
@@ -13,7 +13,7 @@ import org.tallystick.codecs.internal.ClientTerms;
  * @param capacity   bytes that the node may take
  * @param termLength of its streams other than log and events
  */
-public record RoomPlan(long capacity, int members, int logTermLength, int termLength, int maxConnections) {
+public record SharedMemoryBudget(long capacity, int members, int logTermLength, int termLength, int maxConnections) {
     /** Term length of a connection's reports once the first connections have taken the long ones. */
     public static final int SHORT_TERM_LENGTH = 128 << 10;
 

@@ -1,4 +1,4 @@
-package org.tallystick.node.room;
+package org.tallystick.node.capacity;
 
 import io.aeron.cluster.service.Cluster;
 import java.util.List;
@@ -26,7 +26,7 @@ public final class ConnectionQuota {
 
     private static final long CENSUS_LIFE_NS = TimeUnit.SECONDS.toNanos(1);
 
-    private final RoomPlan plan;
+    private final SharedMemoryBudget budget;
     private volatile Shares shares = sharesOf(Shares.FIRST_RESERVE, Shares.FIRST_GUARANTEED);
     private volatile Census census = new Census(System.nanoTime() - CENSUS_LIFE_NS, Map.of(), Map.of());
     private volatile boolean hasService;
@@ -35,8 +35,8 @@ public final class ConnectionQuota {
     /** A connection and its shared memory. The principal is empty for one that an earlier leader admitted. */
     public record Seat(long id, byte[] principal, long bytes) {}
 
-    ConnectionQuota(RoomPlan plan) {
-        this.plan = plan;
+    ConnectionQuota(SharedMemoryBudget budget) {
+        this.budget = budget;
     }
 
     /** The limits are the node's, so they have a reserve under every version of the rules. */
@@ -69,10 +69,10 @@ public final class ConnectionQuota {
 
     /** Whether these totals of connections and bytes fit into the part that is open to everybody. */
     public boolean isCommon(int count, long bytes) {
-        return count <= shares.common(seatsOfTraders()) && bytes <= shares.common(plan.forConnections());
+        return count <= shares.common(seatsOfTraders()) && bytes <= shares.common(budget.forConnections());
     }
 
-    /** Whether {@link #refusal} knows the connections' owners. If not, it will after the service's next timer. */
+    /** Whether {@link #rejection} knows the connections' owners. If not, it will after the service's next timer. */
     public boolean prepare() {
         boolean isStale = hasService && System.nanoTime() - census.takenNs() >= CENSUS_LIFE_NS;
         isCensusWanted = isStale;
@@ -85,7 +85,7 @@ public final class ConnectionQuota {
     }
 
     /** Why a connection may not join those that are open, or null. */
-    public String refusal(Seat wanted, List<Seat> open) {
+    public String rejection(Seat wanted, List<Seat> open) {
         Census known = census;
         String name = Census.nameOf(wanted.principal());
         long used = 0;
@@ -101,33 +101,35 @@ public final class ConnectionQuota {
         // Where keys are not required, an operator's terminal first connects without a name.
         boolean isOperator = known.isOperator().getOrDefault(name, name.isEmpty());
         String holds = "; '" + name + "' has " + own + " of the " + open.size() + " connections. Close one, or ";
-        if (isOperator ? open.size() >= plan.maxConnections() : !shares.allows(seatsOfTraders(), open.size(), own, 1)) {
-            return "the leader allows " + plan.maxConnections() + " connections"
-                    + (open.size() < plan.maxConnections() ? ", and keeps the last for others" : "")
+        if (isOperator
+                ? open.size() >= budget.maxConnections()
+                : !shares.allows(seatsOfTraders(), open.size(), own, 1)) {
+            return "the leader allows " + budget.maxConnections() + " connections"
+                    + (open.size() < budget.maxConnections() ? ", and keeps the last for others" : "")
                     + holds + "raise the nodes' setting maxConnections";
         }
         if (hasMemory(wanted.bytes(), used, own, isOperator)) {
             return null;
         }
-        long left = Math.max(0, plan.forConnections() - used);
+        long left = Math.max(0, budget.forConnections() - used);
         return "it needs " + (wanted.bytes() >> 10) + " KiB of the leader's shared memory, and "
                 + (wanted.bytes() > left ? "only " + (left >> 10) + " KiB are left" : "the rest is kept for others")
                 + holds + "give the nodes more shared memory";
     }
 
     private boolean hasMemory(long more, long used, int own, boolean isOperator) {
-        long bound = plan.forConnections();
-        long common = shares.common(bound);
+        long limit = budget.forConnections();
+        long common = shares.common(limit);
         if (isOperator) {
             // Gateways are often operators, and must leave some of the reserve.
-            return used + more <= (common + bound) / 2 || own < OF_OPERATOR && more <= FIRST_CONNECTION;
+            return used + more <= (common + limit) / 2 || own < OF_OPERATOR && more <= FIRST_CONNECTION;
         }
-        boolean isGuaranteed = own < shares.guaranteed(bound / RoomPlan.ORDINARY_CONNECTION)
-                && more <= (own == 0 ? FIRST_CONNECTION : RoomPlan.ORDINARY_CONNECTION);
-        return used + more <= (isGuaranteed ? bound : common);
+        boolean isGuaranteed = own < shares.guaranteed(limit / SharedMemoryBudget.ORDINARY_CONNECTION)
+                && more <= (own == 0 ? FIRST_CONNECTION : SharedMemoryBudget.ORDINARY_CONNECTION);
+        return used + more <= (isGuaranteed ? limit : common);
     }
 
     private int seatsOfTraders() {
-        return plan.maxConnections() - Math.min(OF_OPERATOR, plan.maxConnections() / OF_OPERATOR);
+        return budget.maxConnections() - Math.min(OF_OPERATOR, budget.maxConnections() / OF_OPERATOR);
     }
 }

@@ -1,4 +1,4 @@
-package org.tallystick.node.room;
+package org.tallystick.node.capacity;
 
 import io.aeron.driver.DutyCycleTracker;
 import java.util.concurrent.TimeUnit;

@@ -1,2 +1,2 @@
 /** Divides the shared memory of a node among the node itself, connections and readers. */
-package org.tallystick.node.room;
+package org.tallystick.node.capacity;

@@ -1,4 +1,4 @@
-package org.tallystick.node.room;
+package org.tallystick.node.capacity;
 
 import io.aeron.driver.buffer.RawLog;
 import java.nio.ByteBuffer;
@@ -25,7 +25,7 @@ final class BufferFiles {
     /** Left free on the disk beyond its reserve, for the recordings. */
     private static final long DISK_MARGIN = 256 << 20;
 
-    private final RoomPlan plan;
+    private final SharedMemoryBudget budget;
     private final LongSupplier freeMemory;
     private final LongSupplier freeDisk;
     private final AtomicLong ofNode = new AtomicLong();
@@ -40,18 +40,18 @@ final class BufferFiles {
     }
 
     /** Both suppliers give bytes; the disk's are those beyond its reserve. */
-    BufferFiles(RoomPlan plan, LongSupplier freeMemory, LongSupplier freeDisk) {
-        this.plan = plan;
+    BufferFiles(SharedMemoryBudget budget, LongSupplier freeMemory, LongSupplier freeDisk) {
+        this.budget = budget;
         this.freeMemory = freeMemory;
         this.freeDisk = freeDisk;
-        ofNode.set(plan.files());
+        ofNode.set(budget.files());
     }
 
     Place placeFor(int termLength, boolean isOfClient) {
-        long length = RoomPlan.bufferLength(termLength);
-        long needed = length + (isOfClient ? Math.max(0, plan.forNode() - ofNode.get()) : 0);
+        long length = SharedMemoryBudget.bufferLength(termLength);
+        long needed = length + (isOfClient ? Math.max(0, budget.forNode() - ofNode.get()) : 0);
         long free = freeMemory.getAsLong();
-        if (used() + needed > plan.capacity() || sparse.get() + needed + MARGIN > free) {
+        if (used() + needed > budget.capacity() || sparse.get() + needed + MARGIN > free) {
             return Place.DISK;
         }
         return free - NEIGHBOURS * (sparse.get() + length) >= PLENTY ? Place.SPARSE : Place.ALLOCATED;
@@ -60,12 +60,12 @@ final class BufferFiles {
     /** Whether a client's buffer fits anywhere. */
     boolean fits(int termLength) {
         return placeFor(termLength, true) != Place.DISK
-                || overflow.get() + RoomPlan.bufferLength(termLength) + DISK_MARGIN <= freeDisk.getAsLong();
+                || overflow.get() + SharedMemoryBudget.bufferLength(termLength) + DISK_MARGIN <= freeDisk.getAsLong();
     }
 
     /** Counts a new buffer until the one that this returns is freed. */
     RawLog count(RawLog buffer, Place place, boolean isOfClient) {
-        long length = RoomPlan.bufferLength(buffer.termLength());
+        long length = SharedMemoryBudget.bufferLength(buffer.termLength());
         add(place, isOfClient, length);
         return new Counted(buffer, () -> add(place, isOfClient, -length));
     }

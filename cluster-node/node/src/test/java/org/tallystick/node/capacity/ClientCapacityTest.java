@@ -1,4 +1,4 @@
-package org.tallystick.node.room;
+package org.tallystick.node.capacity;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -16,19 +16,19 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.tallystick.codecs.NodePrincipal;
 import org.tallystick.codecs.internal.ClientTerms;
 
-class RoomTest {
+class ClientCapacityTest {
     private static final int MIB = 1 << 20;
-    private static final RoomPlan CHART = new RoomPlan(512 * MIB, 3, 16 * MIB, MIB, 1024);
-    private static final long RELEASED_CLIENT =
-            RoomPlan.bufferLength(8 * MIB) + RoomPlan.bufferLength(RoomPlan.SHORT_TERM_LENGTH);
+    private static final SharedMemoryBudget CHART = new SharedMemoryBudget(512 * MIB, 3, 16 * MIB, MIB, 1024);
+    private static final long RELEASED_CLIENT = SharedMemoryBudget.bufferLength(8 * MIB)
+            + SharedMemoryBudget.bufferLength(SharedMemoryBudget.SHORT_TERM_LENGTH);
 
     private final List<ConnectionQuota.Seat> open = new ArrayList<>();
     private long freeMemory = 512 * MIB;
     private long freeDisk = 1024 * MIB;
-    private Room room = roomOf(CHART);
+    private ClientCapacity capacity = capacityOf(CHART);
 
-    private Room roomOf(RoomPlan plan) {
-        Room made = new Room(plan, () -> freeMemory, () -> freeDisk, line -> {});
+    private ClientCapacity capacityOf(SharedMemoryBudget budget) {
+        ClientCapacity made = new ClientCapacity(budget, () -> freeMemory, () -> freeDisk, line -> {});
         made.connections().onCensus(new Census(0, Map.of(), Map.of("ALICE", false, "BOB", false, "operator", true)));
         return made;
     }
@@ -36,17 +36,19 @@ class RoomTest {
     private String connect(String name, long bytes) {
         ConnectionQuota.Seat seat =
                 new ConnectionQuota.Seat(open.size(), name.getBytes(StandardCharsets.US_ASCII), bytes);
-        String refusal = room.connections().refusal(seat, open);
-        if (refusal == null) {
+        String rejection = capacity.connections().rejection(seat, open);
+        if (rejection == null) {
             open.add(seat);
         }
-        return refusal;
+        return rejection;
     }
 
     private String connect(String name) {
-        int egress = room.egressTermLength(
+        int egress = capacity.egressTermLength(
                 MIB, open.stream().mapToLong(ConnectionQuota.Seat::bytes).sum());
-        return connect(name, RoomPlan.bufferLength(ClientTerms.INGRESS_LENGTH) + RoomPlan.bufferLength(egress));
+        return connect(
+                name,
+                SharedMemoryBudget.bufferLength(ClientTerms.INGRESS_LENGTH) + SharedMemoryBudget.bufferLength(egress));
     }
 
     private int fill(String name) {
@@ -60,9 +62,9 @@ class RoomTest {
     @ParameterizedTest
     @ValueSource(ints = {1, 3, 5})
     void shouldHoldTwoHundredClientsOfOneParticipantInTheSizeOfTheChart(int members) {
-        room = roomOf(new RoomPlan(512 * MIB, members, 16 * MIB, MIB, 1024));
+        capacity = capacityOf(new SharedMemoryBudget(512 * MIB, members, 16 * MIB, MIB, 1024));
         for (int id = 0; id < members; id++) {
-            assertNull(connect(NodePrincipal.of(id), RoomPlan.ORDINARY_CONNECTION));
+            assertNull(connect(NodePrincipal.of(id), SharedMemoryBudget.ORDINARY_CONNECTION));
         }
         int count = fill("ALICE");
         assertTrue(count >= 200, count + " connections");
@@ -89,7 +91,7 @@ class RoomTest {
 
     @Test
     void shouldShareTheNumberOfConnections() {
-        room = roomOf(new RoomPlan(512 * MIB, 3, 16 * MIB, MIB, 108));
+        capacity = capacityOf(new SharedMemoryBudget(512 * MIB, 3, 16 * MIB, MIB, 108));
         assertEquals(90, fill("ALICE"));
         assertEquals(4, fill("BOB"));
         assertEquals(14, fill("operator"));
@@ -99,24 +101,24 @@ class RoomTest {
 
     @Test
     void shouldKeepClientsOutOfTheMemoryOfTheNode() {
-        room.files.add(BufferFiles.Place.ALLOCATED, true, CHART.capacity() - CHART.forNode());
-        assertEquals(BufferFiles.Place.DISK, room.files.placeFor(1 << 16, true));
-        assertEquals(BufferFiles.Place.ALLOCATED, room.files.placeFor(16 * MIB, false));
-        assertTrue(room.claimReplay("a:1"));
+        capacity.files.add(BufferFiles.Place.ALLOCATED, true, CHART.capacity() - CHART.forNode());
+        assertEquals(BufferFiles.Place.DISK, capacity.files.placeFor(1 << 16, true));
+        assertEquals(BufferFiles.Place.ALLOCATED, capacity.files.placeFor(16 * MIB, false));
+        assertTrue(capacity.claimReplay("a:1"));
 
         freeDisk = 100 * MIB;
-        assertFalse(room.claimReplay("a:1"));
-        assertNull(room.claimAnswer("a:1"));
+        assertFalse(capacity.claimReplay("a:1"));
+        assertNull(capacity.claimResponse("a:1"));
     }
 
     @Test
     void shouldFollowWhatOtherProcessesLeaveFree() {
         freeMemory = 8L << 30;
-        assertEquals(BufferFiles.Place.SPARSE, room.files.placeFor(16 * MIB, false));
+        assertEquals(BufferFiles.Place.SPARSE, capacity.files.placeFor(16 * MIB, false));
         freeMemory = 100 * MIB;
-        assertEquals(BufferFiles.Place.ALLOCATED, room.files.placeFor(16 * MIB, false));
+        assertEquals(BufferFiles.Place.ALLOCATED, capacity.files.placeFor(16 * MIB, false));
         freeMemory = 50 * MIB;
-        assertEquals(BufferFiles.Place.DISK, room.files.placeFor(16 * MIB, false));
+        assertEquals(BufferFiles.Place.DISK, capacity.files.placeFor(16 * MIB, false));
     }
 
     @Test

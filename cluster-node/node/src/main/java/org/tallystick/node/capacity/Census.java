@@ -1,4 +1,4 @@
-package org.tallystick.node.room;
+package org.tallystick.node.capacity;
 
 import io.aeron.cluster.service.Cluster;
 import java.nio.charset.StandardCharsets;
