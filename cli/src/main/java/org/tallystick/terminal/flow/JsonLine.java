@@ -5,14 +5,45 @@ import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import org.tallystick.codecs.DecimalText;
+import org.tallystick.gateway.http.ApiText;
+import org.tallystick.gateway.market.JsonFields;
 
 /** Writes JSON as bytes. With it, a backtest starts and steps without loading Jackson. */
-final class JsonLine {
+final class JsonLine implements JsonFields {
     private static final int ESCAPE_LENGTH = 6;
 
     private byte[] bytes = new byte[1 << 12];
     private int length;
     private boolean needsComma;
+    private long lastTimeNs = Long.MIN_VALUE;
+    private String lastTime;
+
+    @Override
+    public void put(String name, Object value) {
+        if (value instanceof String text) {
+            name(name).text(text);
+        } else if (value instanceof Number number) {
+            name(name).number(number.longValue());
+        } else if (value != null) {
+            name(name).json(value.toString());
+        }
+    }
+
+    @Override
+    public void putDecimal(String name, long units, int decimals) {
+        if (units != Long.MIN_VALUE) {
+            name(name).decimal(units, decimals);
+        }
+    }
+
+    @Override
+    public void putTime(String name, long timeNs) {
+        if (timeNs != lastTimeNs) {
+            lastTimeNs = timeNs;
+            lastTime = ApiText.time(timeNs);
+        }
+        put(name, lastTime);
+    }
 
     /** Adds a separator, or begins an array or an object. */
     JsonLine begin(char mark) {

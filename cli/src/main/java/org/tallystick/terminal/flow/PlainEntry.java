@@ -84,7 +84,7 @@ final class PlainEntry implements SessionListener {
         }
         awaitReports();
         PlainOrders.Order order = isNew ? orders.newest() : target;
-        if (isRejected || order.book == null || order.type == OrdType.MARKET && order.filledQty == 0) {
+        if (isRejected || order.book == null || OrdType.MARKET.name().equals(order.type) && order.filledQty == 0) {
             return routes.explain(command.question(), feed.logPosition());
         }
         return BacktestRoutes.Reply.of(isAwaited ? orders.describe(order) : "");
@@ -117,7 +117,7 @@ final class PlainEntry implements SessionListener {
         long qty = units(command.qty(), order.book.qtyDecimals());
         long limit = units(command.limit(), order.book.priceDecimals());
         ChangeBuilder change =
-                session.change(order.book.instrumentId()).account(accountId).orderId(order.id);
+                session.change(order.book.instrumentId()).account(accountId).orderId(order.orderId);
         if (PlainCommand.CANCEL.equals(command.action())) {
             return change.cancel() > 0;
         }

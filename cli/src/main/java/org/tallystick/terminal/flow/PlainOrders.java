@@ -18,22 +18,15 @@ import org.tallystick.codecs.entry.ExecutionReportDecoder;
 import org.tallystick.codecs.entry.TradeBustReportDecoder;
 import org.tallystick.codecs.events.MessageHeaderDecoder;
 import org.tallystick.codecs.events.OrderReplacedDecoder;
-import org.tallystick.codecs.types.AggressorSide;
 import org.tallystick.codecs.types.CancelReason;
 import org.tallystick.codecs.types.ExecType;
-import org.tallystick.codecs.types.OrdStatus;
-import org.tallystick.codecs.types.OrdType;
 import org.tallystick.codecs.types.RestateReason;
 import org.tallystick.codecs.types.Side;
 import org.tallystick.codecs.types.Standing;
-import org.tallystick.codecs.types.TimeInForce;
 import org.tallystick.flow.paper.BacktestAccount;
-import org.tallystick.gateway.http.ApiText;
+import org.tallystick.gateway.market.OrderJson;
 
-/**
- * Follows a strategy's orders in a feed, and writes its fills and its plain orders as the gateway's {@code OwnFill} and {@code
- * OrderInfo} do. {@code test_backtest.py} compares them on random commands.
- */
+/** Follows a strategy's orders in a feed, and describes its fills and its plain orders without the gateway's model. */
 final class PlainOrders implements DropCopyListener, EventHandler {
     private static final long ABSENT = Long.MIN_VALUE;
 
@@ -50,29 +43,14 @@ final class PlainOrders implements DropCopyListener, EventHandler {
     private final OrderReplacedDecoder replaced = new OrderReplacedDecoder();
     private Consumer<String> onFill = fill -> {};
     private Order newest;
-    private long shownNs = ABSENT;
-    private String shownTime;
 
-    static final class Order {
+    static final class Order extends OrderJson {
         ReplicaBook book;
-        long id;
-        long clOrdId;
+        Side bookSide;
+
+        /** The client order id that it was entered with; empty for none. */
         String name;
-        Side side;
-        OrdType type;
-        TimeInForce timeInForce;
-        boolean isPostOnly;
-        long price;
-        long qty;
-        long openQty;
-        long filledQty;
-        BigDecimal notional = BigDecimal.ZERO;
-        OrdStatus status;
-        CancelReason reason;
-        long placedSeq;
-        long createdNs;
-        long seq;
-        long timeNs;
+
         long logPosition;
 
         /** Those of its last transaction. */
@@ -116,16 +94,18 @@ final class PlainOrders implements DropCopyListener, EventHandler {
         order.seq = feed.seq();
         order.timeNs = feed.timeNs();
         order.clOrdId = report.clOrdId();
-        order.price = report.price();
+        order.limit = report.price();
         order.qty = report.orderQty();
         order.openQty = report.leavesQty();
         order.filledQty = report.cumQty();
         order.status = report.ordStatus();
-        order.reason = report.cancelReason();
+        order.reason = report.cancelReason() == CancelReason.NULL_VAL
+                ? null
+                : report.cancelReason().name();
         if (kind == ExecType.TRADE) {
             order.notional = order.notional.add(
                     BigDecimal.valueOf(report.lastPx()).multiply(BigDecimal.valueOf(report.lastQty())));
-            String fill = fill(report);
+            String fill = fill(order, report);
             order.fills.add(fill);
             onFill.accept(fill);
         } else if (kind == ExecType.RESTATED && report.restateReason() != RestateReason.NULL_VAL
@@ -133,7 +113,7 @@ final class PlainOrders implements DropCopyListener, EventHandler {
             order.book = null;
         }
         if (order.openQty == 0) {
-            live.remove(order.id);
+            live.remove(order.orderId);
             byName.remove(order.name);
         }
     }
@@ -143,15 +123,17 @@ final class PlainOrders implements DropCopyListener, EventHandler {
         boolean isPlain =
                 report.header().sessionId() == sessionId && report.terms().standing() == Standing.ACTIVE;
         order.book = isPlain ? feed.market().book(report.instrumentId()) : null;
-        order.id = report.orderId();
+        order.orderId = report.orderId();
         order.name = nameOf(report);
-        order.side = report.side();
-        order.type = report.ordType();
-        order.timeInForce = report.timeInForce();
-        order.isPostOnly = report.flags().postOnly();
+        order.accountId = report.accountId();
+        order.bookSide = report.side();
+        order.side = report.side().name();
+        order.type = report.ordType().name();
+        order.timeInForce = report.timeInForce().name();
+        order.flags = report.flags().postOnly() ? "POST_ONLY" : null;
         order.placedSeq = feed.seq();
         order.createdNs = feed.timeNs();
-        live.put(order.id, order);
+        live.put(order.orderId, order);
         byName.put(order.name, order);
         newest = order;
         return order;
@@ -180,25 +162,24 @@ final class PlainOrders implements DropCopyListener, EventHandler {
         onFill.accept(json.name("busted").json("true").end('}').take());
     }
 
-    private String fill(ExecutionReportDecoder report) {
+    private String fill(Order order, ExecutionReportDecoder report) {
         ReplicaBook book = feed.market().book(report.instrumentId());
-        boolean isTaker = report.aggressor().name().equals(report.side().name());
-        begin(report.orderId(), report.clOrdId(), nameOf(report), book, report.side());
-        json.name("accountID").number(report.accountId());
-        json.name("tradeID").decimal(report.tradeId(), 0);
-        json.name("price").decimal(report.lastPx(), book.priceDecimals());
-        quantities(book, report.lastQty(), report.leavesQty(), report.cumQty());
-        json.name("liquidity").text(report.aggressor() == AggressorSide.NONE ? "AUCTION" : isTaker ? "TAKER" : "MAKER");
         ClearedInstrument cleared = feed.ledger().instrument(book.instrumentId());
         BigDecimal fee = account.withContractFee(
                 book.instrumentId(),
                 BigDecimal.valueOf(report.lastQty(), book.qtyDecimals()),
                 cleared == null ? null : cleared.quote().amount(report.fee() == ABSENT ? 0 : report.fee()));
-        if (fee != null) {
-            json.name("fee").text(fee.toPlainString());
-            optional("feeCurrency", account.currencyOf(book.instrumentId()));
-        }
-        return end(feed.seq(), feed.timeNs()).take();
+        String currency = fee == null ? "" : account.currencyOf(book.instrumentId());
+        begin(order, book, nameOf(report));
+        order.writeFill(
+                json,
+                report.tradeId(),
+                report.lastPx(),
+                report.lastQty(),
+                report.aggressor().name(),
+                fee == null ? null : fee.toPlainString(),
+                currency.isEmpty() ? null : currency);
+        return json.end('}').take();
     }
 
     /** The answer to the command that has just changed a plain order. */
@@ -208,8 +189,7 @@ final class PlainOrders implements DropCopyListener, EventHandler {
         for (String fill : order.fills) {
             json.json(fill);
         }
-        json.end(']');
-        return end(order.seq, order.timeNs).take();
+        return json.end(']').end('}').take();
     }
 
     /** The live orders in an instrument, or in all for an empty ticker. Null if only the gateway can list them. */
@@ -225,73 +205,25 @@ final class PlainOrders implements DropCopyListener, EventHandler {
             }
             if (ticker.isEmpty() || ticker.equals(order.book.symbol())) {
                 write(order);
-                end(order.seq, order.timeNs);
+                json.end('}');
             }
         }
         return json.end(']').take();
     }
 
     private void write(Order order) {
-        ReplicaBook book = order.book;
-        begin(order.id, order.clOrdId, order.name, book, order.side);
-        json.name("accountID").number(account.id());
-        json.name("type").text(order.type.name());
-        json.name("timeInForce").text(order.timeInForce.name());
-        if (order.price != ABSENT) {
-            json.name("limit").decimal(order.price, book.priceDecimals());
-        }
-        quantities(book, order.qty, order.openQty, order.filledQty);
-        if (order.filledQty > 0) {
-            BigDecimal sum = order.notional.movePointLeft(book.priceDecimals());
-            json.name("averagePrice")
-                    .text(ApiText.average(sum, BigDecimal.valueOf(order.filledQty), book.priceDecimals()));
-        }
-        json.name("status").text(order.status.name());
-        optional("reason", order.reason == CancelReason.NULL_VAL ? "" : order.reason.name());
+        begin(order, order.book, order.name);
+        order.writeOrder(json);
         if (order.openQty > 0) {
-            json.name("standing").text(Standing.ACTIVE.name());
-            json.name("entryID").number(order.placedSeq);
-            json.name("queueAhead")
-                    .decimal(book.level(order.side, order.price).quantityAhead(order.id), book.qtyDecimals());
-        }
-        if (order.isPostOnly) {
-            json.name("postOnly").json("true");
-        }
-        json.name("created").text(time(order.createdNs));
-    }
-
-    private void begin(long orderId, long clOrdId, String name, ReplicaBook book, Side side) {
-        json.begin('{').name("orderID").decimal(orderId, 0);
-        if (clOrdId != ABSENT) {
-            json.name("clOrdId").decimal(clOrdId, 0);
-        }
-        optional("clientOrderID", name);
-        json.name("assetID").number(book.instrumentId());
-        json.name("ticker").text(book.symbol());
-        json.name("side").text(side.name());
-    }
-
-    private void quantities(ReplicaBook book, long qty, long open, long filled) {
-        json.name("qty").decimal(qty, book.qtyDecimals());
-        json.name("openQty").decimal(open, book.qtyDecimals());
-        json.name("filledQty").decimal(filled, book.qtyDecimals());
-    }
-
-    private void optional(String name, String text) {
-        if (!text.isEmpty()) {
-            json.name(name).text(text);
+            long ahead = order.book.level(order.bookSide, order.limit).quantityAhead(order.orderId);
+            json.putDecimal("queueAhead", ahead, order.book.qtyDecimals());
         }
     }
 
-    private JsonLine end(long seq, long timeNs) {
-        return json.name("seq").number(seq).name("time").text(time(timeNs)).end('}');
-    }
-
-    private String time(long timeNs) {
-        if (timeNs != shownNs) {
-            shownNs = timeNs;
-            shownTime = ApiText.time(timeNs);
-        }
-        return shownTime;
+    /** Ticker and client order id can change while an order is live. */
+    private void begin(Order order, ReplicaBook book, String name) {
+        order.instrument(book.instrumentId(), book.symbol(), book.priceDecimals(), book.qtyDecimals());
+        order.clientId = name.isEmpty() ? null : name;
+        json.begin('{');
     }
 }

@@ -30,6 +30,8 @@ import org.tallystick.archive.table.ExportException;
 import org.tallystick.archive.table.ExportTable;
 import org.tallystick.archive.table.RowBatch;
 import org.tallystick.archive.table.TableRows;
+import org.tallystick.codecs.internal.QueuePriority;
+import org.tallystick.codecs.types.RestateReason;
 
 /**
  * Bounded questions to an open DuckDB store, between its writes. Rows come in the direction of their range. An id of 0
@@ -41,6 +43,10 @@ public final class StoreQueries {
     private static final int STEP_GROWTH = 8;
     private static final String TIME = "engine_time_ns";
     private static final List<String> SIDES = List.of("buy_", "sell_");
+    private static final String KEEP_PRIORITY = Stream.of(RestateReason.values())
+            .filter(QueuePriority::isKeptBy)
+            .map(RestateReason::name)
+            .collect(Collectors.joining("', '", "'", "'"));
 
     private static final List<ExportTable> MARGIN_EVENTS = List.of(
             ExportTable.CLOSE_OUTS,
@@ -259,7 +265,7 @@ public final class StoreQueries {
         List<Sums> all = select(
                 "SELECT order_id, max(seq) FILTER (amount IS NULL), max(seq), max(seq) FILTER (placed),"
                         + " coalesce(sum(amount), 0), count(amount) FROM (SELECT order_id, seq,"
-                        + " NOT priority_kept OR restate_reason NOT IN ('DECREMENTED', 'OTHER_FILLED', 'POSITION_REDUCED') AS placed,"
+                        + " NOT priority_kept OR restate_reason NOT IN (" + KEEP_PRIORITY + ") AS placed,"
                         + " CAST(NULL AS HUGEINT) AS amount"
                         + " FROM order_events WHERE " + in("order_id", ids) + since + trades + ") GROUP BY order_id",
                 row -> new Sums(

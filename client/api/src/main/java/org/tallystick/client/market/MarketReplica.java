@@ -36,6 +36,7 @@ import org.tallystick.codecs.events.TradeBustedDecoder;
 import org.tallystick.codecs.events.TradeDecoder;
 import org.tallystick.codecs.events.TradeSideDecoder;
 import org.tallystick.codecs.feed.EntryChangedDecoder;
+import org.tallystick.codecs.internal.QueuePriority;
 import org.tallystick.codecs.schema.OrderView;
 import org.tallystick.codecs.types.AggressorSide;
 import org.tallystick.codecs.types.OrderTermsDecoder;
@@ -302,9 +303,7 @@ public final class MarketReplica {
     private void onRestated(OrderRestatedDecoder event) {
         OrderStateDecoder state = event.order();
         ReplicaOrder order = live(state.orderId());
-        if (event.reason() == RestateReason.DECREMENTED
-                || event.reason() == RestateReason.OTHER_FILLED
-                || event.reason() == RestateReason.POSITION_REDUCED) {
+        if (QueuePriority.isKeptBy(event.reason())) {
             order.terms(event.terms());
             lowerTo(state);
             return;

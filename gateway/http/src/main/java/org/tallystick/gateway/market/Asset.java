@@ -214,6 +214,15 @@ public final class Asset {
         return Sparse.object().put("assetID", id).put("ticker", ticker());
     }
 
+    /** Begins the description of an order in this instrument after an event. */
+    OrderJson orderAt(EventRow event) {
+        OrderJson order = new OrderJson();
+        order.instrument(id, ticker(), priceDecimals, qtyDecimals);
+        order.seq = event.seq();
+        order.timeNs = event.timeNs();
+        return order;
+    }
+
     /** {@return its definition} */
     public ObjectNode json() {
         Terms now = terms;

@@ -4,6 +4,7 @@ import static org.tallystick.archive.table.TableRows.ABSENT;
 
 import com.fasterxml.jackson.annotation.JsonValue;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.util.List;
 import java.util.Objects;
@@ -14,11 +15,13 @@ import org.tallystick.archive.table.ExportColumn.Numeric;
 import org.tallystick.archive.table.ExportColumn.Text;
 import org.tallystick.archive.table.ExportTable;
 import org.tallystick.client.protection.Refusal;
+import org.tallystick.codecs.internal.QueuePriority;
 import org.tallystick.codecs.schema.DataDictionary;
 import org.tallystick.codecs.schema.FieldDefinition;
 import org.tallystick.codecs.schema.FieldKind;
 import org.tallystick.codecs.types.LimitKind;
 import org.tallystick.codecs.types.OrdStatus;
+import org.tallystick.codecs.types.RestateReason;
 import org.tallystick.codecs.types.Scope;
 import org.tallystick.gateway.http.ApiText;
 
@@ -39,8 +42,6 @@ public record OrderInfo(
             .filter(field -> field.role() != FieldDefinition.Role.REQUIRED)
             .filter(field -> !Set.of("price", "clOrdText", "standing").contains(field.name()))
             .toList();
-
-    private static final Set<String> KEEP_THE_PLACE = Set.of("DECREMENTED", "OTHER_FILLED", "POSITION_REDUCED");
 
     /** {@return an order that was just accepted or rejected} */
     public static OrderInfo entered(Asset asset, EventRow entry) {
@@ -79,8 +80,8 @@ public record OrderInfo(
             return new OrderInfo(asset, entry, change, event, placedSeq, notional.add(amount), trades + 1);
         }
         String restated = event.get(Text.RESTATE_REASON);
-        boolean isPlaced =
-                event.get(Numeric.PRIORITY_KEPT) == 0 || restated != null && !KEEP_THE_PLACE.contains(restated);
+        boolean isPlaced = event.get(Numeric.PRIORITY_KEPT) == 0
+                || restated != null && !QueuePriority.isKeptBy(RestateReason.valueOf(restated));
         return new OrderInfo(asset, entry, event, event, isPlaced ? event.seq() : placedSeq, notional, trades);
     }
 
@@ -173,41 +174,33 @@ public record OrderInfo(
 
     @JsonValue
     public ObjectNode json() {
-        String standing = isLive() ? Objects.requireNonNullElse(change.get(Text.STANDING), "ACTIVE") : null;
-        ObjectNode json = Sparse.object()
-                .put("orderID", Sparse.id(orderId()))
-                .put("clOrdId", Sparse.id(clOrdId()))
-                .put("clientOrderID", clientId())
-                .put("assetID", asset.id())
-                .put("ticker", asset.ticker())
-                .put("accountID", accountId())
-                .put("side", entry.get(Text.SIDE))
-                .put("type", entry.get(Text.ORD_TYPE))
-                .put("timeInForce", entry.get(Text.TIME_IN_FORCE))
-                .put("limit", asset.price(change.get(Numeric.PRICE)))
-                .put("qty", asset.quantity(quantity()))
-                .put("openQty", asset.quantity(openQty()))
-                .put("filledQty", asset.quantity(filledQty()))
-                .put("averagePrice", asset.average(notional, BigInteger.valueOf(filledQty())))
-                .put("status", status().name())
-                .put("reason", reason())
-                .put("standing", standing)
-                .put("entryID", Sparse.number("ACTIVE".equals(standing) ? placedSeq : ABSENT));
         Refusal refusal = refusalOf(entry);
-        if (refusal != null) {
-            json.set("refusal", asset.refusal(refusal));
-        }
-        return withTerms(json).put("created", ApiText.time(entry.timeNs())).setAll(Sparse.at(last));
+        OrderJson order = asset.orderAt(last);
+        order.orderId = orderId();
+        order.clOrdId = clOrdId();
+        order.clientId = clientId();
+        order.accountId = accountId();
+        order.side = entry.get(Text.SIDE);
+        order.type = entry.get(Text.ORD_TYPE);
+        order.timeInForce = entry.get(Text.TIME_IN_FORCE);
+        order.flags = entry.get(Text.FLAGS);
+        order.limit = change.get(Numeric.PRICE);
+        order.qty = quantity();
+        order.openQty = openQty();
+        order.filledQty = filledQty();
+        order.notional = new BigDecimal(notional);
+        order.status = status();
+        order.reason = reason();
+        order.standing = change.find(Text.STANDING);
+        order.placedSeq = placedSeq;
+        order.createdNs = entry.timeNs();
+        order.refusal = refusal == null ? null : asset.refusal(refusal);
+        order.attributes = this::writeTerms;
+        return Sparse.written(order::writeOrder);
     }
 
-    private ObjectNode withTerms(ObjectNode json) {
-        String flags = Objects.requireNonNullElse(entry.get(Text.FLAGS), "");
+    private void writeTerms(JsonFields json) {
         boolean isDark = String.valueOf(entry.get(Text.ORD_TYPE)).startsWith("DARK");
-        json.put("postOnly", flags.contains("POST_ONLY") ? Boolean.TRUE : null)
-                .put("reduceOnly", flags.contains("REDUCE_ONLY") ? Boolean.TRUE : null)
-                .put("onMark", flags.contains("ON_MARK") ? Boolean.TRUE : null)
-                .put("shortSale", flags.contains("SHORT_SALE") ? Boolean.TRUE : null)
-                .put("quote", flags.contains("QUOTE") ? Boolean.TRUE : null);
         for (FieldDefinition field : TERMS) {
             EventRow row = change.has(field) ? change : entry;
             String key = isDark && "pegOffset".equals(field.name()) ? "priceOffset" : field.http();
@@ -220,6 +213,5 @@ public record OrderInfo(
                 json.put(key, field.text(value, asset.priceDecimals(), asset.qtyDecimals()));
             }
         }
-        return json;
     }
 }

@@ -42,28 +42,24 @@ public record OwnFill(Asset asset, EventRow trade, boolean isBuy) {
     }
 
     public ObjectNode json() {
-        String side = isBuy ? "BUY" : "SELL";
-        String aggressor = trade.find(Text.AGGRESSOR);
         // The bust of a trade from before the gateway's history stands in for it, and has no fee.
         Currency currency = trade.table() == ExportTable.TRADES ? asset.currency() : null;
         long fee = trade.find(isBuy ? Numeric.BUY_FEE : Numeric.SELL_FEE);
-        return asset.trade(trade)
-                .<ObjectNode>without("aggressor")
-                .put("orderID", Sparse.id(orderId()))
-                .put("clOrdId", Sparse.id(trade.get(isBuy ? Numeric.BUY_CL_ORD_ID : Numeric.SELL_CL_ORD_ID)))
-                .put("clientOrderID", trade.find(isBuy ? Text.BUY_CL_ORD_TEXT : Text.SELL_CL_ORD_TEXT))
-                .put("assetID", asset.id())
-                .put("ticker", asset.ticker())
-                .put("accountID", accountId())
-                .put("side", side)
-                .put(
-                        "liquidity",
-                        aggressor == null
-                                ? null
-                                : aggressor.equals("NONE") ? "AUCTION" : aggressor.equals(side) ? "TAKER" : "MAKER")
-                .put("openQty", asset.quantity(openQty()))
-                .put("filledQty", asset.quantity(filledQty()))
-                .put("fee", currency == null ? null : currency.amount(fee == TableRows.ABSENT ? 0 : fee))
-                .put("feeCurrency", currency == null ? null : currency.symbol());
+        OrderJson order = asset.orderAt(trade);
+        order.orderId = orderId();
+        order.clOrdId = trade.get(isBuy ? Numeric.BUY_CL_ORD_ID : Numeric.SELL_CL_ORD_ID);
+        order.clientId = trade.find(isBuy ? Text.BUY_CL_ORD_TEXT : Text.SELL_CL_ORD_TEXT);
+        order.accountId = accountId();
+        order.side = isBuy ? "BUY" : "SELL";
+        order.openQty = openQty();
+        order.filledQty = filledQty();
+        return Sparse.written(json -> order.writeFill(
+                json,
+                trade.get(Numeric.TRADE_ID),
+                trade.get(Numeric.PRICE),
+                trade.get(Numeric.QTY),
+                trade.find(Text.AGGRESSOR),
+                currency == null ? null : currency.amount(fee == TableRows.ABSENT ? 0 : fee),
+                currency == null ? null : currency.symbol()));
     }
 }

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.math.BigDecimal;
 import java.util.LinkedHashMap;
+import java.util.function.Consumer;
 import org.tallystick.archive.store.HistoryStart;
 import org.tallystick.archive.table.EventRow;
 import org.tallystick.gateway.http.ApiText;
@@ -19,6 +20,24 @@ public final class Sparse extends LinkedHashMap<String, JsonNode> {
 
     public static ObjectNode object() {
         return new ObjectNode(JsonNodeFactory.instance, new Sparse());
+    }
+
+    static ObjectNode written(Consumer<JsonFields> writer) {
+        ObjectNode json = object();
+        writer.accept((name, value) -> {
+            if (value instanceof String text) {
+                json.put(name, text);
+            } else if (value instanceof Long number) {
+                json.put(name, number);
+            } else if (value instanceof Integer number) {
+                json.put(name, number);
+            } else if (value instanceof Boolean flag) {
+                json.put(name, flag);
+            } else {
+                json.set(name, (JsonNode) value);
+            }
+        });
+        return json;
     }
 
     /** {@return an object with the number and the time of an event} */
