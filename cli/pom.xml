@@ -243,6 +243,9 @@
                 <delete unless:set="archive.skip">
                   <fileset dir="${tallystick.root}" includes="target/tallystick-*.tar.gz" excludes="target/tallystick-${project.version}.tar.gz"/>
                 </delete>
+                <sync todir="${project.build.directory}/lib/bench">
+                  <fileset dir="${tallystick.root}/perf/target/bench"/>
+                </sync>
                 <!-- Copies, not links: earlier manuals pack and copy this folder. -->
                 <sync todir="${former.target}/lib">
                   <fileset dir="${project.build.directory}/lib"/>

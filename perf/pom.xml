@@ -58,15 +58,19 @@
       <groupId>com.fasterxml.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>
     </dependency>
+
+    <!-- The scope "provided" puts a library into lib/bench, and keeps it off the class path: see BenchLibraries. -->
     <dependency>
       <groupId>org.openjdk.jmh</groupId>
       <artifactId>jmh-core</artifactId>
+      <scope>provided</scope>
     </dependency>
 
     <!-- The peer. Of its dependencies its book and its pipeline need these and Agrona, for which it takes ours. -->
     <dependency>
       <groupId>exchange.core2</groupId>
       <artifactId>exchange-core</artifactId>
+      <scope>provided</scope>
       <exclusions>
         <exclusion>
           <groupId>*</groupId>
@@ -77,6 +81,7 @@
     <dependency>
       <groupId>exchange.core2</groupId>
       <artifactId>collections</artifactId>
+      <scope>provided</scope>
       <exclusions>
         <exclusion>
           <groupId>*</groupId>
@@ -87,6 +92,7 @@
     <dependency>
       <groupId>net.openhft</groupId>
       <artifactId>chronicle-bytes</artifactId>
+      <scope>provided</scope>
       <exclusions>
         <exclusion>
           <groupId>*</groupId>
@@ -97,6 +103,7 @@
     <dependency>
       <groupId>net.openhft</groupId>
       <artifactId>chronicle-core</artifactId>
+      <scope>provided</scope>
       <exclusions>
         <exclusion>
           <groupId>*</groupId>
@@ -107,18 +114,22 @@
     <dependency>
       <groupId>com.lmax</groupId>
       <artifactId>disruptor</artifactId>
+      <scope>provided</scope>
     </dependency>
     <dependency>
       <groupId>org.eclipse.collections</groupId>
       <artifactId>eclipse-collections-api</artifactId>
+      <scope>provided</scope>
     </dependency>
     <dependency>
       <groupId>org.eclipse.collections</groupId>
       <artifactId>eclipse-collections</artifactId>
+      <scope>provided</scope>
     </dependency>
     <dependency>
       <groupId>at.yawk.lz4</groupId>
       <artifactId>lz4-java</artifactId>
+      <scope>provided</scope>
     </dependency>
     <dependency>
       <groupId>org.slf4j</groupId>
@@ -163,6 +174,36 @@
                 <arg>-Xlint:-processing</arg>
                 <arg>-Xdoclint/package:-org.tallystick.perf.jmh_generated</arg>
               </compilerArgs>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-antrun-plugin</artifactId>
+        <executions>
+          <execution>
+            <!-- Before the tests, because those of tally load the libraries from here. -->
+            <id>bench-libraries</id>
+            <phase>process-classes</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <target>
+                <sync todir="${project.build.directory}/bench">
+                  <mappedresources>
+                    <intersect>
+                      <path refid="maven.compile.classpath"/>
+                      <difference>
+                        <path refid="maven.compile.classpath"/>
+                        <path refid="maven.runtime.classpath"/>
+                      </difference>
+                    </intersect>
+                    <flattenmapper/>
+                  </mappedresources>
+                </sync>
+              </target>
             </configuration>
           </execution>
         </executions>

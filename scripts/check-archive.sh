@@ -50,6 +50,18 @@ done < <(grep -roE --include='*.md' '\]\([^)# ]+' . | grep -vE '\]\([a-z]+:')
 ((links > 0 && ${#missing[@]} == 0)) || die "the manual links to files that cli/src/assembly/archive.xml does not pack: ${missing[*]-}"
 echo "check-archive: version $version; all $links relative links of the manual resolve"
 
+# Only benchmarks load lib/bench. Servers have the class path of tally.jar's manifest, or lib/*.
+"${JAVA_HOME:+$JAVA_HOME/bin/}jar" -xf tally.jar META-INF/MANIFEST.MF
+class_path="$(tr -d ' \r\n' <META-INF/MANIFEST.MF) $(echo lib/*.jar)"
+[[ ! $class_path =~ lib/(bench|jmh|jopt|commons-math|exchange-core|collections|chronicle|disruptor|eclipse|lz4) ]] ||
+    die "${BASH_REMATCH[0]} is on the class path of the servers"
+bench=(bin/tally bench engine --profile equity --rounds 1 --count 1000 --resting 0 --instruments 0 --clear 2)
+"${bench[@]}" >bench.log || die "the benchmark of the engine failed: $(<bench.log)"
+# JMH exits with 0 when its fork fails.
+[[ $(bin/tally bench jmh insert) == *'Result "'* ]] || die "JMH measured nothing"
+rm -r lib/bench
+[[ $("${bench[@]}" 2>&1) == *'lib/bench, which are missing'* ]] || die "a benchmark does not report that lib/bench is missing"
+
 bin/tally demo --count 4000 --durability memory
 
 # A program with only lib/* logs warnings to standard error, and nothing else.

@@ -45,7 +45,7 @@ public final class ApiCheck {
 
     private ApiCheck() throws IOException {
         try (Stream<Path> files = Files.list(Path.of("cli/target/lib"))) {
-            jars = files.sorted().toList();
+            jars = files.filter(Files::isRegularFile).sorted().toList();
         }
     }
 

@@ -11,6 +11,7 @@
       <includes>
         <include>tally.jar</include>
         <include>lib/tally-logging.jar</include>
+        <include>lib/bench/*.jar</include>
       </includes>
     </fileSet>
     <fileSet>

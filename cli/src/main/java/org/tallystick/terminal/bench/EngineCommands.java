@@ -1,12 +1,13 @@
 package org.tallystick.terminal.bench;
 
+import java.io.IOException;
 import java.util.List;
 import java.util.stream.Stream;
 import org.tallystick.codecs.MessageLimits;
 import org.tallystick.flow.generate.FlowProfile;
+import org.tallystick.perf.BenchLibraries;
 import org.tallystick.perf.EngineBenchmark;
 import org.tallystick.perf.LongWorkBenchmark;
-import org.tallystick.perf.MarketMicrobenchmarks;
 import org.tallystick.perf.MemoryBenchmark;
 import org.tallystick.perf.cluster.ReplayBenchmark;
 import org.tallystick.perf.mix.MixChoice;
@@ -130,7 +131,7 @@ final class EngineCommands {
             check(
                     bundleSize >= 1 && bundleSize <= MessageLimits.MAX_BUNDLE_COUNT,
                     "--bundle: expected 1 to " + MessageLimits.MAX_BUNDLE_COUNT);
-            return new EngineBenchmark(
+            return BenchLibraries.withPeer(new EngineBenchmark(
                     plain,
                     series("--resting", resting, MOST_RESTING),
                     series("--instruments", instruments, MOST_INSTRUMENTS),
@@ -141,7 +142,7 @@ final class EngineCommands {
                     clearedAccounts == null ? 0 : clearedAccounts,
                     accounts,
                     bundleSize,
-                    plain.size() < profiles.size());
+                    plain.size() < profiles.size()));
         }
 
         private FlowProfile plainProfile(String name) {
@@ -269,8 +270,8 @@ final class EngineCommands {
         private String pattern;
 
         @Override
-        public Integer call() {
-            MarketMicrobenchmarks.run(pattern);
+        public Integer call() throws IOException {
+            BenchLibraries.runJmh(pattern);
             return ExitCodes.DONE;
         }
     }
