@@ -21,6 +21,7 @@ import org.tallystick.codecs.entry.UncrossRequestDecoder;
 import org.tallystick.codecs.keys.KeyRole;
 import org.tallystick.codecs.types.FrameJoining;
 import org.tallystick.codecs.types.RejectReason;
+import org.tallystick.engine.book.Orders;
 import org.tallystick.engine.event.EventSink;
 import org.tallystick.engine.market.Exchange;
 import org.tallystick.engine.request.InstrumentDefinition;
@@ -29,16 +30,16 @@ import org.tallystick.engine.session.KeyCommands;
 import org.tallystick.engine.session.Participant;
 import org.tallystick.engine.session.Participants;
 import org.tallystick.engine.session.Session;
-import org.tallystick.engine.session.TokenCommands;
 
 /** Decodes and applies the commands of operators and auditors: reference data, trading phases, hashes. */
 final class AdminCommands {
-    private final ExchangeEngine engine;
+    private final TradingVenue venue;
+    private final Orders orders;
+    private final LongSupplier stateHash;
     private final Exchange exchange;
     private final Participants participants;
     private final Accounts accounts;
     private final KeyCommands keys;
-    private final TokenCommands tokens;
     private final SessionRemovals removals;
     private final EventSink events;
 
@@ -51,11 +52,11 @@ final class AdminCommands {
     private final SelfTradeDefaultRequestDecoder selfTradeDefault = new SelfTradeDefaultRequestDecoder();
     private final int[] represented = new int[MessageLimits.MAX_GROUP_ENTRIES];
 
-    AdminCommands(
-            ExchangeEngine engine, TradingVenue venue, KeyCommands keys, EventSink events, LongSupplier logTimeNs) {
-        this.engine = engine;
+    AdminCommands(TradingVenue venue, Orders orders, KeyCommands keys, EventSink events, LongSupplier stateHash) {
+        this.venue = venue;
+        this.orders = orders;
+        this.stateHash = stateHash;
         this.keys = keys;
-        this.tokens = new TokenCommands(venue.participants(), keys.connections(), events, logTimeNs);
         this.removals = new SessionRemovals(venue);
         this.exchange = venue.exchange();
         this.participants = venue.participants();
@@ -71,13 +72,7 @@ final class AdminCommands {
                 keys.revoke(session, new KeyRevocationDecoder().wrap(buffer, body, blockLength, version));
             case KeyListRequestDecoder.TEMPLATE_ID ->
                 keys.list(session, new KeyListRequestDecoder().wrap(buffer, body, blockLength, version));
-            default -> {
-                if (TokenCommands.include(templateId)) {
-                    tokens.dispatch(session, templateId, version, blockLength, buffer, body);
-                } else {
-                    administer(session, templateId, version, blockLength, buffer, body);
-                }
-            }
+            default -> administer(session, templateId, version, blockLength, buffer, body);
         }
     }
 
@@ -124,7 +119,8 @@ final class AdminCommands {
             }
             case HashRequestDecoder.TEMPLATE_ID -> {
                 if (isAllowed || hasRole(session, Participant.AUDITOR)) {
-                    events.hashReported(session.id(), engine.marketHash(), engine.stateHash(), engine.eventSeq());
+                    events.hashReported(
+                            session.id(), venue.marketHash(orders), stateHash.getAsLong(), events.eventSeq());
                     return;
                 }
             }
@@ -177,7 +173,7 @@ final class AdminCommands {
     }
 
     private RejectReason joinFrames(FrameJoiningRequestDecoder request) {
-        engine.venue().sessions().joinFrames(request.joining() == FrameJoining.ON);
+        venue.sessions().joinFrames(request.joining() == FrameJoining.ON);
         events.frameJoiningSet(request.joining());
         return RejectReason.NONE;
     }

@@ -13,6 +13,7 @@ import org.tallystick.codecs.entry.CommandHeaderDecoder;
 import org.tallystick.codecs.entry.DelistRequestDecoder;
 import org.tallystick.codecs.entry.FreezeRequestDecoder;
 import org.tallystick.codecs.entry.MarkRequestDecoder;
+import org.tallystick.codecs.entry.ParticipantClosureRequestDecoder;
 import org.tallystick.codecs.entry.RenameRequestDecoder;
 import org.tallystick.codecs.entry.RepresentRequestDecoder;
 import org.tallystick.codecs.entry.RolesRequestDecoder;
@@ -55,12 +56,6 @@ final class ChangeCommands {
         this.resizer = resizer;
         venue = capacities.venue();
         customers = new CustomerChanges(venue, new AccessChanges(keys), events);
-    }
-
-    static boolean include(int templateId) {
-        return templateId >= AmendRequestDecoder.TEMPLATE_ID && templateId <= CapacityRequestDecoder.TEMPLATE_ID
-                || templateId == ClosureCheckDecoder.TEMPLATE_ID
-                || templateId == ClockResetRequestDecoder.TEMPLATE_ID;
     }
 
     void dispatch(Session session, int templateId, DirectBuffer from, int offset) {
@@ -171,7 +166,9 @@ final class ChangeCommands {
                         templateId == FreezeRequestDecoder.TEMPLATE_ID);
             case ClosureCheckDecoder.TEMPLATE_ID ->
                 checkClosure(participant, wrap(new ClosureCheckDecoder()).accountId());
-            default -> customers.close(sender, participant, clock.transaction().logTimeNs);
+            case ParticipantClosureRequestDecoder.TEMPLATE_ID ->
+                customers.close(sender, participant, clock.transaction().logTimeNs);
+            default -> Problem.of(RejectReason.UNKNOWN_TEMPLATE);
         };
     }
 

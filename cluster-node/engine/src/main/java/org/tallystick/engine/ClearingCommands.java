@@ -37,6 +37,7 @@ import org.tallystick.codecs.entry.ShardResetRequestDecoder;
 import org.tallystick.codecs.entry.ShardTransferRequestDecoder;
 import org.tallystick.codecs.entry.TransferRequestDecoder;
 import org.tallystick.codecs.entry.WithdrawalRequestDecoder;
+import org.tallystick.codecs.internal.CommandHandler;
 import org.tallystick.codecs.types.InstrumentKind;
 import org.tallystick.codecs.types.PayoutSource;
 import org.tallystick.codecs.types.RejectReason;
@@ -91,13 +92,6 @@ final class ClearingCommands {
         this.events = events;
         instruments = venue.exchange().instruments();
         clearing = venue.exchange().clearing();
-    }
-
-    static boolean include(int templateId) {
-        return templateId >= AssetDefinitionDecoder.TEMPLATE_ID && templateId <= FeeRatesRequestDecoder.TEMPLATE_ID
-                || templateId >= ShardTransferRequestDecoder.TEMPLATE_ID
-                        && templateId <= PriceConfirmationRequestDecoder.TEMPLATE_ID
-                || templateId >= ShardReceiptDecoder.TEMPLATE_ID && templateId <= ShardExcessRequestDecoder.TEMPLATE_ID;
     }
 
     void dispatch(Session session, int templateId, DirectBuffer from, int offset) {
@@ -241,7 +235,9 @@ final class ClearingCommands {
         venue.references().follow(next);
         if (!wasInForce && venue.references().isInForce()) {
             venue.requests().forEach(key -> {
-                if (key.keyHigh == REFERENCE_KEY && key.reason == RejectReason.NONE && include(key.templateId)) {
+                if (key.keyHigh == REFERENCE_KEY
+                        && key.reason == RejectReason.NONE
+                        && CommandHandler.of(key.templateId) == CommandHandler.CLEARING) {
                     venue.references().takeOver(key.participantId, key.keyLow, key.timeNs);
                 }
             });
@@ -375,8 +371,9 @@ final class ClearingCommands {
             case PriceConfirmationRequestDecoder.TEMPLATE_ID ->
                 runs.confirm(
                         instrument, wrap(new PriceConfirmationRequestDecoder()).price());
-            default ->
+            case FinalPriceRequestDecoder.TEMPLATE_ID ->
                 runs.expire(instrument, wrap(new FinalPriceRequestDecoder()).price());
+            default -> Problem.of(RejectReason.UNKNOWN_TEMPLATE);
         };
     }
 }

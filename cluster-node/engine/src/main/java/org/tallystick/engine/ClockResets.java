@@ -1,6 +1,5 @@
 package org.tallystick.engine;
 
-import java.util.function.LongConsumer;
 import org.tallystick.codecs.internal.ClockResetRules;
 import org.tallystick.codecs.types.ClockMode;
 import org.tallystick.codecs.types.RejectReason;
@@ -9,8 +8,7 @@ import org.tallystick.engine.request.Problem;
 import org.tallystick.engine.session.Tokens;
 
 /** Sets engine time back to log time, as {@code docs/operating/clocks.md} says. New state that holds a time needs a rule here. */
-record ClockResets(
-        TradingVenue venue, Tokens tokens, EventSink events, Transaction transaction, LongConsumer engineTime) {
+record ClockResets(TradingVenue venue, Tokens tokens, EventSink events, Transaction transaction) {
     /** Returns why not, or null. The transaction must not have emitted a frame, which would have the old time. */
     Problem apply(long operatorNs) {
         long fromNs = transaction.engineTimeNs;
@@ -26,7 +24,6 @@ record ClockResets(
         }
 
         venue.sessions().clock().beforeReset(toNs);
-        engineTime.accept(toNs);
         transaction.engineTimeNs(toNs);
         transaction.countClockResets(venue.sessions().clock().resets());
         events.clockReset(toNs, fromNs);

@@ -4,11 +4,9 @@ import org.agrona.DirectBuffer;
 import org.tallystick.codecs.CommandFields;
 import org.tallystick.codecs.CommandValidator;
 import org.tallystick.codecs.MessageLimits;
-import org.tallystick.codecs.entry.AccountClosureRequestDecoder;
 import org.tallystick.codecs.entry.AccountDefinitionDecoder;
 import org.tallystick.codecs.entry.AlertCancelRequestDecoder;
 import org.tallystick.codecs.entry.HashRequestDecoder;
-import org.tallystick.codecs.entry.ListRequestDecoder;
 import org.tallystick.codecs.entry.MassQuoteDecoder;
 import org.tallystick.codecs.entry.MessageHeaderDecoder;
 import org.tallystick.codecs.entry.NewAlertDecoder;
@@ -24,6 +22,7 @@ import org.tallystick.codecs.entry.OrderMassCancelRequestDecoder;
 import org.tallystick.codecs.entry.OrderReduceRequestDecoder;
 import org.tallystick.codecs.entry.OrderStatusRequestDecoder;
 import org.tallystick.codecs.entry.ParticipantDefinitionDecoder;
+import org.tallystick.codecs.internal.CommandHandler;
 import org.tallystick.codecs.types.ChangeKind;
 import org.tallystick.codecs.types.OrdType;
 import org.tallystick.codecs.types.QuantityMeaning;
@@ -35,7 +34,6 @@ import org.tallystick.engine.alert.Alerts;
 import org.tallystick.engine.book.Orders;
 import org.tallystick.engine.book.Term;
 import org.tallystick.engine.event.EventSink;
-import org.tallystick.engine.event.FrameEncoder;
 import org.tallystick.engine.event.TermsCodec;
 import org.tallystick.engine.market.Exchange;
 import org.tallystick.engine.request.MassCancel;
@@ -47,18 +45,16 @@ import org.tallystick.engine.session.Accounts;
 import org.tallystick.engine.session.Participant;
 import org.tallystick.engine.session.Participants;
 import org.tallystick.engine.session.Session;
-import org.tallystick.engine.session.TokenCommands;
 
-/** Decodes sequenced messages whose bytes were validated, decides who may ask for what, and calls the market. */
+/**
+ * Decodes validated orders, quotes and alerts, decides who may ask for what, and calls the market. It sees every sequenced message
+ * first, so that orders need no routing, and passes the others to the {@link CommandRouter}.
+ */
 final class CommandDispatcher {
     private final Exchange exchange;
     private final Participants participants;
     private final Accounts accounts;
-    private final AdminCommands admin;
-    private final ChangeCommands changes;
-    private final ControlCommands controls;
-    private final ClearingCommands clearing;
-    private final ListPages lists;
+    private final CommandRouter router;
     private final Alerts alerts;
     private final EventSink events;
 
@@ -70,7 +66,6 @@ final class CommandDispatcher {
     private final NewOrderPairDecoder newOrderPair = new NewOrderPairDecoder();
     private final NewOrderBracketDecoder newOrderBracket = new NewOrderBracketDecoder();
     private final OrderChangeRequestDecoder changeRequest = new OrderChangeRequestDecoder();
-    private final ListRequestDecoder listRequest = new ListRequestDecoder();
     private final NewAlertDecoder newAlert = new NewAlertDecoder();
     private final AlertCancelRequestDecoder alertCancel = new AlertCancelRequestDecoder();
     private final MassQuoteDecoder massQuote = new MassQuoteDecoder();
@@ -83,25 +78,19 @@ final class CommandDispatcher {
     private final OrderChange change = new OrderChange();
     private final MassCancel massCancel = new MassCancel();
 
-    CommandDispatcher(
-            TradingVenue venue, AdminCommands admin, ChangeCommands changes, ListPages lists, FrameEncoder events) {
+    CommandDispatcher(TradingVenue venue, CommandRouter router, EventSink events) {
         this.exchange = venue.exchange();
         this.participants = venue.participants();
         this.accounts = venue.accounts();
-        this.admin = admin;
-        this.changes = changes;
-        this.controls = new ControlCommands(venue, events);
-        this.clearing = new ClearingCommands(venue, events, events.reports());
-        this.lists = lists;
+        this.router = router;
         this.alerts = venue.alerts();
         this.events = events;
     }
 
     /** A list tells the clock mode, so its sender cannot know it yet. Notes and tokens have no effect on the market. */
     static boolean needsNoTime(int templateId) {
-        return templateId == ListRequestDecoder.TEMPLATE_ID
-                || SessionNotes.include(templateId)
-                || TokenCommands.include(templateId);
+        CommandHandler handler = CommandHandler.of(templateId);
+        return handler == CommandHandler.LISTS || handler == CommandHandler.NOTES || handler == CommandHandler.TOKENS;
     }
 
     /** Whether a message can stand for a row of a flow. A flow's runner sends the others when it needs them. */
@@ -151,8 +140,6 @@ final class CommandDispatcher {
             Session session, int templateId, int version, int blockLength, DirectBuffer buffer, int body) {
         RejectReason reason = RejectReason.NONE;
         switch (templateId) {
-            case ListRequestDecoder.TEMPLATE_ID ->
-                reason = lists.answer(session, listRequest.wrap(buffer, body, blockLength, version));
             case NewAlertDecoder.TEMPLATE_ID ->
                 reason = setAlert(session, newAlert.wrap(buffer, body, blockLength, version));
             case AlertCancelRequestDecoder.TEMPLATE_ID ->
@@ -163,24 +150,7 @@ final class CommandDispatcher {
                     events.commandRejected(session.id(), templateId, EventSink.NO_ENTITY, problem);
                 }
             }
-            default -> {
-                long instrumentRevision = exchange.instruments().ids().revision();
-                long accountRevision = accounts.ids().revision();
-                if (ControlCommands.include(templateId)) {
-                    controls.dispatch(session, templateId, buffer, body);
-                } else if (ClearingCommands.include(templateId)) {
-                    clearing.dispatch(session, templateId, buffer, body);
-                } else if (ChangeCommands.include(templateId)) {
-                    changes.dispatch(session, templateId, buffer, body);
-                } else {
-                    admin.dispatch(session, templateId, version, blockLength, buffer, body);
-                }
-                if (instrumentRevision != exchange.instruments().ids().revision()
-                        || templateId == AccountClosureRequestDecoder.TEMPLATE_ID
-                                && accountRevision != accounts.ids().revision()) {
-                    lists.announceDirectory();
-                }
-            }
+            default -> reason = router.route(session, templateId, version, blockLength, buffer, body);
         }
         if (reason != RejectReason.NONE) {
             events.commandRejected(session.id(), templateId, EventSink.NO_ENTITY, reason);

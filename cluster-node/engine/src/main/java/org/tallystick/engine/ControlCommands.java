@@ -67,11 +67,6 @@ final class ControlCommands {
         this.events = events;
     }
 
-    static boolean include(int templateId) {
-        return templateId == MassCancelRequestDecoder.TEMPLATE_ID
-                || templateId >= AuctionEndRequestDecoder.TEMPLATE_ID && templateId <= SharesRequestDecoder.TEMPLATE_ID;
-    }
-
     void dispatch(Session session, int templateId, DirectBuffer from, int offset) {
         sender = session;
         buffer = from;
@@ -138,10 +133,11 @@ final class ControlCommands {
             case ScheduleRequestDecoder.TEMPLATE_ID ->
                 exchange.calendars()
                         .follow(instrument, wrap(new ScheduleRequestDecoder()).calendar());
-            default -> {
+            case StepRequestDecoder.TEMPLATE_ID -> {
                 StepRequestDecoder message = wrap(new StepRequestDecoder());
                 yield exchange.calendars().override(instrument, message.stepAction(), message.movedTo());
             }
+            default -> Problem.of(RejectReason.UNKNOWN_TEMPLATE);
         };
     }
 

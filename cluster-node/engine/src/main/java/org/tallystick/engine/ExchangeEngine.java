@@ -5,21 +5,10 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.tallystick.codecs.CommandValidator;
 import org.tallystick.codecs.Rules;
-import org.tallystick.codecs.TaggedTerms;
 import org.tallystick.codecs.bundle.BundleReader;
 import org.tallystick.codecs.bundle.internal.RowReader;
-import org.tallystick.codecs.entry.BlockHashDecoder;
-import org.tallystick.codecs.entry.BundleDecoder;
 import org.tallystick.codecs.entry.ClockResetRequestDecoder;
-import org.tallystick.codecs.entry.CommandRowsDecoder;
-import org.tallystick.codecs.entry.GenesisDecoder;
-import org.tallystick.codecs.entry.MemoryStatementDecoder;
-import org.tallystick.codecs.entry.MessageHeaderDecoder;
-import org.tallystick.codecs.entry.RulesUpgradeDecoder;
-import org.tallystick.codecs.entry.TerminateDecoder;
 import org.tallystick.codecs.keys.KeyRole;
-import org.tallystick.codecs.snapshot.SnapshotHeaderDecoder;
-import org.tallystick.codecs.snapshot.SnapshotHeaderEncoder;
 import org.tallystick.codecs.types.CauseKind;
 import org.tallystick.codecs.types.ClockMode;
 import org.tallystick.codecs.types.RejectReason;
@@ -33,12 +22,9 @@ import org.tallystick.engine.request.Problem;
 import org.tallystick.engine.session.Admission;
 import org.tallystick.engine.session.Connections;
 import org.tallystick.engine.session.Generations;
-import org.tallystick.engine.session.KeyCommands;
 import org.tallystick.engine.session.ReportRing;
 import org.tallystick.engine.session.Session;
 import org.tallystick.engine.session.SessionReplies;
-import org.tallystick.engine.snapshot.SnapshotException;
-import org.tallystick.engine.snapshot.SnapshotReader;
 import org.tallystick.engine.snapshot.SnapshotWriter;
 import org.tallystick.engine.snapshot.StateCopy;
 
@@ -53,50 +39,59 @@ import org.tallystick.engine.snapshot.StateCopy;
  */
 public final class ExchangeEngine {
     private final EgressSink egress;
-    private final long indexSeed;
     private final Transaction transaction = new Transaction();
     private final Orders orders;
     private final Connections connections = new Connections();
-    private final CommandValidator newest = new CommandValidator();
-    private final ClusterMessages cluster = new ClusterMessages(connections);
     private final BundleReader bundle = new BundleReader();
     private final RowReader rows = new RowReader();
-    private final SessionReplies replies;
     private final FrameEncoder events;
     private final Blocks blocks;
-    private final SessionNotes notes;
+    private final EngineParts parts;
+    private final EngineSnapshots snapshots;
     private final EngineCounts counts = new EngineCounts(this, connections);
 
     // Replaced by the genesis, and when its rules or capacity limits change.
     private CommandValidator validator;
     private TradingVenue venue;
-    private SessionCommands sessionCommands;
-    private KeyCommands keys;
+    private CommandRouter router;
+    private MessageRejects rejects;
     private AdminCommands admin;
+    private SessionNotes notes;
     private CommandDispatcher dispatcher;
     private KeyedCommands keyed;
     private RowCommands rowCommands;
     private boolean takesBundles;
     private boolean takesRows;
 
-    private long engineTimeNs;
-
-    private long logPosition;
-    private long timerFirings;
-
-    private SnapshotReader snapshotReader;
-    private SnapshotSink hashed = (buffer, offset, length) -> {};
-
     /** Makes an engine without a past. The seed scatters hash indexes and never changes a result. */
     public ExchangeEngine(FrameSink frames, EgressSink egress, long indexSeed) {
         this.egress = egress;
-        this.indexSeed = indexSeed;
-        this.orders = new Orders(indexSeed);
-        this.replies = new SessionReplies(egress);
-        this.events = new FrameEncoder(frames, orders, new ReportEncoder(new Rings(), orders), this::onReject);
-        this.blocks = new Blocks(events);
-        this.notes = new SessionNotes(events);
-        open(Genesis.NOT_YET);
+        orders = new Orders(indexSeed);
+        events = new FrameEncoder(frames, orders, new ReportEncoder(new Rings(), orders), this::onReject);
+        blocks = new Blocks(events);
+        SessionReplies replies = new SessionReplies(egress);
+        parts = new EngineParts(transaction, orders, connections, blocks, events, replies, egress, counts, indexSeed);
+        snapshots = new EngineSnapshots(parts, this::serve);
+        serve(parts.newVenue(Genesis.NOT_YET));
+    }
+
+    /** Puts a venue's rules and capacity limits in force. Whatever an order passes through is a field here. */
+    private void serve(TradingVenue next) {
+        venue = next;
+        Genesis genesis = venue.genesis();
+        connections.bound(genesis.maxConnections());
+        egress.onRules(genesis);
+        takesBundles = genesis.rules().has(Rules.Feature.BUNDLES);
+        takesRows = genesis.rules().has(Rules.Feature.ROWS);
+        parts.replies().follow(genesis.rules());
+        validator = CommandValidator.ofRules(genesis.rules().version());
+        router = new CommandRouter(parts, venue, snapshots, this::serve);
+        rejects = new MessageRejects(parts, venue, validator, router.cluster);
+        admin = router.admin;
+        notes = router.notes;
+        dispatcher = new CommandDispatcher(venue, router, events);
+        keyed = new KeyedCommands(venue, dispatcher, events);
+        rowCommands = new RowCommands(venue, events, egress);
     }
 
     private void onReject(RejectReason reason) {
@@ -121,13 +116,13 @@ public final class ExchangeEngine {
     public void onConnectionOpen(
             long connectionId, long logTimeNs, long logPosition, DirectBuffer principal, int offset, int length) {
         begin(CauseKind.CONNECTION, logTimeNs, logPosition);
-        keys.open(connectionId, venue.genesis().rules(), principal, offset, length);
+        router.keys.open(connectionId, venue.genesis().rules(), principal, offset, length);
         events.end();
     }
 
     public void onConnectionClose(long connectionId, long logTimeNs, long logPosition) {
         begin(CauseKind.CONNECTION, logTimeNs, logPosition);
-        venue.exchange().advance(engineTimeNs, false);
+        venue.exchange().advance(transaction.engineTimeNs, false);
         venue.sessions().onClose(connectionId);
         connections.close(connectionId);
         venue.settle();
@@ -224,12 +219,8 @@ public final class ExchangeEngine {
         begin(CauseKind.CONNECTION, logTimeNs, logPosition);
         counts.commands++;
         RejectReason reason = validator.validateFrame(buffer, offset, length);
-        if (reason != RejectReason.NONE && isOfNewerRules(reason, buffer, offset, length)) {
-            applyNewer(connectionId, reason, buffer, offset);
-        } else if (reason != RejectReason.NONE) {
-            boolean isBadBundle = validator.templateId() == BundleDecoder.TEMPLATE_ID && takesBundles()
-                    || validator.templateId() == CommandRowsDecoder.TEMPLATE_ID && takesRows;
-            refuse(connectionId, isBadBundle ? RejectReason.BAD_GROUP : reason);
+        if (reason != RejectReason.NONE) {
+            rejects.onInvalidFrame(connectionId, reason, buffer, offset, length);
         } else if (validator.isSequenced()) {
             applySequenced(connectionId, buffer, offset);
         } else {
@@ -244,14 +235,14 @@ public final class ExchangeEngine {
         begin(CauseKind.TIMER, logTimeNs, logPosition);
         counts.timerFirings++;
         if (hasGenesis()) {
-            timerFirings++;
-            venue.exchange().advanceByTimer(engineTimeNs);
+            transaction.timerFirings++;
+            venue.exchange().advanceByTimer(transaction.engineTimeNs);
             transaction.dueEventSeq = events.eventSeq();
             venue.sessions().onTimer(venue.genesis().maxWorkPerStep());
-            venue.exchange().onTimer(timerFirings);
+            venue.exchange().onTimer(transaction.timerFirings);
             venue.alerts().trigger();
-            venue.requests().expire(engineTimeNs, venue.genesis().maxWorkPerStep());
-            if (timerFirings % Blocks.FIRINGS_PER_BLOCK == 0) {
+            venue.requests().expire(transaction.engineTimeNs, venue.genesis().maxWorkPerStep());
+            if (transaction.timerFirings % Blocks.FIRINGS_PER_BLOCK == 0) {
                 events.blockEnded(blocks.lastBlock() + 1);
                 blocks.onBlockEnd(events.runningHash());
             }
@@ -269,7 +260,7 @@ public final class ExchangeEngine {
 
     /** The log up to here came from a backup. This has no events: the generation begins with the next term. */
     public void onRestore(long logTimeNs, long logPosition, boolean isShard) {
-        this.logPosition = logPosition;
+        transaction.inputPosition = logPosition;
         if (hasGenesis()) {
             venue.sessions().generations().mark(new Generations.Marker(logTimeNs, isShard));
         }
@@ -286,17 +277,18 @@ public final class ExchangeEngine {
     }
 
     private void begin(CauseKind cause, long logTimeNs, long logPosition) {
+        long engineTimeNs = transaction.engineTimeNs;
         if (venue.genesis().clockMode() == ClockMode.LOG) {
             engineTimeNs = Math.max(engineTimeNs, logTimeNs);
         }
-        this.logPosition = logPosition;
+        transaction.inputPosition = logPosition;
         transaction.begin(cause, logPosition, logTimeNs, engineTimeNs);
         events.begin(transaction);
     }
 
     private void applySequenced(long connectionId, DirectBuffer buffer, int offset) {
         if (!hasGenesis()) {
-            refuse(connectionId, RejectReason.NO_GENESIS);
+            rejects.reject(connectionId, RejectReason.NO_GENESIS);
             return;
         }
         int sessionId = validator.sessionId();
@@ -316,10 +308,7 @@ public final class ExchangeEngine {
         RejectReason reason = advanceTime(validator.transactTime());
         if (reason == RejectReason.NONE) {
             reason = validator.validateFields();
-            if (reason != RejectReason.NONE
-                    && (ControlCommands.include(templateId)
-                            || ClearingCommands.include(templateId)
-                            || ChangeCommands.include(templateId))) {
+            if (reason != RejectReason.NONE && CommandRouter.namesBadField(templateId)) {
                 events.commandRejected(
                         sessionId, templateId, EventSink.NO_ENTITY, new Problem(reason, validator.badField()));
                 return;
@@ -331,16 +320,12 @@ public final class ExchangeEngine {
                 && !admin.isAllowedByKey(session, templateId, buffer, offset)) {
             reason = RejectReason.MISSING_ROLE;
         }
-        if (reason == RejectReason.NONE) {
-            if (SessionNotes.include(templateId)) {
-                notes.apply(venue, session, templateId, buffer, offset);
-            } else if (KeyedCommands.isKeyed(validator, buffer, offset)) {
-                keyed.dispatch(session, validator, buffer, offset, transaction);
-            } else {
-                dispatcher.dispatch(session, validator, buffer, offset);
-            }
-        } else {
+        if (reason != RejectReason.NONE) {
             events.commandRejected(sessionId, templateId, EventSink.NO_ENTITY, reason);
+        } else if (KeyedCommands.isKeyed(validator, buffer, offset)) {
+            keyed.dispatch(session, validator, buffer, offset, transaction);
+        } else {
+            dispatcher.dispatch(session, validator, buffer, offset);
         }
     }
 
@@ -351,151 +336,21 @@ public final class ExchangeEngine {
                         ? RejectReason.NONE
                         : RejectReason.MISSING_FIELD;
             }
-            engineTimeNs = Math.max(engineTimeNs, transactTimeNs);
-            transaction.engineTimeNs(engineTimeNs);
-            venue.exchange().advance(engineTimeNs, CommandDispatcher.canBeFlowRow(validator.templateId()));
+            transaction.engineTimeNs = Math.max(transaction.engineTimeNs, transactTimeNs);
+            venue.exchange().advance(transaction.engineTimeNs, CommandDispatcher.canBeFlowRow(validator.templateId()));
             venue.sessions().onFlowTime();
         } else if (validator.templateId() != ClockResetRequestDecoder.TEMPLATE_ID) {
-            venue.exchange().advance(engineTimeNs);
+            venue.exchange().advance(transaction.engineTimeNs);
         }
         transaction.dueEventSeq = events.eventSeq();
         return RejectReason.NONE;
     }
 
     private void applyUnsequenced(long connectionId, DirectBuffer buffer, int offset) {
-        RejectReason reason = validator.validateFields();
-        if (reason == RejectReason.NONE && validator.templateId() == GenesisDecoder.TEMPLATE_ID) {
-            reason = applyGenesis(connectionId, buffer, offset);
-        } else if (reason == RejectReason.NONE && !hasGenesis()) {
-            reason = RejectReason.NO_GENESIS;
-        } else if (reason == RejectReason.NONE && validator.templateId() == BlockHashDecoder.TEMPLATE_ID) {
-            reason = cluster.reportBlockHash(connectionId, validator, buffer, offset, blocks);
-        } else if (reason == RejectReason.NONE && validator.templateId() == MemoryStatementDecoder.TEMPLATE_ID) {
-            reason = new Capacities(venue, connections, blocks)
-                    .state(
-                            connectionId,
-                            new MemoryStatementDecoder()
-                                    .wrapAndApplyHeader(buffer, offset, new MessageHeaderDecoder()));
-        } else if (reason == RejectReason.NONE && validator.templateId() == RulesUpgradeDecoder.TEMPLATE_ID) {
-            reason = applyUpgrade(connectionId, buffer, offset);
-        } else if (reason == RejectReason.NONE) {
-            if (validator.templateId() == TerminateDecoder.TEMPLATE_ID) {
-                // Its cancels may move pegs, which must not meet an order that is due.
-                venue.exchange().advance(engineTimeNs, false);
-                transaction.dueEventSeq = events.eventSeq();
-            }
-            sessionCommands.dispatch(
-                    connectionId,
-                    validator.templateId(),
-                    validator.version(),
-                    validator.blockLength(),
-                    buffer,
-                    offset + MessageHeaderDecoder.ENCODED_LENGTH);
-        }
+        RejectReason reason = router.routeUnsequenced(connectionId, validator, buffer, offset);
         if (reason != RejectReason.NONE) {
-            refuse(connectionId, reason);
+            rejects.reject(connectionId, reason);
         }
-    }
-
-    private boolean isOfNewerRules(RejectReason reason, DirectBuffer buffer, int offset, int length) {
-        return newest.validateFrame(buffer, offset, length) == RejectReason.NONE
-                && (reason == RejectReason.UNKNOWN_TEMPLATE
-                        || reason == RejectReason.TRAILING_BYTES
-                        || reason == RejectReason.UNSUPPORTED_VERSION && newest.version() >= TaggedTerms.VERSION);
-    }
-
-    /**
-     * A message that the rules in force do not know. Unless it upgrades them, its event is that of an older release, which
-     * another node may still run. Only the reply, which is no part of the state, tells the client more.
-     */
-    private void applyNewer(long connectionId, RejectReason olderReason, DirectBuffer buffer, int offset) {
-        int templateId = newest.templateId();
-        // Releases that know version 2 at most refuse an upgrade that states a later schema.
-        RejectReason reason = templateId == RulesUpgradeDecoder.TEMPLATE_ID && newest.version() < TaggedTerms.VERSION
-                ? applyUpgrade(connectionId, buffer, offset)
-                : RejectReason.UNSUPPORTED_RULES;
-        if (reason != RejectReason.NONE) {
-            events.messageRefused(connectionId, validator.sessionId(), validator.clientSeq(), templateId, olderReason);
-            replies.messageReject(connectionId, newest.sessionId(), newest.clientSeq(), templateId, reason);
-        }
-    }
-
-    private RejectReason applyUpgrade(long connectionId, DirectBuffer buffer, int offset) {
-        int version = cluster.upgradeVersion(buffer, offset);
-        RejectReason reason = cluster.checkUpgrade(connectionId, version, venue);
-        if (reason != RejectReason.NONE) {
-            return reason;
-        }
-        Rules before = venue.genesis().rules();
-        ClearingCommands.upgradeReferences(venue, new Rules(version));
-        serve(venue.upgrade(version));
-        events.rulesUpgraded(version);
-        venue.exchange().upgradeFrom(before, engineTimeNs);
-        replies.rulesUpgraded(connectionId, version);
-        return RejectReason.NONE;
-    }
-
-    /** Puts a venue's rules and capacity limits in force. */
-    private void serve(TradingVenue next) {
-        venue = next;
-        Genesis genesis = venue.genesis();
-        connections.bound(genesis.maxConnections());
-        egress.onRules(genesis);
-        takesBundles = genesis.rules().has(Rules.Feature.BUNDLES);
-        takesRows = genesis.rules().has(Rules.Feature.ROWS);
-        replies.follow(genesis.rules());
-        validator = CommandValidator.ofRules(genesis.rules().version());
-        keys = new KeyCommands(venue.participants(), connections, venue.sessions(), events, replies, egress);
-        sessionCommands = new SessionCommands(venue.sessions());
-        admin = new AdminCommands(this, venue, keys, events, () -> transaction.logTimeNs);
-        ChangeCommands changes = new ChangeCommands(
-                new Capacities(venue, connections, blocks),
-                keys,
-                events,
-                new ClockResets(venue, connections.tokens(), events, transaction, timeNs -> engineTimeNs = timeNs),
-                limits -> serve(venue.resize(limits, orders)));
-        dispatcher = new CommandDispatcher(venue, admin, changes, new ListPages(this, events), events);
-        keyed = new KeyedCommands(venue, dispatcher, events);
-        rowCommands = new RowCommands(venue, events, egress);
-    }
-
-    private RejectReason applyGenesis(long connectionId, DirectBuffer buffer, int offset) {
-        if (hasGenesis()) {
-            return RejectReason.GENESIS_EXISTS;
-        }
-        GenesisDecoder message = cluster.genesis(validator, buffer, offset);
-        RejectReason reason = cluster.checkGenesis(connectionId, message, validator.version());
-        if (reason != RejectReason.NONE) {
-            return reason;
-        }
-        boolean isFlow = message.clockMode() == ClockMode.FLOW;
-        Genesis genesis = Genesis.decode(message);
-        engineTimeNs = Math.max(0, isFlow ? message.transactTime() : transaction.logTimeNs);
-        transaction.engineTimeNs(engineTimeNs);
-        open(genesis);
-        events.genesisApplied(genesis);
-        venue.participants().defineOperator(genesis.operator());
-        events.participantDefined(venue.participants().get(1));
-        replies.genesisAck(connectionId, genesis.clusterId(), logPosition);
-        if (!genesis.rules().has(Rules.Feature.KEYS)) {
-            keys.forgetProofs();
-        }
-        return RejectReason.NONE;
-    }
-
-    private void open(Genesis genesis) {
-        serve(TradingVenue.of(genesis, connections, orders, indexSeed, events, replies, egress, () -> engineTimeNs));
-    }
-
-    private void refuse(long connectionId, RejectReason reason) {
-        int sessionId = validator.sessionId();
-        int templateId = validator.templateId();
-        if (hasGenesis()) {
-            events.messageRefused(connectionId, sessionId, validator.clientSeq(), templateId, reason);
-        } else {
-            counts.onReject(reason);
-        }
-        replies.messageReject(connectionId, sessionId, validator.clientSeq(), templateId, reason);
     }
 
     /** Wraps a view around a report's bytes, valid until the next call of the engine; false where it is not held. */
@@ -514,7 +369,7 @@ public final class ExchangeEngine {
     /** After a snapshot: tells {@link EgressSink#onSendFrom} every attached session, from its next report on. */
     public void resumeEgress() {
         venue.sessions().resumeEgress();
-        keys.publish();
+        router.keys.publish();
     }
 
     /** Sequence number of the last event, 0 before the first. */
@@ -537,11 +392,11 @@ public final class ExchangeEngine {
 
     /** Engine time, ns since the epoch; 0 before the genesis. */
     public long engineTimeNs() {
-        return engineTimeNs;
+        return transaction.engineTimeNs;
     }
 
     public boolean hasGenesis() {
-        return venue.genesis() != Genesis.NOT_YET;
+        return venue.hasGenesis();
     }
 
     /** Participants, sessions and the market. For reading only. */
@@ -566,21 +421,21 @@ public final class ExchangeEngine {
 
     /** Hash of the complete state: equal on all nodes at the same log position, and after snapshot and replay. */
     public long stateHash() {
-        return writeRecords(hashed);
+        return snapshots.hash(venue);
     }
 
     /** Shows each record of a state hash to a sink, for work that cannot wait. It must not touch the engine. */
     public void whileHashing(SnapshotSink sink) {
-        hashed = sink;
+        snapshots.whileHashing(sink);
     }
 
     public void writeSnapshot(SnapshotSink sink) {
-        writeRecords(sink);
+        snapshots.write(venue, sink);
     }
 
     /** Copies the state for a snapshot that is written while the engine goes on; see {@link SnapshotWriter#copy}. */
     public BooleanSupplier copySnapshot(StateCopy copy, SnapshotSink sink) {
-        return new SnapshotWriter(connections, venue, orders, blocks, sink).copy(this::writeState, copy);
+        return snapshots.copy(venue, copy, sink);
     }
 
     /** A snapshot with about so many orders is to be loaded; saves time, and changes no result. */
@@ -588,58 +443,8 @@ public final class ExchangeEngine {
         orders.reserve(count);
     }
 
-    private long writeRecords(SnapshotSink sink) {
-        return new SnapshotWriter(connections, venue, orders, blocks, sink).write(this::writeState);
-    }
-
-    private void writeState(SnapshotHeaderEncoder to) {
-        to.logPosition(logPosition)
-                .engineTime(engineTimeNs)
-                .eventSeq(events.eventSeq())
-                .runningHash(events.runningHash())
-                .nextOrderId(venue.exchange().nextOrderId())
-                .nextTradeId(venue.exchange().nextTradeId())
-                .timerFirings(timerFirings)
-                .block(blocks.lastBlock())
-                .blockHash(blocks.lastHash())
-                .judgedBlock(blocks.judgedBlock())
-                .disputedBlock(blocks.disputedBlock())
-                .patienceNs(venue.sessions().clock().patienceNs())
-                .patienceTime(venue.sessions().clock().seenTimeNs());
-    }
-
     /** Reads the next message of a snapshot into an engine without a past; true with the last, when all is right. */
     public boolean loadSnapshotMessage(DirectBuffer buffer, int offset, int length) {
-        if (snapshotReader == null) {
-            if (hasGenesis() || connections.count() > 0) {
-                throw new IllegalStateException("an engine with a past cannot take another's");
-            }
-            snapshotReader = new SnapshotReader(connections, orders, blocks, this::restore);
-        }
-        boolean isComplete = snapshotReader.onRecord(buffer, offset, length);
-        if (isComplete) {
-            snapshotReader.checkRestored(stateHash());
-            transaction.countClockResets(venue.sessions().clock().resets());
-        }
-        return isComplete;
-    }
-
-    /** Takes over what the snapshot's header says and answers where the rest is to be restored. */
-    private TradingVenue restore(Genesis genesis, SnapshotHeaderDecoder state) {
-        logPosition = state.logPosition();
-        engineTimeNs = state.engineTime();
-        timerFirings = state.timerFirings();
-        boolean canBe = blocks.restore(state.block(), state.blockHash(), state.judgedBlock(), state.disputedBlock());
-        if (!canBe) {
-            throw new SnapshotException("blocks " + state.judgedBlock() + " and " + state.disputedBlock()
-                    + " cannot have been judged, and block " + state.block() + " be the last");
-        }
-        events.restore(state.eventSeq(), state.runningHash(), genesis.rulesVersion());
-        open(genesis);
-        if (!venue.sessions().clock().restore(state.patienceNs(), state.patienceTime())) {
-            throw new SnapshotException("cancel-on-disconnect windows cannot have counted " + state.patienceNs()
-                    + " ns until " + state.patienceTime());
-        }
-        return venue;
+        return snapshots.load(venue, buffer, offset, length);
     }
 }

@@ -11,6 +11,7 @@ import org.tallystick.codecs.entry.OrderChangeRequestDecoder;
 import org.tallystick.codecs.entry.OrderStatusRequestDecoder;
 import org.tallystick.codecs.entry.RequestKeyDecoder;
 import org.tallystick.codecs.entry.RequestRepeatedEncoder;
+import org.tallystick.codecs.internal.CommandHandler;
 import org.tallystick.codecs.types.ChangeKind;
 import org.tallystick.codecs.types.ListKind;
 import org.tallystick.codecs.types.RejectReason;
@@ -37,9 +38,14 @@ final class KeyedCommands {
         this.events = events;
     }
 
-    /** Whether a valid message has a key that counts. A question is answered each time; the empty list asks nothing. */
+    /**
+     * Whether a valid message has a key that counts. A question is answered each time; the empty list asks nothing. A gateway's
+     * note is applied each time.
+     */
     static boolean isKeyed(CommandValidator message, DirectBuffer buffer, int offset) {
-        return message.requestKeyOffset() > 0 && !isQuestion(message.templateId(), buffer, offset + HEADER_LENGTH);
+        return message.requestKeyOffset() > 0
+                && !isQuestion(message.templateId(), buffer, offset + HEADER_LENGTH)
+                && CommandHandler.of(message.templateId()) != CommandHandler.NOTES;
     }
 
     private static boolean isQuestion(int templateId, DirectBuffer buffer, int body) {

@@ -53,7 +53,9 @@ final class ListPages implements LedgerLists.Page {
     private static final int SEES_ALL = Participant.OPERATOR | Participant.AUDITOR | Participant.CONSUMER;
     private static final int ALL = ListRequestDecoder.accountIdNullValue();
 
-    private final ExchangeEngine engine;
+    private final TradingVenue venue;
+    private final Capacities capacities;
+    private final Transaction transaction;
     private final Orders orders;
     private final FrameEncoder events;
     private final ReportEncoder reports;
@@ -68,7 +70,6 @@ final class ListPages implements LedgerLists.Page {
     private final ListEndEncoder end = new ListEndEncoder();
 
     // The page that is being made.
-    private TradingVenue venue;
     private Session asker;
     private ListRequestDecoder request;
     private long fromId;
@@ -79,9 +80,11 @@ final class ListPages implements LedgerLists.Page {
     private int visitsLeft;
     private int count;
 
-    ListPages(ExchangeEngine engine, FrameEncoder events) {
-        this.engine = engine;
-        this.orders = engine.orders();
+    ListPages(Capacities capacities, Orders orders, Transaction transaction, FrameEncoder events) {
+        this.venue = capacities.venue();
+        this.capacities = capacities;
+        this.transaction = transaction;
+        this.orders = orders;
         this.events = events;
         this.reports = events.reports();
         controls = new ControlLists(reports, this);
@@ -91,16 +94,15 @@ final class ListPages implements LedgerLists.Page {
 
     /** FIX gateways resolve symbols and account names without the event stream, so they are told when those change. */
     void announceDirectory() {
-        for (Session session : engine.venue().sessions().all()) {
+        for (Session session : venue.sessions().all()) {
             if (session.isAttached() && session.name().startsWith(MessageLimits.FIX_GATEWAY_SESSION)) {
-                reports.append(session.id(), controls.directory(engine.venue(), false));
+                reports.append(session.id(), controls.directory(venue, false));
             }
         }
     }
 
     /** Answers why there is no page, or {@code NONE}. */
     RejectReason answer(Session session, ListRequestDecoder message) {
-        venue = engine.venue();
         asker = session;
         request = message;
         int owner = message.accountId() == ALL
@@ -144,8 +146,7 @@ final class ListPages implements LedgerLists.Page {
                     case SESSION_ORDERS -> listIds(session.id(), session.id());
                     case PARTICIPANT_ORDERS, SESSIONS -> listSessions();
                     case ALERTS -> listAlerts();
-                    case CAPACITY ->
-                        controls.listCapacities(new Capacities(venue, engine.connections(), engine.blocks()));
+                    case CAPACITY -> controls.listCapacities(capacities);
                     case DIRECTORY ->
                         offer(controls.directory(
                                 venue, own().has(SEES_ALL | Participant.ALL_TRADERS | Participant.SIGNUP)));
@@ -161,7 +162,7 @@ final class ListPages implements LedgerLists.Page {
                         listAll(
                                 cleared(clearing),
                                 each -> ledgerLists.listTerms(
-                                        each, clearing.feeRates(), session.participantId(), engine.engineTimeNs()));
+                                        each, clearing.feeRates(), session.participantId(), transaction.engineTimeNs));
                     case POSITIONS -> listAll(cleared(clearing), ledgerLists::listPositions);
                     case SHARD_DIFFERENCES -> shardLists.listDifferences(clearing.lostTransfers());
                     case SHARDS ->
@@ -280,7 +281,7 @@ final class ListPages implements LedgerLists.Page {
                                 id,
                                 request.accountId(),
                                 request.instrumentId(),
-                                engine.engineTimeNs());
+                                transaction.engineTimeNs);
             case BLOCKS -> !maySee(id) || controls.listBlocks(venue.exchange().blocks(), id);
             case FREEZES -> !maySee(id) || controls.listFreezes(venue.exchange().blocks(), id);
             case PROTECTIONS ->

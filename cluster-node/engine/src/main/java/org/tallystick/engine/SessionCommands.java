@@ -7,11 +7,16 @@ import org.tallystick.codecs.entry.RetransmitRequestDecoder;
 import org.tallystick.codecs.entry.SequenceDecoder;
 import org.tallystick.codecs.entry.SequenceFillDecoder;
 import org.tallystick.codecs.entry.TerminateDecoder;
+import org.tallystick.engine.event.EventSink;
+import org.tallystick.engine.market.Exchange;
 import org.tallystick.engine.session.Sessions;
 
 /** Decodes the messages of the session layer, whose bytes were validated, and calls the session protocol. */
 final class SessionCommands {
     private final Sessions sessions;
+    private final Exchange exchange;
+    private final Transaction transaction;
+    private final EventSink events;
     private final NegotiateDecoder negotiate = new NegotiateDecoder();
     private final EstablishDecoder establish = new EstablishDecoder();
     private final SequenceDecoder sequence = new SequenceDecoder();
@@ -19,8 +24,11 @@ final class SessionCommands {
     private final RetransmitRequestDecoder retransmitRequest = new RetransmitRequestDecoder();
     private final TerminateDecoder terminate = new TerminateDecoder();
 
-    SessionCommands(Sessions sessions) {
-        this.sessions = sessions;
+    SessionCommands(TradingVenue venue, Transaction transaction, EventSink events) {
+        this.sessions = venue.sessions();
+        this.exchange = venue.exchange();
+        this.transaction = transaction;
+        this.events = events;
     }
 
     /** Applies one message; {@code body} is the offset of its fields. */
@@ -61,6 +69,9 @@ final class SessionCommands {
                         retransmitRequest.fromReportSeq());
             }
             case TerminateDecoder.TEMPLATE_ID -> {
+                // Its cancels may move pegs, which must not meet an order that is due.
+                exchange.advance(transaction.engineTimeNs, false);
+                transaction.dueEventSeq = events.eventSeq();
                 terminate.wrap(buffer, body, blockLength, version);
                 sessions.terminate(connectionId, terminate.sessionId(), terminate.token());
             }

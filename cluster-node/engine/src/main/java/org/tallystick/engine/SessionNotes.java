@@ -20,6 +20,7 @@ import org.tallystick.engine.session.SessionMemos;
 final class SessionNotes {
     private static final int HEADER = MessageHeaderDecoder.ENCODED_LENGTH;
 
+    private final TradingVenue venue;
     private final FrameEncoder events;
     private final SessionNoteDecoder note = new SessionNoteDecoder();
     private final SessionMemoDecoder memo = new SessionMemoDecoder();
@@ -28,12 +29,9 @@ final class SessionNotes {
     private final NoteReportEncoder report = new NoteReportEncoder();
     private final byte[] part = new byte[SessionNoteDecoder.PartsDecoder.partLength()];
 
-    SessionNotes(FrameEncoder events) {
+    SessionNotes(TradingVenue venue, FrameEncoder events) {
+        this.venue = venue;
         this.events = events;
-    }
-
-    static boolean include(int templateId) {
-        return templateId == SessionNoteDecoder.TEMPLATE_ID || templateId == SessionMemoDecoder.TEMPLATE_ID;
     }
 
     /** Takes the number of a command that has used up its {@code clientSeq}, whatever becomes of the command. */
@@ -52,15 +50,22 @@ final class SessionNotes {
         }
     }
 
-    void apply(TradingVenue venue, Session session, int templateId, DirectBuffer buffer, int offset) {
-        if (templateId == SessionNoteDecoder.TEMPLATE_ID) {
-            note.wrap(buffer, offset + HEADER, SessionNoteDecoder.BLOCK_LENGTH, 0);
-            applyNote(session);
-        } else if (session.gatewayNumbers() == null) {
-            events.commandRejected(session.id(), templateId, EventSink.NO_ENTITY, RejectReason.UNSUPPORTED);
-        } else {
-            memo.wrap(buffer, offset + HEADER, SessionMemoDecoder.BLOCK_LENGTH, 0);
-            applyMemo(venue, session);
+    void dispatch(Session session, int templateId, DirectBuffer buffer, int body) {
+        switch (templateId) {
+            case SessionNoteDecoder.TEMPLATE_ID -> {
+                note.wrap(buffer, body, SessionNoteDecoder.BLOCK_LENGTH, 0);
+                applyNote(session);
+            }
+            case SessionMemoDecoder.TEMPLATE_ID -> {
+                if (session.gatewayNumbers() == null) {
+                    events.commandRejected(session.id(), templateId, EventSink.NO_ENTITY, RejectReason.UNSUPPORTED);
+                } else {
+                    memo.wrap(buffer, body, SessionMemoDecoder.BLOCK_LENGTH, 0);
+                    applyMemo(session);
+                }
+            }
+            default ->
+                events.commandRejected(session.id(), templateId, EventSink.NO_ENTITY, RejectReason.UNKNOWN_TEMPLATE);
         }
     }
 
@@ -95,7 +100,7 @@ final class SessionNotes {
                 .mark(numbers.mark);
     }
 
-    private void applyMemo(TradingVenue venue, Session session) {
+    private void applyMemo(Session session) {
         SessionMemos memos = venue.sessions().memos();
         byte[] text = new byte[memo.parts().count() * part.length];
         memo.buffer().getBytes(memo.limit(), text);

@@ -135,6 +135,10 @@ public record TradingVenue(
         return genesis.clockMode() == ClockMode.FLOW ? Long.MAX_VALUE : genesis.maxWorkPerStep();
     }
 
+    boolean hasGenesis() {
+        return genesis != Genesis.NOT_YET;
+    }
+
     /** Ends a transaction that is not the timer's. */
     void settle() {
         exchange.settle();

@@ -15,12 +15,18 @@ public final class Transaction {
     public long clientSeq;
     public long logPosition;
     public long logTimeNs;
+
+    /** The engine's clock. The next input continues from it. */
     public long engineTimeNs;
 
     /** The bits of a frame's flags that count the clock resets. They stay from one input to the next. */
     public int clockFlags;
     /** See {@link ExchangeEngine#dueEventSeq}. */
     long dueEventSeq;
+    /** The position that a snapshot states. Unlike {@link #logPosition}, it does not follow the rows of a message. */
+    long inputPosition;
+    /** Since the genesis, including this input. */
+    long timerFirings;
 
     public void begin(CauseKind causeKind, long logPosition, long logTimeNs, long engineTimeNs) {
         // Storing a reference costs a barrier of the collector, with G1 a fence.

@@ -32,9 +32,6 @@ public final class WireSchema {
     private static final int EVENTS_PER_TOPIC = 10;
     private static final Pattern WORD_BEGIN = Pattern.compile("(?<=[a-z0-9])([A-Z])");
 
-    /** Requests about orders have the template ids below it. */
-    private static final int FIRST_ADMIN_TEMPLATE = 40;
-
     private static final String COMMON = "/sbe/common-types.xml";
     private static final String EVENTS = "/sbe/events.xml";
 
@@ -119,7 +116,8 @@ public final class WireSchema {
         if (topic != null || !isSequenced) {
             return topic;
         }
-        return message.templateId() < FIRST_ADMIN_TEMPLATE ? Topic.ORDERS : Topic.CONTROLS;
+        CommandDefinition command = DataDictionary.command(message.templateId());
+        return command != null && command.kind() == CommandDefinition.Kind.ORDER ? Topic.ORDERS : Topic.CONTROLS;
     }
 
     public List<WireMessage> messages() {

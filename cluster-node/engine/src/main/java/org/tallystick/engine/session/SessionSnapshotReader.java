@@ -1,5 +1,6 @@
 package org.tallystick.engine.session;
 
+import java.util.function.Consumer;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.sbe.MessageDecoderFlyweight;
@@ -63,22 +64,23 @@ public final class SessionSnapshotReader {
 
     /** Reads the next message; false for a template that is not of the session layer. Throws where it is wrong. */
     public boolean onRecord(int templateId, DirectBuffer buffer, int offset, int length) {
-        boolean isCounter = templateId == SessionCounterRecordDecoder.TEMPLATE_ID;
-        if (!isCounter
-                && (templateId < ParticipantRecordDecoder.TEMPLATE_ID || templateId > ReportChunkDecoder.TEMPLATE_ID)) {
+        Consumer<SessionSnapshotReader> read = switch (templateId) {
+            case SessionCounterRecordDecoder.TEMPLATE_ID -> SessionSnapshotReader::readCounter;
+            case ParticipantRecordDecoder.TEMPLATE_ID -> SessionSnapshotReader::readParticipant;
+            case AccountRecordDecoder.TEMPLATE_ID -> SessionSnapshotReader::readAccount;
+            case ConnectionRecordDecoder.TEMPLATE_ID -> SessionSnapshotReader::readConnection;
+            case SessionRecordDecoder.TEMPLATE_ID -> SessionSnapshotReader::readSession;
+            case ReportChunkDecoder.TEMPLATE_ID -> SessionSnapshotReader::readReports;
+            default -> null;
+        };
+        if (read == null) {
             return false;
         }
         require(length >= HEADER && length <= buffer.capacity() - offset, "a record of %d bytes", length);
         message.wrap(buffer, offset, length);
+        boolean isCounter = templateId == SessionCounterRecordDecoder.TEMPLATE_ID;
         beginTemplate(isCounter ? SessionRecordDecoder.TEMPLATE_ID : templateId);
-        switch (templateId) {
-            case SessionCounterRecordDecoder.TEMPLATE_ID -> readCounter();
-            case ParticipantRecordDecoder.TEMPLATE_ID -> readParticipant();
-            case AccountRecordDecoder.TEMPLATE_ID -> readAccount();
-            case ConnectionRecordDecoder.TEMPLATE_ID -> readConnection();
-            case SessionRecordDecoder.TEMPLATE_ID -> readSession();
-            default -> readReports();
-        }
+        read.accept(this);
         return true;
     }
 

@@ -15,14 +15,7 @@ import org.tallystick.engine.session.Tokens.Token;
 /** Registers, revokes and lists the API tokens of gateways, and passes log-outs on. Only gateways check a token. */
 public record TokenCommands(
         Participants participants, Connections connections, SessionEvents events, LongSupplier logTimeNs) {
-    public static boolean include(int templateId) {
-        return templateId == TokenRegistrationDecoder.TEMPLATE_ID
-                || templateId == TokenRevocationDecoder.TEMPLATE_ID
-                || templateId == TokenListRequestDecoder.TEMPLATE_ID
-                || templateId == LogOutDecoder.TEMPLATE_ID;
-    }
-
-    /** Applies a valid message of those that it {@linkplain #include includes}. */
+    /** Applies a valid message that the dictionary assigns to this handler. */
     public void dispatch(Session session, int templateId, int version, int blockLength, DirectBuffer buffer, int body) {
         switch (templateId) {
             case TokenRegistrationDecoder.TEMPLATE_ID ->
@@ -35,11 +28,14 @@ public record TokenCommands(
                         new TokenListRequestDecoder()
                                 .wrap(buffer, body, blockLength, version)
                                 .fromChange());
-            default -> {
+            case LogOutDecoder.TEMPLATE_ID -> {
                 LogOutDecoder logOut = new LogOutDecoder().wrap(buffer, body, blockLength, version);
                 events.loggedOut(session.participantId(), logOut.logInId(), logOut.expires());
                 events.adminApplied(session.id(), templateId, SessionEvents.NO_ENTITY);
             }
+            default ->
+                events.commandRejected(
+                        session.id(), templateId, SessionEvents.NO_ENTITY, RejectReason.UNKNOWN_TEMPLATE);
         }
     }
 

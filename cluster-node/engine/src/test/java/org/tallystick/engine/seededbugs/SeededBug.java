@@ -301,8 +301,8 @@ final class SeededBug {
                 .fromSeed(12)
                 .in(
                         "ExchangeEngine.java",
-                        "venue.exchange().onTimer(timerFirings);",
-                        "venue.exchange().onTimer(timerFirings + (indexSeed & 1));");
+                        "venue.exchange().onTimer(transaction.timerFirings);",
+                        "venue.exchange().onTimer(transaction.timerFirings + (parts.indexSeed() & 1));");
     }
 
     private static void addCancelOnDisconnect(List<SeededBug> bugs) {

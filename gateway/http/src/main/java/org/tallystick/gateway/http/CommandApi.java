@@ -6,10 +6,11 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
-import org.tallystick.codecs.entry.AmendRequestEncoder;
 import org.tallystick.codecs.entry.AssetDefinitionEncoder;
 import org.tallystick.codecs.entry.CapacityRequestEncoder;
+import org.tallystick.codecs.entry.ClockResetRequestEncoder;
 import org.tallystick.codecs.entry.LiquidationBudgetRequestEncoder;
+import org.tallystick.codecs.internal.CommandHandler;
 import org.tallystick.codecs.keys.KeyRole;
 import org.tallystick.codecs.schema.CommandDefinition;
 import org.tallystick.codecs.schema.CommandParameter;
@@ -60,7 +61,7 @@ public final class CommandApi {
     /** {@return whether it changes an instrument's definition, a participant or a capacity limit} */
     public static boolean isChange(CommandDefinition command) {
         int id = command.message().templateId();
-        return id >= AmendRequestEncoder.TEMPLATE_ID && id <= CapacityRequestEncoder.TEMPLATE_ID;
+        return CommandHandler.of(id) == CommandHandler.CHANGES && id != ClockResetRequestEncoder.TEMPLATE_ID;
     }
 
     /** {@return whether it books an amount} */
