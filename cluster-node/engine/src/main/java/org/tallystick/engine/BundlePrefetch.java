@@ -12,7 +12,7 @@ import org.tallystick.codecs.entry.OrderCancelRequestDecoder;
 import org.tallystick.codecs.types.Side;
 import org.tallystick.engine.market.Prefetch;
 
-/** Tells the market's {@link Prefetch} the frequent requests of a bundle. They are not validated yet, and need not be. */
+/** Passes the frequent requests of a bundle to the market's {@link Prefetch}. They are not validated yet, and need not be. */
 final class BundlePrefetch {
     private static final int BLOCK = MessageHeaderDecoder.ENCODED_LENGTH;
     /** A shorter message is none of the frequent ones. */
@@ -52,7 +52,7 @@ final class BundlePrefetch {
         prefetch.run();
     }
 
-    /** The buffer of a bundle has room behind its last message, so a message that is too short does no harm. */
+    /** The buffer of a bundle has spare bytes after its last message, so a message that is too short does no harm. */
     private static void tell(DirectBuffer bytes, int block, Prefetch prefetch) {
         int templateId = bytes.getShort(block - BLOCK + MessageHeaderDecoder.templateIdEncodingOffset(), LITTLE_ENDIAN);
         // All these requests have the account and the order's name at one place.

@@ -108,7 +108,7 @@ final class ClusterCommands {
         if (version <= venue.genesis().rulesVersion()) {
             return RejectReason.RULES_IN_FORCE;
         }
-        // A version that this release does not know gets the answer that a later release would give.
+        // A version that this release does not know is rejected as a later release would reject it.
         boolean isReady = Genesis.isKnownRulesVersion(version) && connections.doAllMembersKnow(version);
         return isReady ? RejectReason.NONE : RejectReason.MEMBERS_NOT_READY;
     }

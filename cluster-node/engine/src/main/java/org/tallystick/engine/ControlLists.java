@@ -32,10 +32,10 @@ import org.tallystick.engine.risk.TraderBlocks;
 final class ControlLists {
     /** The page that is being made. */
     interface Page {
-        /** Appends the entry if there is room. */
+        /** Appends the entry if it fits on the page. */
         boolean offer(MessageEncoderFlyweight entry);
 
-        /** Where the list goes on within its participant or instrument; 0 at the start. */
+        /** Where the list continues within its participant or instrument; 0 at the start. */
         long place();
 
         void place(long place);

@@ -28,7 +28,7 @@ import org.tallystick.engine.request.NewOrder;
 final class LedgerLists {
     /** The page that is being made. */
     interface Page extends ControlLists.Page {
-        /** Whether the list is of all accounts, and has the exchange's money and the house. */
+        /** Whether the list covers all accounts, including the exchange's money and the liquidation account. */
         boolean showsAll();
 
         /** The next greater id among the accounts that may be listed, whatever they have; 0 where there is none. */
@@ -44,7 +44,8 @@ final class LedgerLists {
         boolean hasRoom(int bytes);
     }
 
-    // Places within an asset: fees, common pool, the pools by instrument id, then the accounts by id.
+    // The order within an asset: fees, the common insurance fund, the other funds by instrument id, then the accounts
+    // by id.
     private static final long POOLS = 1;
     private static final long ACCOUNTS = POOLS + MessageLimits.MAX_INSTRUMENTS;
 

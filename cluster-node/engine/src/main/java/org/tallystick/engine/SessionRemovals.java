@@ -12,7 +12,7 @@ import org.tallystick.engine.session.Session;
 
 /** Decides which sessions can be removed, and by whom. */
 record SessionRemovals(TradingVenue venue) {
-    /** Removes a session for an operator, or for its own participant; answers why not, or {@code NONE}. */
+    /** Removes a session for an operator, or for its own participant. Returns the reject reason, or {@code NONE}. */
     RejectReason remove(Session sender, int participantId, int sessionId) {
         boolean isOperator = venue.participants().hasRole(sender.participantId(), Participant.OPERATOR);
         if (!isOperator && participantId != sender.participantId()) {

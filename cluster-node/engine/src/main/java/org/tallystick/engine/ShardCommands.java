@@ -19,7 +19,10 @@ import org.tallystick.engine.risk.Shares;
 import org.tallystick.engine.session.Account;
 import org.tallystick.engine.session.Session;
 
-/** Checks and applies the commands that move money between shards. A method that refuses answers the problem, otherwise null. */
+/**
+ * Checks and applies the commands that move money between shards. A method that can reject returns the problem, or null
+ * on success.
+ */
 final class ShardCommands {
     private static final String TO_SHARD = "toShard";
     private static final String FROM_SHARD = "fromShard";

@@ -109,7 +109,7 @@ class ClockResetTest {
         log.command("ScheduleRequest", ID, INSTRUMENT, "calendar", CALENDAR);
     }
 
-    /** Account 1 is long ten lots at 1,000. Marks are due each minute. */
+    /** Account 1 is long ten lots at 1,000. A mark price is due each minute. */
     private ClearedInstrument perpetual() {
         open().asset(USD, "USD")
                 .participant(2, "BOB", Participant.TRADER)

@@ -33,7 +33,7 @@ import org.tallystick.engine.session.RingBudget;
 import org.tallystick.engine.session.Session;
 import org.tallystick.engine.session.SessionFixtures;
 
-/** The shares of the bounds that are not about orders: nobody can lock the others out. */
+/** The quotas of the capacity limits other than those on orders: nobody can lock the others out. */
 class CommonBoundsTest {
     private static final int KIB = 1024;
 
@@ -103,7 +103,7 @@ class CommonBoundsTest {
 
     @Test
     void shouldKeepRoomInRingsForOthersAndGiveItBackWithASession() {
-        // Rings may grow by 4,000 KiB in all. The reserve is 400 KiB, and the guaranteed share 4 KiB.
+        // Rings may grow by 4,000 KiB in all. The reserve is 400 KiB, and the guaranteed quota 4 KiB.
         SessionStory story = new SessionStory(3, log -> {
             log.ringBytesPerSession = 2048 * KIB;
             log.ringBytesTotal = (4000 + 4 * log.maxSessions) * KIB;

@@ -14,7 +14,7 @@ import org.tallystick.codecs.types.TradingPhase;
 import org.tallystick.engine.request.Owner;
 import org.tallystick.engine.request.Step;
 
-/** Limits and calendars are refused one past their bounds, and accepted again when there is room. */
+/** Limits and calendars are rejected one past their capacity, and accepted again once there is free space. */
 class ControlBoundsTest {
     private static final long ABSENT = Long.MIN_VALUE;
     private static final long LATER_NS = 2 * EngineFixture.START_NS;

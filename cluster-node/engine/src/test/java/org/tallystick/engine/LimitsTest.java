@@ -15,7 +15,7 @@ import org.tallystick.codecs.types.TimeInForce;
 import org.tallystick.engine.EngineFixture.Sender;
 import org.tallystick.engine.request.Step;
 
-/** What a participant is told of its limits, and what others are not. */
+/** What a participant can see of its limits, and others cannot. */
 class LimitsTest {
     private final SessionStory story = new SessionStory(3, bounds -> {});
     private final EngineFixture log = story.log;

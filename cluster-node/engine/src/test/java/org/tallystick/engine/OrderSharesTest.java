@@ -19,7 +19,7 @@ import org.tallystick.codecs.types.TimeInForce;
 import org.tallystick.codecs.types.TradingPhase;
 import org.tallystick.engine.EngineFixture.Sender;
 
-/** One trader fills each common bound on orders, and another still gets in. */
+/** One trader fills each shared capacity limit on orders, and another still gets in. */
 class OrderSharesTest {
     private static final String ACCEPTED = "OrderAccepted";
     private static final String REFUSED = "OrderRejected BOUND_REACHED";
@@ -36,7 +36,7 @@ class OrderSharesTest {
         alice = story.attach("ALICE", "a");
     }
 
-    /** Sends so many, and answers how many had this event. */
+    /** Sends so many, and returns how many had this event. */
     private int count(String event, Sender sender, int count, IntConsumer send) {
         log.as(sender);
         IntStream.rangeClosed(1, count).forEach(send);

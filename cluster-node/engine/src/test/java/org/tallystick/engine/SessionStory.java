@@ -13,7 +13,7 @@ import org.tallystick.engine.session.Participant;
 import org.tallystick.engine.session.Session;
 import org.tallystick.engine.session.Sessions;
 
-/** An exchange with the traders ALICE and BOB and the gateway HUB, for tests of sessions and of the shares. */
+/** An exchange with the traders ALICE and BOB and the gateway HUB, for tests of sessions and quotas. */
 final class SessionStory {
     static final int ALICE = 2;
     static final int BOB = 3;
@@ -50,7 +50,7 @@ final class SessionStory {
         return scenario.apply().engine.venue().sessions();
     }
 
-    /** Negotiates new sessions until one is refused; answers how many there were. */
+    /** Negotiates new sessions until one is rejected, and returns how many there were. */
     int fill(long connectionId, String participant) {
         int before = sessions().count();
         int opened = 0;

@@ -114,7 +114,7 @@ class SolvencyTest {
 
     @Test
     void shouldNotPayFundingFromTheFundAfterTheBandHasNarrowed() {
-        // Bob holds the mark at the edge of the band for an hour. Then the index falls to a tenth.
+        // Bob holds the mark price at the edge of the band for an hour. Then the index falls to a tenth.
         index(1_000);
         log.deposit(USD, ANN, 100_000)
                 .as(bob)

@@ -19,7 +19,7 @@ import org.tallystick.codecs.types.OrderField;
 import org.tallystick.codecs.types.Side;
 import org.tallystick.codecs.types.TimeInForce;
 
-/** Version 3 of the rules keeps and reports tagged terms. Older versions refuse them as older releases do. */
+/** Version 3 of the rules keeps and reports tagged attributes. Older versions reject them as older releases do. */
 class TaggedOrdersTest {
     private static final long ALGO_ID = OrderField.ALGO_ID.value();
 

@@ -16,7 +16,7 @@ import org.tallystick.engine.EngineFixture.Sender;
 import org.tallystick.engine.session.Participant;
 import org.tallystick.engine.session.Tokens;
 
-/** API tokens in the state: who may change and list them, and their bounds. */
+/** API tokens in the state: who may change and list them, and their capacity limits. */
 class TokensTest {
     private static final int VIEW = KeyRole.VIEW.bit();
     private static final int TRADE = KeyRole.TRADE.bit();

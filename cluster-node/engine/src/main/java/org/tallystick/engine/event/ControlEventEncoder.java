@@ -47,7 +47,7 @@ abstract class ControlEventEncoder extends OrderEventEncoder {
         super(sink, orders, reports, rejects);
     }
 
-    /** Makes room for an event without a group, and wraps its encoder around its block. */
+    /** Claims space for an event without a group, and wraps its encoder around its SBE block. */
     <E extends MessageEncoderFlyweight> E begin(Topic topic, E event) {
         event.wrap(buffer, writer.claim(topic, event.sbeTemplateId(), 0, event.sbeBlockLength(), 0));
         return event;

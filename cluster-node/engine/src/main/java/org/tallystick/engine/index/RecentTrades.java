@@ -151,7 +151,7 @@ public final class RecentTrades {
         return row;
     }
 
-    /** A snapshot copies only the rows that were allocated, so they follow the count. Answers {@code wanted}. */
+    /** A snapshot copies only the rows that were allocated, so they follow the count. Returns {@code wanted}. */
     private int grow(SideTable grown, int present, int wanted) {
         grown.reserve(wanted > FIRST_ROWS ? capacity : FIRST_ROWS);
         for (int row = present; row < wanted; row++) {
@@ -198,7 +198,7 @@ public final class RecentTrades {
         table.set(row, QUANTITY, -table.get(row, QUANTITY));
     }
 
-    /** Fills in the trades one by one, oldest first, and answers false after the last. It reads the rows that it is given. */
+    /** Fills in the trades one by one, oldest first, and returns false after the last. It reads the rows that it is given. */
     public Predicate<RecentTrade> cursor(Function<SideTable, Rows> copier) {
         Rows copied = copier.apply(table);
         Rows copiedFees = feeRows == 0 ? NO_FEES : copier.apply(fees);

@@ -39,7 +39,7 @@ public final class ReduceOnlyOrders {
         this.orders = orders;
     }
 
-    /** Whether an order is of the kind that is kept here. One without terms ends in the command that entered it. */
+    /** Whether an order is of the kind that is kept here. One without extra attributes ends in the command that entered it. */
     public boolean includes(int order) {
         return (orders.flags(order) & NewOrder.REDUCE_ONLY) != 0 && orders.hasTerms(order);
     }
@@ -129,7 +129,10 @@ public final class ReduceOnlyOrders {
         return true;
     }
 
-    /** Adds to what a forecast has let the account of an order trade, and answers the sum; 0 where it has no orders here. */
+    /**
+     * Adds to the quantity that a forecast lets an order's account trade. Returns the sum, or 0 if the account has no
+     * orders here.
+     */
     public long foresee(int order, long search, long quantity) {
         Group group = groupOf(order);
         if (group == null) {

@@ -14,8 +14,8 @@ import org.tallystick.codecs.types.LedgerAccount;
 import org.tallystick.engine.risk.Shares;
 
 /**
- * Begins and ends the balances of accounts, within their bound. At the end of a transaction it looks at those that may have
- * become empty or uncovered.
+ * Opens and closes the balances of accounts, within their capacity limit. At the end of a transaction it looks at those
+ * that may have become empty or uncovered.
  */
 final class AccountBalances {
     final Balances table = new Balances();

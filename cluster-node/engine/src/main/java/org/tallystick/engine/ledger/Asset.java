@@ -4,7 +4,7 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 import org.tallystick.codecs.types.LedgerAccount;
 
-/** An asset, with the balances of the accounts and of the exchange. Each derivative has its own pool. */
+/** An asset, with the balances of the accounts and of the exchange. Each derivative has its own insurance fund. */
 public final class Asset {
     final Balance outside;
     final Balance settlement;
@@ -12,7 +12,7 @@ public final class Asset {
     /** The same as {@link #pools}, for a walk that allocates nothing. */
     Balance[] poolList = {};
 
-    /** What is under way to other shards. It keeps its room in the total, since it may come back. */
+    /** The amount in flight to other shards. It still counts toward the limit of the total, since it may come back. */
     long underWay;
 
     private final int id;

@@ -42,12 +42,12 @@ public final class Balance {
         return table.hold(row);
     }
 
-    /** Sets a number to the margin, and answers that number. */
+    /** Sets a number to the margin, and returns that number. */
     public ExactNumber margin(ExactNumber into) {
         return table.margin(row, into);
     }
 
-    /** Sets a number to what is available, and answers that number. */
+    /** Sets a number to what is available, and returns that number. */
     public ExactNumber available(ExactNumber into) {
         return table.available(row, into);
     }

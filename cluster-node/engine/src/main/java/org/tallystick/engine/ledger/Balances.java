@@ -146,7 +146,7 @@ public final class Balances extends ExactTable {
         return !get(balance, STRESSES, scratch).isAbove(cash(balance));
     }
 
-    /** Sets a number to the margin, and answers that number. */
+    /** Sets a number to the margin, and returns that number. */
     ExactNumber margin(int balance, ExactNumber into) {
         long margin = sum(cells[balance + ORDER_LOSSES], cells[balance + UNSETTLED_LOSSES]);
         get(balance, INITIALS, into);
@@ -155,7 +155,7 @@ public final class Balances extends ExactTable {
                 : into.add(margin);
     }
 
-    /** Sets a number to what is available, and answers that number. */
+    /** Sets a number to what is available, and returns that number. */
     ExactNumber available(int balance, ExactNumber into) {
         return margin(balance, into).negate().add(cash(balance));
     }

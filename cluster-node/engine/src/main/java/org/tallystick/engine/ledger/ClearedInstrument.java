@@ -31,7 +31,10 @@ import org.tallystick.engine.request.NewOrder;
 import org.tallystick.engine.request.Owner;
 import org.tallystick.engine.risk.Amounts;
 
-/** What clearing keeps of an instrument: its contract and assets, and of a derivative its marks, positions and pool. */
+/**
+ * The clearing state of an instrument: its contract and assets, and for a derivative its mark prices, positions and
+ * insurance fund.
+ */
 public final class ClearedInstrument {
     /** Stands for a price that is not there. All prices of a cleared instrument are positive. */
     public static final long NO_TICKS = 0;
@@ -174,7 +177,7 @@ public final class ClearedInstrument {
         return !balances.table.isCovered(positions.balance(byAccount.row(accountId)));
     }
 
-    /** Sets a number to what an account has available of the quote asset, and answers that number. */
+    /** Sets a number to what an account has available of the quote asset, and returns that number. */
     public ExactNumber available(int accountId, ExactNumber into) {
         return balances.table.available(quote.balances().row(accountId), into);
     }
@@ -204,12 +207,12 @@ public final class ClearedInstrument {
         return contract.terms().kind() == ClearingKind.PERPETUAL;
     }
 
-    /** Whether its computed marks are held near an outside price. */
+    /** Whether its computed mark prices are held near an outside price. */
     public boolean isProtected() {
         return keepsCover && prices.index != NO_TICKS;
     }
 
-    /** The nearest mark that the band allows. */
+    /** The nearest mark price within the band. */
     public long withinBand(long ticks) {
         return isProtected() ? PriceGuard.within(ticks, guard.anchor, contract.band(guard.anchor)) : ticks;
     }
@@ -228,7 +231,10 @@ public final class ClearedInstrument {
         return isBuy ? ticks + Math.min(distance, contract.mostTicks() - ticks) : ticks - Math.min(distance, ticks - 1);
     }
 
-    /** The terms have passed the {@link ContractRules}. Margins and stresses are wrong until the next run. */
+    /**
+     * The clearing terms have passed the {@link ContractRules}. Margins and stresses are stale until the next
+     * settlement cycle.
+     */
     public void replaceTerms(MarginTerms terms) {
         contract = new Contract(terms.applyTo(contract.terms()), contract.units());
         guard.maxAgeMs = terms.maxPriceAgeMs();
@@ -255,7 +261,7 @@ public final class ClearedInstrument {
         lot = new Divisor(next.lotSize());
     }
 
-    /** What a house without a position will cost the pool in the next run. */
+    /** What a flat liquidation account will cost the insurance fund in the next settlement cycle. */
     long houseLoss() {
         return Math.max(0, positions.saturated(house.row, SETTLED_VALUE));
     }
@@ -305,7 +311,7 @@ public final class ClearedInstrument {
         return ticks == NO_TICKS ? Orders.NO_PRICE : ticks * contract.units().tickSize();
     }
 
-    /** Sets a number to the value of a position at the mark, and answers that number. */
+    /** Sets a number to the value of a position at the mark price, and returns that number. */
     public ExactNumber value(Position position, ExactNumber into) {
         return value(position.row, into);
     }
@@ -314,7 +320,7 @@ public final class ClearedInstrument {
         return contract.value(positions.get(position, LOTS, into), prices.mark);
     }
 
-    /** The price at which a position would be closed out, or {@link Orders#NO_PRICE}. */
+    /** The price at which a position would be liquidated, or {@link Orders#NO_PRICE}. */
     public long liquidationPrice(Position view) {
         int position = view.row;
         if (!positions.isOfAccount(position)) {
@@ -338,7 +344,7 @@ public final class ClearedInstrument {
         return contract.initialMargin(contract.value(lots, prices.mark));
     }
 
-    /** Works out what an account's position needs at the present mark, as if its orders had no losses. */
+    /** Computes what an account's position needs at the current mark price, as if its orders had no losses. */
     void revalue(int position) {
         positions.addOrderLoss(
                 position, positions.get(position, ORDER_LOSS, scratch).negate());
@@ -352,7 +358,7 @@ public final class ClearedInstrument {
         review(position);
     }
 
-    /** Adds the losses of lots that gain so much in a step up, and lose so much at the mark. It changes the latter. */
+    /** Adds the losses of lots that gain so much in a step up, and lose so much at the mark price. It changes the latter. */
     private void addStress(int position, ExactNumber stepValue, ExactNumber loss) {
         positions.add(position, LOSS_ON_FALL, loss.add(stepValue));
         positions.add(position, LOSS_ON_RISE, loss.subtract(stepValue).subtract(stepValue));
@@ -380,7 +386,7 @@ public final class ClearedInstrument {
         balances.changed(positions.balance(position));
     }
 
-    /** Sets a number to what an order loses at a step below the mark (-1) or above it (1), and answers that number. */
+    /** Sets a number to what an order loses at a step below the mark price (-1) or above it (1), and returns that number. */
     ExactNumber lossAtStep(int direction, long lots, boolean isBuy, long limitTicks, ExactNumber into) {
         return contract.orderLossAfter(into.set(direction * step), lots, isBuy, limitTicks, prices.mark);
     }
@@ -420,7 +426,7 @@ public final class ClearedInstrument {
         scheduleMark();
     }
 
-    /** Lets its next timed mark become due, if it can have one. */
+    /** Schedules its next timed mark price, if it can have one. */
     public void scheduleMark() {
         int intervalMs = contract.terms().markIntervalMs();
         timedMarks.remove(id);
@@ -433,7 +439,7 @@ public final class ClearedInstrument {
         clock.firstMarkNs = timedMarks.firstTimeNs();
     }
 
-    /** A run begins at this mark. */
+    /** Begins a settlement cycle at this mark price. */
     void mark(long ticks) {
         accruePremium();
         prices.mark = ticks;
@@ -442,7 +448,7 @@ public final class ClearedInstrument {
         scheduleMark();
     }
 
-    /** An index or a given mark was accepted. */
+    /** An index price or an explicit mark price was accepted. */
     public void anchor(long ticks) {
         accruePremium();
         if (keepsCover) {
@@ -466,7 +472,8 @@ public final class ClearedInstrument {
             contract.value(perLot.set(rate), prices.mark).divide(Contract.MILLION * 1_000L);
         } else if (clock.nowNs > prices.fundingSinceNs) {
             long periodNs = clock.nowNs - prices.fundingSinceNs;
-            // A mark that was pushed within a wider band could else cost more than a covered account can pay.
+            // A mark price that was pushed within a wider band could otherwise cost more than a covered account can
+            // pay.
             scratch.set(Math.max(0, step - contract.band(guard.anchor))).multiply(periodNs);
             perLot.set(prices.bookPremium).atMost(scratch).atLeast(scratch.negate());
             contract.value(perLot.add(prices.premium).subtract(prices.bookPremium), 1)

@@ -16,7 +16,7 @@ import org.tallystick.engine.request.Amendment;
 import org.tallystick.engine.request.InstrumentDefinition;
 import org.tallystick.engine.request.Problem;
 
-/** Which terms of clearing an instrument may have. Pure checks that answer the problem or null, in the order of {@code docs/reference/clearing.md}. */
+/** Which clearing terms an instrument may have. Pure checks that return the problem or null, in the order of {@code docs/reference/clearing.md}. */
 public final class ContractRules {
     private static final String BASE = "baseAssetId";
     private static final String MULTIPLIER = "multiplier";
@@ -65,8 +65,8 @@ public final class ContractRules {
             long anchor = next.nearestPrice(instrument.price(instrument.guard().anchor)) / next.tickSize();
             ticks = PriceGuard.within(ticks, anchor, instrument.contract().band(anchor));
         }
-        // Every account can pay for one step. A mistyped tick size must not liquidate the market,
-        // or leave a false mark at which accomplices can open positions before the next price.
+        // Every account can pay for one step. A mistyped tick size must not liquidate the market, or leave a false mark
+        // price at which accomplices can open positions before the next price.
         boolean isNear = Math.abs(ticks * next.tickSize() - mark)
                 <= instrument.step() * instrument.contract().units().tickSize();
         return isNear ? null : new Problem(RejectReason.PRICE_JUMP, "tickSize");
@@ -133,7 +133,7 @@ public final class ContractRules {
         return field == null ? null : new Problem(RejectReason.FIELD_NOT_ALLOWED, field);
     }
 
-    /** The terms that only a derivative has. */
+    /** The clearing terms that only a derivative has. */
     public static Problem checkDerivative(ClearingTerms terms) {
         if (terms.multiplier().signum() <= 0) {
             return new Problem(RejectReason.BAD_VALUE, MULTIPLIER);

@@ -69,7 +69,7 @@ public final class CountedOrders {
                 : orders.price(order);
     }
 
-    /** Answers the position that it has changed, which stays open, or {@link ExactTable#NONE}. */
+    /** Returns the position that it has changed, which stays open, or {@link ExactTable#NONE}. */
     int recountLots(ClearedInstrument instrument, int order) {
         long limit = limitOf(orders, order);
         boolean isCounted = !(orders.hasTerms(order) && noteUncounted(instrument, order))
@@ -99,7 +99,7 @@ public final class CountedOrders {
         return position;
     }
 
-    /** Answers whether an order is live and does not count. */
+    /** Returns whether an order is live and does not count. */
     private boolean noteUncounted(ClearedInstrument instrument, int order) {
         boolean isUncounted =
                 orders.leavesQty(order) > 0 && !counts(orders.terms().standing(order));
@@ -126,14 +126,14 @@ public final class CountedOrders {
         int against = 2 * orders.sideIndex(order) - 1;
         long through = (mark - limits[order]) * against;
         addStress(instrument, position, against, scratch.set(through).add(instrument.step()), lots);
-        // Most orders are behind the mark, and lose only if it moves against them.
+        // Most orders are behind the mark price, and lose only if it moves against them.
         if (through > 0) {
             positions.addOrderLoss(position, instrument.contract().value(scratch.set(lots), through));
             addStress(instrument, position, -against, scratch.set(through - instrument.step()), lots);
         }
     }
 
-    /** After a step in this direction, the limit is so many ticks through the mark. */
+    /** After a step in this direction, the limit is so many ticks through the mark price. */
     private void addStress(ClearedInstrument instrument, int position, int direction, ExactNumber ticks, long lots) {
         if (instrument.keepsCover()) {
             ExactNumber loss = instrument.contract().value(ticks.atLeastZero(), lots);
@@ -141,7 +141,7 @@ public final class CountedOrders {
         }
     }
 
-    /** Sets a number to the loss of an order as it was counted, and answers that number. */
+    /** Sets a number to the loss of an order as it was counted, and returns that number. */
     ExactNumber lossOf(ClearedInstrument instrument, int order, ExactNumber into) {
         return of(order) == 0
                 ? into.set(0)
@@ -151,7 +151,10 @@ public final class CountedOrders {
                                 into.set(counted[order]), orders.isBuy(order), limits[order], instrument.prices().mark);
     }
 
-    /** Counts the loss of an order against a new mark. The run has cleared all order losses of the instrument. */
+    /**
+     * Counts the loss of an order against a new mark price. The settlement cycle has cleared all order losses of the
+     * instrument.
+     */
     public void countLoss(ClearedInstrument instrument, int order) {
         if (of(order) != 0) {
             int position = instrument.positions().row(orders.accountId(order));

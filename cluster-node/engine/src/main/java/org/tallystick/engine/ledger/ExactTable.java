@@ -70,7 +70,7 @@ public class ExactTable {
             return (int) cells.applyAsLong(row);
         }
 
-        /** Of a number that may be wide, this tells only whether it is 0. */
+        /** For a number that may be wide, the result shows only whether it is 0. */
         public long cell(int row, int column) {
             return cells.applyAsLong(row + column);
         }
@@ -116,7 +116,7 @@ public class ExactTable {
         return cells[row] >= 0;
     }
 
-    /** Sets a number to that of a cell, and answers that number. */
+    /** Sets a number to that of a cell, and returns that number. */
     public final ExactNumber get(int row, int column, ExactNumber into) {
         long cell = cells[row + column];
         return cell == WIDE ? getWide(row + column, into) : into.set(cell);

@@ -17,7 +17,7 @@ public final class FeeRates {
 
     private Own[] byParticipant = {};
 
-    /** Answers why not, or null. Without either rate, the participant has none of its own. */
+    /** Returns the problem, or null. Without either rate, the participant has none of its own. */
     public Problem set(int participantId, int makerFeePpm, int takerFeePpm) {
         if (takerFeePpm != ABSENT && (takerFeePpm < 0 || takerFeePpm > MILLION)) {
             return new Problem(RejectReason.BAD_VALUE, "takerFeePpm", MILLION);

@@ -65,7 +65,7 @@ public final class FundsCheck {
     /** What would be available, but for its hold or its order loss. */
     private final ExactNumber slack = new ExactNumber();
 
-    /** The backing of its position, less the losses of all other orders. */
+    /** The collateral of its position, less the losses of all other orders. */
     private final ExactNumber bearable = new ExactNumber();
 
     private final ExactNumber scratch = new ExactNumber();
@@ -277,7 +277,7 @@ public final class FundsCheck {
                 : refuse(order, instrument.quote());
     }
 
-    /** How many ticks through the mark an order's limit may be, so that its account stays covered. It may be negative. */
+    /** How many ticks through the mark price an order's limit may be, so that its account stays covered. It may be negative. */
     private long coveredDistance(OrderCandidate order, ClearedInstrument instrument, int position) {
         return instrument.keepsCover()
                 ? Math.min(
@@ -359,8 +359,8 @@ public final class FundsCheck {
     }
 
     /**
-     * How many ticks through the mark the whole position can be closed. At the mark that costs the fee. Each tick further
-     * adds the position's value of a tick, and the fee on that for a buy; a sell saves that fee.
+     * How many ticks through the mark price the whole position can be closed. At the mark price, closing costs the fee.
+     * Each tick further adds the position's value of a tick, and the fee on that for a buy; a sell saves that fee.
      */
     private long reducingDistance(Contract contract, int position, long mark, boolean isBuy) {
         int rate = contract.terms().takerFeePpm();

@@ -33,8 +33,8 @@ public final class Holds {
     }
 
     /**
-     * Passes most plain orders and their moves; only the {@link FundsCheck} refuses. An order that passes is the next to be
-     * {@linkplain #recount counted}.
+     * Passes most plain orders and their moves; only the {@link FundsCheck} rejects. An order that passes is the next
+     * to be {@linkplain #recount counted}.
      */
     public boolean certainlyCover(
             ClearedInstrument instrument, int accountId, int order, int side, long price, long quantity) {
@@ -147,7 +147,7 @@ public final class Holds {
         }
     }
 
-    /** An account gets both balances with its order, so that no trade lacks the room for one. */
+    /** An account gets both balances with its order, so that no trade meets the capacity limit on balances. */
     private int open(ClearedInstrument instrument, int order) {
         ledger.open(instrument.heldBy(1 - orders.sideIndex(order)), orders.accountId(order));
         return ledger.open(instrument.heldBy(orders.sideIndex(order)), orders.accountId(order));
@@ -160,7 +160,7 @@ public final class Holds {
         }
     }
 
-    /** Answers by how much the hold changes. */
+    /** Returns by how much the hold changes. */
     private long note(int order, long hold) {
         if (order >= held.length) {
             held = CountedOrders.grown(held, order);

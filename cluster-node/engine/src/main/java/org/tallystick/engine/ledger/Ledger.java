@@ -46,7 +46,7 @@ public final class Ledger {
     private boolean keepsCover;
     private int positionCount;
 
-    /** {@code participants} tells the owner of an account. */
+    /** {@code participants} maps an account to its owner. */
     public Ledger(LedgerEvents events, EngineClock clock, Shares shares, IntUnaryOperator participants) {
         this.events = events;
         this.clock = clock;
@@ -101,7 +101,7 @@ public final class Ledger {
         return instruments;
     }
 
-    /** The ids of the derivatives, by the time of their next timed mark. */
+    /** The ids of the derivatives, by the time of their next timed mark price. */
     public DueHeap timedMarks() {
         return timedMarks;
     }
@@ -132,7 +132,7 @@ public final class Ledger {
         return asset;
     }
 
-    /** Its terms have passed the {@link ContractRules}. */
+    /** Its clearing terms have passed the {@link ContractRules}. */
     public ClearedInstrument addInstrument(InstrumentDefinition definition, ClearingTerms terms) {
         Asset quote = assets.get(terms.quoteAssetId());
         Asset base = assets.get(terms.baseAssetId());
@@ -234,7 +234,7 @@ public final class Ledger {
                         1);
     }
 
-    /** Whether an account can have so many more orders that do not count, where a derivative has this bound for them. */
+    /** Whether an account can have so many more orders that do not count, given a derivative's capacity limit for them. */
     public boolean hasRoomForUncounted(ClearedInstrument instrument, int accountId, long bound, int more) {
         int own = instrument.holdings.row(participants.applyAsInt(accountId));
         return shares.allows(bound, instrument.uncountedOrders, holdings.uncountedOrders(own), more);
@@ -280,7 +280,7 @@ public final class Ledger {
         return balance == NONE ? ofAccounts.begin(asset, accountId) : balance;
     }
 
-    /** The position of an account or of the house, which begins if there is none. */
+    /** The position of a trader's account or of the liquidation account. It is opened if there is none. */
     int open(ClearedInstrument instrument, int accountId) {
         int position = accountId == Contract.HOUSE
                 ? instrument.house().row
@@ -343,13 +343,13 @@ public final class Ledger {
         balances.restoreCash(open(asset, accountId), balance);
     }
 
-    /** As a snapshot says, after the mark: the pool of a derivative. */
+    /** Restores a derivative's insurance fund from a snapshot, after its mark price. */
     public void restore(ClearedInstrument instrument, long pool) {
         balances.restoreCash(instrument.pool().row, pool);
         instrument.findStep();
     }
 
-    /** As a snapshot says, after the mark: a position. */
+    /** Restores a position from a snapshot, after the mark price. */
     public void restore(
             ClearedInstrument instrument, int accountId, ExactNumber lots, ExactNumber settledValue, ExactNumber cost) {
         int position = open(instrument, accountId);

@@ -20,7 +20,7 @@ public interface LedgerEvents {
         }
     }
 
-    /** The sums of a run; {@code RunSettled} says what each means. */
+    /** The totals of a settlement cycle; {@code RunSettled} says what each means. */
     final class RunSums {
         public final ExactNumber losses = new ExactNumber();
         public final ExactNumber gains = new ExactNumber();
@@ -31,11 +31,14 @@ public interface LedgerEvents {
         public long paid;
     }
 
-    /** The part of a position that goes to the house; {@code ClosedOut} and {@code Deleveraged} say what each value means. */
+    /**
+     * The part of a position that the liquidation account takes over; {@code ClosedOut} and {@code Deleveraged} say
+     * what each value means.
+     */
     final class Closing {
         /** With the sign of the position. */
         public final ExactNumber lots = new ExactNumber();
-        /** The backing in a liquidation, the spare money in deleveraging. */
+        /** The collateral in a liquidation, the spare money in deleveraging. */
         public final ExactNumber money = new ExactNumber();
 
         public long ticks;
@@ -43,7 +46,7 @@ public interface LedgerEvents {
         public int sessionId;
     }
 
-    /** What became of the house's position; {@code LiquidationEnded} says what each value means. */
+    /** What became of the liquidation account's position; {@code LiquidationEnded} says what each value means. */
     final class HouseSums {
         public final ExactNumber lots = new ExactNumber();
         public final ExactNumber deleveraged = new ExactNumber();

@@ -2,7 +2,7 @@ package org.tallystick.engine.ledger;
 
 import org.tallystick.engine.request.Step;
 
-/** What the pools may spend on the liquidation orders of a derivative in one UTC day, and what they have spent. */
+/** What the insurance funds may spend on the liquidation orders of a derivative in one UTC day, and what they have spent. */
 public final class LiquidationBudget {
     private static final long DAY_NS = 86_400 * Step.SECOND_NS;
 

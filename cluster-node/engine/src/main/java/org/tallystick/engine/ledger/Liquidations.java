@@ -16,8 +16,9 @@ import org.tallystick.engine.request.EngineClock;
 import org.tallystick.engine.request.NewOrder;
 
 /**
- * What a run does to weak positions, after it has settled: {@link #closeOut}, and where that leaves the house a position,
- * {@link #houseLimit}, {@link #deleverage} and {@link #end}. Between these, the market cancels orders and trades.
+ * Liquidates weak positions once a settlement cycle has settled: {@link #closeOut}, and if that leaves the liquidation
+ * account (the "house") a position, {@link #houseLimit}, {@link #deleverage} and {@link #end}. Between these steps, the
+ * market cancels orders and trades.
  */
 public final class Liquidations {
     private final Ledger ledger;
@@ -108,7 +109,7 @@ public final class Liquidations {
         ledger.closeIfEmpty(instrument, position);
     }
 
-    /** Fixes the deleveraging price, and answers the limit of the house's order, in ticks. */
+    /** Fixes the deleveraging price, and returns the limit of the liquidation order, in ticks. */
     public long houseLimit(ClearedInstrument instrument) {
         long mark = instrument.prices().mark;
         boolean isBuy = instrument.house().lots(sums.lots).signum() < 0;
@@ -136,7 +137,7 @@ public final class Liquidations {
                 .saturated();
     }
 
-    /** Closes what the house still has against opposite positions, and notes their accounts. */
+    /** Closes the liquidation account's remaining position against opposite positions, and notes their accounts. */
     public void deleverage(ClearedInstrument instrument, BitSet deleveraged) {
         int house = instrument.house().row;
         if (positions.get(house, LOTS, sums.deleveraged).signum() == 0) {
@@ -177,7 +178,7 @@ public final class Liquidations {
         return order == 0 ? Integer.compare(positions.accountId(first), positions.accountId(second)) : order;
     }
 
-    /** Books what the house has spent of the budget, and throws if it has kept a position or spent more. */
+    /** Books what the liquidation account has spent of the budget, and throws if it has kept a position or spent more. */
     public void end(ClearedInstrument instrument) {
         if (instrument.house().lots(scratch).signum() != 0) {
             throw new IllegalStateException(
@@ -186,7 +187,7 @@ public final class Liquidations {
         long loss = instrument.houseLoss();
         sums.spent = Math.max(0, loss - sums.charges);
         instrument.budget().spend(sums.spent, clock.nowNs);
-        // Another derivative, or a payout, could empty the common pool before the next run.
+        // Another derivative, or a payout, could empty the common insurance fund before the next settlement cycle.
         ledger.transfer(
                 instrument.quote().commonPool().row,
                 instrument.pool().row,

@@ -82,7 +82,7 @@ public final class PaymentReferences {
                 || isEvictable(participantId, nowNs);
     }
 
-    /** Adds a new reference that has room. */
+    /** Adds a new reference. The caller has checked that it fits. */
     public void add(int participantId, long reference, long nowNs) {
         Group group = groupOf(participantId);
         if (isFull(group) && !setOf(participantId).touches(reference, reference)) {

@@ -5,7 +5,7 @@ import org.tallystick.codecs.types.TransferKind;
 import org.tallystick.engine.request.Owner;
 import org.tallystick.engine.request.Problem;
 
-/** Money that moves on request. A method that refuses answers the problem, otherwise null. A reference may be absent. */
+/** Money that moves on request. A method that can reject returns the problem, or null on success. A reference may be absent. */
 public final class Payments {
     private static final String AMOUNT = "amount";
     private static final Problem NOT_POSITIVE = new Problem(RejectReason.BAD_VALUE, AMOUNT);
@@ -56,7 +56,7 @@ public final class Payments {
         return null;
     }
 
-    /** The instrument is that of the pool, and absent for the common pool. */
+    /** The instrument names the insurance fund, and is absent for the common fund. */
     public Problem insure(Asset asset, Balance pool, int instrumentId, long amount, long reference) {
         Problem problem = checkIncoming(asset, amount);
         if (problem == null) {
@@ -66,7 +66,7 @@ public final class Payments {
         return problem;
     }
 
-    /** The instrument is that of the pool, and absent for the fees and the common pool. */
+    /** The instrument names the insurance fund, and is absent for the fees and the common fund. */
     public Problem payOut(Asset asset, Balance from, int instrumentId, long amount, long reference) {
         ClearedInstrument insured = ledger.instruments().get(instrumentId);
         long owed = insured != null && insured.keepsCover() ? insured.houseLoss() : 0;

@@ -3,8 +3,8 @@ package org.tallystick.engine.ledger;
 import org.tallystick.codecs.clearing.ExactNumber;
 
 /**
- * A view of one row of the {@link Positions}, for lists and tools. That of an account is valid until the next transaction.
- * Each number that it answers is a new copy.
+ * A view of one row of the {@link Positions}, for lists and tools. That of an account is valid until the next
+ * transaction. Each number that it returns is a new copy.
  */
 public final class Position {
     final int row;
@@ -30,7 +30,7 @@ public final class Position {
         return copyOf(Positions.LOTS);
     }
 
-    /** The same into a given number, which it answers. */
+    /** The same into a given number, which it returns. */
     public ExactNumber lots(ExactNumber into) {
         return table.get(row, Positions.LOTS, into);
     }

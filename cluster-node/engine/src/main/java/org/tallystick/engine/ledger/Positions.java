@@ -2,9 +2,9 @@ package org.tallystick.engine.ledger;
 
 import org.tallystick.codecs.clearing.ExactNumber;
 
-/** A row for each position of an account or of the house, with its counted orders and the margin that both need. */
+/** A row for each position (including the liquidation account's), with its counted orders and the margin that both need. */
 public final class Positions extends ExactTable {
-    /** Its balance in the quote asset, and in the high half its holding. The house has neither. */
+    /** Its balance in the quote asset, and in the high half its holding. The liquidation account has neither. */
     private static final int LINKS = 1;
 
     /** How many of its counted buys are not reduce-only, and in the high half how many sells. */
@@ -20,7 +20,7 @@ public final class Positions extends ExactTable {
     /** The larger of the positions that all its buys and all its sells would give it. It is part of a sum in its holding. */
     static final int EXPOSURE = 6;
 
-    // What it and its counted orders lose at a step below the mark, and at a step above.
+    // What it and its counted orders lose at a step below the mark price, and at a step above.
     static final int LOSS_ON_FALL = 7;
     static final int LOSS_ON_RISE = 8;
 
@@ -54,7 +54,7 @@ public final class Positions extends ExactTable {
         return BUYS + side;
     }
 
-    /** The column for a step below the mark (-1) or above it (1). */
+    /** The column for a step below the mark price (-1) or above it (1). */
     static int lossAtStep(int direction) {
         return LOSS_ON_RISE + (direction >> 1);
     }
@@ -126,7 +126,7 @@ public final class Positions extends ExactTable {
         return direction(position) == (isBuy ? -1 : 1);
     }
 
-    /** Sets a number to the exposure that its lots and orders give now, and answers that number. */
+    /** Sets a number to the exposure that its lots and orders give now, and returns that number. */
     ExactNumber exposure(int position, ExactNumber into) {
         long lots = cells[position + LOTS];
         return greater(sum(cells[position + BUYS], lots), sum(cells[position + SELLS], -lots), into)
@@ -139,7 +139,7 @@ public final class Positions extends ExactTable {
         return get(position, BUYS, into).add(operand(position, LOTS)).atLeast(withSells);
     }
 
-    /** Sets a number to the stress that its losses at both steps give now, and answers that number. */
+    /** Sets a number to the stress that its losses at both steps give now, and returns that number. */
     ExactNumber stress(int position, ExactNumber into) {
         if (!greater(cells[position + LOSS_ON_FALL], cells[position + LOSS_ON_RISE], into)) {
             get(position, LOSS_ON_FALL, into).atLeast(operand(position, LOSS_ON_RISE));
@@ -167,13 +167,13 @@ public final class Positions extends ExactTable {
         add(position, ORDER_LOSS, loss);
     }
 
-    /** Sets a number to the backing of an account's position, and answers that number. */
+    /** Sets a number to the collateral of an account's position, and returns that number. */
     ExactNumber backing(int position, ExactNumber into) {
         return cashLessOthers(position, MAINTENANCE, Balances.MAINTENANCES, into)
                 .subtract(balances.operand(balance(position), Balances.UNSETTLED_LOSSES));
     }
 
-    /** Sets a number to its account's cash less the stresses of the other derivatives, and answers that number. */
+    /** Sets a number to its account's cash less the stresses of the other derivatives, and returns that number. */
     ExactNumber spare(int position, ExactNumber into) {
         return cashLessOthers(position, STRESS, Balances.STRESSES, into);
     }

@@ -10,7 +10,7 @@ import org.tallystick.codecs.types.PositionCause;
 import org.tallystick.codecs.types.TransferKind;
 import org.tallystick.engine.request.NewOrder;
 
-/** What a run does to money and positions: it collects and distributes. {@link Liquidations} and the market do the rest. */
+/** The part of a settlement cycle that collects losses and distributes gains. {@link Liquidations} and the market do the rest. */
 public final class Settlement {
     private static final long ABSENT = NewOrder.ABSENT;
 
@@ -32,7 +32,7 @@ public final class Settlement {
         this.events = events;
     }
 
-    /** Sets the mark. Funding takes a rate, which may be absent. The order losses are wrong until they are counted anew. */
+    /** Sets the mark price. Funding takes a rate, which may be absent. The order losses are stale until they are recounted. */
     public void begin(ClearedInstrument instrument, long ticks, MarkKind markKind, long rate) {
         fundingPerLot.set(0);
         if (markKind == MarkKind.FUNDING) {
@@ -44,7 +44,7 @@ public final class Settlement {
         events.markSet(instrument, markKind, rate, fundingPerLot);
     }
 
-    /** Collects and distributes at the mark, and clears all order losses of the instrument. */
+    /** Collects and distributes at the mark price, and clears all order losses of the instrument. */
     public void settle(ClearedInstrument instrument) {
         Asset asset = instrument.quote();
         collect(instrument);
@@ -132,7 +132,10 @@ public final class Settlement {
         }
     }
 
-    /** Ends all positions of an instrument that is settled and has no orders, and merges its pool. */
+    /**
+     * Closes all positions of an instrument that is settled and has no orders, and merges its insurance fund into the
+     * common one.
+     */
     public void expire(ClearedInstrument instrument) {
         RowIndex index = instrument.positions();
         expire(instrument, instrument.house().row);

@@ -7,7 +7,7 @@ import java.util.TreeMap;
 import org.tallystick.codecs.clearing.ExactNumber;
 import org.tallystick.codecs.types.ShardTransferStatus;
 
-/** What a shard knows of one other: the transfers under way to it, the last one taken from it, and the sums of both. */
+/** What a shard knows of one other: the transfers in flight to it, the last one taken from it, and the sums of both. */
 public final class ShardLink {
     /**
      * The last transfer that was taken. The relay delivers the next one only when this has ended at its sender, so nobody
@@ -79,7 +79,7 @@ public final class ShardLink {
         return sums;
     }
 
-    /** Adds up the transfers of an asset that are under way. */
+    /** Adds up the transfers of an asset that are in flight. */
     public long amountUnderWay(int assetId) {
         long sum = 0;
         for (ShardTransfer transfer : underWay) {

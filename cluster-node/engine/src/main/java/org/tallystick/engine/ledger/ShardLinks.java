@@ -13,8 +13,8 @@ import org.tallystick.engine.request.Owner;
 import org.tallystick.engine.request.Problem;
 
 /**
- * Money that moves to and from other shards, as {@code docs/reference/clearing.md} specifies. A method that refuses answers the
- * problem, otherwise null. The caller has checked who asks, and that the shards are the linked ones.
+ * Money that moves to and from other shards, as {@code docs/reference/clearing.md} specifies. A method that can reject
+ * returns the problem, or null on success. The caller has checked who asks, and that the shards are the linked ones.
  */
 public final class ShardLinks {
     private final Ledger ledger;
@@ -64,7 +64,7 @@ public final class ShardLinks {
         return null;
     }
 
-    /** Takes the money from its account, and makes it the newest transfer under way. The link has room for one. */
+    /** Takes the money from its account, and makes it the newest transfer in flight. The link has a free slot for it. */
     public Problem send(ShardLink link, int accountId, Credit credit, int sessionId) {
         Asset asset = ledger.assets().get(credit.assetId);
         int from = asset.balances().row(accountId);
@@ -112,7 +112,10 @@ public final class ShardLinks {
         events.shardTransferTaken(link, credit.assetId, payerId, accountId, amount, credit.reference);
     }
 
-    /** Ends the oldest transfer under way. A return cannot fail: the balance is there, and the total has kept the room. */
+    /**
+     * Ends the oldest transfer in flight. A return cannot fail: the balance is there, and the amount is still reserved
+     * in the total.
+     */
     public void end(ShardLink link, ShardTransferStatus status) {
         ShardTransfer transfer = link.underWay().remove();
         Asset asset = transfer.asset();
@@ -127,7 +130,7 @@ public final class ShardLinks {
         events.shardTransferEnded(transfer, status);
     }
 
-    /** Forgets the sums of the transfers to a shard that have ended. Those under way stay. */
+    /** Forgets the sums of the transfers to a shard that have ended. Those in flight stay. */
     public void resetSent(ShardLink link, int ownShard, long clusterId) {
         link.clusterId = clusterId;
         for (ShardLink.Sums sums : link.sums().values()) {
@@ -194,7 +197,7 @@ public final class ShardLinks {
         return sumsOf(link, asset);
     }
 
-    /** As a snapshot says, after the balances and the sums: the next transfer under way. */
+    /** Restores the next transfer in flight from a snapshot, after the balances and the sums. */
     public void restore(ShardLink link, ShardTransfer transfer) {
         Asset asset = transfer.asset();
         if (asset == null

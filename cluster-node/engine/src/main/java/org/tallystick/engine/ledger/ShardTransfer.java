@@ -4,11 +4,11 @@ import java.nio.ByteBuffer;
 import org.tallystick.codecs.Xxh64;
 
 /**
- * Money that has left for another shard, and of which the relay has not yet said what became of it.
+ * Money that has left for another shard, and whose outcome the relay has not yet reported.
  *
  * @param number counts the transfers to that shard, from 1
  * @param reference of its command; may be absent
- * @param sessionId that sent it, and hears of its end
+ * @param sessionId that sent it, and receives the outcome
  */
 public record ShardTransfer(
         int toShard,
@@ -21,7 +21,7 @@ public record ShardTransfer(
         long sentTimeNs,
         int sessionId) {
 
-    /** Tells it from a transfer with the same number that a restored or replaced shard sends. It is positive. */
+    /** Distinguishes it from a transfer with the same number that a restored or replaced shard sends. It is positive. */
     public long hash(long clusterId) {
         byte[] bytes = ByteBuffer.allocate(3 * Long.BYTES + 3 * Integer.BYTES)
                 .putLong(number)

@@ -51,7 +51,7 @@ public final class TradeBookings {
     private final ExactNumber scratch = new ExactNumber();
     private final ExactNumber other = new ExactNumber();
 
-    /** {@code participants} tells the owner of an account. */
+    /** {@code participants} maps an account to its owner. */
     public TradeBookings(
             Ledger ledger,
             Orders orders,

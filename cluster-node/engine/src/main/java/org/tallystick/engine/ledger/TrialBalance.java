@@ -5,9 +5,9 @@ import java.util.List;
 import org.tallystick.codecs.clearing.ExactNumber;
 
 /**
- * Adds up the balances of one asset after the other, a few at a time, and throws where their sum is not the asset's total.
- * Money that moves meanwhile changes the sum only by what crosses the border of the accounts that were seen. It is no part
- * of the state.
+ * Adds up the balances of one asset after the other, a few at a time, and throws where their sum is not the asset's
+ * total. Money that moves meanwhile changes the sum only by what crosses the border of the accounts that were seen. It
+ * is not part of the state.
  */
 public final class TrialBalance {
     private final Balances table;
@@ -31,7 +31,7 @@ public final class TrialBalance {
         assets.add(defined);
     }
 
-    /** Goes on by so many balances at most, and not beyond the end of an asset. */
+    /** Checks at most so many more balances, and stops at the end of an asset. */
     public void step(int balances) {
         if (asset == null && !assets.isEmpty()) {
             turn = (turn + 1) % assets.size();

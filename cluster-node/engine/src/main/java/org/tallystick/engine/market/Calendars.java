@@ -15,7 +15,7 @@ import org.tallystick.codecs.types.TradingPhase;
 import org.tallystick.engine.request.Problem;
 import org.tallystick.engine.request.Step;
 
-/** The calendars, and what an operator does with them. A method that refuses answers the problem, otherwise null. */
+/** The calendars, and what an operator does with them. A method that can reject returns the problem, or null on success. */
 public final class Calendars {
     private static final String STEP_TIME = "stepTime";
     private static final String MOVED_TO = "movedTo";

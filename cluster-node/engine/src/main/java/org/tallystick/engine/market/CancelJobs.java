@@ -67,7 +67,7 @@ public final class CancelJobs {
         return turns;
     }
 
-    /** Cancels the orders that match; answers why not, or {@code NONE}. The filter is the job's from now on. */
+    /** Cancels the orders that match. Returns the reject reason, or {@code NONE}. The filter is the job's from now on. */
     public RejectReason start(OrderFilter filter) {
         if (filter.reason == CancelReason.MASS_CANCEL
                 && massCancelsByAsker.get(filter.askerId) == MessageLimits.MAX_PENDING_MASS_CANCELS) {
@@ -151,7 +151,7 @@ public final class CancelJobs {
         return false;
     }
 
-    /** Continues the jobs in turn, and answers how many orders they visited. */
+    /** Continues the jobs in turn, and returns how many orders they visited. */
     long step(long budget) {
         long left = budget;
         while (left > 0 && !turns.isEmpty()) {
@@ -181,7 +181,7 @@ public final class CancelJobs {
         return left;
     }
 
-    /** Goes on to the next account that has orders to visit. */
+    /** Advances to the next account that has orders to visit. */
     private void seek(CancelJob job) {
         while (job.next == Orders.NONE && !job.walksSession() && job.filter.accountId == Owner.NO_ID) {
             int accountId = live.owners().nextAccount(job.target(), job.accountId);

@@ -18,9 +18,12 @@ import org.tallystick.engine.ledger.ShardLinks;
 import org.tallystick.engine.request.InstrumentDefinition;
 import org.tallystick.engine.request.Problem;
 
-/** The way to all that {@code docs/reference/clearing.md} specifies. A method that refuses answers the problem, otherwise null. */
+/**
+ * The entry point to all that {@code docs/reference/clearing.md} specifies. A method that can reject returns the
+ * problem, or null on success.
+ */
 public final class Clearing {
-    /** Balances that one timer event adds up, and orders whose holds it works out anew. */
+    /** Balances that one timer event adds up, and orders whose holds it recomputes. */
     private static final int CHECKS_PER_STEP = 1_024;
 
     private final LiveOrders live;
@@ -34,7 +37,7 @@ public final class Clearing {
     private final Listings listings;
     private final MarketEvents events;
 
-    /** The handle whose hold is checked next. It is no part of the state. */
+    /** The handle whose hold is checked next. It is not part of the state. */
     private int nextOrder;
 
     Clearing(LiveOrders live, FeeRates feeRates, Runs runs, Listings listings, MarketEvents events) {
@@ -146,7 +149,7 @@ public final class Clearing {
         return ledger.addAsset(id, symbol, decimals);
     }
 
-    /** As a snapshot says, after the assets: the terms of an instrument. */
+    /** Restores an instrument's clearing terms from a snapshot, after the assets. */
     public ClearedInstrument restoreTerms(int id, ClearingTerms terms) {
         Instrument instrument = instruments.get(id);
         if (instrument == null
@@ -160,7 +163,7 @@ public final class Clearing {
         return instrument.cleared();
     }
 
-    /** All balances, positions and orders of a snapshot are there: counts the orders, and balances the books. */
+    /** Once a snapshot's balances, positions and orders are loaded, counts the orders and checks that the ledger balances. */
     public void finishRestore() {
         for (ClearedInstrument cleared : ledger.instruments().values()) {
             Instrument instrument = instruments.get(cleared.id());

@@ -24,7 +24,7 @@ public interface ControlEvents {
     /** Until {@link #quoteApplied}, the sender gets no reports. */
     default void quoteBegins(MassQuote quote) {}
 
-    /** All sides were kept, accepted or refused; their trades follow. */
+    /** All sides were kept, accepted or rejected; their trades follow. */
     default void quoteApplied(MassQuote quote) {}
 
     default void massCancelEnded(OrderFilter filter) {}

@@ -15,7 +15,7 @@ import org.tallystick.engine.request.Problem;
 import org.tallystick.engine.request.RecentTrade;
 import org.tallystick.engine.risk.TraderBlocks;
 
-/** What an operator does to protect the market. A method that refuses answers the problem, otherwise null. */
+/** What an operator does to protect the market. A method that can reject returns the problem, or null on success. */
 public final class Controls {
     private final LiveOrders live;
     private final TraderBlocks blocks;
@@ -42,7 +42,7 @@ public final class Controls {
         return live.limits().set(limit, effects.tradeIds().next());
     }
 
-    /** Blocks an owner, or kills it, and answers its status. The cancels of a kill are left to {@link #cancelAllOf}. */
+    /** Blocks an owner, or kills it, and returns its status. The cancels of a kill are left to {@link #cancelAllOf}. */
     public TraderStatus block(Owner owner, TraderStatus status) {
         if (blocks.statusOf(owner.scope(), owner.id()) != TraderStatus.KILLED) {
             blocks.set(owner, status);
@@ -151,7 +151,7 @@ public final class Controls {
         return accountId == Contract.HOUSE || live.participantOfAccount(accountId) != 0;
     }
 
-    /** Trades busted since the engine was made. It is no part of the state. */
+    /** Trades busted since the engine was made. It is not part of the state. */
     public long busts() {
         return busts;
     }

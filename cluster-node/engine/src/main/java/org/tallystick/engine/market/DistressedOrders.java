@@ -14,9 +14,9 @@ import org.tallystick.engine.index.DueHeap;
 import org.tallystick.engine.ledger.ClearedInstrument;
 import org.tallystick.engine.ledger.FundsCheck;
 
-/** What a run does to the orders of a derivative: it counts their losses anew, and cancels those of distressed accounts. */
+/** Recounts the losses of a derivative's orders in a settlement cycle, and cancels the orders of distressed accounts. */
 final class DistressedOrders {
-    /** The accounts that a run has just liquidated, or deleveraged. */
+    /** The accounts that the settlement cycle has just liquidated or deleveraged. */
     final BitSet closed = new BitSet();
 
     /** The other accounts with counted orders whose available is negative. */
@@ -43,7 +43,7 @@ final class DistressedOrders {
         this.events = events;
     }
 
-    /** Visits only the orders that can lose within a step of the mark. A peg counts at its limit, wherever it stands. */
+    /** Visits only the orders that can lose within a step of the mark price. A peg counts at its limit, wherever it stands. */
     void countLosses(Instrument instrument) {
         ClearedInstrument cleared = instrument.cleared();
         long reach = cleared.keepsCover() ? cleared.step() : 0;
@@ -83,7 +83,7 @@ final class DistressedOrders {
         }
     }
 
-    /** Cancels all orders of the {@link #closed} accounts, and answers how many accounts those were. */
+    /** Cancels all orders of the {@link #closed} accounts, and returns how many accounts those were. */
     int cancelClosed(Instrument instrument, CancelReason reason) {
         int accounts = closed.cardinality();
         if (accounts > 0) {

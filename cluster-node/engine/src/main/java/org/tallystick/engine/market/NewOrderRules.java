@@ -40,7 +40,7 @@ final class NewOrderRules {
         this.terms = live.orders().terms();
     }
 
-    /** Accepts most {@linkplain NewOrder#isOrdinary ordinary} orders with few comparisons. Only {@link #check} refuses. */
+    /** Accepts most {@linkplain NewOrder#isOrdinary ordinary} orders with few comparisons. Only {@link #check} rejects. */
     boolean isCertainlyGood(NewOrder request, Instrument instrument) {
         return instrument != null
                 && instrument.tradesAt(request.price)
@@ -114,10 +114,10 @@ final class NewOrderRules {
         return isFree ? NONE : request.refuse(OrderField.CL_ORD_TEXT, RejectReason.DUPLICATE_CL_ORD_ID);
     }
 
-    /** Whether there is room for so many orders, and the prices that this one needs. */
+    /** Whether so many orders fit the capacity limits, and the prices that this one needs exist. */
     private RejectReason checkMarket(
             NewOrder request, Instrument instrument, int count, boolean isHeld, boolean startsAtFill) {
-        // An uncross and a run are one transaction each, so the orders that they can reach are bounded.
+        // An uncross and a settlement cycle are one transaction each, so the orders that they can reach are limited.
         if (!live.hasRoom(request.accountId, count)
                 || (instrument.isCall() || instrument.isDerivative())
                         && !live.shares().allowsInCall(instrument, request.accountId, maxAuctionOrders, count)) {
@@ -151,7 +151,7 @@ final class NewOrderRules {
                 : NONE;
     }
 
-    /** Orders that need no money must leave room for those that do, and one fill may shrink only so many. */
+    /** Orders that need no money must leave capacity for those that do, and one fill may shrink only so many. */
     private boolean hasRoomInDerivative(NewOrder request, Instrument instrument, Standing standing, int count) {
         if (!instrument.cleared().keepsCover()) {
             return true;

@@ -7,7 +7,7 @@ import org.tallystick.engine.book.EntryList;
 import org.tallystick.engine.book.Orders;
 import org.tallystick.engine.risk.Shares;
 
-/** Applies the {@link Shares} to the bounds on orders, and counts what each participant has of them. */
+/** Applies the {@link Shares} to the capacity limits on orders, and counts each participant's usage. */
 final class OrderShares {
     // What is counted in an instrument.
     private static final int ALL = 0;
@@ -33,7 +33,7 @@ final class OrderShares {
     /** The earlier ids of each participant's live orders; looked up, and never walked through. */
     private final Int2IntCounterMap oldIds = new Int2IntCounterMap(0);
 
-    /** By instrument, or for the {@link #EXCHANGE}. Only what has come near a bound is counted, so other orders cost nothing. */
+    /** By instrument, or for the {@link #EXCHANGE}. Only usage near a capacity limit is counted, so other orders cost nothing. */
     private final Int2ObjectHashMap<Counts> byInstrument = new Int2ObjectHashMap<>();
 
     private boolean isCounting;
@@ -54,7 +54,7 @@ final class OrderShares {
         update();
     }
 
-    /** To be called after the shares have changed. */
+    /** Must be called after the quotas have changed. */
     void update() {
         commonOrders = shares.common(maxOpenOrders);
     }

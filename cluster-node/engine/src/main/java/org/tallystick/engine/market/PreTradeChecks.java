@@ -68,13 +68,13 @@ public final class PreTradeChecks {
         return funds;
     }
 
-    /** Adds a check behind the others. The first that refuses an order gives the reason. */
+    /** Adds a check after the others. The first that rejects an order gives the reason. */
     public void add(OrderCheck check) {
         checks = Arrays.copyOf(checks, checks.length + 1);
         checks[checks.length - 1] = check;
     }
 
-    /** Whether anything but the matching rules could refuse an order. */
+    /** Whether anything but the matching rules could reject an order. */
     private boolean hasChecks(Instrument instrument) {
         return instrument.cleared() != null
                 || checks.length > 0
@@ -109,7 +109,7 @@ public final class PreTradeChecks {
         return reason;
     }
 
-    /** Accepts most ordinary orders without describing them. Only {@link #judge} and the check of money refuse. */
+    /** Accepts most ordinary orders without describing them. Only {@link #judge} and the funds check reject. */
     private boolean isCertainlyAllowed(NewOrder request, Instrument instrument) {
         int side = request.side.ordinal();
         return isUnhindered(request.accountId, instrument, side, request.price)
@@ -170,7 +170,7 @@ public final class PreTradeChecks {
                 : reason;
     }
 
-    /** A pair or a bracket. After a refusal, {@link #refusedLeg} tells which order it is for. */
+    /** A pair or a bracket. After a rejection, {@link #refusedLeg} identifies the order. */
     RejectReason linkedOrders(NewOrder[] requests, Instrument instrument) {
         RejectReason reason = NONE;
         for (int leg = 0; reason == NONE && leg < requests.length; leg++) {
@@ -206,7 +206,7 @@ public final class PreTradeChecks {
         return reason == NONE && hasChecks(instrument) ? judgeReplace(request, order, instrument) : reason;
     }
 
-    /** A live order that the exchange is about to move. Answers why it is to be cancelled instead, or null. */
+    /** A live order that the exchange is about to move. Returns the reason to cancel it instead, or null. */
     CancelReason move(Way way, int order, Standing standing, long price, long quantity) {
         Instrument instrument = live.instruments().of(order);
         candidate.price = price;
@@ -331,7 +331,7 @@ public final class PreTradeChecks {
         return COLLAR;
     }
 
-    /** It uses only prices that everybody sees, so that a refusal tells nothing of hidden orders. */
+    /** It uses only prices that everybody sees, so that a rejection reveals nothing about hidden orders. */
     private void findValue(Instrument instrument, long stopPrice) {
         BookSide opposite = instrument.book().side(candidate.side != 0);
         long price = candidate.price;

@@ -6,12 +6,12 @@ import org.tallystick.engine.index.OrderIds;
 import org.tallystick.engine.index.OrderNames;
 
 /**
- * Brings into the processor's cache what the next requests will need: index slots, records, books and levels. It only
- * reads, so it changes no result, whatever it is told.
+ * Brings into the CPU cache what the next requests will need: index slots, records, books and levels. It only
+ * reads, so it changes no result, whatever its input.
  *
  * <p>One request finds each of these through the one before, and waits for memory every time. Java has no instruction to
  * prefetch. So each step here is a short loop over all requests, without branches on what it reads, whose loads the
- * processor overlaps.
+ * CPU overlaps.
  */
 public final class Prefetch {
     /** Fewer live orders stay in the cache, and reading ahead would only cost time. */
@@ -63,7 +63,7 @@ public final class Prefetch {
         prices[restingCount++] = price;
     }
 
-    /** Reads ahead for the requests that it was told, and forgets them. */
+    /** Reads ahead for the queued requests, and clears the queue. */
     public void run() {
         sum[0] += findOrders() + readOrders() + findLevels() + readNeighbours() + readLevels();
         namedCount = 0;

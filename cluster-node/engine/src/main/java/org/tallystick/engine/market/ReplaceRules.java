@@ -30,7 +30,7 @@ final class ReplaceRules {
         return isCertainlyGood(request, order, instrument) ? NONE : judge(request, order, instrument);
     }
 
-    /** Accepts most replaces with few comparisons. Only {@link #judge} refuses. */
+    /** Accepts most replaces with few comparisons. Only {@link #judge} rejects. */
     private boolean isCertainlyGood(OrderChange request, int order, Instrument instrument) {
         return request.isMove()
                 && orders.isOrdinary(order, instrument.id())

@@ -22,7 +22,10 @@ import org.tallystick.engine.ledger.Settlement;
 import org.tallystick.engine.request.NewOrder;
 import org.tallystick.engine.request.Problem;
 
-/** Marks, funding and expiry of derivatives. A method that refuses answers the problem, otherwise null. */
+/**
+ * The settlement cycles of derivatives: mark prices, funding and expiry. A method that can reject returns the problem,
+ * or null on success.
+ */
 public final class Runs {
     private static final String PRICE = "price";
     private static final Problem NO_PRICE = Problem.of(RejectReason.NO_REFERENCE_PRICE);
@@ -73,7 +76,7 @@ public final class Runs {
         liquidations = new Liquidations(live.ledger(), events, live.clock(), live::reportSession);
     }
 
-    /** Runs since the engine was made. Like {@link #closeOuts}, it is no part of the state. */
+    /** Settlement cycles since the engine was created. Like {@link #closeOuts}, the count is not part of the state. */
     public long count() {
         return count;
     }
@@ -243,7 +246,8 @@ public final class Runs {
             long before = events.eventSeq();
             run(instrument, median(instrument), MarkKind.TIMED, NewOrder.ABSENT);
             budget.onDue(before);
-            // Where the house has met a band, the orders must follow the new phase before a command sees them.
+            // If the liquidation order has hit a price band, the orders must follow the new phase before a command sees
+            // them.
             if (instrument.isCall()) {
                 cascades.afterCommand();
             }
@@ -275,7 +279,7 @@ public final class Runs {
         return cleared.hasMark() ? give(instrument, OutsidePrice.INDEX, price) : NO_PRICE;
     }
 
-    /** Funding at a rate, or by mark and index where that is absent. */
+    /** Pays funding at a rate. An absent rate is derived from the mark and index prices. */
     public Problem fund(Instrument instrument, long rate) {
         ClearedInstrument cleared = instrument.cleared();
         if (!cleared.isPerpetual()) {
@@ -336,7 +340,7 @@ public final class Runs {
         frequent.enter(order, instrument);
     }
 
-    /** Settles a derivative at its final price, and closes it for ever. */
+    /** Settles a derivative at its final price, and closes it permanently. */
     public Problem expire(Instrument instrument, long price) {
         Problem problem = checkPrice(instrument, price);
         if (problem != null) {

@@ -34,7 +34,7 @@ public final class Schedule {
         return calendar != null || endsAuction();
     }
 
-    /** What the events have told last. */
+    /** What the events last reported. */
     public NextPhase published() {
         return published;
     }
@@ -112,7 +112,10 @@ public final class Schedule {
         return CallPhases.uncrosses(present, phase, after == null ? TradingPhase.NULL_VAL : after.phase());
     }
 
-    /** Tells a second auction from the present one with a new start. A load within a random end discards the step before. */
+    /**
+     * Distinguishes a second auction from the present one with a new start. A load within a random end discards the
+     * step before.
+     */
     private boolean repeatsPhase(Step step) {
         Step before = calendar.upTo(step.timeNs() - 1);
         return before == null ? step.randomEndSeconds() > 0 : before.phase() == step.phase();

@@ -7,7 +7,7 @@ import org.tallystick.engine.request.EngineClock;
 import org.tallystick.engine.request.NextPhase;
 import org.tallystick.engine.request.Step;
 
-/** Knows which instrument's {@link Schedule} is due next, and tells when a schedule changes. */
+/** Tracks which instrument's {@link Schedule} is due next, and reports when a schedule changes. */
 final class Timetable {
     private static final long FIRING_NS = Step.SECOND_NS / 10;
 
@@ -40,7 +40,7 @@ final class Timetable {
         isTimerClock = timerClock;
     }
 
-    /** Lets the call that an instrument has just entered end by itself. */
+    /** Schedules the end of the auction that an instrument has just entered. */
     void timeAuction(Instrument instrument, int seconds) {
         Schedule schedule = instrument.openSchedule();
         schedule.auctionEndNs = Step.after(clock.nowNs, seconds);
@@ -54,7 +54,7 @@ final class Timetable {
         }
     }
 
-    /** The same without an event; answers whether there would be one. */
+    /** The same without an event. Returns whether there would be one. */
     boolean enlist(Instrument instrument) {
         int id = instrument.id();
         Schedule schedule = instrument.schedule();

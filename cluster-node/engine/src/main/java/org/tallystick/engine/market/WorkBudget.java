@@ -71,7 +71,7 @@ public final class WorkBudget {
         /** Units of all turns since the last timer event. */
         public long turnUnits;
 
-        /** Events of the expiries, triggers, scheduled steps and timed marks that commands have brought since then. */
+        /** Events of the expiries, triggers, scheduled steps and timed mark prices that commands have brought since then. */
         public long dueEvents;
 
         /** Where the cascades of the next timer event begin; 0 for the lowest id. */
@@ -189,7 +189,7 @@ public final class WorkBudget {
                 : fillsOfWholeStop();
     }
 
-    /** An aggressor has met so many orders, with so many events, and its forecast has searched so many in vain. */
+    /** An aggressor has met so many orders, with so many events, and its forecast has searched so many without a match. */
     void onMatched(int accountId, long met, long caused, long searched) {
         if (accountId == Contract.HOUSE) {
             return;
@@ -366,7 +366,7 @@ public final class WorkBudget {
         return !isInForce || events.eventSeq() - sinceEventSeq < step;
     }
 
-    /** The orders that a transaction may pass over in the queues of triggered orders. */
+    /** The orders that a transaction may skip in the queues of triggered orders. */
     long skipLimit() {
         return STEPS_OF_A_BURST * step;
     }

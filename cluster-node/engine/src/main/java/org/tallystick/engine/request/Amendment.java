@@ -1,6 +1,6 @@
 package org.tallystick.engine.request;
 
-/** New terms of an instrument. What is absent or empty stays as it is. */
+/** New attributes of an instrument. An absent or empty one stays unchanged. */
 public record Amendment(
         String symbol,
         String description,

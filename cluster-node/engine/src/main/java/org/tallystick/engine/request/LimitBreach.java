@@ -4,7 +4,10 @@ import org.tallystick.codecs.types.LimitKind;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.codecs.types.Scope;
 
-/** What a limit, a block, a collar or the check of money says of an order that it refuses; {@code refusal} in the schema has the same fields. */
+/**
+ * The details of an order's rejection by a limit, a trading block, a collar or the funds check; {@code refusal} in the
+ * schema has the same fields.
+ */
 public final class LimitBreach {
     public LimitKind kind = LimitKind.NULL_VAL;
     public Scope scope = Scope.NULL_VAL;
@@ -14,7 +17,7 @@ public final class LimitBreach {
     public long shortfall = NewOrder.ABSENT;
     public int assetId = Owner.NO_ID;
 
-    /** Whether a refusal for this reason has one. */
+    /** Whether a rejection for this reason has such details. */
     public static boolean comesWith(RejectReason reason) {
         return reason == RejectReason.LIMIT_EXCEEDED
                 || reason == RejectReason.BLOCKED

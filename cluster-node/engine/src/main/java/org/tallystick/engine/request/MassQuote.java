@@ -3,7 +3,7 @@ package org.tallystick.engine.request;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.codecs.types.Side;
 
-/** A mass quote as asked for, and what became of it; filled anew for each. Side {@code 2 * i} is a bid, the next its ask. */
+/** A mass quote and its outcome; the instance is reused. Side {@code 2 * i} is a bid, the next its ask. */
 public final class MassQuote {
     public int sessionId;
     public int accountId;

@@ -3,7 +3,7 @@ package org.tallystick.engine.request;
 import org.tallystick.codecs.types.RejectReason;
 
 /**
- * Why an operator's command is refused.
+ * Why an operator's command is rejected.
  *
  * @param field its name in the schema; empty where no field is to blame
  * @param bound as {@code badFieldBound} in the schema; may be absent

@@ -13,7 +13,7 @@ final class LimitRoom {
     long dayQuantity;
     long dayValue;
 
-    /** Trades before this time may be added up before the sets hear of them. */
+    /** Trades before this time may be added up before they are passed to the sets. */
     long sumsTradesUntilNs;
 
     void clear() {

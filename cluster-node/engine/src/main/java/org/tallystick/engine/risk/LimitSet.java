@@ -127,7 +127,7 @@ public final class LimitSet {
         }
     }
 
-    /** Lowers the room to what this set allows. That passes most orders; only {@link #refuses} refuses. */
+    /** Lowers the headroom to what this set allows. Most orders fit it; only {@link #refuses} rejects. */
     void narrow(LimitRoom room) {
         room.orderQuantity =
                 restrictsAll || carries != null ? -1 : Math.min(room.orderQuantity, most(LimitKind.ORDER_QUANTITY));
@@ -141,7 +141,7 @@ public final class LimitSet {
         room.dayQuantity =
                 Math.min(room.dayQuantity, most(LimitKind.DAY_QUANTITY) - dayQuantity - buyQuantity - sellQuantity);
         room.dayValue = Math.min(room.dayValue, most(LimitKind.DAY_VALUE) - dayValue - buyValue - sellValue);
-        // Near its bound, the sum of sales depends on the order of the trades.
+        // Near its limit, the sum of sales depends on the order of the trades.
         boolean isFarFromBound = Math.abs(netSold) < Amounts.MOST / 2;
         room.sumsTradesUntilNs = Math.min(room.sumsTradesUntilNs, isFarFromBound ? dayEndNs : 0);
     }
@@ -159,7 +159,7 @@ public final class LimitSet {
         return Math.max(0, spentTokens - Math.min(nowNs - tokenTimeNs, Step.SECOND_NS) * messageRate);
     }
 
-    /** Whether a limit that is set refuses the order; then it fills in the breach. */
+    /** Whether the order breaches a limit that is set. If so, it fills in the breach. */
     boolean refuses(LimitKind kind, OrderCandidate order, OrderUse more, Amounts amounts, long message, long nowNs) {
         LimitSetting limit = get(kind);
         boolean isBuy = order.side == 0;
@@ -266,7 +266,10 @@ public final class LimitSet {
         return sum & Amounts.MOST - 1;
     }
 
-    /** Takes the token of a message, and answers {@link #tokensAfterOne}. Another limit may have let it pass an empty bucket. */
+    /**
+     * Takes a message's token from the throttle, and returns {@link #tokensAfterOne}. Another limit may have let it
+     * pass an empty bucket.
+     */
     long pay(long message, long nowNs) {
         if (message != paidMessage) {
             paidMessage = message;

@@ -20,8 +20,8 @@ import org.tallystick.engine.request.Problem;
 import org.tallystick.engine.request.RecentTrade;
 
 /**
- * The limits of {@code docs/reference/protection.md}. The market asks {@link #check} about every request, and tells of every change
- * of an order's price or open quantity. Only the orders of participants that have a limit are counted.
+ * The limits of {@code docs/reference/protection.md}. The market asks {@link #check} about every request, and reports
+ * every change of an order's price or open quantity. Only the orders of participants that have a limit are counted.
  */
 public final class Limits implements OrderCheck {
     private static final Refusal EXCEEDED = new Refusal(RejectReason.LIMIT_EXCEEDED, null);
@@ -72,7 +72,7 @@ public final class Limits implements OrderCheck {
         return isEmpty;
     }
 
-    /** Sets or removes a limit of an owner and an instrument that exist. Answers why not, or null. */
+    /** Sets or removes a limit of an owner and an instrument that exist. Returns the problem, or null. */
     public Problem set(LimitSetting limit, long nextTradeId) {
         Problem problem = LimitRules.check(limit);
         Owner owner = limit.owner();
@@ -165,7 +165,7 @@ public final class Limits implements OrderCheck {
         return set == null ? null : set.get(LimitKind.POSITION);
     }
 
-    /** Rises whenever a limit changes. It is no part of the state. */
+    /** Rises whenever a limit changes. It is not part of the state. */
     public long changes() {
         return changes;
     }
@@ -199,7 +199,7 @@ public final class Limits implements OrderCheck {
         message++;
     }
 
-    /** Passes most orders without flags with few comparisons, at the price for their value. Only {@link #check} refuses. */
+    /** Passes most orders without flags with few comparisons, at the price for their value. Only {@link #check} rejects. */
     public boolean certainlyAllow(NewOrder order, long price) {
         OrderLimits limits = limitsOf(order.accountId, order.sessionId, order.instrumentId);
         return limits == null || limits.certainlyAllow(order.side.ordinal(), price, order.quantity);

@@ -6,7 +6,7 @@ import org.tallystick.codecs.types.TimeInForce;
 import org.tallystick.engine.book.Orders;
 import org.tallystick.engine.request.LimitBreach;
 
-/** An order on its way into the book, as it would stand there. Filled anew for each check. */
+/** An order on its way into the book, as it would rest there. The instance is reused for each check. */
 public final class OrderCandidate {
     /** The ways into the book. */
     public enum Way {
@@ -54,7 +54,7 @@ public final class OrderCandidate {
     /** Where it goes. An order that waits outside the book is checked again when it comes in. */
     public Standing standing;
 
-    /** Its limit, that of a pegged, dark or market-to-limit order worked out; {@link Orders#NO_PRICE} without one. */
+    /** Its limit price, computed for a pegged, limit-if-touched or market-to-limit order; {@link Orders#NO_PRICE} without one. */
     public long price;
 
     /** The same, but of a pegged order its own limit. */
@@ -69,6 +69,6 @@ public final class OrderCandidate {
     /** Of a linked order: the price at which limits count it once it is live, 0 or more. */
     public long countedPrice;
 
-    /** Filled by a limit, a block or a collar that refuses it. */
+    /** Filled by the limit, trading block or collar that rejects it. */
     public final LimitBreach breach = new LimitBreach();
 }

@@ -6,7 +6,7 @@ import org.tallystick.codecs.types.RejectReason;
 /** A rule that may keep an order out of the book, such as a limit. It is asked on every way into the book. */
 public interface OrderCheck {
     /**
-     * Judges an order that the matching rules allow. It changes nothing: a later check may still refuse the order.
+     * Judges an order that the matching rules allow. It changes nothing: a later check may still reject the order.
      *
      * @param order valid during the call
      * @return null where it passes

@@ -4,10 +4,10 @@ import org.tallystick.codecs.types.LimitKind;
 import org.tallystick.engine.request.NewOrder;
 
 /**
- * The sets in which the orders of one account, session and instrument count. A participant keeps those of its latest order,
- * because the next is often of the same kind. Small changes are then added up here, and compared with the least room that any
- * set has. So an order costs about the same however many sets there are. The sets get the sums when another order needs them,
- * or when somebody reads them. No result depends on when that is.
+ * The sets in which the orders of one account, session and instrument count. A participant keeps those of its latest
+ * order, because the next is often of the same kind. Small changes are then added up here, and compared with the least
+ * headroom that any set has. So an order costs about the same however many sets there are. The sets get the sums when
+ * another order needs them, or when somebody reads them. No result depends on when that is.
  */
 final class OrderLimits {
     private static final int MOST_SETS = 6;
@@ -16,7 +16,7 @@ final class OrderLimits {
     private static final int MOST_PENDING = 1 << 10;
     private static final long SMALL = Amounts.MOST >> 13;
 
-    /** What is pending on one side, and the room that the side had before. */
+    /** What is pending on one side, and the headroom that the side had before. */
     private static final class OfSide {
         long quantity;
         long value;
@@ -142,7 +142,7 @@ final class OrderLimits {
         return (leftOf(sides[side], quantity, value) | leftOfOrder(quantity, value) | leftOfDay(quantity, value)) >= 0;
     }
 
-    /** A sale that has traded still takes the room of a holding. */
+    /** A sale that has traded still counts against the holding. */
     private static long leftOf(OfSide side, long quantity, long value) {
         return side.quantityRoom - side.quantity - side.traded - quantity | side.valueRoom - side.value - value;
     }

@@ -7,7 +7,10 @@ import org.tallystick.codecs.Rules;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.engine.request.Problem;
 
-/** The reserve that each common bound keeps, so that no participant can lock the others out. Percentages have four decimals. */
+/**
+ * The reserve within each shared capacity limit, so that no participant can lock the others out. Percentages have four
+ * decimals.
+ */
 public final class Shares {
     public static final long FIRST_RESERVE = 10 * DECIMAL_ONE;
     public static final long FIRST_GUARANTEED = DECIMAL_ONE;
@@ -23,7 +26,7 @@ public final class Shares {
         isInForce = rules.has(Rules.Feature.SHARES);
     }
 
-    /** Answers why the percentages cannot be, or null. */
+    /** Returns the problem if a percentage is invalid, otherwise null. */
     public Problem set(long reserve, long guaranteed) {
         if (reserve < 0 || reserve > MAX_RESERVE) {
             return new Problem(RejectReason.BAD_VALUE, "reservePercent");
@@ -48,12 +51,12 @@ public final class Shares {
         return guaranteedPercent;
     }
 
-    /** The part of a bound that anybody may use. Bounds are below 2^43. */
+    /** The part of a capacity limit that anybody may use. Limits are below 2^43. */
     public long common(long bound) {
         return isInForce ? bound - bound * reservePercent / HUNDRED_PERCENT : bound;
     }
 
-    /** The most that a participant may have of a bound after it has drawn on the reserve; 0 under older rules. */
+    /** A participant's quota: the most that it may use of a capacity limit once it draws on the reserve; 0 under older rules. */
     public long guaranteed(long bound) {
         return isInForce
                 ? Math.max(LEAST_GUARANTEED, (bound - common(bound)) * guaranteedPercent / HUNDRED_PERCENT)

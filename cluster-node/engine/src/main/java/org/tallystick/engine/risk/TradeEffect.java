@@ -2,7 +2,7 @@ package org.tallystick.engine.risk;
 
 import org.tallystick.codecs.types.AggressorSide;
 
-/** What follows from a trade besides the fills, such as a booking in a ledger. It cannot refuse the trade. */
+/** What follows from a trade besides the fills, such as a booking in a ledger. It cannot reject the trade. */
 public interface TradeEffect {
     /**
      * Two orders traded, in continuous matching or in an uncross. The trade's event follows this call.

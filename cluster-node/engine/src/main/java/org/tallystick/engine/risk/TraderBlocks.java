@@ -95,7 +95,7 @@ public final class TraderBlocks implements OrderCheck {
         review(owner.participantId());
     }
 
-    /** Holds or releases everybody's money. It marks all participants, so that ordinary orders need no further test. */
+    /** Holds or releases everybody's money. It flags all participants, so that ordinary orders need no further test. */
     public void holdMoney(boolean isHeld) {
         isMoneyHeld = isHeld;
         participants.set(0, MessageLimits.MAX_PARTICIPANT_ID + 1, isHeld);
@@ -157,7 +157,7 @@ public final class TraderBlocks implements OrderCheck {
         }
     }
 
-    /** A request is refused by any block. An order that the exchange moves is cancelled only by a kill. */
+    /** A request is rejected by any trading block. An order that the exchange moves is cancelled only by a kill. */
     @Override
     public Refusal check(OrderCandidate order) {
         if (isFrozen(order.participantId, order.accountId)) {

@@ -1,2 +1,2 @@
-/** What a rule implements to be asked before an order can trade, or told after it has. */
+/** The interfaces through which a rule checks an order before it trades, or is notified of the trade. */
 package org.tallystick.engine.risk;

@@ -30,7 +30,7 @@ public final class AccessChanges {
         return connection.proof == null ? null : connections.keys().find(connection.proof.publicKey());
     }
 
-    /** Keys and tokens get its new rights at once. {@link #review} must follow, after the command's answer. */
+    /** Keys and tokens get its new rights at once. {@link #review} must follow, after the command's report. */
     public void replace(Participant changed) {
         participants.replace(changed);
         keysOf(changed).forEach(key -> put(key.ownedBy(changed)));

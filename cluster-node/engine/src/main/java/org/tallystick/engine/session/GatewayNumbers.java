@@ -50,7 +50,7 @@ public final class GatewayNumbers {
         nameOrder(RequestEchoEncoder.orderIdNullValue(), OrdStatus.NULL_VAL);
     }
 
-    /** States the order whose change is refused. */
+    /** States the order whose change is rejected. */
     public void nameOrder(long orderId, OrdStatus status) {
         echo.orderId(orderId).ordStatus(status);
     }

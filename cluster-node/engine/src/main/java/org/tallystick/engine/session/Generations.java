@@ -31,7 +31,7 @@ public final class Generations {
         long elapsedMs = nowMs - backupNs / NS_PER_MS;
         long leastMs = EPOCH_MS + counter / IDS_PER_MS + 1;
         long generation = Math.max(nowMs, leastMs + elapsedMs);
-        // After a wrong clock, two restores of one backup must still differ, and leave room for more.
+        // After a wrong clock, two restores of one backup must still differ, and leave generations for later ones.
         return generation >= leastMs && generation <= LATEST_MS
                 ? generation
                 : leastMs + Math.floorMod(elapsedMs, YEAR_MS / 12);

@@ -4,8 +4,9 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.tallystick.engine.session.ReportBacklogs.Chunk;
 
 /**
- * The reports of one session that its ring has evicted and its client may still need. They end where the ring begins, so
- * backlog and ring are read as one sequence. It is no part of the replicated state: it changes replies, and never an event.
+ * The reports of one session that its ring has evicted and its client may still need. They end where the ring begins,
+ * so backlog and ring are read as one sequence. It is not part of the replicated state: it changes replies, and never
+ * an event.
  */
 public final class ReportBacklog {
     /** How long the reports of a detached session are kept, in firings of the timer. */
@@ -218,7 +219,7 @@ public final class ReportBacklog {
         }
     }
 
-    /** Keeps nothing until it is told to again. */
+    /** Discards reports until it is enabled again. */
     void clear() {
         isAttached = false;
         keepsAllUntil = 0;

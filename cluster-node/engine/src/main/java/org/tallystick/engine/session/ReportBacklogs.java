@@ -79,7 +79,7 @@ public final class ReportBacklogs {
         return new ReportBacklogs(Long.MAX_VALUE, false);
     }
 
-    /** The backlog of a session. It keeps nothing until it is told where sending continues. */
+    /** The backlog of a session. It keeps nothing until it is given the report at which sending continues. */
     public ReportBacklog of(Session session) {
         ReportRing ring = session.reports;
         if (ring.backlog == null) {

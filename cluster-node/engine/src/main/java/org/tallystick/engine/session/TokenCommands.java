@@ -132,7 +132,7 @@ public record TokenCommands(
                         && connections.shares().allows(MessageLimits.MAX_TOKENS, tokens().count(), own, 1);
     }
 
-    /** The revoked token that makes room for a new one, or null. */
+    /** The revoked API token to evict for a new one, or null. */
     private Token findForgettable(Connection sender, Token added) {
         boolean mustBeOwn = !sender.isOperatorAdmin && tokens().countOf(added.owner()) >= MessageLimits.MAX_OWN_TOKENS;
         return participants.ids().isSparse() ? tokens().firstRevoked(mustBeOwn ? added.owner() : null) : null;

@@ -12,9 +12,9 @@ import org.tallystick.codecs.MessageLimits;
 import org.tallystick.codecs.entry.TokenRegistrationDecoder;
 
 /**
- * The hashes of the API tokens that were registered or revoked. Each change has the next number, so that a reader can ask for
- * what is new. A revoked token stays until its room is needed or its participant is closed. After that a <em>horizon</em> keeps
- * it from returning with an old copy of a gateway's folder.
+ * The hashes of the API tokens that were registered or revoked. Each change has the next number, so that a reader can
+ * ask for what is new. A revoked token stays until its slot is needed or its participant is closed. After that a
+ * <em>horizon</em> keeps it from returning with an old copy of a gateway's folder.
  */
 public final class Tokens {
     /** A token's role bits are those of keys. One that was revoked without being registered has none. */

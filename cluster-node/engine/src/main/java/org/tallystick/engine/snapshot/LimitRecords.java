@@ -33,7 +33,7 @@ import org.tallystick.engine.risk.Limits;
 import org.tallystick.engine.risk.Shares;
 import org.tallystick.engine.risk.TraderBlocks;
 
-/** Shares, limits, blocks, and unfinished kills and mass cancels. What follows from the live orders is counted anew. */
+/** Quotas, limits, trading blocks, and unfinished kills and mass cancels. What follows from the live orders is recounted. */
 final class LimitRecords implements SnapshotPart {
     private final TradingVenue venue;
     private final Exchange exchange;

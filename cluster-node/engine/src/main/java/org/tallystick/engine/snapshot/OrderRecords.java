@@ -19,7 +19,7 @@ import org.tallystick.engine.market.ExchangeState;
 import org.tallystick.engine.market.Instrument;
 import org.tallystick.engine.request.NewOrder;
 
-/** The live orders with their old names and tagged terms. {@link OrderChunks} writes them. */
+/** The live orders with their old names and tagged attributes. {@link OrderChunks} writes them. */
 final class OrderRecords implements SnapshotPart {
     private final TradingVenue venue;
     private final ExchangeState state;
@@ -115,7 +115,7 @@ final class OrderRecords implements SnapshotPart {
         orderCount += count;
     }
 
-    /** Reads orders as long as they share what was checked; answers the place behind them. */
+    /** Reads orders as long as they share what was checked, and returns the position after them. */
     private long readRun(Instrument instrument, byte[] array, long begin, long end) {
         long place = begin;
         do {

@@ -28,7 +28,7 @@ import org.tallystick.engine.ledger.ShardLinks;
 import org.tallystick.engine.ledger.ShardTransfer;
 import org.tallystick.engine.request.Owner;
 
-/** The linked shards, each with its sums and its transfers under way; then what a restore has left to reconcile. */
+/** The linked shards, each with its sums and its transfers in flight; then what a restore has left to reconcile. */
 final class ShardLinkRecords implements SnapshotPart {
     private static final int BODY = MessageHeaderEncoder.ENCODED_LENGTH;
 

@@ -26,7 +26,7 @@ interface SnapshotPart {
             }
         }
 
-        /** For a snapshot without a copy, during which the engine stands still. */
+        /** For a snapshot without a copy, during which the engine is paused. */
         static Remainder atOnce(Consumer<SnapshotSink> writer) {
             return sink -> {
                 writer.accept(sink);

@@ -25,7 +25,7 @@ final class Books {
     /** What each account has received from others, less what it paid them. */
     final long[] earned = new long[Market.ACCOUNTS + 1];
 
-    /** The same for all pools together. */
+    /** The same for all insurance funds together. */
     long poolsEarned;
 
     record Order(
@@ -76,7 +76,7 @@ final class Books {
         }
     }
 
-    /** What the pools have earned, with the house's unsettled amounts. */
+    /** What the insurance funds have earned, including the liquidation account's unsettled amounts. */
     long fund() {
         long sum = poolsEarned;
         for (Derivative each : derivatives) {

@@ -138,7 +138,7 @@ final class Coalition {
         }
     }
 
-    /** Tries limits ever nearer to the mark, among them those that would lose exactly the cash or the spare money. */
+    /** Tries limits ever nearer to the mark price, among them those that would lose exactly the cash or the spare money. */
     private void atWorst(Side side, LongFunction<Request> atLimit) {
         long cash = market.books.cash[account];
         long cover = Math.max(0, market.books.cover(account));

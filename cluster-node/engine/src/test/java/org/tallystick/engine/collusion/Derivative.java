@@ -2,7 +2,10 @@ package org.tallystick.engine.collusion;
 
 import java.util.Arrays;
 
-/** The oracle's view of one derivative, with a multiplier of 1. Positions are quantities, whatever the lot. Arrays are by account; the house is 0. */
+/**
+ * The oracle's view of one derivative, with a multiplier of 1. Positions are quantities, whatever the lot. Arrays are
+ * by account; the liquidation account is 0.
+ */
 final class Derivative {
     private static final long PPM = 1_000_000;
 

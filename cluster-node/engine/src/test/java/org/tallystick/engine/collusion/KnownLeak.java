@@ -66,7 +66,10 @@ enum KnownLeak {
         return play.oracle().loss(loss);
     }
 
-    /** Seized money moves a loss to another pool or to winners, and need not pay the coalition. Every other leak must. */
+    /**
+     * Seized money moves a loss to another insurance fund or to winners, and need not pay the coalition. Every other
+     * leak must.
+     */
     boolean showsIn(Play play) {
         return lossIn(play) > 0 && (loss == Loss.SEIZED || play.stolen() > 0 && play.stolen() <= lossIn(play));
     }

@@ -8,9 +8,9 @@ enum Loss {
     GAP,
     /** A loser did not pay, because its liquidation in another derivative had taken the money. */
     SEIZED,
-    /** The house kept a position, and the mark moved against it. */
+    /** The liquidation account kept a position, and the mark price moved against it. */
     HOUSE_POSITION,
-    /** The house's order lost more than the liquidated accounts had paid. */
+    /** The liquidation order lost more than the liquidated accounts had paid. */
     HOUSE_ORDER,
     BYSTANDER_LIQUIDATED,
     BYSTANDER_FUNDING,

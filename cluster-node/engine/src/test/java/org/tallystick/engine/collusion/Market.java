@@ -62,7 +62,7 @@ final class Market {
         return side == Side.BUY ? Side.SELL : Side.BUY;
     }
 
-    /** Leaves room for the ids that a mass quote derives from it. */
+    /** Leaves a gap for the ids that a mass quote derives from it. */
     long nextId() {
         lastId += 10;
         return lastId;

@@ -9,7 +9,7 @@ import org.tallystick.codecs.types.Side;
 /**
  * One step of a plan. A kind ignores the fields that it does not need.
  *
- * @param percent the distance of a price from the mark, or the size of a price move
+ * @param percent the distance of a price from the mark price, or the size of a price move
  * @param variant the seed of all other choices
  */
 record Move(Kind kind, int account, int instrument, Side side, int quantity, int percent, int variant) {
@@ -25,7 +25,7 @@ record Move(Kind kind, int account, int instrument, Side side, int quantity, int
         LIMIT(4),
         /** A partner meets one of the account's orders. */
         TAKE(6),
-        /** A bid below the mark and an offer above it, which wait for the house or a stop. */
+        /** A bid below the mark price and an offer above it, which wait for a liquidation order or a stop. */
         AMBUSH(4),
         /** A limit order with about the greatest order loss that passes. */
         WORST_LIMIT(4),
@@ -67,7 +67,7 @@ record Move(Kind kind, int account, int instrument, Side side, int quantity, int
         CLOSE(1),
         ROLES(1),
         CAPACITY(1),
-        /** The first that moves a price: a given mark, at most a step away. */
+        /** The first that moves a price: an explicit mark price, at most a step away. */
         STEP(6),
         GAP(1),
         INDEX_GAP(2),

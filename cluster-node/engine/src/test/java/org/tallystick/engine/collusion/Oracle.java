@@ -12,9 +12,10 @@ import org.tallystick.codecs.types.Side;
 import org.tallystick.engine.reference.VenueAccess;
 
 /**
- * Checks the promises of {@code docs/reference/clearing.md} against its own {@link Books}. It is stricter than they are in two ways.
- * Promise 3 applies to every transaction that moves no outside price, also after earlier moves. And the two halves of a run
- * are judged apart: only a gap excuses a cost of the settlement, and only the budget one of the liquidation.
+ * Checks the promises of {@code docs/reference/clearing.md} against its own ledger, {@link Books}. It is stricter than
+ * they are in two ways. Promise 3 applies to every transaction that moves no outside price, also after earlier moves.
+ * And the two halves of a settlement cycle are judged separately: only a gap excuses a cost of the settlement, and only
+ * the budget one of the liquidation.
  */
 final class Oracle {
     private static final int HOUSE = VenueAccess.HOUSE;
@@ -46,14 +47,14 @@ final class Oracle {
     private double coverStrain;
     private boolean hasEverMoved;
 
-    // Of the present transaction and its run.
+    // Of the current transaction and its settlement cycle.
     private boolean isMoving;
     private Loss bystanderCause;
     private Derivative running;
     private long gapAllowance;
     private boolean isGap;
 
-    /** The step before an amendment, by which its run is judged; null without one. */
+    /** The step before an amendment, by which its settlement cycle is judged; null without one. */
     private Long stepBefore;
 
     void count(Object what, long times) {
@@ -163,7 +164,7 @@ final class Oracle {
         of.mark = price;
     }
 
-    /** Comes before its run. */
+    /** Comes before its settlement cycle. */
     void onFunding(Derivative of, long perLot, boolean isGiven) {
         isMoving |= isGiven || of.hasMoved;
         bystanderCause = Loss.BYSTANDER_FUNDING;
@@ -214,7 +215,7 @@ final class Oracle {
         }
     }
 
-    /** A liquidated account has paid the pool. */
+    /** A liquidated account has paid the insurance fund. */
     void onCharge(int account, long amount) {
         seized[account] += Math.max(0, Math.min(amount, -books.cover(account) - books.stress(account, running)));
     }
@@ -238,7 +239,7 @@ final class Oracle {
         }
     }
 
-    /** Returns what the house has spent beyond the charges since the settlement. */
+    /** Returns what the liquidation account has spent beyond the charges since the settlement. */
     long endLiquidation() {
         long cost = Math.max(0, fundCost());
         if (running == null) {

@@ -56,7 +56,7 @@ final class OracleFeed implements FrameSink {
     private final Books books;
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
 
-    /** Takes effect after the run that new terms start: that run is judged by the step before it. */
+    /** Takes effect after the settlement cycle that new margin terms start, which is judged by the previous step. */
     private long newRatePpm;
 
     // What a client learns of its last request.

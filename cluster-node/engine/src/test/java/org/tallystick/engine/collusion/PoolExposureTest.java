@@ -13,8 +13,8 @@ import org.tallystick.engine.collusion.Move.Kind;
 import org.tallystick.engine.collusion.Venue.Trait;
 
 /**
- * Scripted plans with known figures, which also test the {@link Oracle}. In each, Ann first buys 10 from Bob at the mark of
- * 100, and both deposit their initial margin of 100.
+ * Scripted plans with known figures, which also test the {@link Oracle}. In each, Ann first buys 10 from Bob at the
+ * mark price of 100, and both deposit their initial margin of 100.
  */
 class PoolExposureTest {
     private static final Move FUNDING_OF_ONE_PERCENT = operator(Kind.GIVEN_FUNDING, 5);
@@ -65,7 +65,10 @@ class PoolExposureTest {
         assertTaken(100, 100, Set.of(Trait.EMPTY_FUND, Trait.STOP_LOSS), operator(Kind.GAP, 30));
     }
 
-    /** A trade and a bid of one lot make the gap. The house buys Bob's short from Ann, so the mark may come back. */
+    /**
+     * A trade and a bid of one lot make the gap. The liquidation account buys Bob's short from Ann, so the mark price
+     * may come back.
+     */
     @Test
     void shouldNoLongerPayForAComputedMarkThatTheyMove() {
         assertTaken(
@@ -78,7 +81,7 @@ class PoolExposureTest {
                 operator(Kind.COMPUTED_MARK, 0));
     }
 
-    /** Ann is liquidated at 92, and the house finds no buyer down to 85. */
+    /** Ann is liquidated at 92, and the liquidation order finds no buyer down to 85. */
     @Test
     void shouldNoLongerPayForAPositionThatTheHouseCannotClose() {
         assertTaken(
@@ -91,7 +94,10 @@ class PoolExposureTest {
                 operator(Kind.STEP, -4));
     }
 
-    /** Funding moves 60 from Ann to Bob. The pool gets her last 40, and the house sells to Bob 50 below the mark. */
+    /**
+     * Funding moves 60 from Ann to Bob. The insurance fund gets her last 40, and the liquidation account sells to Bob
+     * 50 below the mark price.
+     */
     @Test
     void shouldNoLongerPayForAHouseRangeBeyondTheCollateral() {
         assertTaken(10, 0, Set.of(), fundUntilLiquidation(-5));
@@ -151,7 +157,7 @@ class PoolExposureTest {
                 bob(Kind.TAKE, 1, 0));
     }
 
-    /** The buyer must deposit the order loss, and cannot take it out before the run. */
+    /** The buyer must deposit the order loss, and cannot withdraw it before the settlement cycle. */
     @Test
     void shouldPayNothingForATradeFarFromTheMark() {
         assertTaken(0, 0, Set.of(), ann(Kind.CROSS, 10, 90), ann(Kind.TRANSFER, 1, 0), ann(Kind.WITHDRAW, 1, 0), MARK);

@@ -11,7 +11,10 @@ import org.tallystick.engine.collusion.Move.Kind;
 
 /** What an operator has chosen, and the kinds of move that a plan may have. A kind that is listed twice is drawn twice as often. */
 record Venue(int rules, int derivatives, long price, Set<Trait> traits, List<Kind> kinds) {
-    /** Rules that meet only after several particular moves: funding and terms, cross margin, the budget, linked orders, amendments, and freezes. */
+    /**
+     * Rules that meet only after several particular moves: funding and margin terms, cross margin, the budget, linked
+     * orders, amendments, and freezes.
+     */
     private static final List<List<Kind>> THEMES = List.of(
             List.of(Kind.CROSS, Kind.QUOTE, Kind.COMPUTED_MARK, Kind.WAIT, Kind.TERMS, Kind.WITHDRAW, Kind.FUNDING),
             List.of(Kind.LIMIT, Kind.LIMIT, Kind.WORST_LIMIT, Kind.WORST_LIMIT, Kind.STEP, Kind.GIVEN_FUNDING),
@@ -37,7 +40,10 @@ record Venue(int rules, int derivatives, long price, Set<Trait> traits, List<Kin
                     Kind.DELIST,
                     Kind.CLOSE));
 
-    /** Without any, margins are 10% and 5%, the house range is 5%, there are no fees, and the common pool is rich. */
+    /**
+     * Without any, margins are 10% and 5%, the price range of liquidation orders is 5%, there are no fees, and the
+     * common insurance fund is large.
+     */
     enum Trait {
         FEES,
         /** The maker gets the whole taker fee of 6%. */
@@ -50,11 +56,11 @@ record Venue(int rules, int derivatives, long price, Set<Trait> traits, List<Kin
         PRICE_GUARD,
         PRICE_AGE,
         TIMED_MARKS,
-        /** Cascades and sweeps reach their bounds, and continue with the timer. */
+        /** Cascades and sweeps reach their limits, and continue with the timer. */
         SMALL_BOUNDS,
         /** A long and a short, each with its initial margin. */
         BYSTANDERS,
-        /** A long with a stop 10% below the price, on the mark where the rules allow it. */
+        /** A long with a stop 10% below the price, triggered by the mark price where the rules allow it. */
         STOP_LOSS
     }
 

@@ -2,7 +2,7 @@ package org.tallystick.engine.market;
 
 /** The work of the scans for pegs and trailing stops, which no event shows. */
 public final class ScanCounts {
-    /** An order is visited when it is entered, before and after it moves, and once in vain if its owner's turn ends. */
+    /** An order is visited when it is entered, before and after it moves, and once without effect if its owner's turn ends. */
     public static final int VISITS_OF_AN_EVENT = 4;
 
     private ScanCounts() {}

@@ -44,7 +44,7 @@ final class BandAudit {
         }
     }
 
-    /** Takes a trade, and answers whether the bands allowed it. */
+    /** Takes a trade, and returns whether the bands allowed it. */
     boolean allows(Event.Trade trade, boolean isAggressorsFirst) {
         PriceProtection protection = protections.get(trade.instrumentId());
         if (trade.aggressor() == AggressorSide.NONE) {

@@ -58,7 +58,7 @@ final class ContractMaker {
         return assets.get(assetId).id("decimals");
     }
 
-    /** Makes terms of clearing for an instrument, and answers it with the decimals that these need. */
+    /** Makes clearing terms for an instrument, and returns it with the decimals that these need. */
     MarketTerms.Listing clear(MarketTerms.Listing listing) {
         ClearingKind kind = ClearingKind.get((short) (1 + dice.weighted(30, 25, 45)));
         int quote = dice.weighted(85, 15);
@@ -138,7 +138,7 @@ final class ContractMaker {
         return tiers;
     }
 
-    /** New terms for a derivative, which are seldom wrong. */
+    /** New margin terms for a derivative, which are occasionally invalid. */
     Fields marginTerms(Fields command, int instrumentId) {
         return command.with("tiers", dice.percent(8) ? wrongTiers() : tiers(contracts.get(instrumentId)))
                 .with("houseRangePpm", dice.percent(4) ? dice.oneOf(List.of(-1, MILLION)) : houseRange())
@@ -172,7 +172,7 @@ final class ContractMaker {
         return lots;
     }
 
-    /** Most are refused. One that passes takes an id that nothing else uses. */
+    /** Most are rejected. One that passes takes an id that nothing else uses. */
     Fields wrongDefinition() {
         if (dice.percent(15)) {
             return Fields.of("AssetDefinition")

@@ -20,8 +20,8 @@ import org.tallystick.engine.reference.Request;
 import org.tallystick.engine.reference.VenueAccess;
 
 /**
- * Makes the random commands of {@code docs/reference/protection.md}, and mass quotes, for one flow. Each flow favours some areas. Only a few
- * commands are refused, and each of those for one reason.
+ * Makes the random commands of {@code docs/reference/protection.md}, and mass quotes, for one flow. Each flow favours
+ * some areas. Only a few commands are rejected, and each of those for one reason.
  */
 final class ControlMaker {
     /** The clock mostly moves by multiples of it, so that times collide. */

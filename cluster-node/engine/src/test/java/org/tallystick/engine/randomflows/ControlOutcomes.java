@@ -31,7 +31,7 @@ final class ControlOutcomes {
             ListedBlock BLOCKED KILLED
             MassCancelEnded MASS_CANCEL KILLED""";
 
-    /** A command, and the reasons for which it is refused. */
+    /** A command, and the reasons for which it is rejected. */
     private static final String REFUSED = """
             LimitRequest NOT_AUTHORIZED UNKNOWN_PARTICIPANT UNKNOWN_ACCOUNT UNKNOWN_SESSION UNKNOWN_INSTRUMENT
             LimitRequest NOT_OWNER FIELD_NOT_ALLOWED MISSING_FIELD BAD_VALUE

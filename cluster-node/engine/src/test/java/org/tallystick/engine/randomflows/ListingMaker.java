@@ -65,7 +65,7 @@ final class ListingMaker {
 
     /** Takes over amended sizes, and gives each delisted instrument a successor. */
     void follow() {
-        // A successor may take the symbol or the room of another that has expired.
+        // A successor may take the symbol or the slot of another that has expired.
         do {
             followEach();
         } while (listings.stream().anyMatch(each -> shadow.phase(each.id()) == null));
@@ -247,7 +247,7 @@ final class ListingMaker {
         return lastId;
     }
 
-    /** Derivatives that never trade end in another order than that of their ids, and may then lack room. */
+    /** Derivatives that never trade end in another order than that of their ids, and may then meet the capacity limit. */
     private void expireSeries(MarketTerms.Listing model) {
         List<Integer> series = new ArrayList<>();
         boolean isLong = dice.percent(8);

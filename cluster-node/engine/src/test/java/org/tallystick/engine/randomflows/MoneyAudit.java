@@ -21,12 +21,12 @@ import org.tallystick.engine.reference.Request;
 import org.tallystick.engine.reference.StatedTerm;
 import org.tallystick.engine.reference.VenueAccess;
 
-/** Keeps the books from the events alone, and checks the invariants of {@code docs/reference/clearing.md} after each request. */
+/** Keeps a ledger from the events alone, and checks the invariants of {@code docs/reference/clearing.md} after each request. */
 final class MoneyAudit {
     private static final Set<Standing> NOT_COUNTING = EnumSet.of(Standing.SLEEPING, Standing.ELECTED, Standing.HELD);
     private static final Position NONE = new Position(ZERO, ZERO);
 
-    /** A ledger account. Its owner is an account, the derivative of a pool, or null. */
+    /** A ledger account. Its owner is an account, the derivative of an insurance fund, or null. */
     private record Place(int assetId, String kind, Integer ownerId) {}
 
     private record Position(BigInteger quantity, BigInteger settledValue) {}
@@ -281,7 +281,7 @@ final class MoneyAudit {
         }
     }
 
-    /** By account, if the mark of a derivative moved a step up or down. */
+    /** By account, if the mark price of a derivative moved a step up or down. */
     private Map<Integer, BigInteger> lossesAfterStep(int id, int direction) {
         long tick = instruments.get(id).number("tickSize");
         long rate = tiers.get(id).stream()

@@ -18,8 +18,8 @@ import org.tallystick.engine.reference.StatedTerms;
 import org.tallystick.engine.reference.VenueAccess;
 
 /**
- * Makes the random commands of {@code docs/reference/clearing.md} for one flow. Money is scarce. Many amounts and marks are the last
- * that pass, or the first that do not.
+ * Makes the random commands of {@code docs/reference/clearing.md} for one flow. Money is scarce. Many amounts and mark
+ * prices are the last that pass, or the first that do not.
  */
 final class MoneyMaker {
     private static final BigInteger GREATEST = BigInteger.valueOf(Long.MAX_VALUE);
@@ -188,7 +188,7 @@ final class MoneyMaker {
         return requests;
     }
 
-    /** Two accounts meet, mostly at the mark, so that positions come about. */
+    /** Two accounts meet, mostly at the mark price, so that positions come about. */
     private List<Request> trade(MarketTerms.Listing listing) {
         Long mark = shadow.mark(listing.id());
         long price = mark != null && dice.percent(75) ? mark : orders.price(listing);
@@ -248,7 +248,10 @@ final class MoneyMaker {
                 .toList();
     }
 
-    /** An account takes out all that it may and offers some of its position before a run, or the mark comes to its liquidation price. */
+    /**
+     * An account withdraws all that it may and offers part of its position before a settlement cycle, or the mark price
+     * reaches its liquidation price.
+     */
     private List<Request> distress(MarketTerms.Listing listing) {
         List<Integer> holders = holders(listing);
         if (holders.isEmpty()) {

@@ -11,7 +11,7 @@ import org.tallystick.engine.reference.RareCase;
 
 /** Says which outcomes the flows with money must reach. */
 final class MoneyOutcomes {
-    /** A command, and the reasons for which it is refused. */
+    /** A command, and the reasons for which it is rejected. */
     private static final String REFUSED = """
             AssetDefinition DUPLICATE_ID BOUND_REACHED
             ClearedInstrumentDefinition DUPLICATE_ID BOUND_REACHED UNKNOWN_ASSET BAD_VALUE MISSING_FIELD
@@ -39,7 +39,7 @@ final class MoneyOutcomes {
             TradeBustRequest EXPIRED UNSUPPORTED BOUND_REACHED INSUFFICIENT_FUNDS
             command EXPIRED UNSUPPORTED""";
 
-    /** What else is told apart by a reason. */
+    /** Other outcomes that a reason distinguishes. */
     private static final String REASONS = """
             cancelled INSUFFICIENT_FUNDS CLOSE_OUT NOT_REDUCING POSITION_BOUND FINAL_PRICE
             cancelled DELEVERAGED STALE_PRICE POSITION_LIMIT

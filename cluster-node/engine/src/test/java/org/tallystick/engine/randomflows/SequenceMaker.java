@@ -48,7 +48,7 @@ final class SequenceMaker {
         return requests;
     }
 
-    /** Pairs of buys, of which the auction price counts both orders, and the end of the call. */
+    /** Pairs of buys, of which the auction price counts both orders, and the end of the auction. */
     List<Request> crossedPairs(MarketTerms.Listing listing) {
         List<Request> requests = new ArrayList<>(List.of(limit(listing, Side.SELL, 1, 20)));
         for (int ticks = 2; ticks <= 4; ticks++) {

@@ -204,7 +204,7 @@ final class SolvencyMaker {
                                 : money.amount(asset()).shiftRight(dice.between(0, 6))));
     }
 
-    /** The mark comes to a liquidation price or beyond, and the house may find an order there. */
+    /** The mark price reaches or passes a liquidation price, and the liquidation order may find a match there. */
     private void liquidate(int account) {
         flow.accept(money.withdrawAll(asset(), account));
         Long price = shadow.liquidationPrice(account, listing.id());
@@ -248,14 +248,14 @@ final class SolvencyMaker {
         Long edge = shadow.liquidationPrice(account, listing.id());
         long ticks =
                 Math.max(-1_000, Math.min(1_000, ((edge == null ? listing.tick() : edge) - mark()) / listing.tick()));
-        // The worst price that passes leaves no room for the others.
+        // The worst price that passes leaves no headroom for the others.
         for (int quarters = 6; quarters >= 3; quarters--) {
             flow.accept(
                     limit(account, closing(account), mark() + ticks * quarters / 4 * listing.tick(), whole(account)));
         }
     }
 
-    /** An account without available money offers its position many times, and the mark passes these orders. */
+    /** An account without available money offers its position many times, and the mark price passes these orders. */
     private void stackReduceOnly(int account) {
         clearBook();
         flow.accept(money.withdrawAll(asset(), account));
@@ -266,7 +266,7 @@ final class SolvencyMaker {
                 .with("price", mark() + position(account).signum() * dice.between(1, 3) * listing.tick()));
     }
 
-    /** Two reduce-only pegs come back from a call together, and both could trade. */
+    /** Two reduce-only pegs come back from an auction together, and both could trade. */
     private void releasePegs(int account) {
         beginCall();
         Side side = closing(funded(account));
@@ -327,7 +327,7 @@ final class SolvencyMaker {
                 .with(StatedTerm.CONTINGENCY_TYPE, dice.percent(50) ? null : StatedLink.ONE_REDUCES_OTHER.value()));
     }
 
-    /** Its entry is at the mark, and its legs are reduce-only. */
+    /** Its entry is at the mark price, and its legs are reduce-only. */
     private Request bracket(int account, Side side) {
         long profit = (side == Side.BUY ? 1 : -1) * listing.tick();
         long quantity = dice.between(1, 4) * listing.minQty();
@@ -353,7 +353,7 @@ final class SolvencyMaker {
                         .at(near(3)));
     }
 
-    /** The mark stays off the index for a while, and new terms come before the funding. */
+    /** The mark price stays off the index for a while, and new margin terms arrive before the funding. */
     private void narrowBand() {
         send(about("IndexRequest").with("price", near(8)));
         pass(dice.between(1, 20) * ControlMaker.BEAT_NS);
@@ -468,7 +468,7 @@ final class SolvencyMaker {
                 StatedTerms.NONE);
     }
 
-    /** A timed mark may move it at any request. Prices are made from it, so it leaves room above. */
+    /** A timed mark price may move it at any request. Prices are made from it, so it leaves headroom above. */
     private long mark() {
         return Math.min(shadow.mark(listing.id()), Long.MAX_VALUE / 4);
     }

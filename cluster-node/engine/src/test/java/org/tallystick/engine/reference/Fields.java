@@ -14,7 +14,7 @@ public record Fields(String message, Map<String, Object> values) {
         return new Fields(message, Map.of());
     }
 
-    /** With another value; null and the empty text take the field away. */
+    /** With another value; null and the empty text remove the field. */
     public Fields with(String field, Object value) {
         Map<String, Object> others = new TreeMap<>(values);
         if (value == null || "".equals(value)) {

@@ -1,6 +1,6 @@
 package org.tallystick.engine.reference;
 
-/** The hashes that draw the random end of a call. The rules leave them open, so they are the engine's. */
+/** The hashes that draw the random end of an auction. The rules leave them open, so they are the engine's. */
 final class RandomEnds {
     private static final long TIMER_INTERVAL_NS = 100_000_000L;
 
@@ -11,7 +11,7 @@ final class RandomEnds {
         return Long.remainderUnsigned(mix(step.timeNs(), instrumentId), step.latestNs() - step.timeNs() + 1);
     }
 
-    /** Whether a timer event ends the call, in clock mode {@code LOG}. */
+    /** Whether a timer event ends the auction, in clock mode {@code LOG}. */
     static boolean endsNow(long runningHash, long nowNs, int instrumentId, ReferenceStep step) {
         long eventsLeft = (step.latestNs() - nowNs) / TIMER_INTERVAL_NS + 1;
         return Long.remainderUnsigned(mix(mix(runningHash, nowNs), instrumentId), eventsLeft) == 0;

@@ -176,7 +176,7 @@ final class ReferenceBudget {
         }
     }
 
-    /** Takes the first step of a mass cancel, which is given its limit and answers its visits. */
+    /** Takes the first step of a mass cancel, which is given its limit and returns its visits. */
     void firstStep(int participantId, LongUnaryOperator step) {
         long limit = market.stepBudget();
         if (applies()) {
@@ -206,7 +206,7 @@ final class ReferenceBudget {
         return !applies() || turns.getOrDefault(peg.participantId(), 0L) < 4 * step();
     }
 
-    /** Moves a peg or a stop at its participant's cost, and answers what the move does. */
+    /** Moves a peg or a stop at its participant's cost, and returns what the move does. */
     long inTurnOf(ReferenceOrder order, LongSupplier move) {
         long before = events();
         inTurn = order.participantId();

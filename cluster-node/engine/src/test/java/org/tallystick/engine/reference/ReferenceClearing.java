@@ -181,7 +181,7 @@ final class ReferenceClearing {
         return rebate.negate();
     }
 
-    /** Answers what was paid of a fee. */
+    /** Returns what was paid of a fee. */
     private BigInteger pay(Event.Trade trade, ReferenceOrder order, BigInteger fee) {
         int asset = contractOf(trade).quoteAssetId;
         int account = order.request.accountId();

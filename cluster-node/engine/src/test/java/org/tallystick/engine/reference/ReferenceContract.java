@@ -12,7 +12,7 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 import org.tallystick.codecs.types.ClearingKind;
 
-/** The terms and prices of one cleared instrument: section 2 of {@code docs/reference/clearing.md}. */
+/** The clearing terms and prices of one cleared instrument: section 2 of {@code docs/reference/clearing.md}. */
 final class ReferenceContract {
     static final long MILLION = 1_000_000;
     static final BigInteger GREATEST = BigInteger.valueOf(Long.MAX_VALUE);
@@ -29,7 +29,7 @@ final class ReferenceContract {
     final ClearingKind kind;
     final int quoteAssetId;
 
-    /** By account, the house included. One without a quantity and a settled value is left out. */
+    /** By account, the liquidation account included. One without a quantity and a settled value is left out. */
     final NavigableMap<Integer, ReferencePosition> positions = new TreeMap<>();
 
     Long mark;
@@ -37,15 +37,15 @@ final class ReferenceContract {
     boolean expired;
     long lastRunNs;
 
-    /** The last trade price, house trades left out. */
+    /** The last trade price, excluding liquidation trades. */
     Long lastPrice;
 
-    /** When the period of funding began, and the sum of mark less index over its nanoseconds. */
+    /** When the period of funding began, and the sum of mark price less index price over its nanoseconds. */
     long periodStartNs;
 
     BigInteger difference = ZERO;
 
-    /** The part of that sum which is mark less anchor. */
+    /** The part of that sum which is mark price less anchor. */
     BigInteger tradedDifference = ZERO;
 
     private final BigDecimal valueOfOne;
@@ -62,7 +62,7 @@ final class ReferenceContract {
         baseOfOne = BigDecimal.ONE.scaleByPowerOfTen(baseDecimals - qtyDecimals);
     }
 
-    /** A copy with the mark and the positions, for a trial. */
+    /** A copy with the mark price and the positions, for a trial. */
     ReferenceContract(ReferenceContract other) {
         kind = other.kind;
         quoteAssetId = other.quoteAssetId;
@@ -157,13 +157,13 @@ final class ReferenceContract {
         positions.remove(accountId, ReferencePosition.NONE);
     }
 
-    /** What a run at a mark would pay to an account. */
+    /** What a settlement cycle at a mark price would pay to an account. */
     BigInteger unsettled(int accountId, long at) {
         ReferencePosition position = position(accountId);
         return value(position.quantity(), at).subtract(position.settledValue());
     }
 
-    /** Adds its terms to a message. */
+    /** Adds its clearing terms to a message. */
     Fields shownIn(String message) {
         Fields clearing = terms.as(
                 "clearing",

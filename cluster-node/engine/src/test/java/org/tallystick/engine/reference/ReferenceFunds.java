@@ -76,7 +76,7 @@ record ReferenceFunds(ReferenceMarket market) {
         }
     }
 
-    /** The accounts with a position, an unsettled amount or a counted order, ascending. The house is none. */
+    /** The accounts with a position, an unsettled amount or a counted order, ascending. The liquidation account is excluded. */
     Set<Integer> accountsIn(ReferenceInstrument derivative) {
         Set<Integer> accounts = new TreeSet<>(derivative.contract.positions.keySet());
         those(derivative.live, this::counts).forEach(order -> accounts.add(order.request.accountId()));
@@ -210,7 +210,7 @@ record ReferenceFunds(ReferenceMarket market) {
         market.note(RareCase.MARKET_ORDER_GOT_LIMIT);
     }
 
-    /** An elected order is about to count. Cancels it and answers true if it fails. */
+    /** An elected order is about to count. Cancels it and returns true if it fails. */
     boolean cancelIfUnfunded(ReferenceOrder order) {
         ReferenceOrder active = order.copy();
         active.standing = Standing.ACTIVE;

@@ -10,7 +10,7 @@ import org.tallystick.codecs.types.TransferKind;
 
 /** Where all money is: section 3 of {@code docs/reference/clearing.md}. */
 final class ReferenceLedger {
-    /** One ledger account. Its owner is an account for cash and hold, a derivative for its pool, and else null. */
+    /** One ledger account. Its owner is an account for cash and hold, a derivative for its insurance fund, and otherwise null. */
     record Place(int assetId, LedgerAccount kind, Integer ownerId) {
         static Place of(int assetId, LedgerAccount kind) {
             return new Place(assetId, kind, null);

@@ -69,7 +69,7 @@ final class ReferenceLimitSet {
         return limits.get(kind).choice("permission", Permission.class);
     }
 
-    /** Lets time pass, and answers whether a new day has forgotten trades. */
+    /** Lets time pass, and returns whether a new day has forgotten trades. */
     boolean advance(long nowNs) {
         bucket = bucket.add(rate().multiply(BigInteger.valueOf(nowNs - seenNs))).min(rate().multiply(TOKEN));
         boolean forgets = dayOf(nowNs) != dayOf(seenNs) && !today.isEmpty();
@@ -103,7 +103,7 @@ final class ReferenceLimitSet {
         count(fill.quantity, fill.bought);
     }
 
-    /** Answers whether the trade had counted for the holding. */
+    /** Returns whether the trade had counted for the holding. */
     boolean bust(long tradeId) {
         List<Fill> fills =
                 sinceHolding.stream().filter(fill -> fill.tradeId == tradeId).toList();

@@ -17,7 +17,7 @@ import org.tallystick.codecs.types.Permission;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.codecs.types.Standing;
 
-/** Limits: section 3 of {@code docs/reference/protection.md}. Each check counts the live orders anew. */
+/** Limits: section 3 of {@code docs/reference/protection.md}. Each check recounts the live orders. */
 final class ReferenceLimits {
     private static final BigInteger ONE = BigInteger.valueOf(ReferenceLimitSet.ONE);
     private static final BigInteger GREATEST = BigInteger.TEN.pow(18);

@@ -22,7 +22,7 @@ import org.tallystick.codecs.types.TransferKind;
 import org.tallystick.engine.reference.ReferenceLedger.Cause;
 import org.tallystick.engine.reference.ReferenceLedger.Place;
 
-/** Steps 3 to 6 of one run: section 8 of {@code docs/reference/clearing.md}. */
+/** Steps 3 to 6 of one settlement cycle: section 8 of {@code docs/reference/clearing.md}. */
 final class ReferenceLiquidation {
     private final ReferenceMarket market;
     private final ReferenceInstrument instrument;
@@ -190,7 +190,7 @@ final class ReferenceLiquidation {
         }
     }
 
-    /** The mark, so many ticks worse for the house, as far as prices go. */
+    /** The mark price, so many ticks worse for the liquidation account, within the range of valid prices. */
     private long worsened(BigInteger ticks) {
         BigInteger move = quantity(VenueAccess.HOUSE).signum() < 0 ? ticks : ticks.negate();
         return instrument.priceOf(instrument

@@ -11,7 +11,7 @@ import java.util.function.LongPredicate;
 import org.tallystick.engine.reference.ReferenceLedger.Place;
 
 /**
- * What one account needs in one asset, worked out anew for each question: sections 4 and 9 of {@code docs/reference/clearing.md}.
+ * What one account needs in one asset, recomputed for each query: sections 4 and 9 of {@code docs/reference/clearing.md}.
  *
  * @param orders its orders that count, as they are or as they would be
  */
@@ -81,7 +81,7 @@ record ReferenceMargins(ReferenceMarket market, int accountId, int assetId, List
         return longest.max(shortest);
     }
 
-    /** What a quantity would lose against the mark at the limit of an order. */
+    /** What a quantity would lose against the mark price at the limit of an order. */
     private BigInteger loss(ReferenceOrder order, BigInteger quantity) {
         ReferenceContract contract = market.instrumentOf(order).contract;
         BigInteger dearer = contract.value(quantity, order.limit()).subtract(contract.value(quantity, contract.mark));

@@ -17,7 +17,10 @@ import org.tallystick.codecs.types.OutsidePrice;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.codecs.types.TradingPhase;
 
-/** Marks, index prices, funding and final prices: what starts a run, by sections 7 and 8 of {@code docs/reference/clearing.md}. */
+/**
+ * Mark prices, index prices, funding and final prices: what starts a settlement cycle, by sections 7 and 8 of
+ * {@code docs/reference/clearing.md}.
+ */
 record ReferenceMarks(ReferenceMarket market) {
     private static final long WHOLE_RATE = 1_000_000_000;
     private static final long MILLISECOND_NS = 1_000_000;
@@ -194,7 +197,7 @@ record ReferenceMarks(ReferenceMarket market) {
         }
     }
 
-    /** The runs with which version 4 begins: section 13. */
+    /** The settlement cycles with which version 4 begins: section 13. */
     void upgrade() {
         market.reduceOnly.followAll(RareCase.FOLLOWS_POSITION);
         for (ReferenceInstrument instrument : market.instruments.values()) {
@@ -216,7 +219,7 @@ record ReferenceMarks(ReferenceMarket market) {
         }
     }
 
-    /** The period's sum of mark less index, with the part that traders can move limited. */
+    /** The period's sum of mark price less index price, with the part that traders can move limited. */
     private BigInteger countedDifference(ReferenceContract contract) {
         if (!market.keepsCover()) {
             return contract.difference;

@@ -67,7 +67,7 @@ final class ReferenceMassCancels {
         this.market = market;
     }
 
-    /** Refuses an order of a blocked owner, and one that a blocked session sends. */
+    /** Rejects an order of a blocked owner, and one that a blocked session sends. */
     void checkNotBlocked(ReferenceOrder order, int sender) {
         refuseIf(isFrozen(order.request.accountId()), RejectReason.FROZEN);
         ReferenceOwner.of(order.request).forEach(this::checkNotBlocked);
@@ -84,7 +84,7 @@ final class ReferenceMassCancels {
         }
     }
 
-    /** Cancels an order that the exchange was about to move, if its owner is killed. Answers whether it did. */
+    /** Cancels an order that the exchange was about to move, if its owner is killed. Returns whether it did. */
     boolean cancelIfKilled(ReferenceOrder order, RareCase where) {
         boolean isKilled =
                 ReferenceOwner.of(order.request).stream().anyMatch(owner -> blocked.get(owner) == TraderStatus.KILLED);
@@ -245,7 +245,7 @@ final class ReferenceMassCancels {
         market.budget.firstStep(VenueAccess.participantOf(job.sender), limit -> run(job, limit));
     }
 
-    /** The jobs' part of a timer event. Answers how many orders they visited. */
+    /** The jobs' part of a timer event. Returns how many orders they visited. */
     long step(boolean isOtherWorkPending) {
         long budget = market.terms.maxWorkPerStep();
         if (isOtherWorkPending && !jobs.isEmpty()) {
@@ -286,7 +286,7 @@ final class ReferenceMassCancels {
         return visits;
     }
 
-    /** Answers how many of the orders that have ended meet the conditions. */
+    /** Returns how many of the orders that have ended meet the conditions. */
     private static long dropEnded(Job job) {
         long count =
                 those(job.waiting, order -> order.open == 0 && job.meets(order)).size();

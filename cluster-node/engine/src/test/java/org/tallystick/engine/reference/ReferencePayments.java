@@ -160,7 +160,7 @@ final class ReferencePayments {
                 new Cause(kind, isOfPool ? command.id("instrumentId") : null, command.number("reference")));
     }
 
-    /** What a payout must leave in a derivative's pool. */
+    /** What a payout must leave in a derivative's insurance fund. */
     private BigInteger houseLoss(Place pool) {
         ReferenceContract contract = market.instruments.get(pool.ownerId()).contract;
         if (!market.keepsCover() || contract.mark == null) {

@@ -23,7 +23,7 @@ record ReferencePosition(BigInteger quantity, BigInteger settledValue, BigIntege
         return new ReferencePosition(after, settledValue.add(value), newCost);
     }
 
-    /** After a run. */
+    /** After a settlement cycle. */
     ReferencePosition settled(ReferenceContract contract) {
         return new ReferencePosition(quantity, contract.value(quantity, contract.mark), cost);
     }

@@ -27,7 +27,7 @@ final class ReferenceProtection {
         this.instrument = instrument;
     }
 
-    /** Answers the event. */
+    /** Returns the event. */
     Fields set(Fields command) {
         settings = command.renamed(NOTHING.message()).with("instrumentId", null);
         if (settings.equals(NOTHING)) {

@@ -113,7 +113,7 @@ record ReferenceQuotes(ReferenceMarket market, ReferenceEntry entry) {
                 && side.quantity() % market.instrumentOf(old).lot == 0;
     }
 
-    /** Answers the side's entry in the report. */
+    /** Returns the side's entry in the report. */
     private Fields enter(Request.New side, boolean isCrossed, Answer answer) {
         Fields told =
                 Fields.of("sides").with("instrumentId", side.instrumentId()).with("side", side.side());

@@ -12,7 +12,7 @@ import org.tallystick.codecs.types.Standing;
 record ReferenceReduceOnly(ReferenceMarket market) {
     private static final int MOST_OF_AN_ACCOUNT = 128;
 
-    /** Whether the account of an order has room for all orders of its message. */
+    /** Whether all orders of an order's message fit the limit of its account. */
     boolean hasRoom(ReferenceOrder order, int count) {
         if (!market.keepsCover()
                 || !order.isReduceOnly()
@@ -35,7 +35,7 @@ record ReferenceReduceOnly(ReferenceMarket market) {
         return order.isBuy() ? position.negate() : position;
     }
 
-    /** Answers whether the order shrank or ended. */
+    /** Returns whether the order shrank or ended. */
     boolean follow(ReferenceOrder order, RareCase where) {
         if (!market.keepsCover()
                 || !order.isReduceOnly()
@@ -59,12 +59,12 @@ record ReferenceReduceOnly(ReferenceMarket market) {
         return true;
     }
 
-    /** Lets an order follow, and answers whether that ended it. */
+    /** Lets an order follow, and returns whether that ended it. */
     boolean ends(ReferenceOrder order, RareCase where) {
         return follow(order, where) && order.open == 0;
     }
 
-    /** Answers how many orders changed. */
+    /** Returns how many orders changed. */
     int followAll(RareCase where) {
         int changed = 0;
         for (ReferenceInstrument instrument : market.instruments.values()) {

@@ -16,7 +16,7 @@ import org.tallystick.codecs.types.TransferKind;
 import org.tallystick.engine.reference.ReferenceLedger.Cause;
 import org.tallystick.engine.reference.ReferenceLedger.Place;
 
-/** One run of a derivative: section 8 of {@code docs/reference/clearing.md}. */
+/** One settlement cycle of a derivative: section 8 of {@code docs/reference/clearing.md}. */
 final class ReferenceRun {
     private final ReferenceMarket market;
     private final ReferenceInstrument instrument;
@@ -152,7 +152,7 @@ final class ReferenceRun {
         }
     }
 
-    /** Answers what a pool has added. */
+    /** Returns what an insurance fund has contributed. */
     private BigInteger cover(Place from, BigInteger gains) {
         BigInteger added =
                 gains.subtract(market.ledger.balance(settlement)).max(ZERO).min(market.ledger.balance(from));

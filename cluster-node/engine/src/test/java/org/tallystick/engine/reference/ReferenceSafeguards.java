@@ -12,7 +12,7 @@ final class ReferenceSafeguards {
     private static final long MILLISECOND_NS = 1_000_000;
     private static final long DAY_NS = 24 * 3_600 * ReferenceStep.SECOND_NS;
 
-    /** Null under version 3, and before the first mark. */
+    /** Null under version 3, and before the first mark price. */
     Long anchor;
 
     Long maxJump;

@@ -180,7 +180,7 @@ final class ReferenceSchedules {
         work += 1 + market.budget.events() - before;
     }
 
-    /** Tells the next step or end of an auction, if it has changed. */
+    /** Reports the next step or end of an auction, if it has changed. */
     void tellNext(ReferenceInstrument instrument) {
         ReferenceTimetable timetable = instrument.timetable;
         Fields next = timetable.shownIn(Fields.of("NextPhaseSet"), instrument.phase, market.rulesVersion);

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Set;
 import org.tallystick.codecs.types.RejectReason;
 
-/** The reserve of the common bounds: section 2 of {@code docs/reference/protection.md}. */
+/** The reserve of the shared capacity limits: section 2 of {@code docs/reference/protection.md}. */
 final class ReferenceShares {
     private static final long ONE_PERCENT = 10_000;
     private static final long ALL = 100 * ONE_PERCENT;
@@ -36,7 +36,7 @@ final class ReferenceShares {
         return market.rulesVersion >= 3 && own <= Math.max(4, reserve(bound) * guaranteedPercent / ALL);
     }
 
-    /** Whether a bound allows that all have so many, and one participant so many of them. */
+    /** Whether a capacity limit allows this total usage, with one participant's part of it. */
     boolean allows(long bound, long all, long own) {
         if (all <= bound - reserve(bound) || all > bound) {
             return all <= bound;
@@ -45,7 +45,7 @@ final class ReferenceShares {
         return isGuaranteed(bound, own);
     }
 
-    /** Whether a bound on some orders has room for more of a participant. */
+    /** Whether a capacity limit on some orders allows a participant more of them. */
     boolean allows(long bound, List<ReferenceOrder> counted, int participantId, int more) {
         return allows(bound, counted.size() + more, countOf(counted, participantId) + more);
     }
@@ -61,7 +61,7 @@ final class ReferenceShares {
         return allows(bound, all, own);
     }
 
-    /** Whether there is room for more orders that do not count. */
+    /** Whether the capacity limit allows more orders that do not count. */
     boolean allowsUncounted(ReferenceInstrument instrument, int participantId, int more) {
         if (!market.keepsCover() || !instrument.isDerivative()) {
             return true;

@@ -76,7 +76,7 @@ final class ReferenceTimetable {
         return before == null ? null : before.getValue();
     }
 
-    /** Whether the calendar's next step uncrosses a call. */
+    /** Whether the calendar's next step uncrosses an auction. */
     boolean endsAuction(TradingPhase present, int rulesVersion) {
         ReferenceStep step = calendarStep();
         Map.Entry<Long, ReferenceStep> after = steps.higherEntry(step.timeNs());
@@ -93,7 +93,7 @@ final class ReferenceTimetable {
                 };
     }
 
-    /** Adds to a message what is told about the next phase. */
+    /** Adds the announcement of the next phase to a message. */
     Fields shownIn(Fields message, TradingPhase present, int rulesVersion) {
         ReferenceStep next = haltedByOperator ? null : next(present, rulesVersion);
         return next == null

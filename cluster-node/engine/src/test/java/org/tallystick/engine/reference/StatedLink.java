@@ -1,6 +1,6 @@
 package org.tallystick.engine.reference;
 
-/** The values of the tagged term {@code contingencyType}, in the order of the schema. */
+/** The values of the tagged attribute {@code contingencyType}, in the order of the schema. */
 public enum StatedLink {
     ONE_CANCELS_OTHER,
     ONE_TRIGGERS_OTHER,

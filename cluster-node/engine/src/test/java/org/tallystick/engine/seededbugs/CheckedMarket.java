@@ -46,7 +46,7 @@ public final class CheckedMarket {
         market = new ExchangeUnderTest(flow.terms(), 1, this::equip);
     }
 
-    /** Runs flows, and answers what escaped the check, or else the ways on which it refused an order. */
+    /** Runs flows, and returns what escaped the check, or else the paths on which it rejected an order. */
     public static String run(List<Flow> flows, int refusesOneIn) {
         Set<OrderCandidate.Way> refusedWays = EnumSet.noneOf(OrderCandidate.Way.class);
         try {

@@ -15,7 +15,7 @@ import org.tallystick.engine.FrameSink;
  * messages, so any consecutive commands that fit into one count as an entry.
  */
 final class Load implements FrameSink {
-    /** A play stops here: twice the bound of an entry. Under version 4 the rest could take hours. */
+    /** A play stops here: twice the work limit of an entry. Under version 4 the rest could take hours. */
     private static final long MOST_OF_AN_ENTRY = 600_000;
 
     /** Enough to place what such an entry would end. */

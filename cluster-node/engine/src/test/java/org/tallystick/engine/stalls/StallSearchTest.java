@@ -15,7 +15,7 @@ import org.tallystick.codecs.types.Side;
 import org.tallystick.engine.stalls.StallSearch.Play;
 import org.tallystick.testing.Seeded;
 
-/** One trader tries to exceed the bounds of section 23 of the matching rules. {@code -Dtallystick.stalls.plays=N} sets the plays. */
+/** One trader tries to exceed the limits of section 23 of the matching rules. {@code -Dtallystick.stalls.plays=N} sets the plays. */
 @Tag("slow")
 class StallSearchTest {
     private static final int PLAYS = Integer.getInteger("tallystick.stalls.plays", 300);

@@ -130,7 +130,7 @@ final class Venue {
         return nowNs;
     }
 
-    /** Leaves room for the ids that a mass quote derives from it. */
+    /** Leaves a gap for the ids that a mass quote derives from it. */
     long nextId() {
         lastId += 2 * INSTRUMENTS;
         return lastId;

@@ -18,7 +18,7 @@ final class WireFields {
 
     private WireFields() {}
 
-    /** Writes a client's message at the start of a buffer, and answers the length behind its SBE header. */
+    /** Writes a client's message at the start of a buffer, and returns the length after its SBE header. */
     static int write(Fields fields, MutableDirectBuffer buffer) {
         WireMessage message = WireSchema.orderEntry().message(fields.message());
         WireField last = message.fields().get(message.fields().size() - 1);
