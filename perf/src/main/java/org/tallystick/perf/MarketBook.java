@@ -108,8 +108,8 @@ final class MarketBook implements BenchedBook, AccountOwners {
             throw new IllegalStateException("no continuous trading: " + problem);
         }
         if (funding.isPerpetual()) {
-            exchange.clearing().runs().mark(exchange.instruments().get(instrument), funding.indexPrice());
-            exchange.clearing().runs().index(exchange.instruments().get(instrument), funding.indexPrice());
+            exchange.clearing().cycles().mark(exchange.instruments().get(instrument), funding.indexPrice());
+            exchange.clearing().cycles().index(exchange.instruments().get(instrument), funding.indexPrice());
         }
     }
 

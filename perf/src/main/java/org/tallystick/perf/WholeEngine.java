@@ -138,7 +138,7 @@ final class WholeEngine implements BenchedBook {
     public void describe(ObjectNode details) {
         details.put("events", engine.eventSeq() - eventsBefore)
                 .put("frame_bytes", frameBytes)
-                .put("runs", engine.venue().exchange().clearing().runs().count())
+                .put("runs", engine.venue().exchange().clearing().cycles().count())
                 .put("running_hash", Long.toHexString(engine.runningHash()));
     }
 

@@ -41,7 +41,7 @@ import org.tallystick.engine.ledger.Ledger;
 import org.tallystick.engine.ledger.Position;
 import org.tallystick.engine.market.ExchangeState;
 import org.tallystick.engine.market.Instrument;
-import org.tallystick.engine.risk.Shares;
+import org.tallystick.engine.risk.Quotas;
 import org.tallystick.engine.session.Session;
 
 /** What an event speaks of: the message that caused it, definitions, and the state of books, orders and sessions. */
@@ -242,7 +242,7 @@ final class Situation {
 
     /** Null where the rules or an operator keep no reserve. */
     private String shares() {
-        Shares shares = engine.venue().exchange().shares();
+        Quotas shares = engine.venue().exchange().quotas();
         if (!engine.venue().genesis().rules().has(Rules.Feature.SHARES) || shares.reservePercent() == 0) {
             return null;
         }

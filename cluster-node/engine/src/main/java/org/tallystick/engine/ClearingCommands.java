@@ -48,7 +48,7 @@ import org.tallystick.engine.ledger.Balance;
 import org.tallystick.engine.market.Clearing;
 import org.tallystick.engine.market.Instrument;
 import org.tallystick.engine.market.ListedInstruments;
-import org.tallystick.engine.market.Runs;
+import org.tallystick.engine.market.SettlementCycles;
 import org.tallystick.engine.request.InstrumentDefinition;
 import org.tallystick.engine.request.KeyedRequest;
 import org.tallystick.engine.request.NewOrder;
@@ -348,16 +348,16 @@ final class ClearingCommands {
                 && templateId != LiquidationBudgetRequestDecoder.TEMPLATE_ID) {
             return MONEY_HELD;
         }
-        Runs runs = clearing.runs();
+        SettlementCycles cycles = clearing.cycles();
         return switch (templateId) {
             case MarkRequestDecoder.TEMPLATE_ID ->
-                runs.mark(instrument, wrap(markRequest).price());
+                cycles.mark(instrument, wrap(markRequest).price());
             case IndexRequestDecoder.TEMPLATE_ID ->
-                runs.index(instrument, wrap(indexRequest).price());
+                cycles.index(instrument, wrap(indexRequest).price());
             case FundingRequestDecoder.TEMPLATE_ID ->
-                runs.fund(instrument, wrap(new FundingRequestDecoder()).rate());
+                cycles.fund(instrument, wrap(new FundingRequestDecoder()).rate());
             case MarginTermsRequestDecoder.TEMPLATE_ID ->
-                runs.replaceTerms(instrument, MarginTerms.read(wrap(new MarginTermsRequestDecoder())));
+                cycles.replaceTerms(instrument, MarginTerms.read(wrap(new MarginTermsRequestDecoder())));
             case LiquidationBudgetRequestDecoder.TEMPLATE_ID ->
                 clearing.setBudget(
                         instrument.cleared(),
@@ -369,10 +369,10 @@ final class ClearingCommands {
                 yield null;
             }
             case PriceConfirmationRequestDecoder.TEMPLATE_ID ->
-                runs.confirm(
+                cycles.confirm(
                         instrument, wrap(new PriceConfirmationRequestDecoder()).price());
             case FinalPriceRequestDecoder.TEMPLATE_ID ->
-                runs.expire(instrument, wrap(new FinalPriceRequestDecoder()).price());
+                cycles.expire(instrument, wrap(new FinalPriceRequestDecoder()).price());
             default -> Problem.of(RejectReason.UNKNOWN_TEMPLATE);
         };
     }

@@ -75,7 +75,7 @@ final class ControlCommands {
         Problem problem = switch (templateId) {
             case MassCancelRequestDecoder.TEMPLATE_ID -> massCancel(wrap(massCancel));
             case CalendarRequestDecoder.TEMPLATE_ID -> isOperator() ? setCalendar() : NOT_AUTHORIZED;
-            case SharesRequestDecoder.TEMPLATE_ID -> isOperator() ? setShares() : NOT_AUTHORIZED;
+            case SharesRequestDecoder.TEMPLATE_ID -> isOperator() ? setQuotas() : NOT_AUTHORIZED;
             case LimitRequestDecoder.TEMPLATE_ID,
                     BlockRequestDecoder.TEMPLATE_ID,
                     KillRequestDecoder.TEMPLATE_ID,
@@ -180,9 +180,9 @@ final class ControlCommands {
         return exchange.calendars().replace(message.calendar(), message.fromTime(), steps);
     }
 
-    private Problem setShares() {
+    private Problem setQuotas() {
         SharesRequestDecoder message = wrap(new SharesRequestDecoder());
-        Problem problem = controls.setShares(message.reservePercent(), message.guaranteedPercent());
+        Problem problem = controls.setQuotas(message.reservePercent(), message.guaranteedPercent());
         if (problem == null) {
             events.sharesSet(message.reservePercent(), message.guaranteedPercent());
         }

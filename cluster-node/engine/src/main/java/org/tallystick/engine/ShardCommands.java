@@ -15,7 +15,7 @@ import org.tallystick.engine.ledger.ShardLinks;
 import org.tallystick.engine.ledger.ShardTransfer;
 import org.tallystick.engine.request.Owner;
 import org.tallystick.engine.request.Problem;
-import org.tallystick.engine.risk.Shares;
+import org.tallystick.engine.risk.Quotas;
 import org.tallystick.engine.session.Account;
 import org.tallystick.engine.session.Session;
 
@@ -70,16 +70,16 @@ final class ShardCommands {
     }
 
     private boolean hasRoom(ShardLink link, int ownerId) {
-        Shares shares = venue.exchange().shares();
+        Quotas quotas = venue.exchange().quotas();
         int used = link.underWay().size();
-        if (used < shares.common(MessageLimits.MAX_SHARD_TRANSFERS)) {
+        if (used < quotas.common(MessageLimits.MAX_SHARD_TRANSFERS)) {
             return true;
         }
         int own = 0;
         for (ShardTransfer transfer : link.underWay()) {
             own += venue.accounts().ownerOf(transfer.accountId()) == ownerId ? 1 : 0;
         }
-        return shares.allows(MessageLimits.MAX_SHARD_TRANSFERS, used, own, 1);
+        return quotas.allows(MessageLimits.MAX_SHARD_TRANSFERS, used, own, 1);
     }
 
     Problem link(ShardLinkRequestDecoder message) {

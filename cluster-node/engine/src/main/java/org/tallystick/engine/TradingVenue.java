@@ -74,7 +74,7 @@ public record TradingVenue(
             Genesis genesis, Participants participants, Exchange exchange, PaymentReferences.Listener listener) {
         PaymentReferences references = new PaymentReferences(
                 MessageLimits.MAX_REFERENCE_RANGES,
-                exchange.shares(),
+                exchange.quotas(),
                 id -> participants.hasRole(id, Participant.OPERATOR),
                 listener);
         references.follow(genesis.rules());
@@ -107,8 +107,8 @@ public record TradingVenue(
                         genesis.ringBytesPerSession(),
                         genesis.ringBytesTotal(),
                         genesis.maxSessions(),
-                        exchange.shares()),
-                exchange.shares(),
+                        exchange.quotas()),
+                exchange.quotas(),
                 participants,
                 connections,
                 events,
@@ -116,10 +116,10 @@ public record TradingVenue(
                 egress,
                 new PatienceClock(genesis.clockMode(), engineTimeNs),
                 new Cancels(exchange));
-        connections.share(exchange.shares(), participants);
+        connections.share(exchange.quotas(), participants);
         exchange.orderIds().sessions().slotMask(sessions.slotMask(), orders::sessionId);
         Accounts accounts = new Accounts(genesis.maxAccounts(), participants, indexSeed);
-        Alerts alerts = new Alerts(exchange.instruments(), exchange.shares(), stepBudget(genesis), events::alert);
+        Alerts alerts = new Alerts(exchange.instruments(), exchange.quotas(), stepBudget(genesis), events::alert);
         exchange.listings().beforeDelisting(alerts::forgetInstrument);
         RequestWindow requests = new RequestWindow(
                 MessageLimits.MAX_REQUEST_KEYS_PER_PARTICIPANT,

@@ -94,7 +94,7 @@ class CapacitiesTest {
     }
 
     @Test
-    void shouldRemoveEndedCalendarsWhenTheirRoomIsNeeded() {
+    void shouldRemoveEndedCalendarsWhenTheirSlotsAreNeeded() {
         for (int i = 0; i <= MessageLimits.MAX_CALENDARS; i++) {
             calendar("c" + i);
         }

@@ -185,7 +185,7 @@ class ClearingTest {
     }
 
     @Test
-    void shouldBoundTheOrdersThatARunCanCancel() {
+    void shouldLimitTheOrdersThatASettlementCycleCanCancel() {
         EngineScenario small = new EngineScenario(ClockMode.LOG);
         small.log.rulesVersion = 3;
         small.log.maxAuctionOrders = 10;

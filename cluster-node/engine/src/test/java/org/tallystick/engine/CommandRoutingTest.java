@@ -18,7 +18,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.tallystick.codecs.CommandValidator;
 import org.tallystick.codecs.MessageLimits;
 import org.tallystick.codecs.Rules;
-import org.tallystick.codecs.types.GroupSizeEncodingEncoder;
 import org.tallystick.codecs.entry.MessageHeaderEncoder;
 import org.tallystick.codecs.internal.CommandHandler;
 import org.tallystick.codecs.schema.CommandDefinition;
@@ -28,6 +27,7 @@ import org.tallystick.codecs.schema.WireField;
 import org.tallystick.codecs.schema.WireMessage;
 import org.tallystick.codecs.schema.WireSchema;
 import org.tallystick.codecs.types.ClockMode;
+import org.tallystick.codecs.types.GroupSizeEncodingEncoder;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.codecs.types.TaggedTermEncoder;
 import org.tallystick.engine.session.Participant;
@@ -119,7 +119,7 @@ class CommandRoutingTest {
         if (message.group() != null || message.hasTaggedTerms()) {
             int entryLength = message.hasTaggedTerms()
                     ? TaggedTermEncoder.ENCODED_LENGTH
-                    : endOf(message.group().parts());
+                    : message.group().length();
             new GroupSizeEncodingEncoder().wrap(buffer, length).blockLength(entryLength);
             length += WireMessage.GROUP_HEADER_LENGTH;
         }

@@ -102,7 +102,7 @@ class CommonBoundsTest {
     }
 
     @Test
-    void shouldKeepRoomInRingsForOthersAndGiveItBackWithASession() {
+    void shouldReserveRingSpaceForOthersAndFreeItWithASession() {
         // Rings may grow by 4,000 KiB in all. The reserve is 400 KiB, and the guaranteed quota 4 KiB.
         SessionStory story = new SessionStory(3, log -> {
             log.ringBytesPerSession = 2048 * KIB;
@@ -142,7 +142,7 @@ class CommonBoundsTest {
     void shouldKeepAlertsForOthers(int rules, int ofLast) {
         TradingVenue venue = new SessionStory(rules, log -> {}).scenario.engine.venue();
         Alerts alerts =
-                new Alerts(venue.exchange().instruments(), venue.exchange().shares(), 1, (alert, status) -> {});
+                new Alerts(venue.exchange().instruments(), venue.exchange().quotas(), 1, (alert, status) -> {});
         Alert alert = new Alert();
         alert.instrumentId = INSTRUMENT;
         alert.price = 1;

@@ -157,7 +157,7 @@ class EngineAllocationTest {
         }
         assertEquals(0, least);
         assertEquals(orders, engine.venue().exchange().openOrders());
-        assertTrue(engine.venue().exchange().clearing().runs().count() > ROUNDS, "timed marks ran");
+        assertTrue(engine.venue().exchange().clearing().cycles().count() > ROUNDS, "timed marks ran");
         assertEquals(0, engine.counts().rejects(RejectReason.INSUFFICIENT_FUNDS));
         assertTrue(sink.frames > (long) ROUNDS * CYCLES * 10, "commands were applied");
         assertTrue(sink.reports > (long) ROUNDS * CYCLES * 10, "and reported");

@@ -263,7 +263,7 @@ final class EngineRulesTest {
                                         HandleTable.class,
                                         SortedRows.class,
                                         IdRegistry.class))
-                                .or(equivalentTo(org.tallystick.engine.risk.Shares.class))
+                                .or(equivalentTo(org.tallystick.engine.risk.Quotas.class))
                                 .or(equivalentTo(org.tallystick.engine.event.ReportSink.class)))
                         .as("the sessions know no market, and of the events only where reports go"),
                 classes()

@@ -23,7 +23,7 @@ import org.tallystick.engine.ledger.Payments;
 import org.tallystick.engine.market.Exchange;
 import org.tallystick.engine.request.EngineClock;
 import org.tallystick.engine.request.NewOrder;
-import org.tallystick.engine.risk.Shares;
+import org.tallystick.engine.risk.Quotas;
 import org.tallystick.engine.session.Participant;
 
 /** What the golden cases of version 4 cannot show: several participants, reports, ended balances, snapshots and the node's own check. */
@@ -168,10 +168,10 @@ class SolvencyTest {
 
     @Test
     void shouldKeepBalancesForOtherParticipants() {
-        Shares shares = new Shares();
-        shares.follow(Rules.NEWEST);
+        Quotas quotas = new Quotas();
+        quotas.follow(Rules.NEWEST);
         Ledger ledger =
-                new Ledger(new LedgerEvents() {}, new EngineClock(), shares, account -> account == 1 ? BOB : ANN);
+                new Ledger(new LedgerEvents() {}, new EngineClock(), quotas, account -> account == 1 ? BOB : ANN);
         ledger.follow(Rules.NEWEST);
         Asset usd = ledger.addAsset(USD, "USD", 0);
         Payments payments = new Payments(ledger);

@@ -197,7 +197,7 @@ public final class Clocks implements Part {
                     requireBy(shard, "an auction's end", instrument.schedule().auctionEndNs, 2 * DAY_NS);
                 }
                 if (instrument.isDerivative()) {
-                    requireBy(shard, "the last settlement", instrument.cleared().prices().lastRunNs, 0);
+                    requireBy(shard, "the last settlement", instrument.cleared().prices().lastCycleNs, 0);
                     requireBy(shard, "the last price", instrument.cleared().guard().anchorNs, 0);
                 }
             }

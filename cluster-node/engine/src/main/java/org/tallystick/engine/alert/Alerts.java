@@ -13,7 +13,7 @@ import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.engine.index.DueHeap;
 import org.tallystick.engine.market.Instrument;
 import org.tallystick.engine.market.ListedInstruments;
-import org.tallystick.engine.risk.Shares;
+import org.tallystick.engine.risk.Quotas;
 
 /**
  * All alerts. One waits in a heap of its instrument until a trade reaches its price. Then it queues for its event, so
@@ -23,7 +23,7 @@ public final class Alerts {
     private final ListedInstruments instruments;
     private final BiConsumer<Alert, AlertStatus> events;
 
-    private final Shares shares;
+    private final Quotas shares;
     private final List<Alert> pool = new ArrayList<>();
     private final IntArrayList free = new IntArrayList();
     private final DueHeap.Places places = new DueHeap.Places();
@@ -38,7 +38,7 @@ public final class Alerts {
 
     /** One transaction tells of at most {@code stepBudget} triggered alerts. */
     public Alerts(
-            ListedInstruments instruments, Shares shares, long stepBudget, BiConsumer<Alert, AlertStatus> events) {
+            ListedInstruments instruments, Quotas shares, long stepBudget, BiConsumer<Alert, AlertStatus> events) {
         this.instruments = instruments;
         this.shares = shares;
         this.stepBudget = stepBudget;

@@ -270,7 +270,7 @@ abstract class LedgerEventEncoder extends ControlEventEncoder {
     }
 
     @Override
-    public void runSettled(ClearedInstrument instrument, RunSums sums) {
+    public void runSettled(ClearedInstrument instrument, CycleTotals sums) {
         int body = begin(Topic.MONEY, runSettled)
                 .instrumentId(instrument.id())
                 .price(markOf(instrument))

@@ -11,7 +11,7 @@ import org.agrona.collections.Int2ObjectHashMap;
 import org.agrona.collections.IntArrayList;
 import org.tallystick.codecs.MessageLimits;
 import org.tallystick.codecs.types.LedgerAccount;
-import org.tallystick.engine.risk.Shares;
+import org.tallystick.engine.risk.Quotas;
 
 /**
  * Opens and closes the balances of accounts, within their capacity limit. At the end of a transaction it looks at those
@@ -20,7 +20,7 @@ import org.tallystick.engine.risk.Shares;
 final class AccountBalances {
     final Balances table = new Balances();
 
-    private final Shares shares;
+    private final Quotas quotas;
     private final IntUnaryOperator participants;
     private final IntArrayList noted = new IntArrayList();
     /** By asset id; looked up, and never walked through. */
@@ -32,8 +32,8 @@ final class AccountBalances {
     private boolean keepsCover;
     private boolean hasNoted;
 
-    AccountBalances(Shares shares, IntUnaryOperator participants) {
-        this.shares = shares;
+    AccountBalances(Quotas quotas, IntUnaryOperator participants) {
+        this.quotas = quotas;
         this.participants = participants;
     }
 
@@ -60,7 +60,7 @@ final class AccountBalances {
             return count + more <= MessageLimits.MAX_BALANCES;
         }
         int owner = participants.applyAsInt(accountId);
-        return shares.allows(
+        return quotas.allows(
                 MessageLimits.MAX_BALANCES,
                 count,
                 owner < countOfParticipant.length ? countOfParticipant[owner] : 0,

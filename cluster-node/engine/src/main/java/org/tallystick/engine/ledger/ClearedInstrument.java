@@ -46,7 +46,7 @@ public final class ClearedInstrument {
         public long mark;
         public long index;
         public long lastTrade;
-        public long lastRunNs;
+        public long lastCycleNs;
         public long fundingSinceNs;
         public long premiumNs;
         public boolean isExpired;
@@ -433,8 +433,8 @@ public final class ClearedInstrument {
         if (intervalMs != ClearingTerms.ABSENT
                 && isTrading
                 && hasMark()
-                && prices.lastRunNs + intervalMs * MILLISECOND_NS >= 0) {
-            timedMarks.add(id, prices.lastRunNs + intervalMs * MILLISECOND_NS, id);
+                && prices.lastCycleNs + intervalMs * MILLISECOND_NS >= 0) {
+            timedMarks.add(id, prices.lastCycleNs + intervalMs * MILLISECOND_NS, id);
         }
         clock.firstMarkNs = timedMarks.firstTimeNs();
     }
@@ -444,7 +444,7 @@ public final class ClearedInstrument {
         accruePremium();
         prices.mark = ticks;
         findStep();
-        prices.lastRunNs = clock.nowNs;
+        prices.lastCycleNs = clock.nowNs;
         scheduleMark();
     }
 
@@ -497,7 +497,7 @@ public final class ClearedInstrument {
             prices.premiumNs = nowNs;
         }
         prices.fundingSinceNs = Math.min(prices.fundingSinceNs, nowNs);
-        prices.lastRunNs = Math.min(prices.lastRunNs, nowNs);
+        prices.lastCycleNs = Math.min(prices.lastCycleNs, nowNs);
         guard.setTimeBack(fromNs);
         budget.setTimeBack(nowNs);
         scheduleMark();

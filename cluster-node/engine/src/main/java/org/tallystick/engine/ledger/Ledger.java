@@ -22,7 +22,7 @@ import org.tallystick.engine.index.DueHeap;
 import org.tallystick.engine.request.EngineClock;
 import org.tallystick.engine.request.InstrumentDefinition;
 import org.tallystick.engine.request.NewOrder;
-import org.tallystick.engine.risk.Shares;
+import org.tallystick.engine.risk.Quotas;
 
 /**
  * All assets, balances and positions. Money moves only here, and always between two ledger accounts. An
@@ -36,7 +36,7 @@ public final class Ledger {
     private final NavigableMap<Integer, ClearedInstrument> instruments = new TreeMap<>();
     private final DueHeap timedMarks = new DueHeap(new DueHeap.Places());
     private final TrialBalance trialBalance;
-    private final Shares shares;
+    private final Quotas quotas;
     private final IntUnaryOperator participants;
     private final AccountBalances ofAccounts;
     private final Balances balances;
@@ -47,12 +47,12 @@ public final class Ledger {
     private int positionCount;
 
     /** {@code participants} maps an account to its owner. */
-    public Ledger(LedgerEvents events, EngineClock clock, Shares shares, IntUnaryOperator participants) {
+    public Ledger(LedgerEvents events, EngineClock clock, Quotas quotas, IntUnaryOperator participants) {
         this.events = events;
         this.clock = clock;
-        this.shares = shares;
+        this.quotas = quotas;
         this.participants = participants;
-        ofAccounts = new AccountBalances(shares, participants);
+        ofAccounts = new AccountBalances(quotas, participants);
         balances = ofAccounts.table;
         positions = new Positions(balances);
         holdings = positions.holdings;
@@ -226,8 +226,8 @@ public final class Ledger {
             return hasRoom(instrument, 1);
         }
         int own = instrument.holdings.row(participantId);
-        return shares.allows(maxPositions(instrument), instrument.positions().count(), holdings.positions(own), 1)
-                && shares.allows(
+        return quotas.allows(maxPositions(instrument), instrument.positions().count(), holdings.positions(own), 1)
+                && quotas.allows(
                         MessageLimits.MAX_POSITIONS,
                         positionCount,
                         participantId < positionsOfParticipant.length ? positionsOfParticipant[participantId] : 0,
@@ -237,7 +237,7 @@ public final class Ledger {
     /** Whether an account can have so many more orders that do not count, given a derivative's capacity limit for them. */
     public boolean hasRoomForUncounted(ClearedInstrument instrument, int accountId, long bound, int more) {
         int own = instrument.holdings.row(participants.applyAsInt(accountId));
-        return shares.allows(bound, instrument.uncountedOrders, holdings.uncountedOrders(own), more);
+        return quotas.allows(bound, instrument.uncountedOrders, holdings.uncountedOrders(own), more);
     }
 
     void countUncounted(ClearedInstrument instrument, int accountId, int change) {

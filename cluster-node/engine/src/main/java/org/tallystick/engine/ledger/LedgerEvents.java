@@ -21,7 +21,7 @@ public interface LedgerEvents {
     }
 
     /** The totals of a settlement cycle; {@code RunSettled} says what each means. */
-    final class RunSums {
+    final class CycleTotals {
         public final ExactNumber losses = new ExactNumber();
         public final ExactNumber gains = new ExactNumber();
         public long positions;
@@ -99,7 +99,7 @@ public interface LedgerEvents {
 
     default void haircutApplied(ClearedInstrument instrument, int accountId, ExactNumber due, long paid) {}
 
-    default void runSettled(ClearedInstrument instrument, RunSums sums) {}
+    default void runSettled(ClearedInstrument instrument, CycleTotals sums) {}
 
     /** The position is still as it was. */
     default void closedOut(ClearedInstrument instrument, int position, long cash, Closing closing) {}

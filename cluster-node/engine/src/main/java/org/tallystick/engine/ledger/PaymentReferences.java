@@ -9,7 +9,7 @@ import org.tallystick.codecs.Rules;
 import org.tallystick.engine.book.Rows;
 import org.tallystick.engine.book.SideTable;
 import org.tallystick.engine.index.DueHeap;
-import org.tallystick.engine.risk.Shares;
+import org.tallystick.engine.risk.Quotas;
 
 /**
  * The references of all booked payments, by participant: "References" in {@code docs/reference/clearing.md}. Operators and traders
@@ -28,7 +28,7 @@ public final class PaymentReferences {
     private final SideTable rows = new SideTable(RangeSet.COLUMNS);
     private final RangeSet empty = new RangeSet(rows);
     private final NavigableMap<Integer, RangeSet> byParticipant = new TreeMap<>();
-    private final Group operators = new Group(new Shares());
+    private final Group operators = new Group(new Quotas());
     private final Group traders;
     private boolean isInForce;
     private long forgotten;
@@ -41,20 +41,20 @@ public final class PaymentReferences {
 
     /** Participants that share one capacity. */
     private static final class Group {
-        private final Shares quotas;
+        private final Quotas quotas;
 
         /** The one with the most ranges first, then by id. */
         private final DueHeap bySize = new DueHeap(new DueHeap.Places());
 
         private int ranges;
 
-        private Group(Shares quotas) {
+        private Group(Quotas quotas) {
             this.quotas = quotas;
         }
     }
 
     /** The capacity is in ranges, once for operators and once for traders. Only traders have a reserve and quotas. */
-    public PaymentReferences(int capacity, Shares quotas, IntPredicate isOperator, Listener listener) {
+    public PaymentReferences(int capacity, Quotas quotas, IntPredicate isOperator, Listener listener) {
         this.capacity = capacity;
         this.isOperator = isOperator;
         this.listener = listener;

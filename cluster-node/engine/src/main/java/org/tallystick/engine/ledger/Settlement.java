@@ -18,7 +18,7 @@ public final class Settlement {
     private final Positions positions;
     private final LedgerEvents events;
     private final LedgerEvents.Cause cause = new LedgerEvents.Cause();
-    private final LedgerEvents.RunSums sums = new LedgerEvents.RunSums();
+    private final LedgerEvents.CycleTotals sums = new LedgerEvents.CycleTotals();
     private final ExactNumber fundingPerLot = new ExactNumber();
     private final ExactNumber due = new ExactNumber();
     private final ExactNumber scratch = new ExactNumber();

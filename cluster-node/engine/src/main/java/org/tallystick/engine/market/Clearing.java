@@ -33,18 +33,18 @@ public final class Clearing {
     private final ShardLinks shardLinks;
     private final LostTransfers lostTransfers;
     private final FeeRates feeRates;
-    private final Runs runs;
+    private final SettlementCycles cycles;
     private final Listings listings;
     private final MarketEvents events;
 
     /** The handle whose hold is checked next. It is not part of the state. */
     private int nextOrder;
 
-    Clearing(LiveOrders live, FeeRates feeRates, Runs runs, Listings listings, MarketEvents events) {
+    Clearing(LiveOrders live, FeeRates feeRates, SettlementCycles cycles, Listings listings, MarketEvents events) {
         this.listings = listings;
         this.live = live;
         this.feeRates = feeRates;
-        this.runs = runs;
+        this.cycles = cycles;
         this.events = events;
         instruments = live.instruments();
         ledger = live.ledger();
@@ -73,8 +73,8 @@ public final class Clearing {
         return feeRates;
     }
 
-    public Runs runs() {
-        return runs;
+    public SettlementCycles cycles() {
+        return cycles;
     }
 
     /** Engine time. */

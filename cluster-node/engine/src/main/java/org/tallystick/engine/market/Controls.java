@@ -32,9 +32,9 @@ public final class Controls {
         this.events = events;
     }
 
-    public Problem setShares(long reservePercent, long guaranteedPercent) {
-        Problem problem = live.shares().shares().set(reservePercent, guaranteedPercent);
-        live.shares().update();
+    public Problem setQuotas(long reservePercent, long guaranteedPercent) {
+        Problem problem = live.quotas().quotas().set(reservePercent, guaranteedPercent);
+        live.quotas().update();
         return problem;
     }
 

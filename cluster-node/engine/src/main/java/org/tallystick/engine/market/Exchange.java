@@ -24,6 +24,7 @@ import org.tallystick.engine.request.Owner;
 import org.tallystick.engine.request.Problem;
 import org.tallystick.engine.risk.AccountOwners;
 import org.tallystick.engine.risk.Limits;
+import org.tallystick.engine.risk.Quotas;
 import org.tallystick.engine.risk.Shares;
 import org.tallystick.engine.risk.TraderBlocks;
 
@@ -59,7 +60,7 @@ public final class Exchange {
     private final ScheduledSteps steps;
     private final Calendars calendars;
     private final Controls controls;
-    private final Runs runs;
+    private final SettlementCycles runs;
     private final Listings listings;
     private final Clearing clearing;
     private final Prefetch prefetch;
@@ -100,7 +101,8 @@ public final class Exchange {
         calendars = new Calendars(instruments, timetable, steps, events);
         controls = new Controls(live, blocks, jobs, effects, events);
         DistressedOrders distressed = new DistressedOrders(live, cancellations, checks.funds(), events);
-        runs = new Runs(live, distressed, frequent, phases, calendars, cascades, cancellations.links(), budget, events);
+        runs = new SettlementCycles(
+                live, distressed, frequent, phases, calendars, cascades, cancellations.links(), budget, events);
         listings = new Listings(live, cancellations, runs, work, timetable, events);
         clearing = new Clearing(live, effects.bookings().rates(), runs, listings, events);
     }
@@ -122,7 +124,7 @@ public final class Exchange {
 
     /** Sets capacity limits, none of them below its usage. */
     public void bound(int maxInstruments, long maxOpenOrders, long maxFillsPerCommand, long maxWorkPerStep) {
-        live.shares().bound(maxOpenOrders);
+        live.quotas().bound(maxOpenOrders);
         listings.bound(maxInstruments);
         budget.bound(maxFillsPerCommand, maxWorkPerStep);
         stepBudget = isTimerClock ? maxWorkPerStep : Long.MAX_VALUE;
@@ -258,8 +260,14 @@ public final class Exchange {
     }
 
     /** For reading only: {@link Controls} changes them, like the limits and blocks. */
+    public Quotas quotas() {
+        return live.quotas().quotas();
+    }
+
+    /** @deprecated use {@link #quotas} */
+    @Deprecated
     public Shares shares() {
-        return live.shares().shares();
+        return new Shares(quotas());
     }
 
     public Limits limits() {

@@ -175,7 +175,7 @@ public final class ExchangeState {
         int holder = live.names().find(orders.accountId(order), clOrdId);
         require(holder == Orders.NONE, "old name that appears twice, of order", orderId);
         live.names().restoreAlias(order, clOrdId);
-        live.shares().countIds(live.participantOf(order), 1);
+        live.quotas().countIds(live.participantOf(order), 1);
     }
 
     public void restoreAlias(long orderId, OrderText text) {
@@ -189,7 +189,7 @@ public final class ExchangeState {
                 "old text id of order",
                 orderId);
         orders.terms().texts().restoreOld(order, text);
-        live.shares().countIds(live.participantOf(order), 1);
+        live.quotas().countIds(live.participantOf(order), 1);
     }
 
     public void restoreTaggedTerms(long orderId, TaggedTerms terms) {

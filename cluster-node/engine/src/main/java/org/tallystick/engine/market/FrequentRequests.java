@@ -66,7 +66,7 @@ final class FrequentRequests {
         instrument.touched();
         orders.lowerLeaves(order, open);
         live.limits().ended(order, open);
-        live.shares().countOrder(order, -1);
+        live.quotas().countOrder(order, -1);
         events.orderCancelled(order, open, CancelReason.REQUESTED);
         live.uncount(instrument, order);
         orders.freeRecord(order);

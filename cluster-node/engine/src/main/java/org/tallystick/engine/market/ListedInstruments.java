@@ -32,7 +32,7 @@ public final class ListedInstruments implements Limits.Instruments {
     private final IdRegistry ids = new IdRegistry(0, Orders.MAX_INSTRUMENT_ID);
 
     private final NavigableSet<Instrument> expired = new TreeSet<>(
-            Comparator.comparingLong((Instrument each) -> each.cleared().prices().lastRunNs)
+            Comparator.comparingLong((Instrument each) -> each.cleared().prices().lastCycleNs)
                     .thenComparingInt(Instrument::id));
     private final BitSet listed = new BitSet();
     private final DueHeap.Places expiryPlaces = new DueHeap.Places();

@@ -30,7 +30,7 @@ public final class Listings {
     private final Orders orders;
     private final ListedInstruments instruments;
     private final Cancellations cancellations;
-    private final Runs runs;
+    private final SettlementCycles cycles;
     private final PendingWork work;
     private final Timetable timetable;
     private final MarketEvents events;
@@ -39,13 +39,13 @@ public final class Listings {
     Listings(
             LiveOrders live,
             Cancellations cancellations,
-            Runs runs,
+            SettlementCycles cycles,
             PendingWork work,
             Timetable timetable,
             MarketEvents events) {
         this.live = live;
         this.cancellations = cancellations;
-        this.runs = runs;
+        this.cycles = cycles;
         this.work = work;
         this.timetable = timetable;
         this.events = events;
@@ -106,7 +106,7 @@ public final class Listings {
             forEachLive(byAge, order -> live.recount(instrument, order));
         } else if (changesUnits && instrument.isDerivative()) {
             forEachLive(byAge, order -> live.counted().convert(cleared, order));
-            runs.applyTerms(instrument);
+            cycles.applyTerms(instrument);
         }
         return null;
     }
@@ -201,7 +201,7 @@ public final class Listings {
         Problem problem = checkOrderCount(instrument);
         if (problem == null && finalPrice != NewOrder.ABSENT) {
             problem = settles
-                    ? Runs.checkPrice(instrument, finalPrice)
+                    ? SettlementCycles.checkPrice(instrument, finalPrice)
                     : new Problem(RejectReason.FIELD_NOT_ALLOWED, PRICE);
         } else if (problem == null
                 && settles
@@ -214,14 +214,15 @@ public final class Listings {
         forEachLive(byAge(instrument), order -> cancellations.withdraw(order, CancelReason.DELISTED));
         if (settles && (finalPrice != NewOrder.ABSENT || cleared.hasMark())) {
             // Flat accounts may have unsettled amounts, which are the same at any price.
-            runs.expire(instrument, finalPrice == NewOrder.ABSENT ? cleared.price(cleared.prices().mark) : finalPrice);
+            cycles.expire(
+                    instrument, finalPrice == NewOrder.ABSENT ? cleared.price(cleared.prices().mark) : finalPrice);
         }
         remove(instrument);
         return null;
     }
 
     private void remove(Instrument instrument) {
-        runs.close(instrument);
+        cycles.close(instrument);
         beforeDelisting.accept(instrument.id());
         if (instrument.cleared() != null) {
             live.ledger().remove(instrument.cleared());
@@ -230,7 +231,7 @@ public final class Listings {
         work.forget(instrument);
         timetable.forget(instrument);
         live.expiries().forget(instrument);
-        live.shares().forget(instrument);
+        live.quotas().forget(instrument);
         live.limits().forgetInstrument(instrument.id());
         instruments.remove(instrument);
         events.instrumentDelisted(instrument);

@@ -35,7 +35,7 @@ final class LiveOrders {
     private final OrderIds byId;
     private final Expiries expiries;
     private final IdCounter ids = new IdCounter();
-    private final OrderShares shares;
+    private final OrderQuotas shares;
     private final Limits limits;
     private final Ledger ledger;
     private final CountedOrders counted;
@@ -57,8 +57,8 @@ final class LiveOrders {
     LiveOrders(Orders orders, long indexSeed, LedgerEvents events) {
         this.orders = orders;
         terms = orders.terms();
-        shares = new OrderShares(this, orders);
-        ledger = new Ledger(events, clock, shares.shares(), this::participantOfAccount);
+        shares = new OrderQuotas(this, orders);
+        ledger = new Ledger(events, clock, shares.quotas(), this::participantOfAccount);
         counted = new CountedOrders(ledger, orders);
         holds = new Holds(ledger, orders);
         instruments = new ListedInstruments(orders, ledger);
@@ -82,7 +82,7 @@ final class LiveOrders {
     void follow(Rules rules, AccountOwners accounts) {
         owners = accounts;
         limits.owners(accounts);
-        shares.shares().follow(rules);
+        shares.quotas().follow(rules);
         shares.update();
         ledger.follow(rules);
         instruments.ids().sparse(rules.has(Rules.Feature.CHANGES));
@@ -112,7 +112,7 @@ final class LiveOrders {
         return participantOfAccount(orders.accountId(order));
     }
 
-    OrderShares shares() {
+    OrderQuotas quotas() {
         return shares;
     }
 

@@ -120,7 +120,7 @@ final class NewOrderRules {
         // An uncross and a settlement cycle are one transaction each, so the orders that they can reach are limited.
         if (!live.hasRoom(request.accountId, count)
                 || (instrument.isCall() || instrument.isDerivative())
-                        && !live.shares().allowsInCall(instrument, request.accountId, maxAuctionOrders, count)) {
+                        && !live.quotas().allowsInCall(instrument, request.accountId, maxAuctionOrders, count)) {
             return RejectReason.BOUND_REACHED;
         }
         OrdType type = request.ordType;
@@ -133,7 +133,7 @@ final class NewOrderRules {
             SpecialOrders special = instruments.special(instrument);
             EntryList list = special.listOf(type, request.timeInForce, standing);
             long bound = special.auctionOrders.equals(list) ? maxAuctionOrders : maxFollowers;
-            if (list != null && !live.shares().allowsInList(instrument, list, request.accountId, bound, count)) {
+            if (list != null && !live.quotas().allowsInList(instrument, list, request.accountId, bound, count)) {
                 return RejectReason.BOUND_REACHED;
             }
             boolean lacksPrice =

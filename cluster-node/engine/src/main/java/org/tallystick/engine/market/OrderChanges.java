@@ -146,7 +146,7 @@ final class OrderChanges {
         if (!request.text.isEmpty()) {
             renameText(order, request.text);
         }
-        live.shares().countIds(live.participantOf(order), live.oldIds() - oldIds);
+        live.quotas().countIds(live.participantOf(order), live.oldIds() - oldIds);
     }
 
     private void renameText(int order, OrderText text) {

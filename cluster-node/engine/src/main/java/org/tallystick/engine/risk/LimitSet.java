@@ -128,22 +128,23 @@ public final class LimitSet {
     }
 
     /** Lowers the headroom to what this set allows. Most orders fit it; only {@link #refuses} rejects. */
-    void narrow(LimitRoom room) {
-        room.orderQuantity =
-                restrictsAll || carries != null ? -1 : Math.min(room.orderQuantity, most(LimitKind.ORDER_QUANTITY));
-        room.orderValue = Math.min(room.orderValue, most(LimitKind.ORDER_VALUE));
-        room.orders = Math.min(room.orders, most(LimitKind.OPEN_ORDERS) / DECIMAL_ONE - openOrders);
-        room.buyQuantity = Math.min(room.buyQuantity, most(LimitKind.OPEN_QUANTITY) - buyQuantity);
-        room.sellQuantity = Math.min(room.sellQuantity, most(LimitKind.OPEN_QUANTITY) - sellQuantity);
-        room.buyValue = Math.min(room.buyValue, most(LimitKind.OPEN_VALUE) - buyValue);
-        room.sellValue = Math.min(room.sellValue, most(LimitKind.OPEN_VALUE) - sellValue);
-        room.longSales = Math.min(room.longSales, most(LimitKind.SHORT_SALES) - longSales - Math.max(0, netSold));
-        room.dayQuantity =
-                Math.min(room.dayQuantity, most(LimitKind.DAY_QUANTITY) - dayQuantity - buyQuantity - sellQuantity);
-        room.dayValue = Math.min(room.dayValue, most(LimitKind.DAY_VALUE) - dayValue - buyValue - sellValue);
+    void narrow(LimitHeadroom headroom) {
+        headroom.orderQuantity =
+                restrictsAll || carries != null ? -1 : Math.min(headroom.orderQuantity, most(LimitKind.ORDER_QUANTITY));
+        headroom.orderValue = Math.min(headroom.orderValue, most(LimitKind.ORDER_VALUE));
+        headroom.orders = Math.min(headroom.orders, most(LimitKind.OPEN_ORDERS) / DECIMAL_ONE - openOrders);
+        headroom.buyQuantity = Math.min(headroom.buyQuantity, most(LimitKind.OPEN_QUANTITY) - buyQuantity);
+        headroom.sellQuantity = Math.min(headroom.sellQuantity, most(LimitKind.OPEN_QUANTITY) - sellQuantity);
+        headroom.buyValue = Math.min(headroom.buyValue, most(LimitKind.OPEN_VALUE) - buyValue);
+        headroom.sellValue = Math.min(headroom.sellValue, most(LimitKind.OPEN_VALUE) - sellValue);
+        headroom.longSales =
+                Math.min(headroom.longSales, most(LimitKind.SHORT_SALES) - longSales - Math.max(0, netSold));
+        headroom.dayQuantity =
+                Math.min(headroom.dayQuantity, most(LimitKind.DAY_QUANTITY) - dayQuantity - buyQuantity - sellQuantity);
+        headroom.dayValue = Math.min(headroom.dayValue, most(LimitKind.DAY_VALUE) - dayValue - buyValue - sellValue);
         // Near its limit, the sum of sales depends on the order of the trades.
         boolean isFarFromBound = Math.abs(netSold) < Amounts.MOST / 2;
-        room.sumsTradesUntilNs = Math.min(room.sumsTradesUntilNs, isFarFromBound ? dayEndNs : 0);
+        headroom.sumsTradesUntilNs = Math.min(headroom.sumsTradesUntilNs, isFarFromBound ? dayEndNs : 0);
     }
 
     /** Not negative where a token is left even without those that have come since the last message. */

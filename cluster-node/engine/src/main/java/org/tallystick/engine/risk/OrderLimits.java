@@ -21,15 +21,15 @@ final class OrderLimits {
         long quantity;
         long value;
         long traded;
-        long quantityRoom;
-        long valueRoom;
+        long quantityHeadroom;
+        long valueHeadroom;
     }
 
     private final LimitSet[] sets = new LimitSet[MOST_SETS];
     private final LimitSet[] withRate = new LimitSet[MOST_SETS];
     private final OfSide[] sides = {new OfSide(), new OfSide()};
     private final OrderUse use = new OrderUse();
-    private final LimitRoom room = new LimitRoom();
+    private final LimitHeadroom headroom = new LimitHeadroom();
     private Amounts amounts;
     private int count;
     private int rateCount;
@@ -46,7 +46,7 @@ final class OrderLimits {
 
     private long dayValue;
 
-    private boolean isRoomKnown;
+    private boolean isHeadroomKnown;
 
     /** Negative where a set may have no token left. */
     private long tokens;
@@ -94,7 +94,7 @@ final class OrderLimits {
 
     /** Gives the sets what is pending. */
     private void settle() {
-        isRoomKnown = false;
+        isHeadroomKnown = false;
         if (pendingCount == 0) {
             return;
         }
@@ -117,25 +117,25 @@ final class OrderLimits {
         dayValue = 0;
     }
 
-    private void findRoom() {
+    private void findHeadroom() {
         settle();
-        room.clear();
+        headroom.clear();
         tokens = 0;
         for (int i = 0; i < count; i++) {
-            sets[i].narrow(room);
+            sets[i].narrow(headroom);
             tokens |= sets[i].tokensAfterOne();
         }
-        sides[0].quantityRoom = room.buyQuantity;
-        sides[0].valueRoom = room.buyValue;
-        sides[1].quantityRoom = Math.min(room.sellQuantity, room.longSales);
-        sides[1].valueRoom = room.sellValue;
-        isRoomKnown = true;
+        sides[0].quantityHeadroom = headroom.buyQuantity;
+        sides[0].valueHeadroom = headroom.buyValue;
+        sides[1].quantityHeadroom = Math.min(headroom.sellQuantity, headroom.longSales);
+        sides[1].valueHeadroom = headroom.sellValue;
+        isHeadroomKnown = true;
     }
 
     /** Passes most orders that are not marked short. A replace counts as one more order, which only makes it less certain. */
     boolean certainlyAllow(int side, long price, long units) {
-        if (!isRoomKnown) {
-            findRoom();
+        if (!isHeadroomKnown) {
+            findHeadroom();
         }
         long quantity = amounts.quantity(units);
         long value = amounts.value(price, units);
@@ -144,15 +144,15 @@ final class OrderLimits {
 
     /** A sale that has traded still counts against the holding. */
     private static long leftOf(OfSide side, long quantity, long value) {
-        return side.quantityRoom - side.quantity - side.traded - quantity | side.valueRoom - side.value - value;
+        return side.quantityHeadroom - side.quantity - side.traded - quantity | side.valueHeadroom - side.value - value;
     }
 
     private long leftOfOrder(long quantity, long value) {
-        return room.orderQuantity - quantity | room.orderValue - value | room.orders - orders - 1 | tokens;
+        return headroom.orderQuantity - quantity | headroom.orderValue - value | headroom.orders - orders - 1 | tokens;
     }
 
     private long leftOfDay(long quantity, long value) {
-        return room.dayQuantity - dayQuantity - quantity | room.dayValue - dayValue - value;
+        return headroom.dayQuantity - dayQuantity - quantity | headroom.dayValue - dayValue - value;
     }
 
     /** Adds a whole order at the price at which it is counted, or takes it off. */
@@ -199,7 +199,7 @@ final class OrderLimits {
     }
 
     void traded(int side, long quantity, long value, long nowNs) {
-        if (isRoomKnown && nowNs < room.sumsTradesUntilNs && mayWait(quantity, value)) {
+        if (isHeadroomKnown && nowNs < headroom.sumsTradesUntilNs && mayWait(quantity, value)) {
             addTrade(sides[side], quantity, value);
         } else {
             tradeAtOnce(side, quantity, value, nowNs);

@@ -8,7 +8,7 @@ import java.util.function.Predicate;
 import org.agrona.DirectBuffer;
 import org.tallystick.codecs.MessageLimits;
 import org.tallystick.codecs.NodePrincipal;
-import org.tallystick.engine.risk.Shares;
+import org.tallystick.engine.risk.Quotas;
 
 /**
  * The open connections, in order of their id, which is never given twice. One that opens while the bound is reached
@@ -28,7 +28,7 @@ public final class Connections {
 
     private final KeyRing keys = new KeyRing();
     private final Tokens tokens = new Tokens();
-    private Shares shares = new Shares();
+    private Quotas shares = new Quotas();
     private Participants participants = new Participants(0);
     private int bound = BOUND_BEFORE_GENESIS;
     private Connection[] inOrder = new Connection[16];
@@ -56,12 +56,12 @@ public final class Connections {
     }
 
     /** From now on the bound, and that of the keys, is shared among these participants. */
-    public void share(Shares reserve, Participants among) {
+    public void share(Quotas reserve, Participants among) {
         shares = reserve;
         participants = among;
     }
 
-    Shares shares() {
+    Quotas quotas() {
         return shares;
     }
 

@@ -112,7 +112,7 @@ public record KeyCommands(
         return sender.isOperatorAdmin
                 ? keys().count() < MessageLimits.MAX_KEYS
                 : own < MessageLimits.MAX_OWN_KEYS
-                        && connections.shares().allows(MessageLimits.MAX_KEYS, keys().count(), own, 1);
+                        && connections.quotas().allows(MessageLimits.MAX_KEYS, keys().count(), own, 1);
     }
 
     /** The revoked key that makes room for a new one, or null. A participant's last key stays, because it keeps its bare name out. */

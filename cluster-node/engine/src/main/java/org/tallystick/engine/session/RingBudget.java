@@ -3,7 +3,7 @@ package org.tallystick.engine.session;
 import org.agrona.BitUtil;
 import org.agrona.collections.Long2LongCounterMap;
 import org.tallystick.codecs.MessageLimits;
-import org.tallystick.engine.risk.Shares;
+import org.tallystick.engine.risk.Quotas;
 
 /**
  * The room that all report rings share: {@value #MIN_CAPACITY} bytes for every session that can exist, and what the
@@ -15,7 +15,7 @@ public final class RingBudget {
 
     public static final int MAX_CAPACITY = (int) MessageLimits.MAX_RING_BYTES_PER_SESSION;
 
-    private final Shares shares;
+    private final Quotas shares;
     private int capacityPerSession;
     private long growthBound;
 
@@ -27,11 +27,11 @@ public final class RingBudget {
 
     /** A budget without a reserve. */
     public RingBudget(long bytesPerSession, long bytesTotal, int maxSessions) {
-        this(bytesPerSession, bytesTotal, maxSessions, new Shares());
+        this(bytesPerSession, bytesTotal, maxSessions, new Quotas());
     }
 
     /** Takes the bounds of the genesis, for which {@link #isSufficient} says yes. */
-    public RingBudget(long bytesPerSession, long bytesTotal, int maxSessions, Shares shares) {
+    public RingBudget(long bytesPerSession, long bytesTotal, int maxSessions, Quotas shares) {
         this.shares = shares;
         bound(bytesPerSession, bytesTotal, maxSessions);
     }

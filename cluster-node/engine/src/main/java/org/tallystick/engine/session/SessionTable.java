@@ -8,7 +8,7 @@ import java.util.List;
 import org.agrona.collections.Int2IntCounterMap;
 import org.agrona.collections.Int2IntHashMap;
 import org.agrona.collections.Object2IntHashMap;
-import org.tallystick.engine.risk.Shares;
+import org.tallystick.engine.risk.Quotas;
 
 /**
  * All sessions, by id and by name. Ids rise, so the record never confuses a removed session with a later one. Only after
@@ -22,7 +22,7 @@ final class SessionTable {
     private static final int MOST_SLOTS = 1 << 20;
 
     private final RingBudget budget;
-    private final Shares shares;
+    private final Quotas shares;
     private final Object2IntHashMap<String> idByName = new Object2IntHashMap<>(0);
     private final Int2IntCounterMap countByParticipant = new Int2IntCounterMap(0);
     private final Int2IntHashMap highestByParticipant = new Int2IntHashMap(0);
@@ -32,7 +32,7 @@ final class SessionTable {
     private int slotMask;
     private int lastId;
 
-    SessionTable(int bound, RingBudget budget, Shares shares) {
+    SessionTable(int bound, RingBudget budget, Quotas shares) {
 
         this.budget = budget;
         this.shares = shares;

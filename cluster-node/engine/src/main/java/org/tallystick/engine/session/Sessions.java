@@ -11,7 +11,7 @@ import org.tallystick.codecs.types.CancelOnDisconnect;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.engine.EgressSink;
 import org.tallystick.engine.Transaction;
-import org.tallystick.engine.risk.Shares;
+import org.tallystick.engine.risk.Quotas;
 
 /**
  * The session protocol of {@code docs/reference/protocol.md}: every message of a client is applied once, in the order of its
@@ -42,7 +42,7 @@ public final class Sessions {
     public Sessions(
             int maxSessions,
             RingBudget budget,
-            Shares shares,
+            Quotas shares,
             Participants participants,
             Connections connections,
             SessionEvents events,

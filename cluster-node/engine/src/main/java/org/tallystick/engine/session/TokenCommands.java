@@ -129,7 +129,7 @@ public record TokenCommands(
         return sender.isOperatorAdmin
                 ? tokens().count() < MessageLimits.MAX_TOKENS
                 : own < MessageLimits.MAX_OWN_TOKENS
-                        && connections.shares().allows(MessageLimits.MAX_TOKENS, tokens().count(), own, 1);
+                        && connections.quotas().allows(MessageLimits.MAX_TOKENS, tokens().count(), own, 1);
     }
 
     /** The revoked API token to evict for a new one, or null. */

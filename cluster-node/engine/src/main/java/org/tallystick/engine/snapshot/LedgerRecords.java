@@ -112,7 +112,7 @@ final class LedgerRecords implements SnapshotPart {
         prices.mark = ticksOf(record.markPrice());
         prices.index = ticksOf(record.indexPrice());
         prices.lastTrade = ticksOf(record.lastPx());
-        prices.lastRunNs = record.lastRunTime();
+        prices.lastCycleNs = record.lastRunTime();
         prices.fundingSinceNs = record.fundingSince();
         prices.premiumNs = record.premiumTime();
         prices.premium.read(record.buffer(), record.offset() + ClearingRecordDecoder.premiumEncodingOffset());

@@ -130,7 +130,7 @@ final class LedgerWriter {
                 .markPrice(of.price(prices.mark))
                 .indexPrice(of.price(prices.index))
                 .lastPx(of.price(prices.lastTrade))
-                .lastRunTime(prices.lastRunNs)
+                .lastRunTime(prices.lastCycleNs)
                 .fundingSince(prices.fundingSinceNs)
                 .premiumTime(prices.premiumNs)
                 .pool(of.pool().cash())

@@ -30,7 +30,7 @@ import org.tallystick.engine.request.Owner;
 import org.tallystick.engine.request.Problem;
 import org.tallystick.engine.risk.LimitSet;
 import org.tallystick.engine.risk.Limits;
-import org.tallystick.engine.risk.Shares;
+import org.tallystick.engine.risk.Quotas;
 import org.tallystick.engine.risk.TraderBlocks;
 
 /** Quotas, limits, trading blocks, and unfinished kills and mass cancels. What follows from the live orders is recounted. */
@@ -52,11 +52,11 @@ final class LimitRecords implements SnapshotPart {
 
     @Override
     public void write(SnapshotSink sink) {
-        Shares shares = exchange.shares();
-        if (shares.reservePercent() != Shares.FIRST_RESERVE || shares.guaranteedPercent() != Shares.FIRST_GUARANTEED) {
+        Quotas quotas = exchange.quotas();
+        if (quotas.reservePercent() != Quotas.FIRST_RESERVE || quotas.guaranteedPercent() != Quotas.FIRST_GUARANTEED) {
             SharesRecordEncoder record = new SharesRecordEncoder().wrapAndApplyHeader(buffer, 0, header);
             SnapshotParts.emit(
-                    record.reservePercent(shares.reservePercent()).guaranteedPercent(shares.guaranteedPercent()), sink);
+                    record.reservePercent(quotas.reservePercent()).guaranteedPercent(quotas.guaranteedPercent()), sink);
         }
         if (!exchange.limits().isEmpty()) {
             writeLimits(sink);
@@ -139,7 +139,7 @@ final class LimitRecords implements SnapshotPart {
         switch (templateId) {
             case SharesRecordDecoder.TEMPLATE_ID -> {
                 SharesRecordDecoder record = new SharesRecordDecoder().wrapAndApplyHeader(from, offset, readHeader);
-                require(exchange.controls().setShares(record.reservePercent(), record.guaranteedPercent()), "shares");
+                require(exchange.controls().setQuotas(record.reservePercent(), record.guaranteedPercent()), "shares");
             }
             case LimitsRecordDecoder.TEMPLATE_ID ->
                 read(new LimitsRecordDecoder().wrapAndApplyHeader(from, offset, readHeader));

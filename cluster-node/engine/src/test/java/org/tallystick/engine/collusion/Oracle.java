@@ -140,7 +140,7 @@ final class Oracle {
         changes.onAmended(of);
     }
 
-    void onRun(Derivative of, long price, long fundingPerLot) {
+    void onCycle(Derivative of, long price, long fundingPerLot) {
         long funding = Long.signum(fundingPerLot) * of.onLot(Math.abs(fundingPerLot)) / of.lot;
         endLiquidation();
         running = of;

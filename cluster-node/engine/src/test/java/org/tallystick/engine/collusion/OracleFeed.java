@@ -325,7 +325,7 @@ final class OracleFeed implements FrameSink {
         } else if (kind == MarkKind.FUNDING) {
             oracle.onFunding(of, funding, event.rate() != MarkSetDecoder.rateNullValue());
         }
-        oracle.onRun(of, event.price(), funding);
+        oracle.onCycle(of, event.price(), funding);
         if (kind == MarkKind.TERMS) {
             of.lowestRatePpm = newRatePpm;
         } else if (kind == MarkKind.FINAL) {

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.tallystick.codecs.MessageLimits;
 import org.tallystick.codecs.Rules;
 import org.tallystick.engine.book.SideTable;
-import org.tallystick.engine.risk.Shares;
+import org.tallystick.engine.risk.Quotas;
 import org.tallystick.testing.Seeded;
 
 /** With a capacity of 100 ranges, traders have a reserve of 10 and a quota of 4. */
@@ -33,7 +33,7 @@ class PaymentReferencesTest {
     private record Range(int participant, long first, long last, long usedNs) {}
 
     private PaymentReferences empty() {
-        Shares quotas = new Shares();
+        Quotas quotas = new Quotas();
         quotas.follow(new Rules(4));
         return new PaymentReferences(
                 CAPACITY,

@@ -163,7 +163,7 @@ final class ControlMaker {
             case 5 -> operator(about("ReferencePriceRequest", listing).with("price", orders.price(listing)));
             case 6 -> operator(schedule(listing));
             case 7 -> quotes.massQuote();
-            case 8 -> operator(shares());
+            case 8 -> operator(quotas());
             case 9 -> operator(about("AuctionEndRequest", listing).with("phase", sometimes(20, dice.oneOf(SCHEDULED))));
             case 10 -> operator(dice.percent(25) ? Fields.of("HaltRequest") : about("HaltRequest", listing));
             case 11 ->
@@ -204,7 +204,7 @@ final class ControlMaker {
             }
         }
         if (favoured.contains(Area.SHARES)) {
-            commands.add(shares());
+            commands.add(quotas());
         }
         return commands.stream().map(this::operator).toList();
     }
@@ -275,7 +275,7 @@ final class ControlMaker {
                 : dice.percent(50) ? dice.between(1, 6) * 10 * ONE : dice.between(ONE, 70 * ONE);
     }
 
-    private Fields shares() {
+    private Fields quotas() {
         return Fields.of("SharesRequest")
                 .with("reservePercent", dice.percent(70) ? dice.between(0, 5) * 10 * ONE : dice.between(0, 55 * ONE))
                 .with("guaranteedPercent", dice.percent(50) ? 100 * ONE : dice.between(0, 110 * ONE));

@@ -35,7 +35,7 @@ final class ReferenceContract {
     Long mark;
     Long index;
     boolean expired;
-    long lastRunNs;
+    long lastCycleNs;
 
     /** The last trade price, excluding liquidation trades. */
     Long lastPrice;

@@ -44,7 +44,7 @@ record ReferenceControls(ReferenceMarket market, ReferenceQuotes quotes) {
         switch (command.message()) {
             case "ReleaseRequest" -> market.massCancels.setStatus(sender, command, TraderStatus.ACTIVE);
             case "LimitRequest" -> market.limits.set(command);
-            case "SharesRequest" -> market.shares.set(command);
+            case "SharesRequest" -> market.quotas.set(command);
             case "CalendarRequest" -> market.schedules.setCalendar(command);
             case "ScheduleRequest" -> market.schedules.follow(command);
             case "StepRequest" -> market.schedules.override(command);

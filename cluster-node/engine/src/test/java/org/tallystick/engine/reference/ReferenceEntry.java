@@ -145,7 +145,7 @@ record ReferenceEntry(ReferenceMarket market, ReferenceExchange.Access access) {
         checkBounds(instrument, order, all.size());
         refuseIf(
                 (isHeld || request.isStop())
-                                && !market.shares.allowsUncounted(instrument, order.participantId(), all.size())
+                                && !market.quotas.allowsUncounted(instrument, order.participantId(), all.size())
                         || !market.reduceOnly.hasRoom(order, all.size()),
                 RejectReason.BOUND_REACHED);
         refuseIf(order.type == OrdType.DARK, RejectReason.NO_REFERENCE_PRICE);
@@ -206,7 +206,7 @@ record ReferenceEntry(ReferenceMarket market, ReferenceExchange.Access access) {
     private void checkBounds(ReferenceInstrument instrument, ReferenceOrder order, int count) {
         int participant = order.participantId();
         boolean follows = order.is(OrdType.PEGGED) || order.is(OrdType.TRAILING_STOP);
-        ReferenceShares shares = market.shares;
+        ReferenceQuotas shares = market.quotas;
         refuseIf(
                 !market.hasRoomFor(participant, count)
                         || (instrument.isCall() || instrument.isDerivative())

@@ -126,7 +126,7 @@ record ReferenceFunds(ReferenceMarket market) {
         }
         int account = order.request.accountId();
         refuseIf(
-                !hasRoom(instrument, account) || !market.shares.allowsPosition(instrument, account),
+                !hasRoom(instrument, account) || !market.quotas.allowsPosition(instrument, account),
                 RejectReason.BOUND_REACHED);
         if (lacksLimit) {
             takeWorstLimit(order, best.price, others);

@@ -44,7 +44,7 @@ final class ReferenceListings {
     private List<ReferenceInstrument> expired() {
         return market.instruments.values().stream()
                 .filter(this::givesWay)
-                .sorted(Comparator.comparing(each -> each.contract.lastRunNs))
+                .sorted(Comparator.comparing(each -> each.contract.lastCycleNs))
                 .toList();
     }
 
@@ -128,7 +128,7 @@ final class ReferenceListings {
             market.cancel(instrument.live.get(0), CancelReason.DELISTED);
         }
         if (price != null) {
-            new ReferenceRun(market, instrument, MarkKind.FINAL).expire(price);
+            new ReferenceCycle(market, instrument, MarkKind.FINAL).expire(price);
         }
         remove(instrument);
     }
@@ -136,7 +136,7 @@ final class ReferenceListings {
     private void remove(ReferenceInstrument instrument) {
         market.phases.closeForGood(instrument);
         if (instrument.isDerivative()) {
-            new ReferenceRun(market, instrument, MarkKind.FINAL).mergePool();
+            new ReferenceCycle(market, instrument, MarkKind.FINAL).mergePool();
         }
         market.works.forget(instrument);
         market.limits.remove(set -> Objects.equals(set.instrumentId, instrument.id));

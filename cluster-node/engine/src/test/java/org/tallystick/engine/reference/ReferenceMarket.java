@@ -28,7 +28,7 @@ final class ReferenceMarket {
     final ReferenceTrading trading = new ReferenceTrading(this);
     final ReferenceWorks works = new ReferenceWorks(this);
     final ReferencePhases phases = new ReferencePhases(this);
-    final ReferenceShares shares = new ReferenceShares(this);
+    final ReferenceQuotas quotas = new ReferenceQuotas(this);
     final ReferenceLimits limits = new ReferenceLimits(this);
     final ReferenceMassCancels massCancels = new ReferenceMassCancels(this);
     final ReferenceSchedules schedules = new ReferenceSchedules(this);
@@ -178,7 +178,7 @@ final class ReferenceMarket {
             all += counted;
             own += order.participantId() == participantId ? counted : 0;
         }
-        return shares.allows(terms.maxOpenOrders(), all, own);
+        return quotas.allows(terms.maxOpenOrders(), all, own);
     }
 
     /** Takes an order from its place, and says where it will stand. */

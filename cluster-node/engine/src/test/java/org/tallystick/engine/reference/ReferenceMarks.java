@@ -55,8 +55,8 @@ record ReferenceMarks(ReferenceMarket market) {
             if (instrument.phase == TradingPhase.CONTINUOUS
                     && !market.isBehind(instrument)
                     && !market.noteIf(!hasBudget, RareCase.TIMED_MARK_WAITS)) {
-                market.budget.takeDue(() ->
-                        new ReferenceRun(market, instrument, MarkKind.TIMED).run(computedMark(instrument), null, ZERO));
+                market.budget.takeDue(() -> new ReferenceCycle(market, instrument, MarkKind.TIMED)
+                        .run(computedMark(instrument), null, ZERO));
                 if (instrument.isCall()) {
                     new ReferenceSettling(market, false).settle();
                 }
@@ -66,7 +66,7 @@ record ReferenceMarks(ReferenceMarket market) {
 
     private long lateNs(ReferenceInstrument instrument) {
         ReferenceContract contract = instrument.contract;
-        return market.nowNs - contract.lastRunNs - contract.terms.number("markIntervalMs") * MILLISECOND_NS;
+        return market.nowNs - contract.lastCycleNs - contract.terms.number("markIntervalMs") * MILLISECOND_NS;
     }
 
     private long computedMark(ReferenceInstrument instrument) {
@@ -109,7 +109,7 @@ record ReferenceMarks(ReferenceMarket market) {
             refuseIf(instrument.phase != TradingPhase.CONTINUOUS, RejectReason.NOT_ALLOWED_IN_PHASE);
             refuseIf(instrument.contract.mark == null, RejectReason.NO_REFERENCE_PRICE);
             refuseIf(market.isBehind(instrument), RejectReason.WORK_PENDING);
-            new ReferenceRun(market, instrument, MarkKind.COMPUTED).run(computedMark(instrument), null, ZERO);
+            new ReferenceCycle(market, instrument, MarkKind.COMPUTED).run(computedMark(instrument), null, ZERO);
         }
     }
 
@@ -141,7 +141,7 @@ record ReferenceMarks(ReferenceMarket market) {
             contract.safeguards.anchor(price, market.nowNs);
         }
         if (kind == OutsidePrice.MARK) {
-            new ReferenceRun(market, instrument, MarkKind.GIVEN).run(price, null, ZERO);
+            new ReferenceCycle(market, instrument, MarkKind.GIVEN).run(price, null, ZERO);
             return;
         }
         if (contract.index == null) {
@@ -151,7 +151,7 @@ record ReferenceMarks(ReferenceMarket market) {
         market.tell(Fields.of("IndexSet").with("instrumentId", instrument.id).with("price", price));
         long mark = contract.safeguards.limitedToBand(contract.mark);
         if (mark != contract.mark) {
-            new ReferenceRun(market, instrument, MarkKind.INDEX).run(mark, null, ZERO);
+            new ReferenceCycle(market, instrument, MarkKind.INDEX).run(mark, null, ZERO);
         }
     }
 
@@ -192,7 +192,7 @@ record ReferenceMarks(ReferenceMarket market) {
     void applyTerms(ReferenceInstrument instrument) {
         ReferenceContract contract = instrument.contract;
         if (contract.mark != null) {
-            new ReferenceRun(market, instrument, MarkKind.TERMS)
+            new ReferenceCycle(market, instrument, MarkKind.TERMS)
                     .run(contract.safeguards.limitedToBand(contract.mark), null, ZERO);
         }
     }
@@ -214,7 +214,7 @@ record ReferenceMarks(ReferenceMarket market) {
                         contract.position(VenueAccess.HOUSE).quantity().signum() != 0,
                         RareCase.UPGRADE_WITH_HOUSE_POSITION);
                 contract.safeguards.anchor(contract.mark, market.nowNs);
-                new ReferenceRun(market, instrument, MarkKind.UPGRADE).run(contract.mark, null, ZERO);
+                new ReferenceCycle(market, instrument, MarkKind.UPGRADE).run(contract.mark, null, ZERO);
             }
         }
     }
@@ -248,11 +248,11 @@ record ReferenceMarks(ReferenceMarket market) {
         contract.periodStartNs = market.nowNs;
         contract.difference = ZERO;
         contract.tradedDifference = ZERO;
-        new ReferenceRun(market, instrument, MarkKind.FUNDING).run(contract.mark, rate, perLot);
+        new ReferenceCycle(market, instrument, MarkKind.FUNDING).run(contract.mark, rate, perLot);
     }
 
     void expire(Fields command) {
         ReferenceInstrument instrument = derivative(command, false);
-        new ReferenceRun(market, instrument, MarkKind.FINAL).expire(price(instrument, command));
+        new ReferenceCycle(market, instrument, MarkKind.FINAL).expire(price(instrument, command));
     }
 }

@@ -7,7 +7,7 @@ final class ControlBugs {
     private ControlBugs() {}
 
     static void addTo(List<SeededBug> bugs) {
-        addShares(bugs);
+        addQuotas(bugs);
         addLimits(bugs);
         addKills(bugs);
         addBands(bugs);
@@ -21,16 +21,16 @@ final class ControlBugs {
         return bug;
     }
 
-    private static void addShares(List<SeededBug> bugs) {
+    private static void addQuotas(List<SeededBug> bugs) {
         bug(bugs, "the reserve is open to everybody")
                 .fromSeed(15)
-                .in("risk/Shares.java", "&& own + more <= guaranteed(bound)", "");
+                .in("risk/Quotas.java", "&& own + more <= guaranteed(bound)", "");
         bug(bugs, "earlier ids do not count for a share")
                 .fromSeed(51)
                 .in("market/LiveOrders.java", "shares.countIds(participantId, oldIds() - oldIds);", "");
         bug(bugs, "a full book in a call refuses the guaranteed share")
                 .fromSeed(17)
-                .in("market/OrderShares.java", "return more <= guaranteed &&", "return used + more <= bound &&");
+                .in("market/OrderQuotas.java", "return more <= guaranteed &&", "return used + more <= bound &&");
     }
 
     private static void addLimits(List<SeededBug> bugs) {

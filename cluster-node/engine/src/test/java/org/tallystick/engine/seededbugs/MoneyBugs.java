@@ -10,7 +10,7 @@ final class MoneyBugs {
         addHolds(bugs);
         addChecks(bugs);
         addTrades(bugs);
-        addRuns(bugs);
+        addCycles(bugs);
     }
 
     private static SeededBug bug(List<SeededBug> bugs, String name) {
@@ -83,7 +83,7 @@ final class MoneyBugs {
                 .in("snapshot/TradeRecords.java", "trade.fees[1] = each.sellFee();", "");
     }
 
-    private static void addRuns(List<SeededBug> bugs) {
+    private static void addCycles(List<SeededBug> bugs) {
         bug(bugs, "the common pool pays first")
                 .in(
                         "ledger/Settlement.java",

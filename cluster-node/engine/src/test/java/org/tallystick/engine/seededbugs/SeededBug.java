@@ -207,7 +207,7 @@ final class SeededBug {
                 .fromSeed(13)
                 .in(
                         "market/NewOrderRules.java",
-                        "!live.shares().allowsInCall(instrument, request.accountId, maxAuctionOrders, count)",
+                        "!live.quotas().allowsInCall(instrument, request.accountId, maxAuctionOrders, count)",
                         "false");
         bug(bugs, "continuous trading on a locked book")
                 .fromSeed(5)

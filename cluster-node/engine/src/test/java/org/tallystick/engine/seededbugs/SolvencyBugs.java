@@ -9,7 +9,7 @@ final class SolvencyBugs {
     static void addTo(List<SeededBug> bugs) {
         addChecks(bugs);
         addPrices(bugs);
-        addRuns(bugs);
+        addCycles(bugs);
     }
 
     private static SeededBug bug(List<SeededBug> bugs, String name) {
@@ -51,13 +51,13 @@ final class SolvencyBugs {
 
     private static void addPrices(List<SeededBug> bugs) {
         bug(bugs, "a computed mark leaves the band")
-                .in("market/Runs.java", "cleared.withinBand(Math.max(", "(Math.max(");
+                .in("market/SettlementCycles.java", "cleared.withinBand(Math.max(", "(Math.max(");
         bug(bugs, "a price of just the greatest age is stale")
                 .fromSeed(3)
                 .in("ledger/PriceGuard.java", "nowNs - anchorNs >", "nowNs - anchorNs >=");
         bug(bugs, "a confirmed mark becomes an index")
                 .fromSeed(5)
-                .in("market/Runs.java", "guard.heldKind, price", "OutsidePrice.INDEX, price");
+                .in("market/SettlementCycles.java", "guard.heldKind, price", "OutsidePrice.INDEX, price");
         bug(bugs, "a trade triggers a stop on the mark")
                 .in("book/TriggerBook.java", "firstReached(markStops, mark)", "firstReached(markStops, lastPrice)");
         bug(bugs, "funding counts all of a mark in a wider band")
@@ -65,7 +65,7 @@ final class SolvencyBugs {
                 .in("ledger/ClearedInstrument.java", ".atMost(scratch).atLeast(scratch.negate())", "");
     }
 
-    private static void addRuns(List<SeededBug> bugs) {
+    private static void addCycles(List<SeededBug> bugs) {
         bug(bugs, "a loser pays with the cover of another derivative")
                 .fromSeed(27)
                 .in(
@@ -92,7 +92,7 @@ final class SolvencyBugs {
         bug(bugs, "the upgrade forgets the stress of later derivatives")
                 .fromSeed(98)
                 .in(
-                        "market/Runs.java",
+                        "market/SettlementCycles.java",
                         "Settlement.recount(instrument.cleared()); distressed.countLosses(instrument);",
                         "");
     }

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.tallystick.codecs.types.CancelOnDisconnect;
 import org.tallystick.codecs.types.ClockMode;
 import org.tallystick.engine.EgressSink;
-import org.tallystick.engine.risk.Shares;
+import org.tallystick.engine.risk.Quotas;
 
 /** Messages and reports cost no allocation once the rings have grown, and idle sessions next to no memory. */
 class SessionAllocationTest {
@@ -59,7 +59,7 @@ class SessionAllocationTest {
         Sessions sessions = new Sessions(
                 count,
                 budget,
-                new Shares(),
+                new Quotas(),
                 participants,
                 connections,
                 journal,

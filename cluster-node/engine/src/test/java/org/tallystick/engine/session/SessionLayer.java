@@ -9,7 +9,7 @@ import org.tallystick.codecs.snapshot.MessageHeaderDecoder;
 import org.tallystick.codecs.types.CancelOnDisconnect;
 import org.tallystick.codecs.types.ClockMode;
 import org.tallystick.codecs.types.RejectReason;
-import org.tallystick.engine.risk.Shares;
+import org.tallystick.engine.risk.Quotas;
 
 /** The session layer of one node with its journal, and the inputs of clients that tests give it. */
 final class SessionLayer {
@@ -39,7 +39,7 @@ final class SessionLayer {
         sessions = new Sessions(
                 MAX_SESSIONS,
                 budget,
-                new Shares(),
+                new Quotas(),
                 participants,
                 connections,
                 journal,

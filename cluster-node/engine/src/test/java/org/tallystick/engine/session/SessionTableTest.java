@@ -6,11 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.tallystick.engine.risk.Shares;
+import org.tallystick.engine.risk.Quotas;
 
 /** Ids of sessions in an exchange that never ends. */
 class SessionTableTest {
-    private final SessionTable table = new SessionTable(4, new RingBudget(4096, 4 * 4096, 4), new Shares());
+    private final SessionTable table = new SessionTable(4, new RingBudget(4096, 4 * 4096, 4), new Quotas());
 
     @Test
     void shouldPassOverAnIdWhoseSlotIsTaken() {

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.tallystick.codecs.MessageLimits;
 import org.tallystick.codecs.types.CancelOnDisconnect;
 import org.tallystick.codecs.types.ClockMode;
-import org.tallystick.engine.risk.Shares;
+import org.tallystick.engine.risk.Quotas;
 
 /** A connection carries as many sessions as its bound says, and no more. */
 class SessionsOfAConnectionTest {
@@ -29,7 +29,7 @@ class SessionsOfAConnectionTest {
         return new Sessions(
                 most,
                 new RingBudget(4096, 4096L * most, most),
-                new Shares(),
+                new Quotas(),
                 participants,
                 connections,
                 journal,

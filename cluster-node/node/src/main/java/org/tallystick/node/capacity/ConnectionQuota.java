@@ -7,7 +7,7 @@ import java.util.concurrent.TimeUnit;
 import org.tallystick.codecs.NodePrincipal;
 import org.tallystick.codecs.Rules;
 import org.tallystick.engine.ExchangeEngine;
-import org.tallystick.engine.risk.Shares;
+import org.tallystick.engine.risk.Quotas;
 import org.tallystick.engine.session.Connections;
 
 /**
@@ -27,7 +27,7 @@ public final class ConnectionQuota {
     private static final long CENSUS_LIFE_NS = TimeUnit.SECONDS.toNanos(1);
 
     private final SharedMemoryBudget budget;
-    private volatile Shares shares = sharesOf(Shares.FIRST_RESERVE, Shares.FIRST_GUARANTEED);
+    private volatile Quotas quotas = quotasOf(Quotas.FIRST_RESERVE, Quotas.FIRST_GUARANTEED);
     private volatile Census census = new Census(System.nanoTime() - CENSUS_LIFE_NS, Map.of(), Map.of());
     private volatile boolean hasService;
     private volatile boolean isCensusWanted;
@@ -40,8 +40,8 @@ public final class ConnectionQuota {
     }
 
     /** The limits are the node's, so they have a reserve under every version of the rules. */
-    private static Shares sharesOf(long reserve, long guaranteed) {
-        Shares copy = new Shares();
+    private static Quotas quotasOf(long reserve, long guaranteed) {
+        Quotas copy = new Quotas();
         copy.follow(Rules.NEWEST);
         copy.set(reserve, guaranteed);
         return copy;
@@ -53,9 +53,9 @@ public final class ConnectionQuota {
         if (!hasService) {
             return;
         }
-        Shares set = engine.venue().exchange().shares();
-        if (set.reservePercent() != shares.reservePercent() || set.guaranteedPercent() != shares.guaranteedPercent()) {
-            shares = sharesOf(set.reservePercent(), set.guaranteedPercent());
+        Quotas set = engine.venue().exchange().quotas();
+        if (set.reservePercent() != quotas.reservePercent() || set.guaranteedPercent() != quotas.guaranteedPercent()) {
+            quotas = quotasOf(set.reservePercent(), set.guaranteedPercent());
         }
         if (isCensusWanted) {
             onCensus(Census.take(cluster, engine.venue().participants()));
@@ -69,7 +69,7 @@ public final class ConnectionQuota {
 
     /** Whether these totals of connections and bytes fit into the part that is open to everybody. */
     public boolean isCommon(int count, long bytes) {
-        return count <= shares.common(seatsOfTraders()) && bytes <= shares.common(budget.forConnections());
+        return count <= quotas.common(seatsOfTraders()) && bytes <= quotas.common(budget.forConnections());
     }
 
     /** Whether {@link #rejection} knows the connections' owners. If not, it will after the service's next timer. */
@@ -103,7 +103,7 @@ public final class ConnectionQuota {
         String holds = "; '" + name + "' has " + own + " of the " + open.size() + " connections. Close one, or ";
         if (isOperator
                 ? open.size() >= budget.maxConnections()
-                : !shares.allows(seatsOfTraders(), open.size(), own, 1)) {
+                : !quotas.allows(seatsOfTraders(), open.size(), own, 1)) {
             return "the leader allows " + budget.maxConnections() + " connections"
                     + (open.size() < budget.maxConnections() ? ", and keeps the last for others" : "")
                     + holds + "raise the nodes' setting maxConnections";
@@ -119,12 +119,12 @@ public final class ConnectionQuota {
 
     private boolean hasMemory(long more, long used, int own, boolean isOperator) {
         long limit = budget.forConnections();
-        long common = shares.common(limit);
+        long common = quotas.common(limit);
         if (isOperator) {
             // Gateways are often operators, and must leave some of the reserve.
             return used + more <= (common + limit) / 2 || own < OF_OPERATOR && more <= FIRST_CONNECTION;
         }
-        boolean isGuaranteed = own < shares.guaranteed(limit / SharedMemoryBudget.ORDINARY_CONNECTION)
+        boolean isGuaranteed = own < quotas.guaranteed(limit / SharedMemoryBudget.ORDINARY_CONNECTION)
                 && more <= (own == 0 ? FIRST_CONNECTION : SharedMemoryBudget.ORDINARY_CONNECTION);
         return used + more <= (isGuaranteed ? limit : common);
     }

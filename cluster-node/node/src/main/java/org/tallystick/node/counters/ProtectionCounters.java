@@ -48,9 +48,9 @@ final class ProtectionCounters {
         counters.accept(NodeCounter.KILLS_UNFINISHED, exchange.cancelJobs().kills());
         counters.accept(NodeCounter.VOLATILITY_AUCTIONS, exchange.volatilityAuctions());
         counters.accept(NodeCounter.TRADE_BUSTS, exchange.controls().busts());
-        counters.accept(NodeCounter.RUNS, exchange.clearing().runs().count());
-        counters.accept(NodeCounter.CLOSE_OUTS, exchange.clearing().runs().closeOuts());
-        counters.accept(NodeCounter.DELEVERAGINGS, exchange.clearing().runs().deleveragings());
+        counters.accept(NodeCounter.RUNS, exchange.clearing().cycles().count());
+        counters.accept(NodeCounter.CLOSE_OUTS, exchange.clearing().cycles().liquidatedAccounts());
+        counters.accept(NodeCounter.DELEVERAGINGS, exchange.clearing().cycles().deleveragings());
         counters.accept(NodeCounter.MONEY_HELD, exchange.blocks().isMoneyHeld() ? 1 : 0);
         counters.accept(
                 NodeCounter.SHARD_DIFFERENCES,

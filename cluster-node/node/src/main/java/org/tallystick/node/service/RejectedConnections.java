@@ -32,7 +32,7 @@ final class RejectedConnections {
         Connections known = engine.connections();
         if (cluster.clientSessions().size() - known.count() <= MOST_OPEN
                 || cluster.role() != Cluster.Role.LEADER
-                || !engine.venue().exchange().shares().isInForce()) {
+                || !engine.venue().exchange().quotas().isInForce()) {
             return;
         }
         List<ClientSession> newestFirst = cluster.clientSessions().stream()

@@ -1,7 +1,7 @@
 package org.tallystick.engine.risk;
 
 /** What several {@link LimitSet}s all still allow, or less. Each value is at most {@link Amounts#MOST}. */
-final class LimitRoom {
+final class LimitHeadroom {
     long orderQuantity;
     long orderValue;
     long orders;

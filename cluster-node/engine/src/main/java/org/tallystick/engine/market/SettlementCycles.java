@@ -26,7 +26,7 @@ import org.tallystick.engine.request.Problem;
  * The settlement cycles of derivatives: mark prices, funding and expiry. A method that can reject returns the problem,
  * or null on success.
  */
-public final class Runs {
+public final class SettlementCycles {
     private static final String PRICE = "price";
     private static final Problem NO_PRICE = Problem.of(RejectReason.NO_REFERENCE_PRICE);
     private static final Problem WRONG_PHASE = Problem.of(RejectReason.NOT_ALLOWED_IN_PHASE);
@@ -43,16 +43,16 @@ public final class Runs {
     private final Calendars calendars;
     private final Cascades cascades;
     private final MarketEvents events;
-    private final NewOrder[] houseOrders = NewOrder.bySide();
+    private final NewOrder[] liquidationOrders = NewOrder.bySide();
     private final IntArrayList due = new IntArrayList();
     private final IdSet dueById = new IdSet();
     private final WorkBudget budget;
     private final ExactNumber scratch = new ExactNumber();
     private long count;
-    private long closeOuts;
+    private long liquidatedAccounts;
     private long deleveragings;
 
-    Runs(
+    SettlementCycles(
             LiveOrders live,
             DistressedOrders distressed,
             FrequentRequests frequent,
@@ -76,13 +76,13 @@ public final class Runs {
         liquidations = new Liquidations(live.ledger(), events, live.clock(), live::reportSession);
     }
 
-    /** Settlement cycles since the engine was created. Like {@link #closeOuts}, the count is not part of the state. */
+    /** Settlement cycles since the engine was created. Like {@link #liquidatedAccounts}, the count is not part of the state. */
     public long count() {
         return count;
     }
 
-    public long closeOuts() {
-        return closeOuts;
+    public long liquidatedAccounts() {
+        return liquidatedAccounts;
     }
 
     public long deleveragings() {
@@ -95,10 +95,10 @@ public final class Runs {
         if (price == NewOrder.ABSENT) {
             return computeMark(instrument);
         }
-        return cleared.hasMark() && barsRuns(instrument) ? WRONG_PHASE : give(instrument, OutsidePrice.MARK, price);
+        return cleared.hasMark() && barsCycles(instrument) ? WRONG_PHASE : give(instrument, OutsidePrice.MARK, price);
     }
 
-    private static boolean barsRuns(Instrument instrument) {
+    private static boolean barsCycles(Instrument instrument) {
         return instrument.isCall() && !instrument.cleared().keepsCover();
     }
 
@@ -133,14 +133,14 @@ public final class Runs {
         }
         if (kind == OutsidePrice.MARK) {
             cleared.anchor(ticks);
-            run(instrument, ticks, MarkKind.GIVEN, NewOrder.ABSENT);
+            runCycle(instrument, ticks, MarkKind.GIVEN, NewOrder.ABSENT);
             return null;
         }
         cleared.index(ticks);
         events.indexSet(cleared);
         long mark = cleared.withinBand(cleared.prices().mark);
         if (mark != cleared.prices().mark) {
-            run(instrument, mark, MarkKind.INDEX, NewOrder.ABSENT);
+            runCycle(instrument, mark, MarkKind.INDEX, NewOrder.ABSENT);
         }
         return null;
     }
@@ -162,7 +162,7 @@ public final class Runs {
     void applyTerms(Instrument instrument) {
         ClearedInstrument cleared = instrument.cleared();
         if (cleared.hasMark()) {
-            run(instrument, cleared.withinBand(cleared.prices().mark), MarkKind.TERMS, NewOrder.ABSENT);
+            runCycle(instrument, cleared.withinBand(cleared.prices().mark), MarkKind.TERMS, NewOrder.ABSENT);
         }
     }
 
@@ -183,7 +183,7 @@ public final class Runs {
         if (isMarked(instrument)) {
             long mark = instrument.cleared().prices().mark;
             instrument.cleared().anchor(mark);
-            run(instrument, mark, MarkKind.UPGRADE, NewOrder.ABSENT);
+            runCycle(instrument, mark, MarkKind.UPGRADE, NewOrder.ABSENT);
         }
     }
 
@@ -203,7 +203,7 @@ public final class Runs {
         if (live.isBehind(instrument)) {
             return Problem.of(RejectReason.WORK_PENDING);
         }
-        run(instrument, median(instrument), MarkKind.COMPUTED, NewOrder.ABSENT);
+        runCycle(instrument, median(instrument), MarkKind.COMPUTED, NewOrder.ABSENT);
         return null;
     }
 
@@ -244,7 +244,7 @@ public final class Runs {
                 continue;
             }
             long before = events.eventSeq();
-            run(instrument, median(instrument), MarkKind.TIMED, NewOrder.ABSENT);
+            runCycle(instrument, median(instrument), MarkKind.TIMED, NewOrder.ABSENT);
             budget.onDue(before);
             // If the liquidation order has hit a price band, the orders must follow the new phase before a command sees
             // them.
@@ -285,27 +285,27 @@ public final class Runs {
         if (!cleared.isPerpetual()) {
             return NO_PERPETUAL;
         }
-        if (barsRuns(instrument)) {
+        if (barsCycles(instrument)) {
             return WRONG_PHASE;
         }
         if (!cleared.hasMark() || rate == NewOrder.ABSENT && cleared.prices().index == ClearedInstrument.NO_TICKS) {
             return NO_PRICE;
         }
-        run(instrument, cleared.prices().mark, MarkKind.FUNDING, rate);
+        runCycle(instrument, cleared.prices().mark, MarkKind.FUNDING, rate);
         return null;
     }
 
-    private void run(Instrument instrument, long ticks, MarkKind kind, long rate) {
+    private void runCycle(Instrument instrument, long ticks, MarkKind kind, long rate) {
         ClearedInstrument cleared = instrument.cleared();
         settlement.begin(cleared, ticks, kind, rate);
         settlement.settle(cleared);
         distressed.countLosses(instrument);
         liquidations.closeOut(cleared, distressed.closed, distressed.called);
         count++;
-        closeOuts += distressed.cancelClosed(instrument, CancelReason.CLOSE_OUT);
+        liquidatedAccounts += distressed.cancelClosed(instrument, CancelReason.CLOSE_OUT);
         distressed.callForMargin(instrument);
         if (cleared.house().lots(scratch).signum() != 0) {
-            closeHouse(instrument);
+            closeTakenOverPosition(instrument);
         }
         if (cleared.keepsCover()) {
             links.followPositions();
@@ -313,11 +313,11 @@ public final class Runs {
         }
     }
 
-    private void closeHouse(Instrument instrument) {
+    private void closeTakenOverPosition(Instrument instrument) {
         ClearedInstrument cleared = instrument.cleared();
         long limitTicks = liquidations.houseLimit(cleared);
         if (instrument.phase() == TradingPhase.CONTINUOUS && !instrument.hasDueOrders()) {
-            tradeForHouse(instrument, limitTicks);
+            enterLiquidationOrder(instrument, limitTicks);
         }
         if (cleared.keepsCover()) {
             liquidations.deleverage(cleared, distressed.closed);
@@ -326,11 +326,11 @@ public final class Runs {
         }
     }
 
-    private void tradeForHouse(Instrument instrument, long limitTicks) {
+    private void enterLiquidationOrder(Instrument instrument, long limitTicks) {
         ClearedInstrument cleared = instrument.cleared();
         boolean isBuy = cleared.house().lots(scratch).signum() < 0;
         long lotSize = cleared.contract().units().lotSize();
-        NewOrder order = houseOrders[isBuy ? 0 : 1];
+        NewOrder order = liquidationOrders[isBuy ? 0 : 1];
         order.accountId = Contract.HOUSE;
         order.instrumentId = instrument.id();
         order.clOrdId = live.ids().next();

@@ -5,10 +5,10 @@ import org.agrona.collections.Int2ObjectHashMap;
 import org.tallystick.codecs.MessageLimits;
 import org.tallystick.engine.book.EntryList;
 import org.tallystick.engine.book.Orders;
-import org.tallystick.engine.risk.Shares;
+import org.tallystick.engine.risk.Quotas;
 
-/** Applies the {@link Shares} to the capacity limits on orders, and counts each participant's usage. */
-final class OrderShares {
+/** Applies the {@link Quotas} to the capacity limits on orders, and counts each participant's usage. */
+final class OrderQuotas {
     // What is counted in an instrument.
     private static final int ALL = 0;
     private static final int PEGS = 1;
@@ -26,7 +26,7 @@ final class OrderShares {
         int ordersAtFirst;
     }
 
-    private final Shares shares = new Shares();
+    private final Quotas quotas = new Quotas();
     private final LiveOrders live;
     private final Orders orders;
 
@@ -40,13 +40,13 @@ final class OrderShares {
     private long maxOpenOrders;
     private long commonOrders;
 
-    OrderShares(LiveOrders live, Orders orders) {
+    OrderQuotas(LiveOrders live, Orders orders) {
         this.live = live;
         this.orders = orders;
     }
 
-    Shares shares() {
-        return shares;
+    Quotas quotas() {
+        return quotas;
     }
 
     void bound(long bound) {
@@ -56,7 +56,7 @@ final class OrderShares {
 
     /** Must be called after the quotas have changed. */
     void update() {
-        commonOrders = shares.common(maxOpenOrders);
+        commonOrders = quotas.common(maxOpenOrders);
     }
 
     boolean allowsOrders(int accountId, long used, int more) {
@@ -66,7 +66,7 @@ final class OrderShares {
     private boolean allowsFromReserve(int accountId, long used, int more) {
         int participantId = live.participantOfAccount(accountId);
         return used + more <= maxOpenOrders
-                && shares.allows(maxOpenOrders, used, own(null, accountId, ALL) + oldIds.get(participantId), more);
+                && quotas.allows(maxOpenOrders, used, own(null, accountId, ALL) + oldIds.get(participantId), more);
     }
 
     boolean allowsInCall(Instrument instrument, int accountId, long bound, int more) {
@@ -74,7 +74,7 @@ final class OrderShares {
         if (used + more <= common(bound)) {
             return true;
         }
-        long guaranteed = shares.guaranteed(bound);
+        long guaranteed = quotas.guaranteed(bound);
         return more <= guaranteed && own(instrument, accountId, ALL) + more <= guaranteed;
     }
 
@@ -82,11 +82,11 @@ final class OrderShares {
         long used = list.size();
         return used + more <= common(bound)
                 || used + more <= bound
-                        && shares.allows(bound, used, own(instrument, accountId, kindOf(instrument, list)), more);
+                        && quotas.allows(bound, used, own(instrument, accountId, kindOf(instrument, list)), more);
     }
 
     private long common(long bound) {
-        return bound > MessageLimits.MAX_OPEN_ORDERS ? bound : shares.common(bound);
+        return bound > MessageLimits.MAX_OPEN_ORDERS ? bound : quotas.common(bound);
     }
 
     private static int kindOf(Instrument instrument, EntryList list) {

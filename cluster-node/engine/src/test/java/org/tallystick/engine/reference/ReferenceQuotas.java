@@ -8,7 +8,7 @@ import java.util.Set;
 import org.tallystick.codecs.types.RejectReason;
 
 /** The reserve of the shared capacity limits: section 2 of {@code docs/reference/protection.md}. */
-final class ReferenceShares {
+final class ReferenceQuotas {
     private static final long ONE_PERCENT = 10_000;
     private static final long ALL = 100 * ONE_PERCENT;
 
@@ -16,7 +16,7 @@ final class ReferenceShares {
     private long reservePercent = 10 * ONE_PERCENT;
     private long guaranteedPercent = ONE_PERCENT;
 
-    ReferenceShares(ReferenceMarket market) {
+    ReferenceQuotas(ReferenceMarket market) {
         this.market = market;
     }
 

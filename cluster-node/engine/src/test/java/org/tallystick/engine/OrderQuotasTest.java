@@ -20,7 +20,7 @@ import org.tallystick.codecs.types.TradingPhase;
 import org.tallystick.engine.EngineFixture.Sender;
 
 /** One trader fills each shared capacity limit on orders, and another still gets in. */
-class OrderSharesTest {
+class OrderQuotasTest {
     private static final String ACCEPTED = "OrderAccepted";
     private static final String REFUSED = "OrderRejected BOUND_REACHED";
 

@@ -17,7 +17,7 @@ import org.tallystick.engine.reference.ReferenceLedger.Cause;
 import org.tallystick.engine.reference.ReferenceLedger.Place;
 
 /** One settlement cycle of a derivative: section 8 of {@code docs/reference/clearing.md}. */
-final class ReferenceRun {
+final class ReferenceCycle {
     private final ReferenceMarket market;
     private final ReferenceInstrument instrument;
     private final ReferenceContract contract;
@@ -27,7 +27,7 @@ final class ReferenceRun {
     private final Place pool;
     private final Place commonPool;
 
-    ReferenceRun(ReferenceMarket market, ReferenceInstrument instrument, MarkKind kind) {
+    ReferenceCycle(ReferenceMarket market, ReferenceInstrument instrument, MarkKind kind) {
         this.market = market;
         this.instrument = instrument;
         this.kind = kind;
@@ -72,7 +72,7 @@ final class ReferenceRun {
 
     private void begin(long mark, Long rate, BigInteger fundingPerLot) {
         contract.mark = mark;
-        contract.lastRunNs = market.nowNs;
+        contract.lastCycleNs = market.nowNs;
         market.tell(event("MarkSet")
                 .with("price", mark)
                 .with("markKind", kind)
