@@ -170,12 +170,13 @@ final class FeedCommand extends DeskCommand {
 
     private void take(PriceLine line) {
         String problem = line.problem();
+        PriceLine asRow = line.kind() == PriceLine.Kind.TITLE && line.otherReading() != null ? settledByMark(line.otherReading()) : null;
         if (line.kind() == PriceLine.Kind.ROW) {
-            problem = takeRow(line);
+            problem = takeRow(settledByMark(line));
             badLines += problem == null ? 0 : 1;
-        } else if (line.otherReading() != null && whyUnusable(line.otherReading()) == null) {
-            problem = isNearMark(line.otherReading())
-                    ? takeRow(line.otherReading())
+        } else if (asRow != null && whyUnusable(asRow) == null) {
+            problem = isNearMark(asRow)
+                    ? takeRow(asRow)
                     : "It is above the header, so it may be a title or a price: begin it with #, or move it down.";
             badLines += problem == null ? 0 : 1;
         } else if (line.kind() == PriceLine.Kind.HEADER && !hasHeader) {
@@ -189,6 +190,19 @@ final class FeedCommand extends DeskCommand {
         if (problem != null) {
             warn("line " + line.number() + ": " + problem);
         }
+    }
+
+    /** Takes the candidate between half and twice the mark price. They differ by a factor of 1,000, so at most one is. */
+    private PriceLine settledByMark(PriceLine line) {
+        if (line.candidates().isEmpty() || whyNoInstrument(line) != null) {
+            return line;
+        }
+        return mark(instrument(line))
+                .flatMap(mark -> line.candidates().stream()
+                        .filter(price -> price.subtract(mark).abs().compareTo(price.min(mark)) <= 0)
+                        .findFirst())
+                .map(line::withPrice)
+                .orElse(line);
     }
 
     /** Why the row was not sent, or null. */
@@ -209,9 +223,10 @@ final class FeedCommand extends DeskCommand {
     }
 
     private String whyUnusable(PriceLine line) {
-        if (line.price() == null) {
-            return line.problem();
-        }
+        return line.price() == null ? line.problem() : whyNoInstrument(line);
+    }
+
+    private String whyNoInstrument(PriceLine line) {
         return line.symbol() == null && symbol == null
                 ? "It names no instrument: write SYMBOL,PRICE, or give --symbol."
                 : refusalOf(() -> instrument(line));

@@ -1,5 +1,6 @@
 package org.tallystick.terminal.money;
 
+import java.util.List;
 import java.math.BigDecimal;
 
 /**
@@ -9,8 +10,9 @@ import java.math.BigDecimal;
  * @param symbol null where it names none
  * @param problem of a title or a header: a remark, or null
  * @param otherReading of a title as a row, or of a row like {@code 64100,5} with the comma in its number; else null
+ * @param candidates the two values of a number like {@code 1.085}, if the mark price may choose; else empty
  */
-record PriceLine(Kind kind, long number, String symbol, BigDecimal price, String problem, PriceLine otherReading) {
+record PriceLine(Kind kind, long number, String symbol, BigDecimal price, String problem, PriceLine otherReading, List<BigDecimal> candidates) {
     enum Kind {
         TITLE,
         HEADER,
@@ -18,6 +20,10 @@ record PriceLine(Kind kind, long number, String symbol, BigDecimal price, String
     }
 
     static PriceLine withoutPrice(Kind kind, long number, String problem) {
-        return new PriceLine(kind, number, null, null, problem, null);
+        return new PriceLine(kind, number, null, null, problem, null, List.of());
+    }
+
+    PriceLine withPrice(BigDecimal chosen) {
+        return new PriceLine(kind, number, symbol, chosen, null, otherReading, List.of());
     }
 }

@@ -1,5 +1,6 @@
 package org.tallystick.terminal.money;
 
+import java.util.List;
 import java.math.BigDecimal;
 import org.tallystick.flow.NumberForm;
 
@@ -36,6 +37,20 @@ final class PriceNumbers {
     /** An ambiguous number such as 64.000, with its point as the decimal mark; null if the feed has decimal commas. */
     BigDecimal readWithPoint(String written) {
         return hasCommas || written.contains(",") ? null : read(NumberForm.POINT, written);
+    }
+
+    /** Both values of a number whose one separator may mark decimals or thousands; empty for any other. */
+    List<BigDecimal> candidates(String written) {
+        BigDecimal withPoint = stated == NumberForm.UNKNOWN ? read(NumberForm.POINT, written) : null;
+        BigDecimal withComma = read(NumberForm.COMMA, written);
+        return withPoint == null || withComma == null || withPoint.equals(withComma)
+                ? List.of()
+                : List.of(withPoint, withComma);
+    }
+
+    /** Whether other prices make this one's point a thousands separator. They may come from another source. */
+    boolean dropsPoint(String written) {
+        return hasCommas && written.contains(".");
     }
 
     /** Why {@link #read} gives null. */

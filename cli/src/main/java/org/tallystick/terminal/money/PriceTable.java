@@ -153,7 +153,7 @@ final class PriceTable {
                 null,
                 null,
                 "Skipped as a title, because it is above the header.",
-                isLikeRow ? row.priced(separator, null) : null));
+                isLikeRow ? row.priced(separator, null) : null, List.of()));
     }
 
     private static boolean isSkipped(List<String> fields) {
@@ -251,7 +251,8 @@ final class PriceTable {
             if (price == null && separator == null) {
                 price = numbers.readWithPoint(written);
             }
-            return new PriceLine(Kind.ROW, number, symbol, price, problem, unsplit);
+            boolean isInDoubt = problem != null || numbers.dropsPoint(written);
+            return new PriceLine(Kind.ROW, number, symbol, price, problem, unsplit, isInDoubt ? numbers.candidates(written) : List.of());
         }
     }
 

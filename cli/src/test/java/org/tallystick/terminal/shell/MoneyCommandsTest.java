@@ -330,12 +330,30 @@ final class MoneyCommandsTest {
         String feed = "money feed --set mark --symbol PERP " + file;
         for (String text : List.of("symbol;price\nPERP;64.100", "64.100", "PERP 64.100", "PERP;64.100")) {
             Files.writeString(file, text);
+            seat.type("money mark PERP 5000").done();
             seat.type(feed).fails(FAILED, "'64.100' is ambiguous");
+            assertEquals("5000.0", seat.type("instrument show PERP --json").text("/clearing/mark"));
+            seat.type("money mark PERP 64000", feed).done();
+            assertEquals("64100.0", seat.type("instrument show PERP --json").text("/clearing/mark"));
         }
-        assertEquals("64000.0", seat.type("instrument show PERP --json").text("/clearing/mark"));
         seat.type(feed + " --decimal-point").done();
         Files.writeString(file, "64.200");
         seat.type(feed, "book PERP --once").says("mark 64.2");
+    }
+
+    @Test
+    void shouldTakeTheReadingNearTheMark() throws IOException {
+        seat.type("instrument add FX --future --quote EUR --tick 0.001 --lot 1000 --margin 10/5").done();
+        Path file = Files.writeString(files.resolve("prices.csv"), "FX;1.085");
+        String feed = "money feed --set mark " + file;
+        seat.type(feed).fails(FAILED, "ambiguous");
+        for (String text : List.of("FX;1.085", "FX\t1.085", "FX|1,085", "FX,\"1,085\"", "FX;1,07\nFX;1.085", "FX;1.085\nsymbol;price")) {
+            Files.writeString(file, text);
+            seat.type("money mark FX 1.080", feed).done();
+            assertEquals("1.085", seat.type("instrument show FX --json").text("/clearing/mark"), text);
+        }
+        Files.writeString(file, "FX;2.171\nFY;1.085\n1.085");
+        seat.type(feed).fails(FAILED, "line 1:", "line 2:", "line 3:");
     }
 
     @Test
