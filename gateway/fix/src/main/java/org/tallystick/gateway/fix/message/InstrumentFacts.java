@@ -1,7 +1,22 @@
 package org.tallystick.gateway.fix.message;
 
+import quickfix.field.SecurityType;
+import quickfix.field.CFICode;
+import quickfix.field.StrikePrice;
+import quickfix.field.MaturityMonthYear;
+import quickfix.field.MaturityDate;
+import quickfix.field.SymbolSfx;
+import quickfix.field.PutOrCall;
+import quickfix.field.OptAttribute;
+import quickfix.field.StrikeCurrency;
+import quickfix.field.SecuritySubType;
+import java.util.List;
+import java.util.stream.Stream;
+import java.util.stream.IntStream;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
 import java.math.BigDecimal;
-import java.time.Month;
 import java.util.Currency;
 import java.util.HashMap;
 import java.util.Map;
@@ -20,14 +35,26 @@ import quickfix.field.SecurityAltIDSource;
 import quickfix.field.SecurityID;
 import quickfix.field.SecurityIDSource;
 
-/** What the definition of an instrument says about the tags that describe it. */
+/**
+ * What the definition of an instrument says about the tags that describe it. As a filter, a tag selects the instruments that
+ * are known to match. Beside a symbol, it passes unless it contradicts the instrument or names another one.
+ */
 final class InstrumentFacts {
     private static final Pattern DECLARED = Pattern.compile("\\b([0-9]{2,3})=([^\\s,;)]+)");
     private static final Pattern PAIR = Pattern.compile("([A-Z]{3,5})[/_-]?([A-Z]{3}|USD[A-Z])");
+    private static final Pattern OWN_ID = Pattern.compile("[0-9]{1,9}");
     private static final Pattern ISIN = Pattern.compile("[A-Z]{2}[A-Z0-9]{9}[0-9]");
-    private static final String MONTH_CODES = "FGHJKMNQUVXZ";
-    private static final Pattern CONTRACT = Pattern.compile(".+[" + MONTH_CODES + "][0-9]{1,2}");
-    private static final Pattern MATURITY = Pattern.compile("20[0-9]{2}(0[1-9]|1[0-2])([0-9]{2})?");
+    /** Beside the symbol of a security, these name a contract on it. */
+    private static final Set<String> CONTRACT_TYPES = Set.of("OPT", "WAR", "MLEG", "FORWARD", "REPO", "BUYSELL", "SECLOAN", "SECPLEDGE");
+
+    private static final Set<String> UNDATED_TYPES = Set.of("NONE", "?", "CS", "PS", "MF", "FOR");
+    /** T+1 to T+5. */
+    private static final Set<String> SPOT_SETTLEMENT = Set.of("2", "3", "4", "5", "9");
+    /** T+5 across a weekend and holidays. */
+    private static final int SPOT_DAYS = 10;
+    /** In foreign exchange, a week is a forward. */
+    private static final int FOREX_SPOT_DAYS = 6;
+
     private static final Set<String> CURRENCIES = Currency.getAvailableCurrencies().stream()
             .map(Currency::getCurrencyCode)
             .collect(Collectors.toSet());
@@ -40,11 +67,14 @@ final class InstrumentFacts {
 
     private final String quote;
     private final String multiplier;
+    private final ContractSymbol contract;
+    private final boolean isCleared;
     private final boolean isSpot;
     private final boolean isPair;
     private final boolean isForex;
     private final boolean isFuture;
     private final boolean isPerpetual;
+    private List<ContractSymbol> longerSymbols;
 
     InstrumentFacts(Tradable security, NameDirectory names) {
         this.security = security;
@@ -54,6 +84,8 @@ final class InstrumentFacts {
                 .forEach(each -> declared.put(Integer.valueOf(each.group(1)), each.group(2)));
         ClearingTerms terms = names.clearingTerms(security.id());
         String symbol = security.symbol();
+        contract = new ContractSymbol(symbol);
+        isCleared = terms != null;
         if (terms == null) {
             Matcher pair = PAIR.matcher(symbol);
             boolean isNamed = pair.matches()
@@ -61,7 +93,7 @@ final class InstrumentFacts {
             base = isNamed ? pair.group(1) : null;
             quote = isNamed ? pair.group(2) : null;
             // Without clearing, a symbol such as ESH7 may be a share or a future.
-            isFuture = CONTRACT.matcher(symbol).matches() || isSpread() || declared.containsValue("FUT");
+            isFuture = contract.hasMonthCode() || isSpread() || declared.containsValue("FUT");
             multiplier = "1";
         } else {
             base = symbolOf(names.assets().get(terms.baseAssetId()));
@@ -102,6 +134,10 @@ final class InstrumentFacts {
         if (declared.containsKey(tag)) {
             return areEqual(value, declared.get(tag));
         }
+        return matches(rule, fields, tag, value, isNamed) || isNamed && isPossible(rule, fields, tag, value);
+    }
+
+    private boolean matches(TagRule rule, FieldMap fields, int tag, String value, boolean isNamed) {
         return switch (rule) {
             case VENUE -> true;
             case DESCRIPTION -> isNamed || value.equals(security.description());
@@ -110,7 +146,7 @@ final class InstrumentFacts {
             case SECURITY_TYPE -> hasType(value);
             case CFI_CODE -> hasType(typeOfCfi(value));
             case PRODUCT -> isFuture && isNamed || hasProduct(value);
-            case MATURITY -> !isPerpetual && hasMaturity(value);
+            case MATURITY -> isFuture && !isPerpetual && ContractSymbol.isMaturity(value) && contract.shows(value);
             case MULTIPLIER -> areEqual(value, multiplier) || areEqual(value, "0");
             case QUANTITY_TYPE -> "0".equals(value) ? areEqual(multiplier, "1") : isFuture;
             case UNDERLYING -> value.equals(security.symbol()) || value.equals(base) || isFuture && isNamed;
@@ -126,12 +162,103 @@ final class InstrumentFacts {
         };
     }
 
+    /** Whether the definition leaves open what a tag states. */
+    private boolean isPossible(TagRule rule, FieldMap fields, int tag, String value) {
+        return switch (rule) {
+            case SECURITY_TYPE -> mayHaveType(value);
+            case CFI_CODE -> mayHaveType(typeOfCfi(value));
+            case PRODUCT -> !isForex && (!"4".equals(value) || mayHaveType("FOR"));
+            case MATURITY -> !isPerpetual && ContractSymbol.isMaturity(value) && mayMature(fields, value);
+            case MULTIPLIER, QUANTITY_TYPE -> !isCleared && !isForex;
+            case UNDERLYING -> !UNDATED_TYPES.contains(statedType(fields));
+            case OTHER_INSTRUMENT, OTHER_INSTRUMENT_UNLESS_ZERO -> mayHaveAttribute(fields, tag, value);
+            case SETTLEMENT_TYPE -> SPOT_SETTLEMENT.contains(value) || "6".equals(value) && (isFuture || "FUT".equals(statedType(fields)));
+            case SETTLEMENT_DATE -> isSpotDate(value) || matches(TagRule.MATURITY, fields, tag, value, true);
+            case PRICE_TYPE -> "1".equals(value) && !isCleared && isDebt(statedType(fields));
+            default -> false;
+        };
+    }
+
+    private boolean mayHaveType(String type) {
+        String known = typeOf(declared.get(SecurityType.FIELD), declared.get(CFICode.FIELD));
+        if (!"NONE".equals(known)) {
+            return type.equals(known) || isDebt(type) && isDebt(known);
+        }
+        if ("OPT".equals(type) || "WAR".equals(type)) {
+            return contract.strike != null || declared.containsKey(StrikePrice.FIELD);
+        }
+        boolean isKnownByClearing = "FUT".equals(type) || "FOR".equals(type);
+        return isSpot && !isForex && !CONTRACT_TYPES.contains(type) && !(isCleared && isKnownByClearing);
+    }
+
+    /** The type that the request or the operator states. The request's own tag is checked separately. */
+    private String statedType(FieldMap fields) {
+        return typeOf(
+                FixFields.get(fields, SecurityType.FIELD, declared.get(SecurityType.FIELD)),
+                FixFields.get(fields, CFICode.FIELD, declared.get(CFICode.FIELD)));
+    }
+
+    private static String typeOf(String securityType, String cfiCode) {
+        if (securityType != null) {
+            return securityType;
+        }
+        return cfiCode == null ? "NONE" : typeOfCfi(cfiCode);
+    }
+
+    /** All other types of FIX 4.4 are bonds, loans and money market paper. */
+    private static boolean isDebt(String type) {
+        return !"FUT".equals(type) && !UNDATED_TYPES.contains(type) && !CONTRACT_TYPES.contains(type);
+    }
+
+    private boolean mayMature(FieldMap fields, String date) {
+        String type = statedType(fields);
+        if (contract.showsAnyMaturity() && !isDebt(type)) {
+            return contract.shows(date) || contract.mayExpireOn(date);
+        }
+        String expiry = declared.getOrDefault(MaturityMonthYear.FIELD, declared.get(MaturityDate.FIELD));
+        if (expiry != null) {
+            return expiry.regionMatches(0, date, 0, 6);
+        }
+        return (isFuture || !UNDATED_TYPES.contains(type)) && longerSymbols().stream().noneMatch(each -> each.shows(date));
+    }
+
+    /** ES with a maturity names ESH7, if that is listed too. */
+    private List<ContractSymbol> longerSymbols() {
+        if (longerSymbols == null) {
+            longerSymbols = names.instruments().all().stream()
+                    .filter(each -> each.id() != security.id() && each.symbol().startsWith(security.symbol()))
+                    .map(each -> new ContractSymbol(each.symbol()))
+                    .toList();
+        }
+        return longerSymbols;
+    }
+
+    private boolean mayHaveAttribute(FieldMap fields, int tag, String value) {
+        return switch (tag) {
+            case SymbolSfx.FIELD -> Stream.of(".", "-", "/", "_", " ").anyMatch(mark -> security.symbol().endsWith(mark + value));
+            case PutOrCall.FIELD -> value.equals(contract.putOrCall);
+            case StrikePrice.FIELD -> contract.strike != null && areEqual(value, contract.strike);
+            case OptAttribute.FIELD, StrikeCurrency.FIELD -> mayHaveType("OPT");
+            case SecuritySubType.FIELD -> true;
+            default -> isDebt(statedType(fields));
+        };
+    }
+
+    private boolean isSpotDate(String date) {
+        LocalDate today = LocalDate.now(ZoneOffset.UTC);
+        return IntStream.rangeClosed(1, isForex ? FOREX_SPOT_DAYS : SPOT_DAYS)
+                .anyMatch(days -> DateTimeFormatter.BASIC_ISO_DATE.format(today.plusDays(days)).equals(date));
+    }
+
     /** Order systems add an ISIN or a RIC to the symbol. The exchange has no such register, so it sees only a clash. */
     private boolean isForeignId(FieldMap fields, int tag, String id) {
         String source = FixFields.get(
                 fields,
                 tag == SecurityID.FIELD ? SecurityIDSource.FIELD : SecurityAltIDSource.FIELD,
-                SecurityIDSource.EXCHANGE_SYMBOL);
+                "");
+        if (source.isEmpty() && OWN_ID.matcher(id).matches() && names.instruments().get(Integer.parseInt(id)) != null) {
+            return false;
+        }
         return names.instruments().get(id) == null
                 && (ISIN.matcher(id).matches()
                         ? !ISIN.matcher(security.symbol()).matches()
@@ -162,7 +289,19 @@ final class InstrumentFacts {
             case "XX" -> "NONE";
             case "ES", "EX" -> "CS";
             case "MR", "IF", "TC" -> "FOR";
-            default -> code.startsWith("F") ? "FUT" : code.startsWith("O") ? "OPT" : code;
+            case "EP", "EF" -> "PS";
+            case "EU" -> "MF";
+            default -> switch (code.charAt(0)) {
+                case 'E' -> "CS";
+                case 'C' -> "MF";
+                case 'F' -> "FUT";
+                case 'O', 'H' -> "OPT";
+                case 'R' -> "WAR";
+                case 'J', 'S' -> "FORWARD";
+                case 'K' -> "MLEG";
+                case 'L' -> "REPO";
+                default -> code;
+            };
         };
     }
 
@@ -173,21 +312,5 @@ final class InstrumentFacts {
             case "5" -> hasType("CS");
             default -> "12".equals(product);
         };
-    }
-
-    /** The exchange keeps no expiry date, so the symbol must show it: H7, H27, MAR27 or 2703 for March 2027. */
-    private boolean hasMaturity(String date) {
-        if (!MATURITY.matcher(date).matches()) {
-            return false;
-        }
-        String symbol = security.symbol();
-        Month month = Month.of(Integer.parseInt(date, 4, 6, 10));
-        String year = date.substring(2, 4);
-        char code = MONTH_CODES.charAt(month.ordinal());
-        return isFuture
-                && (symbol.endsWith(code + year)
-                        || symbol.endsWith(code + year.substring(1))
-                        || symbol.contains(month.name().substring(0, 3) + year)
-                        || symbol.contains(date.substring(2)));
     }
 }

@@ -84,18 +84,38 @@ public final class TagCheck {
         String value = FixFields.get(fields, tag);
         if (rule == TagRule.UNSUPPORTED) {
             throw unsupported(tag, "");
-        } else if (rule == TagRule.TODAY) {
-            if (!isDateOf(value, Instant.now())) {
-                throw unsupported(tag, ", except with today's date: a trade settles at once");
+        } else if (rule == TagRule.SETTLEMENT_DATE) {
+            if (!isDateOf(value, Instant.now()) && !suitsInstrument(rule, fields, tag, named)) {
+                throw unsupported(tag, ", except with a spot date: a later one names a forward");
             }
         } else if (rule == TagRule.EXPIRY_DATE) {
             requireExpiryDate(fields, tag, value);
         } else if (rule.neutral.isEmpty()) {
             return describes(rule, fields, tag, named);
         } else if (rule.neutral.stream().noneMatch(each -> InstrumentFacts.areEqual(value, each))) {
-            throw unsupported(tag, ", except with the value " + String.join(" or ", rule.neutral));
+            if (rule != TagRule.SETTLEMENT_TYPE && rule != TagRule.PRICE_TYPE) {
+                throw unsupported(tag, ", except with the value " + String.join(" or ", rule.neutral));
+            }
+            if (!suitsInstrument(rule, fields, tag, named)) {
+                throw unsupported(tag, " with the value " + FixFields.echo(value) + " for this instrument");
+            }
         }
         return true;
+    }
+
+    private boolean suitsInstrument(TagRule rule, FieldMap fields, int tag, FieldMap named) {
+        if (!FixFields.hasSymbol(named)) {
+            return false;
+        }
+        Tradable security = securityOf(named);
+        return security == null || reference.factsOf(security).agrees(rule, fields, tag, true);
+    }
+
+    /** Null for a replace that has the symbol from before a rename. */
+    private Tradable securityOf(FieldMap named) {
+        return MsgType.ORDER_CANCEL_REPLACE_REQUEST.equals(type)
+                ? reference.names.instruments().get(FixFields.get(named, FixFields.SYMBOL))
+                : reference.security(named);
     }
 
     private static void requireExpiryDate(FieldMap order, int tag, String date) {
@@ -126,10 +146,7 @@ public final class TagCheck {
             }
             return true;
         }
-        // A replace may have the symbol from before a rename.
-        Tradable security = MsgType.ORDER_CANCEL_REPLACE_REQUEST.equals(type)
-                ? reference.names.instruments().get(FixFields.get(named, FixFields.SYMBOL))
-                : reference.security(named);
+        Tradable security = securityOf(named);
         if (security != null && !reference.factsOf(security).agrees(rule, fields, tag, true)) {
             throw new RefusedRequestException(
                     RejectReason.UNKNOWN_INSTRUMENT,

@@ -1,5 +1,8 @@
 package org.tallystick.gateway.fix.dialog;
 
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.tallystick.gateway.fix.RawFixClient.field;
@@ -35,12 +38,12 @@ class FixOrderChecksTest extends FixDialogs {
         venue.definePerpetual("XBT-PERP", firmName);
         venue.setUp(market -> market.instrument("EUR/USD").instrument("ESH7"));
         String refused = """
-                $S 167=OPT 167=FUT 167=FOR 167=PS 65=WI 461=OCXXXX 460=4 200=203003 541=20300315 201=0 202=50 231=100
-                $S 48=ABC|22=5 48=XYZ|22=8 63=6 64=22000101 854=1 423=9 236=5 121=Y 775=1 232=1|233=MINQTY 849=5
+                $S 167=OPT 167=WAR 167=REPO 65=WI 461=OCXXXX 461=RWXXXX 200=203003 541=20300315 201=0 202=50 223=5
+                $S 48=ABC|22=5 48=XYZ|22=8 48=ABC 63=6 63=7 64=22000101 423=1 423=9 236=5 121=Y 775=1 232=1|233=MINQTY 849=5
                 $S 432=22000101|59=1 432=22000101|59=6|126=21000101-00:00:00 120=JPY|15=USD
-                EUR/USD 15=JPY 15=USD 120=JPY 167=CS 193=22000101
+                EUR/USD 15=JPY 15=USD 120=JPY 167=CS 167=FUT 460=5 231=100 854=1 193=22000101
                 ESH7 200=202706
-                XBT-PERP 167=CS 200=202703 15=JPY 231=5""";
+                XBT-PERP 167=CS 167=PS 167=FOR 200=202703 15=JPY 231=5""";
         for (String line : refused.lines().toList()) {
             String[] words = line.split(" ");
             for (int i = 1; i < words.length; i++) {
@@ -72,6 +75,37 @@ class FixOrderChecksTest extends FixDialogs {
         firm.send("V", "262=v|263=0|264=0|267=1|269=0|146=1|55=$S|167=OPT").expect("35=Y|281=0");
         firm.send("x", "320=x|559=4|167=FOR").expect("35=y|146=1|55=EUR/USD");
         firm.cancel("11=x|41=a|54=1|167=OPT").expect("150=4");
+    }
+
+    @Test
+    void acceptsTagsThatContradictNothing() throws IOException {
+        for (String suffix : "-MAR2027 2709 -50-C 270319P00050000 .B".split(" ")) {
+            define(symbol + suffix, "", InstrumentKind.SPOT);
+        }
+        define(symbol + "S", "167=CS 63=2", InstrumentKind.SPOT);
+        String spotDate = DateTimeFormatter.BASIC_ISO_DATE.format(LocalDate.now(ZoneOffset.UTC).plusDays(4));
+
+        answers("D", BUY + "|", """
+                55=$SS|63=3 -> 150=8
+                55=$SS|461=FXXXXX -> 150=8
+                55=$SS|63=2 -> 150=0
+                63=3|64=%s -> 150=0
+                167=FUT|461=FFICSX|460=7|200=202706|231=50|854=1|63=6 -> 150=0
+                167=FUT|200=202703 -> 150=8|58=UNKNOWN_INSTRUMENT: tag 200*
+                167=CORP|541=20300315|223=4.5|423=1 -> 150=0
+                167=PS|48=037833100 -> 150=0
+                55=$S-MAR2027|167=FUT|200=202703|541=20270222 -> 150=0
+                55=$S-MAR2027|167=FUT|200=202702 -> 150=8|58=UNKNOWN_INSTRUMENT: tag 200*
+                55=$S2709|167=FUT|200=202709 -> 150=0
+                55=$S-50-C|167=OPT|201=1|202=50 -> 150=0
+                55=$S-50-C|167=OPT|201=0 -> 150=8|58=UNKNOWN_INSTRUMENT: tag 201*
+                55=$S-50-C|167=OPT|202=55 -> 150=8|58=UNKNOWN_INSTRUMENT: tag 202*
+                55=$S270319P00050000|167=OPT|201=0|202=50|541=20270319 -> 150=0
+                55=$S.B|65=B -> 150=0
+                """.formatted(spotDate));
+        firm.order("11=a|" + BUY).expect("150=0");
+        firm.replace("11=r|41=a|" + BUY + "|167=FUT|63=3").expect("150=5");
+        firm.send("V", "262=v|263=0|264=0|267=1|269=0|146=1|55=$S|167=FUT").expect("35=W");
     }
 
     @Test
