@@ -81,6 +81,15 @@ def test_market_data_arrives_late_and_wakes_the_strategy(flow):
     assert seen == [(4, 99, None, 0), (5, None, 99, 1)]
 
 
+def test_an_amount_funds_each_currency(flow, tmp_path):
+    market = flow()
+    (tmp_path / "instruments.csv").write_text(
+        "symbol,price_decimals,tick_size,qty_decimals,lot_size,currency\nABC,2,0.25,0,1,EUR\nXYZ,2,0.25,0,1,USD\n"
+    )
+    with pytest.warns(UserWarning, match="only the instruments in EUR"), Backtest(market, cash=10_000) as test:
+        assert {each.currency: each.cash for each in test.client.balances()} == {"EUR": 10_000, "USD": 10_000}
+
+
 @pytest.mark.parametrize("cash", [None, 10**6])
 def test_values_contracts_and_reports(flow, tmp_path, cash):
     market = flow(

@@ -5,6 +5,7 @@ from __future__ import annotations
 import itertools
 import json
 import os
+import warnings
 from collections.abc import Iterator, Mapping, Sequence
 from contextlib import ExitStack
 from dataclasses import dataclass
@@ -112,7 +113,7 @@ class Backtest:
             market = json.loads(paper.round_trip("HELLO")[0])
             if market["cluster"]:
                 paper.server()
-            self._currency = _choose(currency, market["currencies"])
+            self._currency = _choose(currency, market["currencies"], market.get("assets", True))
             new_id = map("backtest-{}".format, itertools.count(1)).__next__
             self.client: Client = parts.enter_context(PaperClient(paper, new_id))
             """Trades as the paper account. With latency, the market moves while a command waits for its answer."""
@@ -211,9 +212,12 @@ def _latency(stated: object) -> list[str]:
     return []
 
 
-def _choose(currency: str | None, known: list[str]) -> str | None:
+def _choose(currency: str | None, known: list[str], has_assets: bool) -> str | None:
     if currency is not None and currency not in known:
         raise ValueError(f"nothing is traded in {currency}; the flow has {', '.join(known) or 'no currency'}")
     if currency is None and len(known) > 1:
-        raise ValueError(f"the flow trades in {', '.join(known)}: choose the currency of the profit")
+        problem = f"the flow trades in {', '.join(known)}: choose the currency of the profit"
+        if has_assets:
+            raise ValueError(problem)
+        warnings.warn(f"{problem}. Profit and fees now count only the instruments in {known[0]}", stacklevel=3)
     return currency or next(iter(known), None)

@@ -27,6 +27,7 @@ final class BacktestSteps {
     private final List<ReplicaBook> books;
     private final Set<String> currencies = new LinkedHashSet<>();
     private final String currency;
+    private final boolean hasAssets;
 
     /** Fills and rejections stay until Python confirms them, since an interrupt may cost it a reply. */
     private final Deque<String> news = new ArrayDeque<>();
@@ -45,6 +46,7 @@ final class BacktestSteps {
         books.sort(Comparator.comparingInt(ReplicaBook::instrumentId));
         books.forEach(book -> currencies.add(account.currencyOf(book.instrumentId())));
         currencies.remove("");
+        hasAssets = flow.instruments().hasAssets();
         currency = statedCurrency == null ? currencies.stream().findFirst().orElse("") : statedCurrency;
         market.recording()
                 .onMid((id, timeNs, price) -> mids.begin('[')
@@ -59,7 +61,8 @@ final class BacktestSteps {
         books.forEach(book -> reply.text(book.symbol()));
         reply.end(']').name("currencies").begin('[');
         currencies.forEach(reply::text);
-        reply.end(']').name("cluster").json(Boolean.toString(isOnCluster)).end('}');
+        reply.end(']').name("assets").json(Boolean.toString(hasAssets));
+        reply.name("cluster").json(Boolean.toString(isOnCluster)).end('}');
     }
 
     void addNews(String json) {

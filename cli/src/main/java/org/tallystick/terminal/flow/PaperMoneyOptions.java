@@ -4,7 +4,6 @@ import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.tallystick.codecs.clearing.Contract;
@@ -24,7 +23,7 @@ final class PaperMoneyOptions {
             names = "--cash",
             paramLabel = "[ASSET=]AMOUNT",
             description =
-                    "Money of each paper account, like 10000 or BTC=2; may be repeated for the assets of a flow. Default asset: the flow's first quote asset or currency, or else USD.")
+                    "Money of each paper account, like 10000 or BTC=2; may be repeated for the assets of a flow. An amount alone funds each currency that has none of its own, or else USD; in a flow with assets, the first quote asset.")
     private List<String> cash = new ArrayList<>();
 
     @Option(
@@ -74,7 +73,7 @@ final class PaperMoneyOptions {
     /** Gives the flow the money that the options state, if any; an {@link IllegalArgumentException} says what is wrong. */
     PaperFlow fund(PaperFlow flow) {
         boolean needsCurrency = currency != null
-                && quoteAsset(flow.instruments()).isEmpty()
+                && defaultAssets(flow.instruments()).isEmpty()
                 && !flow.instruments().hasAssets()
                 && cash.stream().noneMatch(text -> text.contains("="));
         flow.contracts(
@@ -93,23 +92,36 @@ final class PaperMoneyOptions {
                 throw new IllegalArgumentException(
                         "--cash " + text + ": expected an amount like 10000.50, or an asset and an amount like BTC=2");
             }
-            String asset =
-                    parts.group(1) == null ? quoteAsset(flow.instruments()).orElse(USUAL_ASSET) : parts.group(1);
             BigDecimal amount = new BigDecimal(parts.group(2));
-            money = money == null ? PaperMoney.of(asset, amount) : money.and(asset, amount);
+            for (String asset : parts.group(1) == null ? unnamedAssets(flow.instruments()) : List.of(parts.group(1))) {
+                money = money == null ? PaperMoney.of(asset, amount) : money.and(asset, amount);
+            }
         }
         return flow.money(money.fees(makerFeePpm, takerFeePpm)
                 .margin(initialPpm, maintenancePpm == null ? initialPpm / 2 : maintenancePpm));
     }
 
-    private static Optional<String> quoteAsset(Instruments instruments) {
+    /** What an amount alone funds. If every asset has its own, they are all returned, and so rejected as stated twice. */
+    private List<String> unnamedAssets(Instruments instruments) {
+        List<String> all = defaultAssets(instruments);
+        if (all.isEmpty()) {
+            return List.of(USUAL_ASSET);
+        }
+        List<String> unnamed = all.stream()
+                .filter(asset -> cash.stream().noneMatch(text -> text.startsWith(asset + "=")))
+                .toList();
+        return unnamed.isEmpty() ? all : unnamed;
+    }
+
+    private static List<String> defaultAssets(Instruments instruments) {
         return instruments.all().stream()
                 .filter(spec -> spec.clearing() != null)
-                .map(spec -> instruments.get(spec.clearing().quoteAssetId() - 1).symbol())
+                .map(spec -> List.of(instruments.get(spec.clearing().quoteAssetId() - 1).symbol()))
                 .findFirst()
-                .or(() -> instruments.all().stream()
+                .orElseGet(() -> instruments.all().stream()
                         .map(InstrumentSpec::currency)
                         .filter(code -> !code.isEmpty())
-                        .findFirst());
+                        .distinct()
+                        .toList());
     }
 }

@@ -47,6 +47,9 @@ final class PaperClearing {
     private final Instruments instruments;
     private final PaperMoney money;
 
+    /** For the instruments that name none; null if none names one. */
+    private final String firstCurrency;
+
     /** The smallest units that a paper account gets, by the asset's number in the exchange. */
     private final Map<Integer, Long> cash = new TreeMap<>();
 
@@ -67,6 +70,7 @@ final class PaperClearing {
     PaperClearing(Instruments instruments, PaperMoney money) {
         this.instruments = instruments;
         this.money = money;
+        firstCurrency = instruments.all().stream().map(InstrumentSpec::currency).filter(code -> !code.isEmpty()).findFirst().orElse(null);
         if (instruments.hasAssets()) {
             check(!money.hasTerms(), "the flow has assets, so its instruments file sets the fees and the margins");
 
@@ -82,7 +86,7 @@ final class PaperClearing {
                     .all()
                     .forEach(spec -> check(
                             money.cash().containsKey(currencyOf(spec)),
-                            spec.symbol() + " trades in " + spec.currency()
+                            spec.symbol() + " trades in " + currencyOf(spec)
                                     + ", but there is no cash in that currency"));
             money.cash().forEach((symbol, amount) -> {
                 check(
@@ -97,6 +101,9 @@ final class PaperClearing {
     private String currencyOf(InstrumentSpec spec) {
         if (!spec.currency().isEmpty()) {
             return spec.currency();
+        }
+        if (firstCurrency != null && money.cash().size() > 1) {
+            return firstCurrency;
         }
         check(
                 money.cash().size() == 1,
