@@ -132,8 +132,12 @@ final class FlowRunCommandTest {
                 out::toString);
 
         Files.writeString(instruments, INSTRUMENTS.replace("0.01", "0.02"));
-        assertFailure(
-                "an earlier flow has defined ABC otherwise; this one has tick_size 0.02 instead of 0.01", options);
+        assertEquals(ExitCodes.DONE, run(options), err::toString);
+        assertTrue(err.toString().contains("tick_size 0.02 instead of 0.01. Its rows fit"), err::toString);
+
+        err.getBuffer().setLength(0);
+        Files.writeString(instruments, INSTRUMENTS.replace("2,0.01", "3,0.01"));
+        assertFailure("an earlier flow has defined ABC otherwise; this one has price_decimals 3 instead of 2", options);
         assertFalse(Files.exists(results.resolve("trades.csv")));
     }
 

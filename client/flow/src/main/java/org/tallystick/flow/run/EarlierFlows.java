@@ -183,7 +183,7 @@ final class EarlierFlows implements EventHandler {
     }
 
     /** Gives a flow its numbers in the exchange: those of instruments that it finds, and the next free ones. */
-    FlowNumbers numbersFor(Instruments instruments, long startNs) throws IOException {
+    FlowNumbers numbersFor(Instruments instruments, long startNs, AdoptedSizes adopted) throws IOException {
         if (rulesVersion >= FlowRules.SOLVENT) {
             idBySymbol.values().removeIf(expired::get);
         }
@@ -194,14 +194,8 @@ final class EarlierFlows implements EventHandler {
         for (int i = 0; i < ids.length; i++) {
             String symbol = instruments.get(i).symbol();
             InstrumentSpec there = specById.get(idBySymbol.get(symbol));
-            String differences = there == null
-                    ? ""
-                    : differences(
-                            terms(instruments.get(i).inWholeLots(), id -> instruments.get(id - 1)),
-                            terms(there, specById::get));
-            if (!differences.isEmpty()) {
-                throw new IOException("an earlier flow has defined " + symbol + " otherwise; this one has "
-                        + differences + ". Change the instruments file, or run the flow on a new cluster or folder");
+            if (there != null) {
+                compare(instruments, i, there, adopted);
             }
             next = there == null ? taken.nextClearBit(next + 1) : next;
             ids[i] = there == null ? next : idBySymbol.get(symbol);
@@ -214,6 +208,22 @@ final class EarlierFlows implements EventHandler {
         participants.put(FlowNumbers.nameOf(lastParticipant + 1), lastParticipant + 1);
         return new FlowNumbers(
                 lastParticipant + 1, lastAccount, ids, taken, daysAfter(startNs), lastTrade, participants);
+    }
+
+    private void compare(Instruments instruments, int index, InstrumentSpec there, AdoptedSizes adopted) throws IOException {
+        InstrumentSpec own = instruments.get(index).inWholeLots();
+        IntFunction<InstrumentSpec> assets = id -> instruments.get(id - 1);
+        Map<String, String> expected = terms(there, specById::get);
+        Map<String, String> stated = terms(own, assets);
+        if (stated.equals(expected)) {
+            return;
+        }
+        String lead = "an earlier flow has defined " + own.symbol() + " otherwise; this one has ";
+        if (!terms(AdoptedSizes.resized(own, there), assets).equals(expected)) {
+            throw AdoptedSizes.conflict(lead + differences(stated, expected));
+        }
+        stated.keySet().retainAll(List.of("tick_size", "lot_size"));
+        adopted.add(index, there, lead + differences(stated, expected));
     }
 
     private static InstrumentSpec spec(InstrumentDefinedDecoder event) {

@@ -93,7 +93,9 @@ final class FlowEntry implements AutoCloseable {
             readTo(hashes.eventSeq() + 1, events);
             rulesVersion = earlier.rulesVersion;
             checkRules(instruments);
-            numbers = earlier.numbersFor(instruments, startNs);
+            AdoptedSizes adopted = new AdoptedSizes(instruments);
+            numbers = earlier.numbersFor(instruments, startNs, adopted);
+            adopted.check(run.flow(), client::pollOnly, listener::onWarning);
             if (numbers.participantId() == FlowNumbers.FIRST.participantId()) {
                 earlier = null;
             } else {
