@@ -36,7 +36,14 @@ has() {
     }
 }
 
+# Takes a word that the one warning must have, and values.
+warns() {
+    helm template ex "$chart" "${key[@]}" --set "$2" >"$out/warned.yaml"
+    has 1 "^# WARNING: .*$1" warned
+}
+
 render default
+has 0 WARNING default
 render all --values scripts/kubernetes/all-values.yaml
 render least --set node.replicas=1,feed.replicas=1 \
     --set "$(printf '%s.enabled=false,' setup terminal gateway fix backup seal networkPolicy)"
@@ -72,11 +79,12 @@ has 1 '"--allow-plain"' binary
 has 0 secret binary
 has 3 '^kind: \(Deployment\|Service\|PodDisruptionBudget\)$' binary
 refuses binary.tlsSecret ex "$chart" "${key[@]}" --set binary.enabled=true
-refuses binary.resources.limits.memory ex "$chart" "${key[@]}" --set binary.enabled=true,binary.tlsSecret=tls,binary.maxClients=1000
+warns binary.resources.limits.memory binary.enabled=true,binary.tlsSecret=tls,binary.maxClients=1000
 
 render explicit --set fix.service.type=LoadBalancer,fix.allowPlain=true,node.heap=16g,node.resources.limits.memory=20G \
     --set 'gateway.service.type=NodePort,gateway.url=https://example.com,gateway.trustedProxies={10.0.0.1}' \
     --set gateway.resources.limits.ephemeral-storage=1Gi --set-json 'setup.gatewayRoles=[]'
+has 0 WARNING explicit
 has 1 'ephemeral-storage: ' explicit
 has 0 'register-gateway\|--client=gateway' explicit
 
@@ -91,17 +99,20 @@ has 0 9880 reused
 has 2 'preStop: .*sleep, "10"' reused
 
 for name in gateway fix; do
-    refuses "$name.allowPlain" ex "$chart" "${key[@]}" --set "$name.service.type=LoadBalancer"
-    refuses "$name.allowPlain" ex "$chart" "${key[@]}" --set "$name.service.type=NodePort"
+    warns "$name.allowPlain" "$name.service.type=LoadBalancer"
+    warns "$name.allowPlain" "$name.service.type=NodePort"
 done
 for name in node gateway fix feed backup seal relay; do
-    refuses "$name.resources.limits.memory" ex "$chart" "${key[@]}" --set "shards=2,$name.heap=16g"
+    warns "$name.resources.limits.memory" "shards=2,$name.heap=16g"
+done
+for value in heap=6000m resources.limits.memory=4.2Gi resources.limits.memory=4000000000; do
+    warns node.resources.limits.memory "node.$value"
 done
 refuses keys.bootstrap ex "$chart"
 refuses "release's name" 1ex "$chart" "${key[@]}"
 for value in shard=2 shards=0 node.replica=3 node.replicas=2 node.heap=4GB node.storage.size=much \
     node.resources.limits.cpu=2 node.settings.whenEmpty=start node.settings.threading=fast gateway.url=example.com \
-    backup.retention=long node.heap=6000m node.resources.limits.memory=4.2Gi node.resources.limits.memory=4000000000 \
+    backup.retention=long \
     fix.service.externalTrafficPolicy=Local gateway.restoredAt=yesterday setup.gatewayParticipant=OPERATOR; do
     name=${value%%=*}
     refuses "${name##*.}" ex "$chart" "${key[@]}" --set "$value"

@@ -73,7 +73,7 @@ gateway:
   url: ""
   # A Secret with `keystore.p12` and `password`. Without it, put a proxy with TLS in front.
   tlsSecret: ""
-  # Allows a LoadBalancer or NodePort without tlsSecret. So does an https `url` with trustedProxies.
+  # Silences the warning about a LoadBalancer or NodePort without tlsSecret. So does an https `url` with trustedProxies.
   allowPlain: false
   trustedProxies: []
   # Only for a restore by release 0.2.0, which is not in the log: its time, such as "2026-03-01T09:30:00Z".

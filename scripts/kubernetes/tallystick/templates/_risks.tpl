@@ -1,21 +1,9 @@
-{{/*
-Values that are unsafe together. Each check fails, unless the installed release already runs that way: then it gives a
-line of warning, so that an upgrade still passes. The part names the first workload of its component, and has `values`.
-*/}}
+{{/* A line of warning for each set of values that are unsafe together. */}}
 {{- define "tallystick.risks" -}}
-{{- $first := dict "node" (dict "shard" 0) "gateway" dict "fix" (dict "shard" 0) "feed" (dict "shard" 0 "index" 0) }}
-{{- range list "backup" "seal" }}{{ $_ := set $first . (dict "shard" 0 "component" "record") }}{{ end }}
-{{- if gt (int .Values.shards) 1 }}{{ $_ := set $first "relay" dict }}{{ end }}
-{{- if .Values.binary }}{{ $_ := set $first "binary" dict }}{{ end }}
-{{- range $name, $part := $first }}
-{{- $values := get $.Values $name }}
-{{- if dig "enabled" true $values }}
-{{- $_ := set (set (set (set $part "root" $) "name" $name) "values" $values) "component" ($part.component | default $name) }}
-{{- $workload := lookup "apps/v1" (eq $name "node" | ternary "StatefulSet" "Deployment") $.Release.Namespace (include "tallystick.name" $part) }}
-{{- $_ = set $part "installed" dict }}
-{{- range dig "spec" "template" "spec" "containers" list $workload }}
-{{- if eq .name $name }}{{ $_ = set $part "installed" . }}{{ end }}
-{{- end }}
+{{- range $name := list "node" "gateway" "fix" "binary" "feed" "backup" "seal" "relay" }}
+{{- $values := get $.Values $name | default dict }}
+{{- if and $values (dig "enabled" true $values) (or (ne $name "relay") (gt (int $.Values.shards) 1)) }}
+{{- $part := dict "root" $ "name" $name "values" $values }}
 {{- include "tallystick.heapRisk" $part }}
 {{- if and $values.service (ne $name "binary") }}{{ include "tallystick.plainRisk" $part }}{{ end }}
 {{- end }}
@@ -37,8 +25,6 @@ line of warning, so that an upgrade still passes. The part names the first workl
 {{- end }}
 {{- if and $bytes (ge $need $bytes) }}
 {{- $problem := printf "%s must be less than %s.resources.limits.memory (%v), or the kernel kills the process as its heap grows" $what .name $limit }}
-{{- $installed := include "tallystick.bytes" (dig "resources" "limits" "memory" 0 .installed) | int64 }}
-{{- if not (and (eq $installed $bytes) (contains (printf "-Xmx%s\"" .values.heap) (toJson .installed.env))) }}{{ fail $problem }}{{ end }}
 WARNING: {{ $problem }}.
 {{- end }}
 {{- end }}
@@ -48,8 +34,6 @@ WARNING: {{ $problem }}.
 {{- $hasProxy := and .values.trustedProxies (hasPrefix "https:" .values.url) }}
 {{- if not (or (eq $type "ClusterIP") .values.tlsSecret .values.allowPlain $hasProxy) }}
 {{- $problem := printf "%s.service.type %s exposes API tokens and orders without TLS: set %[1]s.tlsSecret, or %[1]s.allowPlain=true if something else encrypts them" .name $type }}
-{{- $service := lookup "v1" "Service" .root.Release.Namespace (include "tallystick.name" .) }}
-{{- if not (and (eq $type (dig "spec" "type" "" $service)) (contains "--allow-plain" (toJson .installed.args))) }}{{ fail $problem }}{{ end }}
 WARNING: {{ $problem }}.
 {{- end }}
 {{- end }}

@@ -13,4 +13,5 @@
 {{- if lookup "apps/v1" "StatefulSet" .Release.Namespace (printf "%s-shard-%d" .Release.Name (int .Values.shards)) }}
 {{- fail (printf "shards cannot shrink: shard %d exists, and its instruments and money would be gone" (int .Values.shards)) }}
 {{- end }}
-{{- $_ := include "tallystick.risks" . }}
+{{- /* `helm template` prints no notes, so the warnings are also comments of the manifest. */}}
+{{- include "tallystick.risks" . | replace "WARNING" "# WARNING" }}
