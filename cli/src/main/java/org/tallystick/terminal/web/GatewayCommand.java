@@ -170,6 +170,12 @@ public final class GatewayCommand extends TallyCommand {
     private long restoredAtNs;
 
     @Option(
+            names = "--time-decimals",
+            paramLabel = "N",
+            description = "6 truncates all times to six decimals; 9 writes nine where six would lose data; default: ${DEFAULT-VALUE}.")
+    private int timeDecimals = 9;
+
+    @Option(
             names = "--wait",
             description = "Wait for a cluster that is not up yet, in place of exit code 1. A shard file implies it.")
     private boolean waits;
@@ -216,7 +222,12 @@ public final class GatewayCommand extends TallyCommand {
     /** Rejects wrong options without starting anything. The TLS context is that of the key store, or null. */
     public void checkOptions(SSLContext context) {
         tls = context;
-        configure(GatewayConfig.ofRecorded(recorded, server.data()));
+        builder();
+    }
+
+    private Gateway.Builder builder() {
+        GatewayConfig config = configure(GatewayConfig.ofRecorded(recorded, server.data()));
+        return checked("", () -> Gateway.builder(config).timeDecimals(timeDecimals));
     }
 
     private int serveLive() {
@@ -271,7 +282,7 @@ public final class GatewayCommand extends TallyCommand {
     }
 
     private Gateway listen() {
-        Gateway gateway = Gateway.listen(configure(GatewayConfig.ofRecorded(recorded, data)));
+        Gateway gateway = builder().listen();
         gateway.restoredAt(Instant.EPOCH.plusNanos(restoredAtNs));
         pages.metrics(gateway::metrics);
         pages.readiness(gateway::obstacle);

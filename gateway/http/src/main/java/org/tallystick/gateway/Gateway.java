@@ -1,5 +1,6 @@
 package org.tallystick.gateway;
 
+import org.tallystick.gateway.http.TimeDecimals;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -60,7 +61,7 @@ public final class Gateway implements AutoCloseable {
      * @throws IllegalStateException where the port is taken, or the exchange does not answer
      */
     public static Gateway launch(GatewayConfig config) {
-        return listen(config).start(config);
+        return builder(config).launch();
     }
 
     /**
@@ -69,12 +70,49 @@ public final class Gateway implements AutoCloseable {
      * @param config only what it says of the web server is read
      */
     public static Gateway listen(GatewayConfig config) {
-        Gateway gateway = new Gateway(config);
-        return gateway.orClose(() -> {
-            gateway.server = new WebServer(config);
-            gateway.address = gateway.server.address();
-            gateway.server.start();
-        });
+        return builder(config).listen();
+    }
+
+    /** {@return a builder for the settings that {@link GatewayConfig} does not hold} */
+    public static Builder builder(GatewayConfig config) {
+        return new Builder(config);
+    }
+
+    /** Starts a gateway with further settings. */
+    public static final class Builder {
+        private final GatewayConfig config;
+        private TimeDecimals timeDecimals = TimeDecimals.NINE;
+
+        private Builder(GatewayConfig config) {
+            this.config = config;
+        }
+
+        /**
+         * {@return this} With 6, all times in JSON, CSV and WebSocket messages are truncated to six decimals. With 9, the
+         * default, they have nine where six would lose data.
+         *
+         * @throws IllegalArgumentException for any other number
+         */
+        public Builder timeDecimals(int decimals) {
+            timeDecimals = TimeDecimals.of(decimals);
+            return this;
+        }
+
+        /** {@return a gateway as from {@link Gateway#launch}} */
+        public Gateway launch() {
+            return listen().start(config);
+        }
+
+        /** {@return a gateway as from {@link Gateway#listen}} */
+        public Gateway listen() {
+            Gateway gateway = new Gateway(config);
+            return gateway.orClose(() -> {
+                gateway.server = new WebServer(config);
+                timeDecimals.setOn(gateway.server.jetty());
+                gateway.address = gateway.server.address();
+                gateway.server.start();
+            });
+        }
     }
 
     /**

@@ -1,5 +1,7 @@
 package org.tallystick.gateway.http;
 
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import com.fasterxml.jackson.core.JsonPointer;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -91,7 +93,7 @@ record CsvAnswer(JsonPointer rows, boolean isBook, List<Column> columns) {
 
     /** {@return the rows of an answer} What a client needs beside them goes into the headers. */
     PlainText write(Object answer, Response response) {
-        JsonNode json = ApiJson.MAPPER.valueToTree(answer);
+        JsonNode json = treeOf(answer, TimeDecimals.of(response.getRequest()));
         Map.of("Tally-Next", "/next", "Tally-Seq", "/seq", "Tally-Kept-From", "/keptFrom/time")
                 .forEach((header, place) -> {
                     if (json.at(place).isValueNode()) {
@@ -105,6 +107,14 @@ record CsvAnswer(JsonPointer rows, boolean isBook, List<Column> columns) {
                         isBook ? Stream.concat(levels(row, BIDS, "BUY"), levels(row, ASKS, "SELL")) : Stream.of(row))
                 .forEach(row -> text.append(line(column -> column.cell(row))));
         return new PlainText(text.toString(), "text/csv");
+    }
+
+    private static JsonNode treeOf(Object answer, TimeDecimals decimals) {
+        try {
+            return decimals == TimeDecimals.NINE ? ApiJson.MAPPER.valueToTree(answer) : ApiJson.MAPPER.readTree(decimals.truncate(ApiJson.bytes(answer)));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     private String line(Function<Column, String> cell) {

@@ -1,5 +1,6 @@
 package org.tallystick.gateway.socket;
 
+import org.tallystick.gateway.http.TimeDecimals;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.net.StandardSocketOptions;
@@ -112,7 +113,7 @@ public final class SocketHub implements AutoCloseable {
 
     private boolean handshake(Call call, SocketOrders orders) throws IOException {
         Caller caller = call.caller();
-        SocketLink link = new SocketLink(limits, orders, opened -> {
+        SocketLink link = new SocketLink(limits, TimeDecimals.of(call.request()), orders, opened -> {
             admitted.incrementAndGet();
             arrivals.add(newSubscriber.apply(opened, caller));
         });

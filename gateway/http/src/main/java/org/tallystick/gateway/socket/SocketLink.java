@@ -1,5 +1,6 @@
 package org.tallystick.gateway.socket;
 
+import org.tallystick.gateway.http.TimeDecimals;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -24,6 +25,7 @@ final class SocketLink implements FrameHandler {
     private static final long REQUEST_COST_NS = TimeUnit.SECONDS.toNanos(1) / SocketLimits.REQUESTS_A_SECOND;
     private static final long PING_INTERVAL_NS = TimeUnit.SECONDS.toNanos(15);
 
+    final TimeDecimals timeDecimals;
     private final SocketLimits limits;
     private final Consumer<SocketLink> onOpen;
     private final SocketOrders orders;
@@ -49,7 +51,8 @@ final class SocketLink implements FrameHandler {
     private boolean isClosing;
     private long closedNs;
 
-    SocketLink(SocketLimits limits, SocketOrders orders, Consumer<SocketLink> onOpen) {
+    SocketLink(SocketLimits limits, TimeDecimals timeDecimals, SocketOrders orders, Consumer<SocketLink> onOpen) {
+        this.timeDecimals = timeDecimals;
         this.orders = orders;
         this.limits = limits;
         this.onOpen = onOpen;
@@ -113,9 +116,13 @@ final class SocketLink implements FrameHandler {
                 .thenAcceptBoth(
                         greeted,
                         (bytes, hello) -> session.sendFrame(
-                                new Frame(OpCode.TEXT, ByteBuffer.wrap(bytes)),
+                                text(bytes),
                                 Callback.from(this::onAnswered),
                                 false));
+    }
+
+    private Frame text(byte[] json) {
+        return new Frame(OpCode.TEXT, ByteBuffer.wrap(timeDecimals.truncate(json)));
     }
 
     private void onAnswered() {
@@ -179,7 +186,7 @@ final class SocketLink implements FrameHandler {
         wroteNs = nowNs;
         for (int i = 0, last = messages.size() - 1; i <= last; i++) {
             session.sendFrame(
-                    new Frame(OpCode.TEXT, ByteBuffer.wrap(messages.get(i))),
+                    text(messages.get(i)),
                     i == last ? written : Callback.NOOP,
                     i < last);
         }
