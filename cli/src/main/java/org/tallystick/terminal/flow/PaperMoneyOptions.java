@@ -116,7 +116,8 @@ final class PaperMoneyOptions {
     private static List<String> defaultAssets(Instruments instruments) {
         return instruments.all().stream()
                 .filter(spec -> spec.clearing() != null)
-                .map(spec -> List.of(instruments.get(spec.clearing().quoteAssetId() - 1).symbol()))
+                .map(spec -> List.of(
+                        instruments.get(spec.clearing().quoteAssetId() - 1).symbol()))
                 .findFirst()
                 .orElseGet(() -> instruments.all().stream()
                         .map(InstrumentSpec::currency)

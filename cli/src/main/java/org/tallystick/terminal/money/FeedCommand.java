@@ -170,7 +170,9 @@ final class FeedCommand extends DeskCommand {
 
     private void take(PriceLine line) {
         String problem = line.problem();
-        PriceLine asRow = line.kind() == PriceLine.Kind.TITLE && line.otherReading() != null ? settledByMark(line.otherReading()) : null;
+        PriceLine asRow = line.kind() == PriceLine.Kind.TITLE && line.otherReading() != null
+                ? settledByMark(line.otherReading())
+                : null;
         if (line.kind() == PriceLine.Kind.ROW) {
             problem = takeRow(settledByMark(line));
             badLines += problem == null ? 0 : 1;

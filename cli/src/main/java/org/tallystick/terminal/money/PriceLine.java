@@ -1,7 +1,7 @@
 package org.tallystick.terminal.money;
 
-import java.util.List;
 import java.math.BigDecimal;
+import java.util.List;
 
 /**
  * A line of a price feed. A row has a price or a problem. It has both if the price is right only with a decimal point,
@@ -12,7 +12,14 @@ import java.math.BigDecimal;
  * @param otherReading of a title as a row, or of a row like {@code 64100,5} with the comma in its number; else null
  * @param candidates the two values of a number like {@code 1.085}, if the mark price may choose; else empty
  */
-record PriceLine(Kind kind, long number, String symbol, BigDecimal price, String problem, PriceLine otherReading, List<BigDecimal> candidates) {
+record PriceLine(
+        Kind kind,
+        long number,
+        String symbol,
+        BigDecimal price,
+        String problem,
+        PriceLine otherReading,
+        List<BigDecimal> candidates) {
     enum Kind {
         TITLE,
         HEADER,

@@ -1,7 +1,7 @@
 package org.tallystick.terminal.money;
 
-import java.util.List;
 import java.math.BigDecimal;
+import java.util.List;
 import org.tallystick.flow.NumberForm;
 
 /**

@@ -153,7 +153,8 @@ final class PriceTable {
                 null,
                 null,
                 "Skipped as a title, because it is above the header.",
-                isLikeRow ? row.priced(separator, null) : null, List.of()));
+                isLikeRow ? row.priced(separator, null) : null,
+                List.of()));
     }
 
     private static boolean isSkipped(List<String> fields) {
@@ -252,7 +253,14 @@ final class PriceTable {
                 price = numbers.readWithPoint(written);
             }
             boolean isInDoubt = problem != null || numbers.dropsPoint(written);
-            return new PriceLine(Kind.ROW, number, symbol, price, problem, unsplit, isInDoubt ? numbers.candidates(written) : List.of());
+            return new PriceLine(
+                    Kind.ROW,
+                    number,
+                    symbol,
+                    price,
+                    problem,
+                    unsplit,
+                    isInDoubt ? numbers.candidates(written) : List.of());
         }
     }
 

@@ -172,7 +172,8 @@ public final class GatewayCommand extends TallyCommand {
     @Option(
             names = "--time-decimals",
             paramLabel = "N",
-            description = "6 truncates all times to six decimals; 9 writes nine where six would lose data; default: ${DEFAULT-VALUE}.")
+            description =
+                    "6 truncates all times to six decimals; 9 writes nine where six would lose data; default: ${DEFAULT-VALUE}.")
     private int timeDecimals = 9;
 
     @Option(

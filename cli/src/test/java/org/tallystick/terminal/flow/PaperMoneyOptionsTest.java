@@ -46,7 +46,8 @@ final class PaperMoneyOptionsTest {
         try (PaperFlow flow = PaperFlow.of(day);
                 Backtest test = Backtest.launch(options.fund(flow), BacktestConfig.DEFAULT)) {
             return test.account("ME").statement().funds().stream()
-                    .map(funds -> funds.balance().asset().symbol() + " " + funds.balance().cash())
+                    .map(funds -> funds.balance().asset().symbol() + " "
+                            + funds.balance().cash())
                     .toList();
         }
     }

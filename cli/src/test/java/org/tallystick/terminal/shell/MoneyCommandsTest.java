@@ -343,11 +343,13 @@ final class MoneyCommandsTest {
 
     @Test
     void shouldTakeTheReadingNearTheMark() throws IOException {
-        seat.type("instrument add FX --future --quote EUR --tick 0.001 --lot 1000 --margin 10/5").done();
+        seat.type("instrument add FX --future --quote EUR --tick 0.001 --lot 1000 --margin 10/5")
+                .done();
         Path file = Files.writeString(files.resolve("prices.csv"), "FX;1.085");
         String feed = "money feed --set mark " + file;
         seat.type(feed).fails(FAILED, "ambiguous");
-        for (String text : List.of("FX;1.085", "FX\t1.085", "FX|1,085", "FX,\"1,085\"", "FX;1,07\nFX;1.085", "FX;1.085\nsymbol;price")) {
+        for (String text : List.of(
+                "FX;1.085", "FX\t1.085", "FX|1,085", "FX,\"1,085\"", "FX;1,07\nFX;1.085", "FX;1.085\nsymbol;price")) {
             Files.writeString(file, text);
             seat.type("money mark FX 1.080", feed).done();
             assertEquals("1.085", seat.type("instrument show FX --json").text("/clearing/mark"), text);

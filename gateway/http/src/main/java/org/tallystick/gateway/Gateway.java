@@ -1,6 +1,5 @@
 package org.tallystick.gateway;
 
-import org.tallystick.gateway.http.TimeDecimals;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -24,6 +23,7 @@ import org.tallystick.gateway.door.Allowances;
 import org.tallystick.gateway.door.Sites;
 import org.tallystick.gateway.http.Dispatcher;
 import org.tallystick.gateway.http.Routes;
+import org.tallystick.gateway.http.TimeDecimals;
 import org.tallystick.gateway.market.HistoryLoss;
 
 /**

@@ -70,7 +70,11 @@ final class PaperClearing {
     PaperClearing(Instruments instruments, PaperMoney money) {
         this.instruments = instruments;
         this.money = money;
-        firstCurrency = instruments.all().stream().map(InstrumentSpec::currency).filter(code -> !code.isEmpty()).findFirst().orElse(null);
+        firstCurrency = instruments.all().stream()
+                .map(InstrumentSpec::currency)
+                .filter(code -> !code.isEmpty())
+                .findFirst()
+                .orElse(null);
         if (instruments.hasAssets()) {
             check(!money.hasTerms(), "the flow has assets, so its instruments file sets the fees and the margins");
 

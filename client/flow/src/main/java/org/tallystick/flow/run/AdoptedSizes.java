@@ -30,14 +30,16 @@ final class AdoptedSizes {
     /** An instrument with the listed tick and lot, and with the listed quantity limits where only the lot sets them apart. */
     static InstrumentSpec resized(InstrumentSpec own, InstrumentSpec listed) {
         long lot = Math.max(own.lotSize(), listed.lotSize());
-        boolean hasSameLimits = Math.abs(own.minQty() - listed.minQty()) < lot && Math.abs(own.maxQty() - listed.maxQty()) < lot;
+        boolean hasSameLimits =
+                Math.abs(own.minQty() - listed.minQty()) < lot && Math.abs(own.maxQty() - listed.maxQty()) < lot;
         InstrumentSpec limits = hasSameLimits ? listed : own;
         return own.sized(listed.tickSize(), listed.lotSize(), limits.minQty(), limits.maxQty());
     }
 
     /** The error of a flow that cannot use an instrument as it is listed. */
     static IOException conflict(String difference) {
-        return new IOException(difference + ". Change the instruments file, or run the flow on a new cluster or folder");
+        return new IOException(
+                difference + ". Change the instruments file, or run the flow on a new cluster or folder");
     }
 
     void add(int index, InstrumentSpec listed, String difference) {
@@ -50,37 +52,49 @@ final class AdoptedSizes {
             return;
         }
         if (!Files.isRegularFile(flow)) {
-            throw conflict(byIndex.values().iterator().next().difference + ", and the rows of a pipe cannot be checked in advance");
+            throw conflict(byIndex.values().iterator().next().difference
+                    + ", and the rows of a pipe cannot be checked in advance");
         }
         try (FlowReader reader = FlowReader.open(flow, instruments)) {
             FlowRow row = new FlowRow();
             while (reader.read(row)) {
                 Adoption adoption = byIndex.get(row.symbol());
                 if (adoption != null && !adoption.fits(row)) {
-                    throw conflict(adoption.difference + ", and row " + row.number + " does not fit the exchange's tick and lot");
+                    throw conflict(adoption.difference + ", and row " + row.number
+                            + " does not fit the exchange's tick and lot");
                 }
                 keepAlive.run();
             }
         }
-        byIndex.values().forEach(each -> warnings.accept(each.difference + ". Its rows fit, so it takes the exchange's tick and lot"));
+        byIndex.values()
+                .forEach(each ->
+                        warnings.accept(each.difference + ". Its rows fit, so it takes the exchange's tick and lot"));
     }
 
     private record Adoption(InstrumentSpec own, InstrumentSpec listed, String difference) {
         boolean fits(FlowRow row) {
             if (row.command != null) {
-                return row.command.definition().parameters().stream().allMatch(each -> fits(each, row.command.number(each)));
+                return row.command.definition().parameters().stream()
+                        .allMatch(each -> fits(each, row.command.number(each)));
             }
             if (row.detail instanceof RowDetail.Quote quote) {
-                return isOnTick(quote.bidPrice()) && isOnTick(quote.askPrice()) && isOnLot(quote.bidQty()) && isOnLot(quote.askQty());
+                return isOnTick(quote.bidPrice())
+                        && isOnTick(quote.askPrice())
+                        && isOnLot(quote.bidQty())
+                        && isOnLot(quote.askQty());
             }
-            return isOnTick(row.price) && isOnTick(row.stopPrice) && isOnLot(row.qty) && isOnLot(row.displayQty)
+            return isOnTick(row.price)
+                    && isOnTick(row.stopPrice)
+                    && isOnLot(row.qty)
+                    && isOnLot(row.displayQty)
                     && (!row.isExtended() || fitsAttributes(row));
         }
 
         private boolean fitsAttributes(FlowRow row) {
             return isSameDistance(row.pegOffset)
                     && (row.trailUnit == TrailUnit.BASIS_POINTS || isSameDistance(row.trailOffset))
-                    && FlowColumn.TERMS.stream().allMatch(column -> fits(column.term().kind(), row.get(column)));
+                    && FlowColumn.TERMS.stream()
+                            .allMatch(column -> fits(column.term().kind(), row.get(column)));
         }
 
         private boolean fits(CommandParameter parameter, long value) {

@@ -210,7 +210,8 @@ final class EarlierFlows implements EventHandler {
                 lastParticipant + 1, lastAccount, ids, taken, daysAfter(startNs), lastTrade, participants);
     }
 
-    private void compare(Instruments instruments, int index, InstrumentSpec there, AdoptedSizes adopted) throws IOException {
+    private void compare(Instruments instruments, int index, InstrumentSpec there, AdoptedSizes adopted)
+            throws IOException {
         InstrumentSpec own = instruments.get(index).inWholeLots();
         IntFunction<InstrumentSpec> assets = id -> instruments.get(id - 1);
         Map<String, String> expected = terms(there, specById::get);

@@ -1,9 +1,9 @@
 package org.tallystick.flow.run;
 
-import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -97,13 +97,15 @@ final class LaterFlowTest {
     void shouldTakeTheTickAndLotOfTheExchangeOnlyIfAllRowsFit() throws IOException {
         String header = "time_ns,action,symbol,cl_ord_id,side,type,price,qty,peg_offset\n";
         String columns = "symbol,price_decimals,tick_size,qty_decimals,lot_size\n";
-        fixture.files(header + "1,PHASE,ABC,,,CONTINUOUS,,,\n2,NEW,ABC,1,S,,10.25,300,\n", columns + "ABC,2,0.25,0,100\n");
+        fixture.files(
+                header + "1,PHASE,ABC,,,CONTINUOUS,,,\n2,NEW,ABC,1,S,,10.25,300,\n", columns + "ABC,2,0.25,0,100\n");
         run("first");
         String buy = header + "3,NEW,ABC,1,B,,10.50,100,\n";
         String finer = columns + "ABC,2,0.01,0,1\n";
         for (String misfit : List.of(",10.01,100,", ",10.00,150,", "PEGGED,10.00,100,1")) {
             fixture.files(buy + "4,NEW,ABC,2,B," + misfit + "\n", finer);
-            String problem = assertThrows(IOException.class, () -> run("second")).getMessage();
+            String problem =
+                    assertThrows(IOException.class, () -> run("second")).getMessage();
             assertTrue(problem.contains("lot_size 1 instead of 100, and row 2 does not fit"), problem);
         }
 

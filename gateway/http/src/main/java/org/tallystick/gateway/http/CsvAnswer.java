@@ -1,10 +1,10 @@
 package org.tallystick.gateway.http;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import com.fasterxml.jackson.core.JsonPointer;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -111,7 +111,9 @@ record CsvAnswer(JsonPointer rows, boolean isBook, List<Column> columns) {
 
     private static JsonNode treeOf(Object answer, TimeDecimals decimals) {
         try {
-            return decimals == TimeDecimals.NINE ? ApiJson.MAPPER.valueToTree(answer) : ApiJson.MAPPER.readTree(decimals.truncate(ApiJson.bytes(answer)));
+            return decimals == TimeDecimals.NINE
+                    ? ApiJson.MAPPER.valueToTree(answer)
+                    : ApiJson.MAPPER.readTree(decimals.truncate(ApiJson.bytes(answer)));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

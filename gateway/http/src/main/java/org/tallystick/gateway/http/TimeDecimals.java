@@ -20,7 +20,7 @@ public enum TimeDecimals {
 
     /** Only the key tells a time from a client's id or note that looks like one. */
     private static final Pattern NANOSECONDS = Pattern.compile(
-            "(\":\"(?=\\d{4}-)(?<=(?:Time|\"(?:time|created|expires|since|first|last|lastStep))\":\")[-\\dT:]{19}\\.\\d{6})\\d{3}Z");
+            "(\":\"(?=\\d{4}-)(?<=(?:Time|\"(?:time|created|expires|since|first|last|lastStep|next))\":\")[-\\dT:]{19}\\.\\d{6})\\d{3}Z");
 
     /** {@return the setting for 6 or 9} */
     public static TimeDecimals of(int decimals) {
@@ -44,7 +44,10 @@ public enum TimeDecimals {
     public byte[] truncate(byte[] json) {
         return this == NINE
                 ? json
-                : NANOSECONDS.matcher(new String(json, StandardCharsets.UTF_8)).replaceAll("$1Z").getBytes(StandardCharsets.UTF_8);
+                : NANOSECONDS
+                        .matcher(new String(json, StandardCharsets.UTF_8))
+                        .replaceAll("$1Z")
+                        .getBytes(StandardCharsets.UTF_8);
     }
 
     /** {@return the last nanosecond that is written as this time} A time that states nanoseconds stays as it is. */

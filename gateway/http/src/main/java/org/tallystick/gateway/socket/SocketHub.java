@@ -1,6 +1,5 @@
 package org.tallystick.gateway.socket;
 
-import org.tallystick.gateway.http.TimeDecimals;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.net.StandardSocketOptions;
@@ -32,6 +31,7 @@ import org.tallystick.gateway.http.ApiException;
 import org.tallystick.gateway.http.ApiJson;
 import org.tallystick.gateway.http.Call;
 import org.tallystick.gateway.http.Caller;
+import org.tallystick.gateway.http.TimeDecimals;
 import org.tallystick.gateway.market.HistoryLoss;
 import org.tallystick.gateway.market.MarketState;
 import org.tallystick.gateway.market.RecordedDay;

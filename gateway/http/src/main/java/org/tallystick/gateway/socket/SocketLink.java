@@ -1,6 +1,5 @@
 package org.tallystick.gateway.socket;
 
-import org.tallystick.gateway.http.TimeDecimals;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -19,6 +18,7 @@ import org.eclipse.jetty.websocket.core.CoreSession;
 import org.eclipse.jetty.websocket.core.Frame;
 import org.eclipse.jetty.websocket.core.FrameHandler;
 import org.eclipse.jetty.websocket.core.OpCode;
+import org.tallystick.gateway.http.TimeDecimals;
 
 /** The frames of one socket. Jetty's threads bring requests; the hub's thread takes them, writes and closes. Only the answers to orders are written by the thread that has them. */
 final class SocketLink implements FrameHandler {
@@ -115,10 +115,7 @@ final class SocketLink implements FrameHandler {
         answer.message()
                 .thenAcceptBoth(
                         greeted,
-                        (bytes, hello) -> session.sendFrame(
-                                text(bytes),
-                                Callback.from(this::onAnswered),
-                                false));
+                        (bytes, hello) -> session.sendFrame(text(bytes), Callback.from(this::onAnswered), false));
     }
 
     private Frame text(byte[] json) {
@@ -185,10 +182,7 @@ final class SocketLink implements FrameHandler {
         pendingBytes = bytes;
         wroteNs = nowNs;
         for (int i = 0, last = messages.size() - 1; i <= last; i++) {
-            session.sendFrame(
-                    text(messages.get(i)),
-                    i == last ? written : Callback.NOOP,
-                    i < last);
+            session.sendFrame(text(messages.get(i)), i == last ? written : Callback.NOOP, i < last);
         }
         greeted.complete(null);
     }

@@ -15,8 +15,10 @@ final class ContractSymbol {
     private static final Pattern DAY = Pattern.compile("\\d{6}|(?<!\\d)\\d{1,2}" + MONTH);
     private static final Pattern CENTURY_OR_SEPARATOR = Pattern.compile("(?<!\\d)20(?=[2-9]\\d)|[^A-Za-z0-9]");
     private static final Pattern MATURITY = Pattern.compile("20\\d\\d(0[1-9]|1[0-2])(\\d\\d)?");
-    private static final Pattern RIGHT_THEN_STRIKE = Pattern.compile(".+[^A-Z](?<right>[CP])(ALL|UT)?[-_ ]?(?<strike>\\d+(\\.\\d+)?)");
-    private static final Pattern STRIKE_THEN_RIGHT = Pattern.compile(".*[^\\d.](?<strike>\\d+(\\.\\d+)?)[-_ ]?(?<right>[CP])(ALL|UT)?");
+    private static final Pattern RIGHT_THEN_STRIKE =
+            Pattern.compile(".+[^A-Z](?<right>[CP])(ALL|UT)?[-_ ]?(?<strike>\\d+(\\.\\d+)?)");
+    private static final Pattern STRIKE_THEN_RIGHT =
+            Pattern.compile(".*[^\\d.](?<strike>\\d+(\\.\\d+)?)[-_ ]?(?<right>[CP])(ALL|UT)?");
     /** An OCC symbol has its strike in thousandths, with so many digits. */
     private static final int OCC_DIGITS = 8;
 
@@ -34,7 +36,9 @@ final class ContractSymbol {
         if (option.matches() || option.usePattern(STRIKE_THEN_RIGHT).matches()) {
             String digits = option.group("strike");
             putOrCall = option.group("right").equals("C") ? "1" : "0";
-            strike = new BigDecimal(digits).movePointLeft(digits.length() == OCC_DIGITS ? 3 : 0).toPlainString();
+            strike = new BigDecimal(digits)
+                    .movePointLeft(digits.length() == OCC_DIGITS ? 3 : 0)
+                    .toPlainString();
         } else {
             putOrCall = null;
             strike = null;
@@ -51,7 +55,10 @@ final class ContractSymbol {
     }
 
     boolean showsAnyMaturity() {
-        return CODED.matcher(compact).matches() || DATED.matcher(compact).find() || DATED.matcher(symbol).find() || MONTH_ALONE.matcher(symbol).matches();
+        return CODED.matcher(compact).matches()
+                || DATED.matcher(compact).find()
+                || DATED.matcher(symbol).find()
+                || MONTH_ALONE.matcher(symbol).matches();
     }
 
     /** Whether it has H7, H27, MAR27 or 2703 for March 2027. */
@@ -61,7 +68,9 @@ final class ContractSymbol {
 
     /** Whether a contract that shows only its month can expire on a date. Many commodities do so in the month before. */
     boolean mayExpireOn(String date) {
-        return date.length() > 6 && !DAY.matcher(compact).find() && (shows(monthOf(date), "") || shows(monthOf(date).plusMonths(1), ""));
+        return date.length() > 6
+                && !DAY.matcher(compact).find()
+                && (shows(monthOf(date), "") || shows(monthOf(date).plusMonths(1), ""));
     }
 
     private boolean shows(YearMonth month, String day) {

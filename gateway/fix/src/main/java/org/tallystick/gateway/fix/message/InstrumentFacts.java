@@ -1,29 +1,19 @@
 package org.tallystick.gateway.fix.message;
 
-import quickfix.field.SecurityType;
-import quickfix.field.CFICode;
-import quickfix.field.StrikePrice;
-import quickfix.field.MaturityMonthYear;
-import quickfix.field.MaturityDate;
-import quickfix.field.SymbolSfx;
-import quickfix.field.PutOrCall;
-import quickfix.field.OptAttribute;
-import quickfix.field.StrikeCurrency;
-import quickfix.field.SecuritySubType;
-import java.util.List;
-import java.util.stream.Stream;
-import java.util.stream.IntStream;
+import java.math.BigDecimal;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
-import java.math.BigDecimal;
 import java.util.Currency;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.tallystick.client.clearing.Asset;
 import org.tallystick.client.trading.NameDirectory;
 import org.tallystick.client.trading.Tradable;
@@ -31,9 +21,19 @@ import org.tallystick.codecs.clearing.ClearingTerms;
 import org.tallystick.codecs.types.ClearingKind;
 import org.tallystick.codecs.types.InstrumentKind;
 import quickfix.FieldMap;
+import quickfix.field.CFICode;
+import quickfix.field.MaturityDate;
+import quickfix.field.MaturityMonthYear;
+import quickfix.field.OptAttribute;
+import quickfix.field.PutOrCall;
 import quickfix.field.SecurityAltIDSource;
 import quickfix.field.SecurityID;
 import quickfix.field.SecurityIDSource;
+import quickfix.field.SecuritySubType;
+import quickfix.field.SecurityType;
+import quickfix.field.StrikeCurrency;
+import quickfix.field.StrikePrice;
+import quickfix.field.SymbolSfx;
 
 /**
  * What the definition of an instrument says about the tags that describe it. As a filter, a tag selects the instruments that
@@ -45,7 +45,8 @@ final class InstrumentFacts {
     private static final Pattern OWN_ID = Pattern.compile("[0-9]{1,9}");
     private static final Pattern ISIN = Pattern.compile("[A-Z]{2}[A-Z0-9]{9}[0-9]");
     /** Beside the symbol of a security, these name a contract on it. */
-    private static final Set<String> CONTRACT_TYPES = Set.of("OPT", "WAR", "MLEG", "FORWARD", "REPO", "BUYSELL", "SECLOAN", "SECPLEDGE");
+    private static final Set<String> CONTRACT_TYPES =
+            Set.of("OPT", "WAR", "MLEG", "FORWARD", "REPO", "BUYSELL", "SECLOAN", "SECPLEDGE");
 
     private static final Set<String> UNDATED_TYPES = Set.of("NONE", "?", "CS", "PS", "MF", "FOR");
     /** T+1 to T+5. */
@@ -172,7 +173,8 @@ final class InstrumentFacts {
             case MULTIPLIER, QUANTITY_TYPE -> !isCleared && !isForex;
             case UNDERLYING -> !UNDATED_TYPES.contains(statedType(fields));
             case OTHER_INSTRUMENT, OTHER_INSTRUMENT_UNLESS_ZERO -> mayHaveAttribute(fields, tag, value);
-            case SETTLEMENT_TYPE -> SPOT_SETTLEMENT.contains(value) || "6".equals(value) && (isFuture || "FUT".equals(statedType(fields)));
+            case SETTLEMENT_TYPE ->
+                SPOT_SETTLEMENT.contains(value) || "6".equals(value) && (isFuture || "FUT".equals(statedType(fields)));
             case SETTLEMENT_DATE -> isSpotDate(value) || matches(TagRule.MATURITY, fields, tag, value, true);
             case PRICE_TYPE -> "1".equals(value) && !isCleared && isDebt(statedType(fields));
             default -> false;
@@ -180,7 +182,7 @@ final class InstrumentFacts {
     }
 
     private boolean mayHaveType(String type) {
-        String known = typeOf(declared.get(SecurityType.FIELD), declared.get(CFICode.FIELD));
+        String known = declaredType();
         if (!"NONE".equals(known)) {
             return type.equals(known) || isDebt(type) && isDebt(known);
         }
@@ -193,9 +195,12 @@ final class InstrumentFacts {
 
     /** The type that the request or the operator states. The request's own tag is checked separately. */
     private String statedType(FieldMap fields) {
-        return typeOf(
-                FixFields.get(fields, SecurityType.FIELD, declared.get(SecurityType.FIELD)),
-                FixFields.get(fields, CFICode.FIELD, declared.get(CFICode.FIELD)));
+        String type = typeOf(FixFields.get(fields, SecurityType.FIELD), FixFields.get(fields, CFICode.FIELD));
+        return "NONE".equals(type) ? declaredType() : type;
+    }
+
+    private String declaredType() {
+        return typeOf(declared.get(SecurityType.FIELD), declared.get(CFICode.FIELD));
     }
 
     private static String typeOf(String securityType, String cfiCode) {
@@ -219,7 +224,8 @@ final class InstrumentFacts {
         if (expiry != null) {
             return expiry.regionMatches(0, date, 0, 6);
         }
-        return (isFuture || !UNDATED_TYPES.contains(type)) && longerSymbols().stream().noneMatch(each -> each.shows(date));
+        return (isFuture || !UNDATED_TYPES.contains(type))
+                && longerSymbols().stream().noneMatch(each -> each.shows(date));
     }
 
     /** ES with a maturity names ESH7, if that is listed too. */
@@ -235,7 +241,9 @@ final class InstrumentFacts {
 
     private boolean mayHaveAttribute(FieldMap fields, int tag, String value) {
         return switch (tag) {
-            case SymbolSfx.FIELD -> Stream.of(".", "-", "/", "_", " ").anyMatch(mark -> security.symbol().endsWith(mark + value));
+            case SymbolSfx.FIELD ->
+                Stream.of(".", "-", "/", "_", " ")
+                        .anyMatch(mark -> security.symbol().endsWith(mark + value));
             case PutOrCall.FIELD -> value.equals(contract.putOrCall);
             case StrikePrice.FIELD -> contract.strike != null && areEqual(value, contract.strike);
             case OptAttribute.FIELD, StrikeCurrency.FIELD -> mayHaveType("OPT");
@@ -247,16 +255,18 @@ final class InstrumentFacts {
     private boolean isSpotDate(String date) {
         LocalDate today = LocalDate.now(ZoneOffset.UTC);
         return IntStream.rangeClosed(1, isForex ? FOREX_SPOT_DAYS : SPOT_DAYS)
-                .anyMatch(days -> DateTimeFormatter.BASIC_ISO_DATE.format(today.plusDays(days)).equals(date));
+                .anyMatch(days -> DateTimeFormatter.BASIC_ISO_DATE
+                        .format(today.plusDays(days))
+                        .equals(date));
     }
 
     /** Order systems add an ISIN or a RIC to the symbol. The exchange has no such register, so it sees only a clash. */
     private boolean isForeignId(FieldMap fields, int tag, String id) {
-        String source = FixFields.get(
-                fields,
-                tag == SecurityID.FIELD ? SecurityIDSource.FIELD : SecurityAltIDSource.FIELD,
-                "");
-        if (source.isEmpty() && OWN_ID.matcher(id).matches() && names.instruments().get(Integer.parseInt(id)) != null) {
+        String source =
+                FixFields.get(fields, tag == SecurityID.FIELD ? SecurityIDSource.FIELD : SecurityAltIDSource.FIELD, "");
+        if (source.isEmpty()
+                && OWN_ID.matcher(id).matches()
+                && names.instruments().get(Integer.parseInt(id)) != null) {
             return false;
         }
         return names.instruments().get(id) == null
@@ -285,23 +295,25 @@ final class InstrumentFacts {
 
     /** The categories and groups of ISO 10962. FIX 4.4 has MRC for a currency. */
     private static String typeOfCfi(String code) {
-        return switch ((code + "XX").substring(0, 2)) {
+        String group = (code + "XX").substring(0, 2);
+        return switch (group) {
             case "XX" -> "NONE";
             case "ES", "EX" -> "CS";
             case "MR", "IF", "TC" -> "FOR";
             case "EP", "EF" -> "PS";
             case "EU" -> "MF";
-            default -> switch (code.charAt(0)) {
-                case 'E' -> "CS";
-                case 'C' -> "MF";
-                case 'F' -> "FUT";
-                case 'O', 'H' -> "OPT";
-                case 'R' -> "WAR";
-                case 'J', 'S' -> "FORWARD";
-                case 'K' -> "MLEG";
-                case 'L' -> "REPO";
-                default -> code;
-            };
+            default ->
+                switch (group.charAt(0)) {
+                    case 'E' -> "CS";
+                    case 'C' -> "MF";
+                    case 'F' -> "FUT";
+                    case 'O', 'H' -> "OPT";
+                    case 'R' -> "WAR";
+                    case 'J', 'S' -> "FORWARD";
+                    case 'K' -> "MLEG";
+                    case 'L' -> "REPO";
+                    default -> code;
+                };
         };
     }
 

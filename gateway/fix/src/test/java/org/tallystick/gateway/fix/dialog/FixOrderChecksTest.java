@@ -1,13 +1,13 @@
 package org.tallystick.gateway.fix.dialog;
 
-import java.time.LocalDate;
-import java.time.ZoneOffset;
-import java.time.format.DateTimeFormatter;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.tallystick.gateway.fix.RawFixClient.field;
 
 import java.io.IOException;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -83,7 +83,8 @@ class FixOrderChecksTest extends FixDialogs {
             define(symbol + suffix, "", InstrumentKind.SPOT);
         }
         define(symbol + "S", "167=CS 63=2", InstrumentKind.SPOT);
-        String spotDate = DateTimeFormatter.BASIC_ISO_DATE.format(LocalDate.now(ZoneOffset.UTC).plusDays(4));
+        String spotDate = DateTimeFormatter.BASIC_ISO_DATE.format(
+                LocalDate.now(ZoneOffset.UTC).plusDays(4));
 
         answers("D", BUY + "|", """
                 55=$SS|63=3 -> 150=8

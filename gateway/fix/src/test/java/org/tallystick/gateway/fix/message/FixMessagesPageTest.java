@@ -119,17 +119,21 @@ class FixMessagesPageTest {
             case SECURITY_TYPE ->
                 "`FUT` for a derivative, `FOR` for a pair, `MLEG` for a spread, `OPT` or `WAR` for a symbol like `ABC-50-C`; `NONE`. Other than for derivatives and two currencies: shares, funds and debt, and without clearing also `FUT` and `FOR`";
             case CFI_CODE, PRODUCT -> "if it fits such a type";
-            case MATURITY -> "the one that the symbol shows, as `H7`, `H27`, `MAR27` or `2703`; a full date may lie in the month before. If it shows none: any for a future, option or debt, unless a longer symbol shows it. None for a perpetual";
+            case MATURITY ->
+                "the one that the symbol shows, as `H7`, `H27`, `MAR27` or `2703`; a full date may lie in the month before. If it shows none: any for a future, option or debt, unless a longer symbol shows it. None for a perpetual";
             case MULTIPLIER -> "the instrument's multiplier, or 0; any without clearing, except for two currencies";
             case QUANTITY_TYPE -> "0 if the multiplier is 1; 1 for a derivative, or likewise without clearing";
             case UNDERLYING -> "the symbol or base asset; any for a future, option or debt";
             case CURRENCY -> "the quote or base asset; any if the instrument has none";
             case DEALT_CURRENCY -> "likewise, but only the first of two currencies: `EUR` for `EUR/USD`";
             case SETTLEMENT_CURRENCY -> "the quote asset, or either of a pair; without one, the value of Currency(15)";
-            case OTHER_INSTRUMENT -> "if declared; a suffix or option that the symbol shows; any subtype; the others beside a type of debt";
+            case OTHER_INSTRUMENT ->
+                "if declared; a suffix or option that the symbol shows; any subtype; the others beside a type of debt";
             case OTHER_INSTRUMENT_UNLESS_ZERO -> "likewise, or 0";
-            case SETTLEMENT_TYPE -> "regular, cash, or T+1 to T+5; 6 for a future. A cleared trade still settles at once";
-            case SETTLEMENT_DATE -> "from today to 10 days ahead, or 6 for two currencies; the maturity that a future's symbol shows";
+            case SETTLEMENT_TYPE ->
+                "regular, cash, or T+1 to T+5; 6 for a future. A cleared trade still settles at once";
+            case SETTLEMENT_DATE ->
+                "from today to 10 days ahead, or 6 for two currencies; the maturity that a future's symbol shows";
             case PRICE_TYPE -> "as 2; as 1 for debt without clearing";
             case EXPIRY_DATE -> "not with 59=1; in a day order, only today; beside ExpireTime(126), only its date";
             case UNSUPPORTED ->
