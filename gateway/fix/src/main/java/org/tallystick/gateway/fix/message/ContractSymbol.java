@@ -12,7 +12,7 @@ final class ContractSymbol {
     private static final Pattern CODED = Pattern.compile(".+[" + MONTH_CODES + "]\\d{1,2}");
     private static final Pattern DATED = Pattern.compile(MONTH + "\\d\\d|(?<!\\d)[2-9]\\d(0[1-9]|1[0-2])");
     private static final Pattern MONTH_ALONE = Pattern.compile(".+[^A-Z]" + MONTH);
-    private static final Pattern DAY = Pattern.compile("\\d{6}|(?<!\\d)\\d{1,2}" + MONTH);
+    private static final Pattern DAY = Pattern.compile("\\d{8}|(?!20)\\d{6}|(?<!\\d)\\d{1,2}" + MONTH);
     private static final Pattern CENTURY_OR_SEPARATOR = Pattern.compile("(?<!\\d)20(?=[2-9]\\d)|[^A-Za-z0-9]");
     private static final Pattern MATURITY = Pattern.compile("20\\d\\d(0[1-9]|1[0-2])(\\d\\d)?");
     private static final Pattern RIGHT_THEN_STRIKE =
@@ -69,7 +69,7 @@ final class ContractSymbol {
     /** Whether a contract that shows only its month can expire on a date. Many commodities do so in the month before. */
     boolean mayExpireOn(String date) {
         return date.length() > 6
-                && !DAY.matcher(compact).find()
+                && !DAY.matcher(symbol).find()
                 && (shows(monthOf(date), "") || shows(monthOf(date).plusMonths(1), ""));
     }
 
