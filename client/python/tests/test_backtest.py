@@ -87,7 +87,7 @@ def test_an_amount_funds_each_currency(flow, tmp_path):
         "symbol,price_decimals,tick_size,qty_decimals,lot_size,currency\nABC,2,0.25,0,1,EUR\nXYZ,2,0.25,0,1,USD\n"
     )
     with pytest.warns(UserWarning, match="only the instruments in EUR"), Backtest(market, cash=10_000) as test:
-        assert {each.currency: each.cash for each in test.client.balances()} == {"EUR": 10_000, "USD": 10_000}
+        assert {each.currency: each.balance for each in test.client.balances()} == {"EUR": 10_000, "USD": 10_000}
 
 
 @pytest.mark.parametrize("cash", [None, 10**6])
