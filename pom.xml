@@ -5,7 +5,7 @@
   <parent>
     <groupId>org.tallystick</groupId>
     <artifactId>tallystick-bom</artifactId>
-    <version>0.3.0</version>
+    <version>0.4.0</version>
     <relativePath>bom</relativePath>
   </parent>
 
@@ -34,7 +34,7 @@
   <properties>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <!-- The time stamp inside every archive: equal sources give equal bytes. Changed with a release. -->
-    <project.build.outputTimestamp>2026-12-29T00:00:00Z</project.build.outputTimestamp>
+    <project.build.outputTimestamp>2026-12-31T00:00:00Z</project.build.outputTimestamp>
     <java.floor>17</java.floor>
     <maven.floor>3.8</maven.floor>
 
