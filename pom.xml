@@ -499,6 +499,8 @@
             <!-- Jazzer loads an agent, which makes the JVM warn about class-data sharing. -->
             <argLine>${jvm.opens} --add-opens java.base/sun.nio.ch=ALL-UNNAMED -XX:+EnableDynamicAgentLoading ${test.jvm}
               -XX:-PrintWarnings -XX:+UseSerialGC -Dtallystick.ports=${test.ports} ${jdk.jvm} ${quick.jvm}</argLine>
+            <!-- A shutdown hook deletes the files of the tests' PostgreSQL, which can take over 30 s on a slow disk. -->
+            <forkedProcessExitTimeoutInSeconds>180</forkedProcessExitTimeoutInSeconds>
             <trimStackTrace>false</trimStackTrace>
             <environmentVariables>
               <TALLYSTICK_WARM_UP>off</TALLYSTICK_WARM_UP>

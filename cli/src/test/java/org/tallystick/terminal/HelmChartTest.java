@@ -13,6 +13,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.tallystick.node.NodeSettings;
 import org.tallystick.node.status.CapacityLimit;
@@ -26,6 +27,7 @@ final class HelmChartTest {
     private static final ObjectMapper JSON = new ObjectMapper();
 
     @Test
+    @Tag("slow")
     void shouldRenderCommandsThatAreUnderstood() throws IOException {
         Path rendered = ROOT.resolve("target/kubernetes/commands.jsonl");
         assumeTrue(Files.exists(rendered), "run scripts/lint-kubernetes.sh first");

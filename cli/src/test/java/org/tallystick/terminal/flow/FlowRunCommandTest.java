@@ -3,7 +3,7 @@ package org.tallystick.terminal.flow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeFalse;
+import static org.junit.jupiter.api.Assumptions.assumingThat;
 
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -185,9 +185,12 @@ final class FlowRunCommandTest {
         Path gzip =
                 Files.write(folder.resolve("day.csv.gz"), new byte[] {0x1f, (byte) 0x8b, 8, 0, 0, 0, 0, 0, 0, 0, 5});
         assertFailure(gzip + ": ends in the middle of its compressed data", gzip, "--out", results);
-        assumeFalse(Files.isReadable(Path.of("/etc/shadow")), "skipped, this user may read everything");
+
         assertTrue(flow.toFile().setReadable(false));
-        assertFailure(flow + ": may not be read (permission denied)", flow, "--out", results);
+        // Root still reads it.
+        assumingThat(
+                !Files.isReadable(flow),
+                () -> assertFailure(flow + ": may not be read (permission denied)", flow, "--out", results));
     }
 
     @Test

@@ -5,12 +5,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import java.io.IOException;
 import java.util.EnumMap;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.tallystick.testing.ShanghaiDay;
 
 /** The recorded day of 600519, 2023-02-07, as far as reading goes. */
 final class ShanghaiDayTest {
     @Test
+    @Tag("slow")
     void shouldReadEveryRowOfTheDay() throws IOException {
         final Instruments instruments = InstrumentsFile.read(ShanghaiDay.file("instruments.csv"));
         final Map<FlowAction, Integer> actions = new EnumMap<>(FlowAction.class);

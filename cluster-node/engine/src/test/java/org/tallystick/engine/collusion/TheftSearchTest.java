@@ -29,7 +29,6 @@ class TheftSearchTest {
     private static final long SEED = Seeded.seed("tallystick.collusion.seed", 1);
     private static final int MOST_PLAYS_FOR_A_LEAK = 20_000;
     private static final int LONG_SEARCH = 10_000;
-    private static final String DEEP_LEAKS = "MARGIN_.*|REPLACE_.*|LIQUIDATION_.*|HOUSE_OVERSPENDS";
 
     private static final List<Object> COMMON = List.of(
             "ClosedOut",
@@ -108,23 +107,26 @@ class TheftSearchTest {
     }
 
     @ParameterizedTest
-    @EnumSource(mode = EnumSource.Mode.MATCH_NONE, names = DEEP_LEAKS)
+    @EnumSource
     void shouldFindALeakOfVersion3(KnownLeak leak) {
         assertFoundAndClosed(leak);
     }
 
     @ParameterizedTest
-    @EnumSource(mode = EnumSource.Mode.MATCH_ANY, names = DEEP_LEAKS)
-    void shouldFindADeepLeakOfVersion3(KnownLeak leak) {
-        assertFoundAndClosed(leak);
+    @EnumSource
+    void shouldFindNothingInFewPlaysWhereVersion3Leaks(KnownLeak leak) {
+        assertNothingFound(leak, KnownLeak.PLAYS_OF_ONE_START / 10);
     }
 
     @ParameterizedTest
     @EnumSource
+    @Tag("campaign")
     void shouldFindNothingWhereVersion3Leaks(KnownLeak leak) {
-        assertEquals(
-                Optional.empty(),
-                leak.search(4, SEED).find(KnownLeak.PLAYS_OF_ONE_START, TheftSearchTest::isHarmful, leak::hint));
+        assertNothingFound(leak, KnownLeak.PLAYS_OF_ONE_START);
+    }
+
+    private static void assertNothingFound(KnownLeak leak, int plays) {
+        assertEquals(Optional.empty(), leak.search(4, SEED).find(plays, TheftSearchTest::isHarmful, leak::hint));
     }
 
     private static boolean isHarmful(Play play) {

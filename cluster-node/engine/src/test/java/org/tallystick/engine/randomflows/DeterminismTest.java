@@ -26,7 +26,10 @@ import org.tallystick.engine.seededbugs.PlantedDifference;
  */
 @Tag("process")
 class DeterminismTest {
-    private static final int MAX_SECONDS = 60;
+
+    /** Only ends a hang. The work takes seconds of CPU time, but a busy machine may give it a tenth of a core. */
+    private static final int MAX_SECONDS = 600;
+
     private static final List<String> HASHES = FixedLog.hashes();
 
     @Test

@@ -24,7 +24,9 @@ class SeededBugsTest {
     private static final int LEAST_BUGS = 120;
     private static final int FLOWS = 300;
     private static final int REQUESTS = 500;
-    private static final int MAX_SECONDS = 60;
+    private static final int SAMPLE_EVERY = 5;
+    /** Only ends a hang. The work takes seconds of CPU time, but a busy machine may give it a tenth of a core. */
+    private static final int MAX_SECONDS = 600;
 
     /** Each is made when the first search comes to it. */
     private static final class Flows extends AbstractList<Flow> {
@@ -62,9 +64,22 @@ class SeededBugsTest {
             new Flows(seed -> FlowMaker.makeWithChanges(seed, REQUESTS)));
 
     @Test
-    void shouldFindEveryBug() {
+    void shouldApplyEveryBugAndFindASample() {
         List<SeededBug> bugs = SeededBug.all();
         assertTrue(bugs.size() >= LEAST_BUGS);
+        bugs.forEach(new MutantCompiler()::changed);
+        assertFound(bugs.stream()
+                .filter(bug -> bugs.indexOf(bug) % SAMPLE_EVERY == 0)
+                .toList());
+    }
+
+    @Test
+    @Tag("campaign")
+    void shouldFindEveryBug() {
+        assertFound(SeededBug.all());
+    }
+
+    private void assertFound(List<SeededBug> bugs) {
         MutantCompiler compiler = new MutantCompiler();
         List<String> found = bugs.parallelStream()
                 .map(bug -> look(compiler.load(bug), byNeeds.get(bug.needs), bug.firstSeed))
