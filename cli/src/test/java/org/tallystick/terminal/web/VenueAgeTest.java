@@ -49,8 +49,7 @@ import org.tallystick.testing.WebClient;
 
 /**
  * A node and a gateway, each in its own process and with default limits, must not grow with the futures and customers that have
- * come and gone. {@code -Dtallystick.age.futures=20000} sets the size, and there are a quarter as many customers. Below 16,000 it fails,
- * because the first tenth does not yet fill the rings and windows.
+ * come and gone. {@code -Dtallystick.age.futures=20000} sets the full size, and there are a quarter as many customers.
  */
 @Tag("process")
 @Timeout(3_600)
@@ -58,7 +57,11 @@ final class VenueAgeTest {
     private static final int FUTURES = Integer.getInteger("tallystick.age.futures", 20_000);
     private static final int FUTURES_A_ROUND = 200;
     private static final int CUSTOMERS_A_ROUND = FUTURES_A_ROUND / 4;
-    private static final double MOST_GROWTH = 1.2;
+
+    /** These fill the rings and windows, so growth is measured after them. */
+    private static final int FIRST_ROUNDS = 10;
+
+    private static final double MOST_SNAPSHOT_GROWTH = 1.02;
     private static final int FIRST_FUTURE = 2_000;
     private static final int SYMBOLS = 5_000;
     private static final String OPERATOR = "OPERATOR";
@@ -73,7 +76,17 @@ final class VenueAgeTest {
     private record Sizes(long snapshot, long nodeHeap, long gatewayHeap) {}
 
     @Test
+    void shouldNotGrowWithAFewThatHaveEnded(@TempDir Path temporary) throws Exception {
+        age(temporary, FIRST_ROUNDS + 8, 1.1);
+    }
+
+    @Test
+    @Tag("campaign")
     void shouldNotGrowWithWhatHasEnded(@TempDir Path temporary) throws Exception {
+        age(temporary, FUTURES / FUTURES_A_ROUND, 1.2);
+    }
+
+    private void age(Path temporary, int rounds, double mostHeapGrowth) throws Exception {
         Path folder = TestPorts.clusterFolder(temporary);
         Path data = Files.createDirectories(temporary.resolve("gateway"));
         ExecutorService customers = Executors.newFixedThreadPool(CUSTOMERS_A_ROUND);
@@ -88,7 +101,7 @@ final class VenueAgeTest {
             define(exchange);
             try (GatewayProcess gateway = new GatewayProcess(Tally.class.getName(), folder, data)) {
                 open(URI.create("http://" + gateway.address().getAuthority()), data);
-                int rounds = FUTURES / FUTURES_A_ROUND;
+
                 Sizes first = null;
                 for (int round = 0; round < rounds; round++) {
                     List<CompletableFuture<Void>> visits = IntStream.range(
@@ -98,13 +111,13 @@ final class VenueAgeTest {
                             .toList();
                     listTradeAndExpire(exchange, FIRST_FUTURE + round * FUTURES_A_ROUND);
                     visits.forEach(CompletableFuture::join);
-                    first = round == (rounds - 1) / 10 ? measure(cluster, gateway, "tenth") : first;
+                    first = round == FIRST_ROUNDS - 1 ? measure(cluster, gateway, "start") : first;
                 }
                 Sizes last = measure(cluster, gateway, "end");
                 String figures = first + " became " + last + "; target/age-*.txt list the classes";
-                assertTrue(last.snapshot <= MOST_GROWTH * first.snapshot, figures);
-                assertTrue(last.nodeHeap <= MOST_GROWTH * first.nodeHeap, figures);
-                assertTrue(last.gatewayHeap <= MOST_GROWTH * first.gatewayHeap, figures);
+                assertTrue(last.snapshot <= MOST_SNAPSHOT_GROWTH * first.snapshot, figures);
+                assertTrue(last.nodeHeap <= mostHeapGrowth * first.nodeHeap, figures);
+                assertTrue(last.gatewayHeap <= mostHeapGrowth * first.gatewayHeap, figures);
                 for (int id : List.of(FIRST_FUTURE, FIRST_FUTURE + rounds * FUTURES_A_ROUND - 1)) {
                     assertEquals(
                             "F" + id % SYMBOLS + " 100.00 ",
