@@ -143,9 +143,13 @@ public final class ReportFormatter {
         return switch (report.ordStatus()) {
             case CANCELED -> "cancelled";
             case FILLED, EXPIRED, REJECTED -> Wording.word(report.ordStatus());
-            default ->
-                terms == null || terms.standing() == Standing.ACTIVE ? "resting" : Wording.word(terms.standing());
+            default -> workingState() == Standing.ACTIVE ? "resting" : Wording.word(workingState());
         };
+    }
+
+    /** The fill of a plain order has attributes only for its fee, and they state no working state. */
+    private Standing workingState() {
+        return terms == null || terms.standing() == Standing.NULL_VAL ? Standing.ACTIVE : terms.standing();
     }
 
     /** {@code resting: 60 open, 40 filled}. */
@@ -250,8 +254,7 @@ public final class ReportFormatter {
                 .put("open", quantity(report.leavesQty()))
                 .put("filled", quantity(report.cumQty()))
                 .put("status", report.ordStatus())
-                .optional(
-                        "standing", report.leavesQty() == 0 ? null : terms == null ? Standing.ACTIVE : terms.standing())
+                .optional("standing", report.leavesQty() == 0 ? null : workingState())
                 .optional("reason", reason())
                 .optional("refusal", refusal() == null ? null : refusal().json())
                 .optional("quote", report.flags().quote() ? true : null)

@@ -1,6 +1,7 @@
 package org.tallystick.terminal.shell;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -52,6 +53,7 @@ final class MoneyCommandsTest {
             if (parts[i].startsWith(LAUNCHER)) {
                 for (String line : parts[i].lines().toList()) {
                     printed = seat.type(line.replaceFirst(" +#.*", "")).done();
+                    assertFalse(printed.contains("null-val"), printed);
                 }
             } else {
                 assertEquals(timeless(parts[i]), timeless(printed));
