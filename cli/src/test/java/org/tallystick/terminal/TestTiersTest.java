@@ -72,6 +72,16 @@ class TestTiersTest {
         assertTrue(smaller.size() <= MAX_METHODS_OUTSIDE, smaller.size() + " methods are outside CI");
     }
 
+    /** Maven would pass a part whose class was renamed, and run nothing. */
+    @Test
+    void shouldNameOnlyExistingClassesInTheLongTests() throws IOException {
+        List<String> names = CLASSES.stream().map(TestClass::name).toList();
+        Pattern.compile("\\w+Test\\b")
+                .matcher(Files.readString(MainSource.ROOT.resolve("scripts/long-tests.sh")))
+                .results()
+                .forEach(named -> assertTrue(names.contains(named.group()), named.group()));
+    }
+
     @ParameterizedTest
     @ValueSource(
             strings = {
