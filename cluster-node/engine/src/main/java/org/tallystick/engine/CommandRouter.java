@@ -73,17 +73,20 @@ final class CommandRouter {
         long accountRevision = venue.accounts().ids().revision();
         RejectReason reason = RejectReason.NONE;
         switch (CommandHandler.of(templateId)) {
-            case LISTS ->
+            case LISTS -> {
                 reason = templateId == ListRequestDecoder.TEMPLATE_ID
                         ? lists.answer(session, listRequest.wrap(buffer, body, blockLength, version))
                         : RejectReason.UNKNOWN_TEMPLATE;
+            }
             case NOTES -> notes.dispatch(session, templateId, buffer, body);
             case TOKENS -> tokens.dispatch(session, templateId, version, blockLength, buffer, body);
             case ADMIN -> admin.dispatch(session, templateId, version, blockLength, buffer, body);
             case CONTROLS -> controls.dispatch(session, templateId, buffer, body);
             case CLEARING -> clearing.dispatch(session, templateId, buffer, body);
             case CHANGES -> changes.dispatch(session, templateId, buffer, body);
-            default -> reason = RejectReason.UNKNOWN_TEMPLATE;
+            default -> {
+                reason = RejectReason.UNKNOWN_TEMPLATE;
+            }
         }
         if (instrumentRevision != venue.exchange().instruments().ids().revision()
                 || templateId == AccountClosureRequestDecoder.TEMPLATE_ID
@@ -104,14 +107,14 @@ final class CommandRouter {
             return RejectReason.NO_GENESIS;
         }
         int body = offset + MessageHeaderDecoder.ENCODED_LENGTH;
-        switch (CommandHandler.of(templateId)) {
-            case SESSION ->
+        return switch (CommandHandler.of(templateId)) {
+            case SESSION -> {
                 sessions.dispatch(connectionId, templateId, message.version(), message.blockLength(), buffer, body);
+                yield RejectReason.NONE;
+            }
             case CLUSTER ->
-                reason = cluster.dispatch(
-                        connectionId, templateId, message.version(), message.blockLength(), buffer, body);
-            default -> reason = RejectReason.UNKNOWN_TEMPLATE;
-        }
-        return reason;
+                cluster.dispatch(connectionId, templateId, message.version(), message.blockLength(), buffer, body);
+            default -> RejectReason.UNKNOWN_TEMPLATE;
+        };
     }
 }
