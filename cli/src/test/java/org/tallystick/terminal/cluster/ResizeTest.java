@@ -100,7 +100,17 @@ final class ResizeTest {
     }
 
     @Test
+    void shouldKeepReadersOfAPurgedRecordUpToThreeNodes() throws Exception {
+        resizeWithReaders(3, 1);
+    }
+
+    @Test
+    @Tag("campaign")
     void shouldKeepReadersOfAPurgedRecordWithoutAGap() throws Exception {
+        resizeWithReaders(3, 5, 3, 1);
+    }
+
+    private void resizeWithReaders(int... sizes) throws Exception {
         cluster(DONE, "start");
         SteadyTrading trading = new SteadyTrading(nodes);
         String export = "--dir @/b --to duckdb:@/store.duckdb";
@@ -112,7 +122,7 @@ final class ResizeTest {
                 cluster(DONE, "purge --backup @/b");
             });
         }
-        for (int size : new int[] {3, 5, 3, 1}) {
+        for (int size : sizes) {
             trading.through("to " + size, () -> resize(size));
             readers.forEach(line -> nodes.expect(DONE, line));
             nodes.expect(DONE, "log export " + export);

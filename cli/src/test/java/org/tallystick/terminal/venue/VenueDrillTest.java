@@ -81,6 +81,7 @@ final class VenueDrillTest {
     }
 
     @Test
+    @Tag("campaign")
     void shouldTradeAgainWithTwoShards() throws Exception {
         drill(2);
     }

@@ -191,10 +191,20 @@ class BinaryCrowdTest {
     }
 
     @Test
+    void shouldServe50ClientsOfWhich2NeverRead() throws Exception {
+        serve(48, 2, 0);
+    }
+
+    @Test
+    @Tag("campaign")
     void shouldServe500ClientsOfWhich50NeverRead() throws Exception {
+        serve(450, 40, 5);
+    }
+
+    private void serve(int readers, int deafTraders, int deafOfEachFeed) throws Exception {
         SynchronizedHistogram times = new SynchronizedHistogram(2);
         AtomicBoolean areAllIn = new AtomicBoolean();
-        for (int i = 0; i < 450; i++) {
+        for (int i = 0; i < readers; i++) {
             int number = i;
             BinaryClient client = logOn(ORDERS, i);
             repeat(client, 500, () -> {
@@ -204,20 +214,22 @@ class BinaryCrowdTest {
                 return null;
             });
         }
-        for (int i = 450; i < 500; i++) {
-            GatewayService service = i < 490 ? ORDERS : i < 495 ? PUBLIC_FEED : OWN_VIEW;
-            neverRead(logOn(service, i), i, service == ORDERS ? areAllIn : new AtomicBoolean());
+        int traders = readers + deafTraders;
+        int deaf = deafTraders + 2 * deafOfEachFeed;
+        for (int i = readers; i < readers + deaf; i++) {
+            GatewayService service = i < traders ? ORDERS : i < traders + deafOfEachFeed ? PUBLIC_FEED : OWN_VIEW;
+            neverRead(logOn(service, i), i, 1_600 / deafTraders, service == ORDERS ? areAllIn : new AtomicBoolean());
         }
-        assertEquals(490, metric("clients{service=\"orders\"}"));
+        assertEquals(traders, metric("clients{service=\"orders\"}"));
         times.reset();
         areAllIn.set(true);
 
         assertTrue(Polling.within(
                 Duration.ofMinutes(3),
-                () -> metric("goodbyes_total{reason=\"slow_consumer\"}") == 50,
+                () -> metric("goodbyes_total{reason=\"slow_consumer\"}") == deaf,
                 () -> LockSupport.parkNanos(500_000_000)));
 
-        assertEquals(450, metric("clients{service=\"orders\"}"));
+        assertEquals(readers, metric("clients{service=\"orders\"}"));
         System.out.printf(
                 "%d orders of the others meanwhile: p50 %.1f ms, p99 %.1f ms%n",
                 times.getTotalCount(), times.getValueAtPercentile(50) / 1e6, times.getValueAtPercentile(99) / 1e6);
@@ -225,11 +237,11 @@ class BinaryCrowdTest {
         Polling.await(() -> metric("clients{service=\"orders\"}") == 0 && metric("pending_connections") == 0);
     }
 
-    private void neverRead(BinaryClient client, int number, AtomicBoolean sendsOrders) {
+    private void neverRead(BinaryClient client, int number, int burst, AtomicBoolean sendsOrders) {
         repeat(client, 200, () -> {
             try {
                 client.heartbeat();
-                for (int i = 0; i < 40 && sendsOrders.get(); i++) {
+                for (int i = 0; i < burst && sendsOrders.get(); i++) {
                     client.send(client.bid(1 + number % FIRMS, 1, TimeInForce.IOC));
                 }
                 return null;
@@ -240,7 +252,17 @@ class BinaryCrowdTest {
     }
 
     @Test
+    void shouldAdmitAndServeATraderDuringAShortFlood() throws Exception {
+        flood(200);
+    }
+
+    @Test
+    @Tag("campaign")
     void shouldAdmitAndServeATraderDuringAFloodOfWrongLogonsFromItsOwnAddress() throws Exception {
+        flood(1_500);
+    }
+
+    private void flood(int wrongLogons) throws Exception {
         BinaryClient trader = logOn(ORDERS, 0);
         repeat(trader, 20, () -> {
             trade(trader, 0, 1);
@@ -258,7 +280,7 @@ class BinaryCrowdTest {
         // The first late trader has the key that the impostors name, and comes after them.
         Polling.await(() -> metric("goodbyes_total{reason=\"logon_rejected\"}") >= 50);
 
-        for (int i = 1; metric("goodbyes_total{reason=\"logon_rejected\"}") < 1_500; i++) {
+        for (int i = 1; metric("goodbyes_total{reason=\"logon_rejected\"}") < wrongLogons; i++) {
             try (BinaryClient late = logOn(ORDERS, i)) {
                 trade(late, i, 1);
             }

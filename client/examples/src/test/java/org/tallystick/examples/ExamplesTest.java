@@ -41,7 +41,7 @@ import org.tallystick.testing.Seeded;
 /** The examples on three node processes, whose leader is killed again and again. */
 @Tag("process")
 class ExamplesTest {
-    private static final int KILLS = Integer.getInteger("tallystick.maker.kills", 2);
+    private static final int KILLS = Integer.getInteger("tallystick.maker.kills", 1);
     private static final int FILLS_PER_LEADER = 100;
 
     private final AtomicLong takerFills = new AtomicLong();

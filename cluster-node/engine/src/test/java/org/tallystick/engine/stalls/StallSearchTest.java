@@ -42,6 +42,7 @@ class StallSearchTest {
 
     /** With few kinds of move, and guided by the trades of later aggressors, so that easier stalls do not hide this one. */
     @Test
+    @Tag("campaign")
     void shouldFindPegsThatMeetAnIcebergUnderVersion4() {
         StallSearch search = new StallSearch(SEED, 4, List.of(Move.Kind.PEG, Move.Kind.ICEBERG, Move.Kind.LIMIT));
 

@@ -50,7 +50,7 @@ final class Browser implements AutoCloseable {
     Browser(int driverPort) {
         DEV_TOOLS.setLevel(Level.SEVERE);
         ChromeOptions options = new ChromeOptions()
-                .setBinary(onPath("chromium").orElseThrow())
+                .setBinary(chromium().orElseThrow())
                 .addArguments(
                         "--headless",
                         "--disable-gpu",
@@ -81,8 +81,13 @@ final class Browser implements AutoCloseable {
 
     static void assumeInstalled() {
         assumeTrue(
-                onPath("chromium").isPresent() && onPath("chromedriver").isPresent(),
+                chromium().isPresent() && onPath("chromedriver").isPresent(),
                 "the tests of the page need chromium and chromedriver on the PATH");
+    }
+
+    /** The headless shell is the same engine without the browser's own interface, and needs less CPU time. */
+    private static Optional<File> chromium() {
+        return onPath("chromium-headless-shell").or(() -> onPath("chromium"));
     }
 
     private static Optional<File> onPath(String program) {
