@@ -45,8 +45,9 @@ tests reports 10 'every report of 100,000 fills, through absences and a leader k
     burst=100000 recovery.full=true
 tests damage 5 'power losses, flipped bits and solvency checks of the record' \
     archive-tools PowerLossTest,RandomDamageTest,SolvencyCheckTest holes.rounds=50 damage.flips=300 solvency.seeds=1000
-tests clusters 10 'more pauses, more clients, and a crash with 10,000 accounts' \
-    cluster-node/system-tests ProcessesTest,ManyClientsTest,LongLifeTest,CrashTest system.long=true crash.accounts=10000
+tests clusters 10 'more pauses, clients and kills of the relay, and a crash with 10,000 accounts' \
+    cli,cluster-node/system-tests ProcessesTest,ManyClientsTest,LongLifeTest,CrashTest,RelayProcessTest \
+    system.long=true relay.kills=12 crash.accounts=10000
 part venues 60 '10,000 simulated venues, dense with faults' scripts/simulate-venue.sh --seeds 10000
 part years 60 '20 simulated venues, ten years each' scripts/simulate-venue.sh --seeds 20 --years 10
 part fuzz 60 'all decoders and parsers, with Jazzer' scripts/fuzz.sh --total --seed 1 3600

@@ -23,7 +23,10 @@ import org.tallystick.testing.TestJvm;
 @Tag("process")
 @Timeout(900)
 final class RelayProcessTest {
-    private static final int KILLS = 12;
+    private static final int KILLS = Integer.getInteger("tallystick.relay.kills", 2);
+    /** A kill may come after the last transfer. Then more follow. */
+    private static final int MOST_KILLS = KILLS + 10;
+
     private static final int SENT_A_ROUND = 60;
     private static final int FUNDS = 100_000;
 
@@ -53,7 +56,8 @@ final class RelayProcessTest {
                     .done();
             seat.alone("shards relay --once").done();
             int killsAtWork = 0;
-            for (int kill = 0; kill < KILLS; kill++) {
+            int kills = 0;
+            for (; kills < (killsAtWork > 0 ? KILLS : MOST_KILLS); kills++) {
                 seat.type(IntStream.range(0, SENT_A_ROUND)
                                 .mapToObj(i -> "money send USD ALICE --no-wait "
                                         + (i % 2 == 0 ? "3 --shard 0 --to-shard 1" : "2 --shard 1 --to-shard 0"))
@@ -70,11 +74,11 @@ final class RelayProcessTest {
             }
             seat.alone("shards relay --once").says("in flight: 0");
 
-            int net = KILLS * SENT_A_ROUND / 2;
+            int net = kills * SENT_A_ROUND / 2;
             assertEquals(
                     List.of(Integer.toString(FUNDS - net), Integer.toString(FUNDS + net)),
                     seat.type("account balances --as ALICE --json").json().findValuesAsText("balance"));
-            System.out.printf("%d transfers, %d kills, %d of them at work%n", KILLS * SENT_A_ROUND, KILLS, killsAtWork);
+            System.out.printf("%d transfers, %d kills, %d of them at work%n", kills * SENT_A_ROUND, kills, killsAtWork);
             assertTrue(killsAtWork > 0);
         }
     }
