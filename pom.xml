@@ -108,9 +108,10 @@
     <!-- The JDK knows no such launch mechanism, so a test that starts a process fails with this name in its error. -->
     <no.process.jvm>-Djdk.lang.Process.launchMechanism=this_test_needs_the_tag_process -Djdk.attach.allowAttachSelf=true</no.process.jvm>
 
-    <!-- Up to three test processes at once, each with its own 2,700 ports from 10000, 20000 or 30000. -->
+    <!-- Two test processes at once. Each has one range of ports for its local clusters, and one for TestPorts. -->
     <test.forks>2</test.forks>
-    <test.ports>${surefire.forkNumber}0000-${surefire.forkNumber}2699</test.ports>
+    <test.ports>${surefire.forkNumber}4000-${surefire.forkNumber}9999</test.ports>
+    <test.other.ports>${surefire.forkNumber}0000-${surefire.forkNumber}3999</test.other.ports>
 
     <!-- What tests print goes to target/surefire-reports/CLASS-output.txt. See the profile chosen-tests. -->
     <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
@@ -498,7 +499,7 @@
             <forkCount>${test.forks}</forkCount>
             <!-- Jazzer loads an agent, which makes the JVM warn about class-data sharing. -->
             <argLine>${jvm.opens} --add-opens java.base/sun.nio.ch=ALL-UNNAMED -XX:+EnableDynamicAgentLoading ${test.jvm}
-              -XX:-PrintWarnings -XX:+UseSerialGC -Dtallystick.ports=${test.ports} ${jdk.jvm} ${quick.jvm}</argLine>
+              -XX:-PrintWarnings -XX:+UseSerialGC -Dtallystick.ports=${test.ports} -Dtallystick.other.ports=${test.other.ports} ${jdk.jvm} ${quick.jvm}</argLine>
             <!-- A shutdown hook deletes the files of the tests' PostgreSQL, which can take over 30 s on a slow disk. -->
             <forkedProcessExitTimeoutInSeconds>180</forkedProcessExitTimeoutInSeconds>
             <trimStackTrace>false</trimStackTrace>
@@ -697,13 +698,12 @@
       </properties>
     </profile>
     <profile>
-      <!-- What CI runs after the first tier. These tests often wait, so three share two cores. -->
+      <!-- What CI runs after the first tier. -->
       <id>slow</id>
       <properties>
         <groups>process,slow</groups>
         <excludedGroups>campaign</excludedGroups>
         <quick.jvm/>
-        <test.forks>3</test.forks>
         <surefire.reportNameSuffix>slow</surefire.reportNameSuffix>
       </properties>
     </profile>

@@ -16,7 +16,8 @@
   <properties>
     <!-- One process with all ports, so that recordings and servers are made once; see junit-platform.properties. -->
     <test.forks>1</test.forks>
-    <test.ports>11000-29999</test.ports>
+    <test.ports>20000-29999</test.ports>
+    <test.other.ports>10000-19999</test.other.ports>
   </properties>
 
   <dependencies>

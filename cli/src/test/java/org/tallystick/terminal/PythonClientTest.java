@@ -14,6 +14,7 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.tallystick.node.local.TestPorts;
 import org.tallystick.testing.Seeded;
 import org.tallystick.testing.TestJvm;
 
@@ -21,7 +22,7 @@ import org.tallystick.testing.TestJvm;
 @Tag("process")
 final class PythonClientTest {
     private static final Path ROOT = Path.of(System.getProperty("tallystick.root"));
-    private static final String PORTS = System.getProperty("tallystick.ports", "11000-19999");
+    private static final String PORTS = System.getProperty("tallystick.ports", "20000-29999");
     private static final String LIBRARIES = "httpx websocket pandas matplotlib pytest setuptools ensurepip";
     private static final String HAS_LIBRARIES = "import sys, importlib.util as u;"
             + " sys.exit(sys.version_info < (3, 10) or not all(map(u.find_spec, sys.argv[1].split())))";
@@ -42,18 +43,19 @@ final class PythonClientTest {
     private void pytest(String selection) throws IOException, InterruptedException {
         Path log = folder.resolve("pytest.log");
         ProcessBuilder builder = new ProcessBuilder(
-                        python(), "-B", "-m", "pytest", "-qrP", "-pno:cacheprovider", "-m", selection)
+                        python(), "-B", "-m", "pytest", "-qrP", "--durations=10", "-pno:cacheprovider", "-m", selection)
                 .directory(ROOT.resolve("client/python").toFile())
                 .redirectErrorStream(true)
                 .redirectOutput(log.toFile());
         builder.command().add("--basetemp=" + folder.resolve("tests"));
         builder.environment().put("TALLY", launcher().toString());
-        builder.environment().put("TALLYSTICK_PORTS", PORTS);
+        builder.environment().put("TALLYSTICK_PORTS", TestPorts.RANGE);
         builder.environment().put("TALLYSTICK_SEED", Long.toString(Seeded.seed(1)));
         Process pytest = builder.start();
         try {
             assertTrue(pytest.waitFor(15, TimeUnit.MINUTES), "pytest has not ended");
             assertEquals(0, pytest.exitValue(), Files.readString(log));
+            Files.copy(log, System.out);
         } finally {
             pytest.descendants().forEach(ProcessHandle::destroy);
             pytest.destroy();
