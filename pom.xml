@@ -27,7 +27,7 @@
     <module>venue-simulator</module>
     <module>perf</module>
     <module>cli</module>
-    <!-- Last: Surefire gives the numbers of its four forks to later modules too, and their ports would be above 32767. -->
+    <!-- Last: Surefire gives the numbers of its three forks to later modules too, and their ports would be above 32767. -->
     <module>cluster-node/system-tests</module>
   </modules>
 
