@@ -125,7 +125,7 @@ def test_values_contracts_and_reports(flow, tmp_path, cash):
     }
 
 
-@pytest.mark.parametrize("cash", [pytest.param(None, marks=pytest.mark.slow), 200_000])
+@pytest.mark.parametrize("cash", [pytest.param(None, marks=pytest.mark.campaign), 200_000])
 def test_plain_commands_answer_as_the_gateway_does(day, cash):
     """The second run takes every request through the gateway's routes."""
 
@@ -313,7 +313,7 @@ def test_a_cme_future_makes_fifty_dollars_a_point(tmp_path):
 
 
 @needs_data
-@pytest.mark.slow
+@pytest.mark.campaign
 def test_states_the_drift_of_the_shanghai_day():
     def best_prices(trades, **options):
         with Backtest(DATA / "sse-600519-20230207/flow.csv.gz", start="2023-02-07 01:30", **options) as test:

@@ -17,8 +17,6 @@ import pytest
 from conftest import PATIENCE, SEED, TALLY, free_port, tally, wait_until
 from tallystick import Backtest, Client, Refused
 
-pytestmark = pytest.mark.slow
-
 
 class Gateway:
     def __init__(self, cluster):
@@ -241,7 +239,7 @@ def backtest(flow, pause):
     return fills, [(step.time, step.rows, step.profit, step.fees, step.positions) for step in result.curve]
 
 
-@pytest.mark.parametrize("profile", ["auction-day", "all-types"])
+@pytest.mark.parametrize("profile", ["auction-day", pytest.param("all-types", marks=pytest.mark.campaign)])
 def test_a_backtest_gives_the_same_result_at_any_speed(tmp_path, profile):
     flow = tmp_path / "day.csv"
     tally("flow", "generate", "--profile", profile, "--count=20000", "--out", flow)

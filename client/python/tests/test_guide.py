@@ -84,7 +84,6 @@ def test_runs_one_strategy_in_a_backtest_and_against_the_demo(work):
         run_examples(export, work)
 
 
-@pytest.mark.slow
 def test_trades_in_a_paper_market(work):
     install, generate, *_, paper = blocks("sh")
     shell(install + generate, work)

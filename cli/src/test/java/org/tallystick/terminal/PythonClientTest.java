@@ -32,12 +32,13 @@ final class PythonClientTest {
 
     @Test
     void shouldPassTheTestsOfThePackageAndItsGuide() throws Exception {
-        pytest("not slow");
+        pytest("not campaign");
     }
 
     @Test
-    void shouldKeepEveryFillThroughKillsAndRepeatABacktest() throws Exception {
-        pytest("slow");
+    @Tag("campaign")
+    void shouldPassTheBacktestsOfMoreAndLongerDays() throws Exception {
+        pytest("campaign");
     }
 
     private void pytest(String selection) throws IOException, InterruptedException {
@@ -53,7 +54,7 @@ final class PythonClientTest {
         builder.environment().put("TALLYSTICK_SEED", Long.toString(Seeded.seed(1)));
         Process pytest = builder.start();
         try {
-            assertTrue(pytest.waitFor(15, TimeUnit.MINUTES), "pytest has not ended");
+            assertTrue(pytest.waitFor(25, TimeUnit.MINUTES), "pytest has not ended");
             assertEquals(0, pytest.exitValue(), Files.readString(log));
             Files.copy(log, System.out);
         } finally {

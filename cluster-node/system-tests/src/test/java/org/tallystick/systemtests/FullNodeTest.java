@@ -251,18 +251,24 @@ class FullNodeTest {
 
     @Test
     @Tag("process")
-    void shouldServeTwoHundredClientsWithTheSharedMemoryOfTheChart() throws Exception {
-        serveTwoHundredClients(1_000);
+    void shouldServeFortyClientsWithTheSharedMemoryOfTheChart() throws Exception {
+        startAsTheChart();
+        trade(Stream.generate(cluster::client).limit(40).toList(), 40, 1_000);
     }
 
+    /** Needs an idle machine: a client whose media driver is starved for 5 s gives its connection up. */
     @Test
     @Tag("campaign")
     @Tag("process")
     void shouldTakeFiveMillionOrdersOfTwoHundredClients() throws Exception {
-        serveTwoHundredClients(25_000);
+        startAsTheChart();
+        List<TestClient> clients = new ArrayList<>();
+        String reason = fill(TestClient.OPERATOR, clients);
+        assertTrue(clients.size() >= 200 && reason.contains("shared memory"), reason);
+        trade(clients, 200, 25_000);
     }
 
-    private void serveTwoHundredClients(int ordersOfEach) throws Exception {
+    private void startAsTheChart() throws Exception {
         String confine = "exec unshare -m sh -c 'mount -t tmpfs -o size=512m tmpfs /dev/shm && exec \"$@\"' sh \"$@\"";
         assumeTrue(
                 new ProcessBuilder("sh", "-c", confine, "sh", "true").start().waitFor() == 0,
@@ -276,11 +282,12 @@ class FullNodeTest {
         cluster.process(0).jvmFlags("-Xmx2g");
         cluster.node(0).start();
         openMarket();
-        List<TestClient> clients = new ArrayList<>();
-        String reason = fill(TestClient.OPERATOR, clients);
-        assertTrue(clients.size() >= 200 && reason.contains("shared memory"), reason);
+    }
+
+    private void trade(List<TestClient> connected, int traders, int ordersOfEach) {
+        List<TestClient> clients = new ArrayList<>(connected);
         clients.add(operator);
-        List<TestSession> sessions = IntStream.range(0, 200)
+        List<TestSession> sessions = IntStream.range(0, traders)
                 .mapToObj(i -> clients.get(i).open(SessionConfig.of(TestClient.OPERATOR, "s" + i)))
                 .toList();
 
@@ -305,7 +312,6 @@ class FullNodeTest {
                 "lost connections");
         cluster.client("BOB").attach("main");
         assertTrue(cluster.node(0).isRunning());
-        System.out.println(reason);
     }
 
     private static boolean order(TestSession session, long id) {
