@@ -27,7 +27,6 @@
     <module>venue-simulator</module>
     <module>perf</module>
     <module>cli</module>
-    <!-- Last: Surefire gives the numbers of its three forks to later modules too, and their ports would be above 32767. -->
     <module>cluster-node/system-tests</module>
   </modules>
 

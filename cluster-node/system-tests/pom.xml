@@ -16,10 +16,6 @@
   <properties>
     <!-- Tests that take minutes run with -Dtallystick.system.long=true. -->
     <tallystick.system.long>false</tallystick.system.long>
-    <!-- These tests often wait for timeouts: three at once, on the ports 21000 to 23999 and 11000 to 13999. -->
-    <test.forks>3</test.forks>
-    <test.ports>2${surefire.forkNumber}000-2${surefire.forkNumber}999</test.ports>
-    <test.other.ports>1${surefire.forkNumber}000-1${surefire.forkNumber}999</test.other.ports>
     <!-- The first tier has a real cluster here. -->
     <no.process.jvm/>
   </properties>
