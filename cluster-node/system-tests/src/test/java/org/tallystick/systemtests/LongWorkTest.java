@@ -66,6 +66,8 @@ class LongWorkTest implements ConnectionListener, SessionListener {
     private static final long PRICE = 10_000;
     private static final Duration BETWEEN_LOOKS = Duration.ofMillis(20);
     private static final Duration USUAL_HEARTBEAT_TIMEOUT = NodeConfig.defaultHeartbeatTimeout(Durability.MEMORY);
+    /** The small sizes run beside other tests, which can keep a leader from the CPU for the usual timeout. */
+    private static final Duration SHARED_HEARTBEAT_TIMEOUT = Duration.ofSeconds(5);
 
     @RegisterExtension
     final TestClusters clusters = new TestClusters();
@@ -85,7 +87,7 @@ class LongWorkTest implements ConnectionListener, SessionListener {
 
     @Test
     void shouldRunAShortCascadeOfStops() {
-        cascade(5_000, 100);
+        cascade(5_000, 50, SHARED_HEARTBEAT_TIMEOUT);
     }
 
     @Test
@@ -95,12 +97,12 @@ class LongWorkTest implements ConnectionListener, SessionListener {
             matches = "true",
             disabledReason = "long: runs with -Dtallystick.system.long=true")
     void shouldRunACascadeOfStops() {
-        cascade(STOPS, Integer.getInteger("tallystick.system.step", STOPS / 10));
+        cascade(STOPS, Integer.getInteger("tallystick.system.step", STOPS / 10), USUAL_HEARTBEAT_TIMEOUT);
     }
 
     /** Each stop buys the one ask whose price elects the next. */
-    private void cascade(int stops, int step) {
-        openMarket(step, USUAL_HEARTBEAT_TIMEOUT);
+    private void cascade(int stops, int step, Duration heartbeatTimeout) {
+        openMarket(step, heartbeatTimeout);
         send(session.order(ABC).sell(1).limit(PRICE)::send);
         for (int i = 0; i < stops; i++) {
             send(session.order(ABC).sell(1).limit(PRICE + i + 1)::send);
@@ -148,7 +150,7 @@ class LongWorkTest implements ConnectionListener, SessionListener {
 
     @Test
     void shouldCloseWithFewDatedAndDayOrders() {
-        closeWith(10_000, 100);
+        closeWith(10_000, 100, SHARED_HEARTBEAT_TIMEOUT);
     }
 
     @Test
@@ -158,12 +160,12 @@ class LongWorkTest implements ConnectionListener, SessionListener {
             matches = "true",
             disabledReason = "long: runs with -Dtallystick.system.long=true")
     void shouldCloseWithDatedAndDayOrders() {
-        closeWith(ORDERS, Integer.getInteger("tallystick.system.step", ORDERS / 100));
+        closeWith(ORDERS, Integer.getInteger("tallystick.system.step", ORDERS / 100), USUAL_HEARTBEAT_TIMEOUT);
     }
 
     /** Half of the orders are for the day, the others expire at the time of the close. */
-    private void closeWith(int orders, int step) {
-        openMarket(step, USUAL_HEARTBEAT_TIMEOUT);
+    private void closeWith(int orders, int step, Duration heartbeatTimeout) {
+        openMarket(step, heartbeatTimeout);
         long beganMs = System.currentTimeMillis();
         for (int i = 0; i < orders / 2; i++) {
             send(session.order(ABC).buy(1).limit(PRICE - i % 1000)::send);
