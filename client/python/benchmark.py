@@ -108,9 +108,9 @@ def main() -> int:
         print(f"  start: {spread((each['start'] for each in own), 2)} s")
         if style != "peer":
             print(f"  {own[0]['trips']:.2f} round trips a step; empty: {spread((each['empty'] for each in own), 1)} us")
-            for name, decimals in (("rate", 0), ("start", 2)) if options.peer else ():
+            for name in ("rate", "start") if options.peer else ():
                 ratios = (each[style][name] / each["peer"][name] for each in rounds)
-                print(f"  {name} / peer's: {spread(ratios, decimals)}")
+                print(f"  {name} / peer's: {spread(ratios, 2)}")
     for each in few, many:
         print(f"{each['steps']:,} steps, {each['rate']:,.0f} a second", end="; ")
         print(f"peak memory: Python {each['python']:.0f} MiB, Java {each['java']:.0f} MiB")
