@@ -8,7 +8,7 @@ descriptions=("$@")
 (($#)) || descriptions=("$module/target/openapi.json" "$module/target/openapi-shards.json")
 for description in "${descriptions[@]}"; do
     [[ -f $description ]] || {
-        echo "there is no $description; 'mvn verify' writes the gateway's" >&2
+        echo "there is no $description; 'mvn verify' and 'mvn verify -Pslow' write the gateway's" >&2
         exit 2
     }
 done
