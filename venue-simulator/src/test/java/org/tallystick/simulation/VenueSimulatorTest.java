@@ -114,6 +114,7 @@ class VenueSimulatorTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldGiveTheSameEventsForOneSeedAndForItsPrintedSteps() {
         for (long seed : Seeded.seeds(2)) {
             Simulation simulation = new Simulation(seed, 0, Set.of());

@@ -43,6 +43,7 @@ import org.tallystick.testing.TestNode;
 
 /** Backups of one node: what they hold, what they reject, and what a failure leaves. */
 @Timeout(120)
+@Tag("slow")
 final class BackupTest {
     private static final int ORDERS = 10_000;
     private static final long SHORT_RUN = 600_000;

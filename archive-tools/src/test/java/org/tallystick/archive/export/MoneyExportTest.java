@@ -36,6 +36,7 @@ import org.tallystick.codecs.types.ClockMode;
 import org.tallystick.testing.Golden;
 
 /** A day with money gives the same rows in both databases, and exact files. */
+@Tag("slow")
 final class MoneyExportTest {
     private static final Map<ExportTable, Integer> COLUMNS_OF_VERSION_7 =
             Map.of(ExportTable.REJECTIONS, 46, ExportTable.TRADES, 29);

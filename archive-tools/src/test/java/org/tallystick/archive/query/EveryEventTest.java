@@ -70,6 +70,7 @@ import org.tallystick.node.storage.Frames;
  * Sends every event of the schema through every reader. An engine makes the events, so that they agree with each other
  * and with the log. A new event fails here until the recorded day leads to it.
  */
+@Tag("slow")
 final class EveryEventTest {
     private static final WireSchema SCHEMA = WireSchema.events();
     private static final long SECOND_NS = 1_000_000_000L;

@@ -24,6 +24,7 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.tallystick.archive.scenario.ChangingDay;
@@ -42,6 +43,7 @@ import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.testing.Golden;
 
 /** Every kind of event and every reason, explained. */
+@Tag("slow")
 class ExplainGoldenTest {
     /** Reasons that no event has: said before there is a genesis, or in replies only. */
     private static final Set<RejectReason> IN_NO_EVENT = EnumSet.of(

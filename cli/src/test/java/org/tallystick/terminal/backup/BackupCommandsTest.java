@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -32,6 +33,7 @@ import picocli.CommandLine;
 
 /** The commands that make and read a backup, on the folder of an exchange that ran a small flow. */
 @Timeout(120)
+@Tag("slow")
 final class BackupCommandsTest {
     private static final String FLOW = """
             time_ns,action,symbol,cl_ord_id,side,type,price,qty

@@ -14,6 +14,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,6 +26,7 @@ import org.tallystick.terminal.Tally;
 import org.tallystick.terminal.console.ExitCodes;
 import picocli.CommandLine;
 
+@Tag("slow")
 final class FlowCheckCommandTest {
     private static final String FLOW = """
             time_ns;action;symbol;cl_ord_id;side;type;price;qty;colour

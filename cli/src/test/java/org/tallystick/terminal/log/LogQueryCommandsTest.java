@@ -16,6 +16,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,6 +26,7 @@ import org.tallystick.terminal.console.ExitCodes;
 import picocli.CommandLine;
 
 /** The commands that look into the past of a node, on the folder of an exchange that ran a small flow. */
+@Tag("slow")
 final class LogQueryCommandsTest {
     private static final String FLOW = """
             time_ns,action,symbol,account,cl_ord_id,side,type,price,qty

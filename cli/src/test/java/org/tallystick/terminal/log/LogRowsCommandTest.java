@@ -25,6 +25,7 @@ import org.tallystick.terminal.Tally;
 import org.tallystick.terminal.console.ExitCodes;
 
 /** {@code tally log ls}, {@code dump} and {@code tail} on the folder that a flow run has left. */
+@Tag("slow")
 final class LogRowsCommandTest {
     private static final String FLOW = """
             time_ns,action,symbol,cl_ord_id,side,type,price,qty

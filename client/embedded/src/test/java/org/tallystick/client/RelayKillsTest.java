@@ -7,6 +7,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.tallystick.client.relay.ShardRelay;
@@ -14,6 +15,7 @@ import org.tallystick.client.relay.TransferAudit;
 import org.tallystick.client.relay.TransferSums;
 
 /** Stops the relay after each message that it sends or gets: sent is always received plus returned plus in flight. */
+@Tag("slow")
 class RelayKillsTest {
     /** What else happens at the step. */
     enum Trouble {

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.tallystick.codecs.bundle.BundleWriter;
@@ -24,6 +25,7 @@ import org.tallystick.codecs.types.TimeInForce;
 import org.tallystick.codecs.types.TradingPhase;
 
 /** From command bytes to frames and reports, the engine allocates nothing once it has grown to its work. */
+@Tag("slow")
 class EngineAllocationTest {
     private static final int ROUNDS = 10;
     private static final int CYCLES = 2_000;

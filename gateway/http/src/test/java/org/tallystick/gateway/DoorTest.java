@@ -66,6 +66,7 @@ import org.tallystick.testing.WebClient;
 
 /** Who gets in, at two gateways whose clock the test sets. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("slow")
 class DoorTest {
     private static final String MAKE = "/assets/ABC/orders/makeOrder";
     private static final String BID = "{'side':'buy','type':'limit','qty':1,'limit':9}";

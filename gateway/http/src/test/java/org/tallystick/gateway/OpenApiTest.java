@@ -19,6 +19,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.tallystick.client.BlockingClient;
@@ -205,6 +206,7 @@ class OpenApiTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldDescribeWhatEveryRouteTakesAndAnswers() {
         fixture.user("BOB", gateway)
                 .post(

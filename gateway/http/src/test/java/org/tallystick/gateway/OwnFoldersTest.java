@@ -19,6 +19,7 @@ import java.util.function.Function;
 import java.util.function.ToLongFunction;
 import org.agrona.CloseHelper;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -43,6 +44,7 @@ import org.tallystick.testing.WebClient;
 
 /** Gateways that share nothing but the log and the secret of cookies. */
 @Timeout(120)
+@Tag("slow")
 final class OwnFoldersTest {
     private static final String ALICE = "ALICE";
     private static final String OPEN = "/orders/open";

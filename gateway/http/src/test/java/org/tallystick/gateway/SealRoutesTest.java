@@ -9,6 +9,7 @@ import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.archive.seal.SealSource;
@@ -23,6 +24,7 @@ import org.tallystick.client.seal.SealKey;
 import org.tallystick.client.seal.SignedCheckpoint;
 import org.tallystick.testing.WebClient;
 
+@Tag("slow")
 final class SealRoutesTest {
     private static final String ORDER = "/assets/ABC/orders/makeOrder";
 

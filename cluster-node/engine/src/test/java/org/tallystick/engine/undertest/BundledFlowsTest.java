@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.Random;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.tallystick.codecs.bundle.BundleWriter;
@@ -21,6 +22,7 @@ import org.tallystick.engine.reference.Request;
 import org.tallystick.testing.Seeded;
 
 /** Random flows give the same events and reports however their commands are bundled. */
+@Tag("slow")
 final class BundledFlowsTest {
     private static final int FLOWS = Integer.getInteger("tallystick.bundled.flows", 60);
     private static final int REQUESTS = 600;

@@ -21,6 +21,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import java.util.zip.CRC32;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.archive.store.RowStore;
@@ -51,6 +52,7 @@ import org.tallystick.testing.Damage;
 import org.tallystick.testing.Seeded;
 
 /** A market and a store that begin with a snapshot, beside ones that have read every event. */
+@Tag("slow")
 final class MarketFromStateTest {
     private static final int WINDOW = 300;
     private static final String ELM = "ELM";

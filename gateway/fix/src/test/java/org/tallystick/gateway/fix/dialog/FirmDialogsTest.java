@@ -7,6 +7,7 @@ import static org.tallystick.gateway.fix.RawFixClient.field;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.tallystick.codecs.clearing.ClearingTerms;
 import org.tallystick.codecs.schema.OperatorCommand;
@@ -14,6 +15,7 @@ import org.tallystick.codecs.types.ClearingKind;
 import org.tallystick.codecs.types.TradingPhase;
 
 /** Every order type, and every kind of message that the gateway sends. {@link QuickFixCppTest} runs the same. */
+@Tag("slow")
 class FirmDialogsTest extends FixDialogs {
     private static final String POSITIONS = "710=p|724=0|453=1|448=ME|447=D|452=1|581=1|715=20270104|60=$T|1=";
 
