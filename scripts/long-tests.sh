@@ -3,7 +3,7 @@
 #
 #   scripts/long-tests.sh                runs all parts, and continues after a failure
 #   scripts/long-tests.sh PART...        runs these parts
-#   scripts/long-tests.sh --list         lists the parts, with their approximate times on two cores
+#   scripts/long-tests.sh --list         lists the parts, with their estimated times on two cores
 #   scripts/long-tests.sh --dry-run ...  prints the commands instead of running them
 #
 # Each part writes to target/long-tests/PART.log.
@@ -27,7 +27,7 @@ tests() {
         "-Dsurefire.failIfNoSpecifiedTests=false -Dtest=$5" "${sizes[@]/#/-Dtallystick.}"
 }
 
-part campaigns 20 'the methods that CI leaves out' \
+part campaigns 35 'the methods that CI leaves out' \
     mvn -B verify -Darchive.skip -Dtest.forks=1 -Dgroups=campaign -Dtallystick.system.long=true
 tests flows 15 '20,000 random flows against the reference engine' \
     cluster-node/engine RandomFlowsTest,ListPagesTest random.flows=20000 list.orders=1000000
@@ -48,7 +48,7 @@ tests damage 5 'power losses, flipped bits and solvency checks of the record' \
 tests clusters 10 'more pauses, clients and kills of the relay, and a crash with 10,000 accounts' \
     cli,cluster-node/system-tests ProcessesTest,ManyClientsTest,LongLifeTest,CrashTest,RelayProcessTest \
     system.long=true relay.kills=12 crash.accounts=10000
-part venues 60 '10,000 simulated venues, dense with faults' scripts/simulate-venue.sh --seeds 10000
+part venues 20 '10,000 simulated venues, dense with faults' scripts/simulate-venue.sh --seeds 10000
 part years 60 '20 simulated venues, ten years each' scripts/simulate-venue.sh --seeds 20 --years 10
 part fuzz 60 'all decoders and parsers, with Jazzer' scripts/fuzz.sh --total --seed 1 3600
 part torture 5 'faults of processes, network and disk (root)' scripts/tally cluster torture --faults all --out $out/torture
