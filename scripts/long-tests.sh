@@ -31,7 +31,7 @@ part campaigns 35 'the methods that CI leaves out' \
     mvn -B verify -Darchive.skip -Dtest.forks=1 -Dgroups=campaign -Dtallystick.system.long=true
 tests flows 15 '20,000 random flows against the reference engine' \
     cluster-node/engine RandomFlowsTest,ListPagesTest random.flows=20000 list.orders=1000000
-tests theft 5 '50,000 plays of the search for theft' \
+tests theft 2 '50,000 plays of the search for theft' \
     cluster-node/engine TheftSearchTest collusion.plays=50000
 tests stalls 5 '50,000 plays of the search for stalls' \
     cluster-node/engine StallSearchTest stalls.plays=50000
