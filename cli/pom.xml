@@ -16,6 +16,8 @@
   <properties>
     <!-- Where the first two releases left their jars. Users' scripts still name it. -->
     <former.target>${project.basedir}/../client/terminal/target</former.target>
+    <!-- Set by the profile installed. -->
+    <shared.classes.jvm/>
   </properties>
 
   <dependencies>
@@ -128,7 +130,7 @@
         <configuration>
           <environmentVariables>
             <!-- For the nodes that tests start. -->
-            <JAVA_TOOL_OPTIONS>${test.jvm}</JAVA_TOOL_OPTIONS>
+            <JAVA_TOOL_OPTIONS>${test.jvm} ${shared.classes.jvm}</JAVA_TOOL_OPTIONS>
           </environmentVariables>
         </configuration>
       </plugin>
@@ -260,6 +262,18 @@
   </build>
 
   <profiles>
+    <profile>
+      <!-- The processes of tests start from the class-data archive of .ci/share-classes. -->
+      <id>installed</id>
+      <activation>
+        <property>
+          <name>test.installed</name>
+        </property>
+      </activation>
+      <properties>
+        <shared.classes.jvm>"-XX:SharedArchiveFile=${test.installed}/classes.jsa" -Xlog:cds*=off -XX:CompileThresholdScaling=3</shared.classes.jvm>
+      </properties>
+    </profile>
     <profile>
       <!-- The archive that runs without the checkout. scripts/tally builds without it. -->
       <id>archive</id>
