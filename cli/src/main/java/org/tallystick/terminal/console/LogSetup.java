@@ -46,6 +46,8 @@ public final class LogSetup extends ContextAwareBase implements Configurator {
         if (!level.isGreaterOrEqual(Level.INFO)) {
             WIRE_LOGGERS.forEach(name -> loggers.getLogger(name).setLevel(Level.INFO));
         }
+        // It warns on a host without a MAC address, which Netty only wants for the ids of its channels.
+        loggers.getLogger("io.netty.util.internal.MacAddressUtil").setLevel(Level.OFF);
         if (!wanted.isBlank() && Level.toLevel(wanted, null) == null) {
             root.warn("{}={} is ignored: expected off, error, warn, info or debug", VARIABLE, wanted);
         }
