@@ -166,6 +166,7 @@ class LongWorkTest implements ConnectionListener, SessionListener {
     /** Half of the orders are for the day, the others expire at the time of the close. */
     private void closeWith(int orders, int step, Duration heartbeatTimeout) {
         openMarket(step, heartbeatTimeout);
+        send(() -> session.command(TestClient.noReserve()));
         long beganMs = System.currentTimeMillis();
         for (int i = 0; i < orders / 2; i++) {
             send(session.order(ABC).buy(1).limit(PRICE - i % 1000)::send);

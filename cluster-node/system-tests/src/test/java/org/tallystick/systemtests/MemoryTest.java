@@ -29,6 +29,7 @@ import org.tallystick.client.ExchangeSession;
 import org.tallystick.client.GenesisParameters;
 import org.tallystick.client.SessionConfig;
 import org.tallystick.client.SessionListener;
+import org.tallystick.codecs.Rules;
 import org.tallystick.codecs.types.ClockMode;
 import org.tallystick.codecs.types.InstrumentKind;
 import org.tallystick.codecs.types.RejectReason;
@@ -168,6 +169,9 @@ class MemoryTest implements ConnectionListener, SessionListener {
     private void fillAndRestart(LocalClusterConfig config, GenesisParameters genesis, boolean isCostly) {
         long bound = genesis.maxOpenOrders();
         open(config, genesis);
+        if (new Rules(genesis.rulesVersion()).has(Rules.Feature.SHARES)) {
+            send(() -> session.command(TestClient.noReserve()));
+        }
         step("filled", bound, () -> {
             for (long i = 0; i < bound + REFUSED; i++) {
                 long number = i;

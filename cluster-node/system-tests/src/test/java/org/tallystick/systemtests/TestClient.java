@@ -18,6 +18,7 @@ import org.tallystick.client.ExchangeSession;
 import org.tallystick.client.GenesisParameters;
 import org.tallystick.client.SessionConfig;
 import org.tallystick.codecs.entry.GenesisAckDecoder;
+import org.tallystick.codecs.schema.OperatorCommand;
 import org.tallystick.codecs.types.ClockMode;
 import org.tallystick.codecs.types.InstrumentKind;
 import org.tallystick.codecs.types.OrdType;
@@ -229,5 +230,10 @@ final class TestClient implements ConnectionListener, AutoCloseable {
     @Override
     public void close() {
         connection.close();
+    }
+
+    /** The command that lets one participant use the whole of each capacity limit. */
+    static OperatorCommand noReserve() {
+        return OperatorCommand.of("SharesRequest").set("reservePercent", 0).set("guaranteedPercent", 0);
     }
 }
