@@ -87,6 +87,8 @@ class MemoryTest implements ConnectionListener, SessionListener {
         fillAndRestart(
                 LocalClusterConfig.builder(clusters.folder().resolve("c3"))
                         .nodes(3)
+                        // So that the first restart replays the whole log.
+                        .setting("snapshotLogLength", "0")
                         .build(),
                 DEFAULTS,
                 isCostly);
