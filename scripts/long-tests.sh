@@ -3,7 +3,7 @@
 #
 #   scripts/long-tests.sh                runs all parts, and continues after a failure
 #   scripts/long-tests.sh PART...        runs these parts
-#   scripts/long-tests.sh --list         lists the parts, with their estimated times on two cores
+#   scripts/long-tests.sh --list         lists the parts, with their approximate times on two cores
 #   scripts/long-tests.sh --dry-run ...  prints the commands instead of running them
 #
 # Each part writes to target/long-tests/PART.log.
@@ -27,36 +27,36 @@ tests() {
         "-Dsurefire.failIfNoSpecifiedTests=false -Dtest=$5" "${sizes[@]/#/-Dtallystick.}"
 }
 
-part campaigns 35 'the methods that CI leaves out' \
-    mvn -B verify -Darchive.skip -Dtest.forks=1 -Dgroups=campaign -Dtallystick.system.long=true
+part campaigns 30 'the methods that CI leaves out' \
+    mvn -B verify --fail-at-end -Darchive.skip -Dtest.forks=1 -Dgroups=campaign -Dtallystick.system.long=true
 tests flows 15 '20,000 random flows against the reference engine' \
     cluster-node/engine RandomFlowsTest,ListPagesTest random.flows=20000 list.orders=1000000
 tests theft 2 '50,000 plays of the search for theft' \
     cluster-node/engine TheftSearchTest collusion.plays=50000
-tests stalls 5 '50,000 plays of the search for stalls' \
+tests stalls 9 '50,000 plays of the search for stalls' \
     cluster-node/engine StallSearchTest stalls.plays=50000
-tests elections 20 '100,000 simulated runs of elections' \
+tests elections 5 '100,000 simulated runs of elections' \
     cluster-node/simulator "'ElectionsTest#shouldKeep*'" elections.seeds=100000
-tests clients 10 'lossy networks, restored shards, ten million orders (10 GB of temporary files)' \
+tests clients 5 'lossy networks, restored shards, ten million orders (10 GB of temporary files)' \
     client/examples LossyExchangeTest,RandomDialogsTest,RandomRestoresTest,ManyOrdersTest,ExamplesTest \
     lossy.seeds=1000 restores.seeds=300 trader.orders=10000000 maker.kills=10
-tests reports 10 'every report of 100,000 fills, through absences and a leader kill' \
+tests reports 4 'every report of 100,000 fills, through absences and a leader kill' \
     cli,cluster-node/system-tests BurstsTest,BurstsOverTlsTest,AbsentClientTest,LargeCommandTest \
     burst=100000 recovery.full=true
-tests damage 5 'power losses, flipped bits and solvency checks of the record' \
+tests damage 4 'power losses, flipped bits and solvency checks of the record' \
     archive-tools PowerLossTest,RandomDamageTest,SolvencyCheckTest holes.rounds=50 damage.flips=300 solvency.seeds=1000
 tests clusters 10 'more pauses, clients and kills of the relay, and a crash with 10,000 accounts' \
     cli,cluster-node/system-tests ProcessesTest,ManyClientsTest,LongLifeTest,CrashTest,RelayProcessTest \
     system.long=true relay.kills=12 crash.accounts=10000
-part venues 20 '10,000 simulated venues, dense with faults' scripts/simulate-venue.sh --seeds 10000
-part years 60 '20 simulated venues, ten years each' scripts/simulate-venue.sh --seeds 20 --years 10
-part fuzz 60 'all decoders and parsers, with Jazzer' scripts/fuzz.sh --total --seed 1 3600
-part torture 5 'faults of processes, network and disk (root)' scripts/tally cluster torture --faults all --out $out/torture
+part venues 15 '10,000 simulated venues, dense with faults' scripts/simulate-venue.sh --seeds 10000
+part years 15 '20 simulated venues, ten years each' scripts/simulate-venue.sh --seeds 20 --years 10
+part fuzz 65 'all decoders and parsers, with Jazzer' scripts/fuzz.sh --total --seed 1 3600
+part torture 4 'faults of processes, network and disk (root)' scripts/tally cluster torture --faults all --out $out/torture
 part soak 40 'leader kills, backups and purges under steady load' \
     scripts/tally cluster soak --for 30m --retention 16M --out $out/soak
 part cpp-example 2 'the C++ example, built from the archive' 'mvn -B package -DskipTests && scripts/check-cpp-example.sh'
-part wireguard 3 "the manual's firewall and tunnel (root, WireGuard)" scripts/check-wireguard.sh
-part kubernetes 15 'the Helm chart on a real API server (root, micromamba)' \
+part wireguard 2 "the manual's firewall and tunnel (root, WireGuard)" scripts/check-wireguard.sh
+part kubernetes 12 'the Helm chart on a real API server (root, micromamba)' \
     'mvn -B package -DskipTests && scripts/kubernetes/trial'
 
 list() {
