@@ -207,6 +207,10 @@ public final class ReportBacklog {
                 && (movedSeq != unsentSeq || all.firings - Math.max(movedFiring, begunFiring) < STALLED_FIRINGS);
     }
 
+    boolean hasEnded() {
+        return !equals(ring.backlog);
+    }
+
     void dropSent() {
         dropBelow(unsentSeq);
     }

@@ -107,6 +107,8 @@ public final class ReportBacklogs {
         for (Session session : sessions) {
             session.reports.endBacklog();
         }
+        // At the next firing, an ended backlog would stop its ring from showing evictions to the new one.
+        holders.removeIf(ReportBacklog::hasEnded);
         freeSpare(Integer.MAX_VALUE);
     }
 

@@ -220,6 +220,21 @@ class EgressTest {
         assertEquals("Retransmission 5001-10001", resume(seller.wire));
     }
 
+    @ParameterizedTest(name = "{0} fills before the next firing")
+    @ValueSource(ints = {0, ORDERS})
+    void shouldSendEveryReportWhenALeaderWithABacklogIsElectedAgain(int fills) {
+        Desk seller = seller("seller", 3 * ORDERS);
+        buy(ORDERS);
+        assertEquals("15001-20000", resume(seller.wire));
+        rig.egress.onRole(Cluster.Role.FOLLOWER);
+        rig.egress.onRole(Cluster.Role.LEADER);
+        buy(fills);
+        rig.fire(1);
+        buy(ORDERS);
+
+        assertEquals("20001-" + (25_000 + fills), resume(seller.wire));
+    }
+
     @Test
     void shouldGiveTheMemoryBack() {
         seller("seller", ORDERS).wire.close();
