@@ -66,7 +66,7 @@ public final class RemoteExchange implements ExchangeEndpoint, AutoCloseable {
             HostNames.shortenJvmCache();
             GatewayEndpoint sleeping =
                     from.gateways.withKey(key).timeout(timeout).shard(shard);
-            gateways = threading == Threading.QUIET ? sleeping : sleeping.idle(this::idleStrategy);
+            gateways = threading.sleepsUntilWoken() ? sleeping : sleeping.idle(this::idleStrategy);
             responses = null;
             driver = null;
             aeronFolder = null;
@@ -139,7 +139,7 @@ public final class RemoteExchange implements ExchangeEndpoint, AutoCloseable {
     }
 
     private static ClientDriver launchDriver(Builder from) {
-        return from.isDriven && from.threading == Threading.QUIET
+        return from.isDriven && from.threading.sleepsUntilWoken()
                 ? ClientDriver.launchDrivenQuietly()
                 : ClientDriver.launch(from.threading);
     }
@@ -223,12 +223,12 @@ public final class RemoteExchange implements ExchangeEndpoint, AutoCloseable {
     }
 
     private boolean hasQuietDriver() {
-        return driver != null && threading == Threading.QUIET;
+        return driver != null && threading.sleepsUntilWoken();
     }
 
     @Override
     public IdleStrategy idleStrategy() {
-        if (gateways != null && threading == Threading.QUIET) {
+        if (gateways != null && threading.sleepsUntilWoken()) {
             return gateways.idleStrategy();
         }
         if (hasQuietDriver()) {

@@ -56,7 +56,7 @@ public final class ClientDriver implements AutoCloseable {
     /** Starts one on a thread of its own. Refuses a Java without the {@linkplain JvmFlags flags} that are needed. */
     public static ClientDriver launch(Threading threading) {
         MediaDriver.Context context = context().threadingMode(ThreadingMode.SHARED);
-        if (threading == Threading.QUIET) {
+        if (threading.sleepsUntilWoken()) {
             QuietDriver quiet = new QuietDriver(context);
             return new ClientDriver(context.sharedIdleStrategy(quiet), launched -> quiet::newClientIdle);
         }

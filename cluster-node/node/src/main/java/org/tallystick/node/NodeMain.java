@@ -351,7 +351,7 @@ public final class NodeMain {
                 isSharingCores && membersOnThisHost() > Runtime.getRuntime().availableProcessors();
         FollowerNaps naps = new FollowerNaps(System.nanoTime(), 0);
         // Nothing would wake a node whose clients come over shared memory.
-        QuietRest rest = config.threading() == Threading.QUIET && !config.isSharedMemoryAlone()
+        QuietRest rest = config.threading().sleepsUntilWoken() && !config.isSharedMemoryAlone()
                 ? new QuietRest(node.datagrams(), node.datagrams()::await, config.heartbeatTimeout(), System.nanoTime())
                 : null;
         Consumer<String> warn = log::warn;

@@ -18,7 +18,18 @@ public enum Threading {
     QUIET,
 
     /** A thread of its own for each part, pinned to a core of its own, which never gives way: for machines with cores to spare. */
-    DEDICATED;
+    DEDICATED,
+
+    /**
+     * One thread for the node, which sleeps until it is woken, and spins only while orders arrive and it has a core to itself.
+     * With durability {@code disk}, a second thread waits for the disk. Clients and gateways always sleep until they are woken.
+     */
+    AUTO;
+
+    /** Whether a client with this threading sleeps until its media driver or socket wakes it. */
+    public boolean sleepsUntilWoken() {
+        return this == AUTO || this == QUIET;
+    }
 
     boolean isOneThread() {
         return this != DEDICATED;
@@ -28,7 +39,7 @@ public enum Threading {
     public IdleStrategy newIdleStrategy() {
         return switch (this) {
             case LOCAL -> YieldingIdleStrategy.INSTANCE;
-            case QUIET -> new BackoffIdleStrategy(2, 2, 500_000, 4_000_000);
+            case AUTO, QUIET -> new BackoffIdleStrategy(2, 2, 500_000, 4_000_000);
             case DEDICATED -> BusySpinIdleStrategy.INSTANCE;
         };
     }
