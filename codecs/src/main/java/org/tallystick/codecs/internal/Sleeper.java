@@ -7,6 +7,8 @@ import java.nio.channels.ClosedSelectorException;
 import java.nio.channels.SelectableChannel;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
@@ -43,6 +45,21 @@ public final class Sleeper {
     /** {@return that of the calling thread} */
     public static Sleeper current() {
         return OF_THREAD.get();
+    }
+
+    /**
+     * Makes the timed sleeps of the calling thread end on time. Linux otherwise adds up to 50 µs to each.
+     *
+     * @return false where the system has no such setting
+     */
+    public static boolean sharpenTimers() {
+        try {
+            Path threadId = Files.readSymbolicLink(Path.of("/proc/thread-self")).getFileName();
+            Files.writeString(Path.of("/proc").resolve(threadId).resolve("timerslack_ns"), "1");
+            return true;
+        } catch (IOException e) {
+            return false;
+        }
     }
 
     /** Ends the present sleep, or cancels the next. For any thread. */
